@@ -291,9 +291,16 @@ test("two hundred elements that come and go leave nothing behind", async (t) => 
       return memoryBytes();
     }, count);
   const client = await page.context().newCDPSession(page);
+  // The last element's tree can survive a garbage collection until the browser has rendered another frame.
+  // Leaked nodes appear in every sample, so the minimum still includes them.
   const nodes = async () => {
-    await client.send("HeapProfiler.collectGarbage");
-    return (await client.send("Memory.getDOMCounters")).nodes;
+    const samples = [];
+    while (samples.length < 5) {
+      await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))));
+      await client.send("HeapProfiler.collectGarbage");
+      samples.push((await client.send("Memory.getDOMCounters")).nodes);
+    }
+    return Math.min(...samples);
   };
   const before = [await rounds(20), await nodes()];
   const afterwards = [await rounds(180), await nodes()];
