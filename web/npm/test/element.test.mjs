@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { frozen } from "../../../tests/compat/helpers/fixtures.mjs";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { serveSite } from "./helpers/site.mjs";
@@ -112,6 +113,12 @@ test("a file is fetched, and a step is shown by its number or by a link", async 
   await page.locator("#one .source b", { hasText: "pair.yaml" }).waitFor();
   await page.locator("#two").scrollIntoViewIfNeeded();
   await page.waitForFunction(() => globalThis.heard?.some(({ id, type, detail }) => id === "two" && type === "step" && detail.step === 12));
+});
+
+test("the step attribute opens a v1 link from release 0.1.0 in the same state", async (t) => {
+  const { hash, state } = frozen("app.json").links.branched;
+  const { page } = await open(t, `<kube-loupe step="${hash}"></kube-loupe>`);
+  await page.locator(`.transport[data-step="${state.position.step}"][data-digest="${state.position.digest}"]`).waitFor();
 });
 
 test("a scenario is played, whether it stands inside, is fetched, or comes with the package", async (t) => {
