@@ -4,9 +4,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { chromium } from "playwright-core";
 import { APP_URL } from "./helpers/app.mjs";
-import { ARGS, executable } from "./helpers/browser.mjs";
+import { launch } from "./helpers/browser.mjs";
 
 const BUDGET_MS = 50;
 /** Functions that only carry others. */
@@ -75,7 +74,7 @@ const files = [
 ];
 
 const folder = mkdtempSync(join(tmpdir(), "kubeloupe-"));
-const browser = await chromium.launch({ executablePath: executable(), args: ARGS });
+const browser = await launch();
 for (const [name, text] of files) {
   // By its path: what a test hands over as bytes holds the page up itself.
   const path = join(folder, name);

@@ -3,9 +3,8 @@
 // down for an hour that is watched. Prints the time that it took (on the clock and of the processor, which others may
 // share), the frames and tasks meanwhile, the memory of the module, and with --profile what took the time and the longest
 // stretches without a pause.
-import { chromium } from "playwright-core";
 import { APP_URL } from "./helpers/app.mjs";
-import { ARGS, executable } from "./helpers/browser.mjs";
+import { launch } from "./helpers/browser.mjs";
 
 const BUDGET_MS = 50;
 const [nodes = 1_667, pods = 30] = process.argv.slice(2).filter((word) => !word.startsWith("-")).map(Number);
@@ -13,7 +12,7 @@ const profiles = process.argv.includes("--profile");
 /** Functions that only carry others. */
 const RUNTIME = /^$|^\(root\)|js_sys|wasm_bindgen|wasm-to-js|js-to-wasm|__wbg|^cb\d|^run$/;
 
-const browser = await chromium.launch({ executablePath: executable(), args: ARGS });
+const browser = await launch();
 const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: "en-US" })).newPage();
 await page.addInitScript(() => {
   for (const name of ["instantiate", "instantiateStreaming"]) {

@@ -2,9 +2,8 @@
 // `node tests/e2e/painters.mjs [BOXES…]`. Prints, for each number of boxes and each painter, the times of frames while
 // everything is seen and the picture is zoomed and panned, and on a canvas while boxes glide, then how long layered and tidy layouts take. The thresholds in
 // www/src/components/owner_graph.rs and www/src/graph/arrange.rs come from here.
-import { chromium } from "playwright-core";
 import { APP_URL } from "./helpers/app.mjs";
-import { ARGS, executable } from "./helpers/browser.mjs";
+import { launch } from "./helpers/browser.mjs";
 import { dropCluster, opened } from "./helpers/clusters.mjs";
 
 const given = process.argv.slice(2).map(Number);
@@ -13,7 +12,7 @@ const sizes = given.length > 0 ? given : [300, 600, 1_200, 2_500, 5_000, 10_000,
 const SVG_AT_MOST = 5_000;
 const FRAMES = 90;
 
-const browser = await chromium.launch({ executablePath: executable(), args: ARGS });
+const browser = await launch();
 
 /** Opens a cluster whose picture has about so many boxes when everything is open. */
 async function picture(boxes, limits) {

@@ -5,8 +5,32 @@ import { chromium } from "playwright-core";
 
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 
-export const ARGS = [
-  "--no-sandbox",
+/** Chromium refuses to start its sandbox as root. Playwright passes `--no-sandbox` unless `chromiumSandbox` is set. */
+const SANDBOX = process.getuid?.() !== 0;
+
+const DISABLED_FEATURES = [
+  // Even when headless, Chromium preloads the address bar's popups for each context, at over a second of CPU time.
+  "WebUIOmniboxPopup",
+  "WebUIOmniboxAimPopup",
+  // Chromium only reads the last `--disable-features`, so the features that Playwright disables are repeated here.
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "TcpPortRandomizationWin",
+  "ThirdPartyStoragePartitioning",
+];
+
+const ARGS = [
+  `--disable-features=${DISABLED_FEATURES.join(",")}`,
   "--disable-gpu",
   "--disable-dev-shm-usage",
   "--disable-background-networking",
@@ -16,15 +40,19 @@ export const ARGS = [
   "--disable-quic",
 ];
 
+/** Starts a browser. The caller closes it. */
+export const launch = () =>
+  chromium.launch({ executablePath: executable(), args: ARGS, chromiumSandbox: SANDBOX });
+
 /** Starts a browser that is closed when the test file ends: `const browser = await startBrowser(after)`. */
 export async function startBrowser(after) {
-  const browser = await chromium.launch({ executablePath: executable(), args: ARGS });
+  const browser = await launch();
   after(() => browser.close());
   return browser;
 }
 
 /** The browser to drive. */
-export function executable() {
+function executable() {
   const found = process.env.KUBELOUPE_CHROMIUM ?? onPath();
   if (found === undefined) {
     throw new Error("no Chromium on the PATH; `cargo xtask setup` installs one");
