@@ -1,6 +1,6 @@
 use std::{path::PathBuf, process::Command};
 
-use crate::{Outcome, process, process::say, tools};
+use crate::{Outcome, process, process::say, site, tools, workspace::Workspace};
 
 /// The system's Chromium and the driver that belongs to it.
 pub(crate) struct Chromium {
@@ -43,6 +43,20 @@ impl Chromium {
         let driver = tools::on_path("chromedriver")?;
         Some(Self { browser, driver })
     }
+}
+
+/// The path of the WebDriver capabilities. Chromium refuses to start its sandbox as root, so root gets a copy of
+/// `webdriver.json` with `--no-sandbox`.
+pub(crate) fn webdriver_config(workspace: &Workspace) -> Outcome<PathBuf> {
+    let config = workspace.path("webdriver.json");
+    if !is_root() {
+        return Ok(config);
+    }
+    let text =
+        String::from_utf8_lossy(&site::read(&config)?).replace(r#""args": ["#, r#""args": ["--no-sandbox","#);
+    let copy = workspace.target().join("webdriver-root.json");
+    site::write(&copy, text.as_bytes())?;
+    Ok(copy)
 }
 
 fn apt_get(args: &[&str]) -> Command {

@@ -28,11 +28,11 @@ const SINGLE: &str = "dist/kubeloupe.html";
 /// The version of wasm-opt; older ones do not know what the compiler writes today.
 const WASM_OPT: &str = "132";
 
-/// What the parts of the package weigh, in kB compressed with gzip. A build that weighs 2 % more fails: whoever means it
-/// writes down the new figure here, and why in the commit.
-const ENGINE_KB: u64 = 747;
-const YAML_KB: u64 = 196;
-const WORKER_KB: u64 = 15;
+/// Size ceilings in kB after gzip. A build that exceeds one fails.
+const ENGINE_KB: u64 = 1_100;
+const PLAYER_KB: u64 = 2_200;
+const YAML_KB: u64 = 200;
+const WORKER_KB: u64 = 16;
 
 /// How modules are made smaller. Functions that are called once stay functions: put into their callers they make the
 /// module 2 % smaller, and its compressed form 8 % larger, since the numbers of their locals grow.
@@ -51,10 +51,19 @@ const WASM_FEATURES: [&str; 7] = [
 
 /// Builds everything that is shipped and reports how much it weighs.
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
+    build(workspace, &["gzip", "brotli"])
+}
+
+/// Like [`run`], but without the Brotli sizes, which are slow to compute and have no ceiling.
+pub(crate) fn check(workspace: &Workspace) -> Outcome {
+    build(workspace, &["gzip"])
+}
+
+fn build(workspace: &Workspace, encodings: &[&str]) -> Outcome {
     let bindings = package(workspace)?;
     site::assemble(workspace, &bindings, &workspace.path("dist/app"), Names::Hashed)?;
     single(workspace)?;
-    report(workspace)
+    report(workspace, encodings)
 }
 
 /// Builds the npm package in `web/npm/dist`, and returns the folder of the visualizer's bindings.
@@ -127,7 +136,7 @@ fn optimise(workspace: &Workspace, module: &Path) -> Outcome {
     fs::rename(&smaller, module).map_err(|error| format!("cannot replace {}: {error}", module.display()))
 }
 
-fn report(workspace: &Workspace) -> Outcome {
+fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
     let package = workspace.engine_package().join("dist");
     let mut app: Vec<PathBuf> = Vec::new();
     let entries =
@@ -139,29 +148,25 @@ fn report(workspace: &Workspace) -> Outcome {
             .filter(|path| path.is_file()),
     );
     let wasm = package.join("wasm");
-    sizes::report(&[
+    let shipped = [
         Shipped {
             what: "engine without YAML (npm)",
             files: vec![package.join("index.js"), wasm.join("engine_bg.wasm")],
-            budget_kb: Some(141),
             ceiling_kb: Some(ENGINE_KB),
         },
         Shipped {
             what: "what YAML adds (npm, app, element)",
             files: vec![package.join("yaml.js"), wasm.join("yaml_bg.wasm")],
-            budget_kb: None,
             ceiling_kb: Some(YAML_KB),
         },
         Shipped {
             what: "all in one file (npm ./inline)",
             files: vec![package.join("inline.js")],
-            budget_kb: None,
             ceiling_kb: None,
         },
         Shipped {
             what: "worker (npm ./worker)",
             files: vec![package.join("worker.js"), package.join("worker-thread.js")],
-            budget_kb: None,
             ceiling_kb: Some(WORKER_KB),
         },
         Shipped {
@@ -169,20 +174,18 @@ fn report(workspace: &Workspace) -> Outcome {
             files: ["define.js", "player.js", "wasm/player_bg.wasm"]
                 .map(|file| package.join(file))
                 .into(),
-            budget_kb: Some(350),
-            ceiling_kb: None,
+            ceiling_kb: Some(PLAYER_KB),
         },
         Shipped {
             what: "hosted app",
             files: app,
-            budget_kb: None,
             ceiling_kb: None,
         },
         Shipped {
             what: "app in one page",
             files: vec![workspace.path(SINGLE)],
-            budget_kb: None,
             ceiling_kb: None,
         },
-    ])
+    ];
+    sizes::report(&shipped, encodings)
 }

@@ -13,6 +13,7 @@ pub(crate) fn run(workspace: &Workspace) -> Outcome {
     let start = Instant::now();
     tools::rust_targets(&[WASM, NO_STD])?;
     packages(workspace)?;
+    npm::ready(&workspace.lint_package())?;
     tools::test_runner(workspace)?;
     Bindgen::ready(workspace)?;
     Chromium::ready()?;

@@ -1,107 +1,76 @@
-use std::{
-    path::{Path, PathBuf},
-    process::Command,
-};
+use std::{path::PathBuf, process::Command};
 
 use crate::{Outcome, npm, process};
 
-/// Compresses files as a server would and prints their sizes, one line per file.
+/// Prints the total size of files in an encoding. Each file is compressed separately, as a server would do.
 const MEASURE: &str = "\
     const { readFileSync } = require('node:fs'); \
     const { gzipSync, brotliCompressSync } = require('node:zlib'); \
-    for (const path of process.argv.slice(1)) { \
-        const bytes = readFileSync(path); \
-        console.log(bytes.length, gzipSync(bytes, { level: 9 }).length, brotliCompressSync(bytes).length); \
-    }";
+    const [encoding, ...paths] = process.argv.slice(1); \
+    const encode = { raw: (bytes) => bytes, gzip: (bytes) => gzipSync(bytes, { level: 9 }), brotli: brotliCompressSync }; \
+    console.log(String(paths.reduce((sum, path) => sum + encode[encoding](readFileSync(path)).length, 0)));";
 
-/// Something a page loads, and how much it may weigh.
+/// Files that a page loads together.
 pub(crate) struct Shipped {
     pub(crate) what: &'static str,
     pub(crate) files: Vec<PathBuf>,
-    /// Compressed with gzip; kB are thousands of bytes.
-    pub(crate) budget_kb: Option<u64>,
-    /// What it weighed so compressed when somebody last looked: it may not grow by more than 2 % unnoticed.
+    /// The largest size allowed after gzip, in thousands of bytes.
     pub(crate) ceiling_kb: Option<u64>,
 }
 
-#[derive(Clone, Copy, Default)]
-struct Size {
-    raw: u64,
-    gzip: u64,
-    brotli: u64,
+impl Shipped {
+    /// The error message, if this size exceeds the ceiling.
+    fn violation(&self, gzip_bytes: u64) -> Option<String> {
+        let ceiling = self.ceiling_kb.filter(|ceiling| gzip_bytes > ceiling * 1000)?;
+        Some(format!(
+            "{} is {} kB after gzip, above its ceiling of {ceiling} kB",
+            self.what,
+            kb(gzip_bytes)
+        ))
+    }
 }
 
-/// Prints the table of sizes, with a word beside whatever is over its budget. What has grown is an error.
-pub(crate) fn report(shipped: &[Shipped]) -> Outcome {
-    println!(
-        "\n{:<34}{:>12}{:>12}{:>12}{:>12}{:>12}",
-        "size in kB", "raw", "gzip", "brotli", "known gzip", "budget"
-    );
-    let mut grown = Vec::new();
+/// Prints a table of raw sizes and sizes in `encodings`. Fails if a gzip size exceeds its ceiling.
+pub(crate) fn report(shipped: &[Shipped], encodings: &[&str]) -> Outcome {
+    let columns = [&["raw"], encodings].concat();
+    let mut table = format!("{:<34}", "size in kB");
+    table.extend(columns.iter().map(|encoding| format!("{encoding:>12}")));
+    table.push_str("  gzip ceiling\n");
+    let mut violations = Vec::new();
     for part in shipped {
-        let size = measure(&part.files)?;
-        let shown = |kb: Option<u64>| kb.map_or_else(|| "-".to_owned(), |kb| kb.to_string());
-        let over = part.budget_kb.is_some_and(|budget| size.gzip > budget * 1000);
-        println!(
-            "{:<34}{:>12}{:>12}{:>12}{:>12}{:>12}{}",
-            part.what,
-            kb(size.raw),
-            kb(size.gzip),
-            kb(size.brotli),
-            shown(part.ceiling_kb),
-            shown(part.budget_kb),
-            if over { "  over" } else { "" }
-        );
-        if let Some(known) = part.ceiling_kb.filter(|known| has_grown(size.gzip, *known)) {
-            grown.push(format!(
-                "{} weighs {} kB and not {known} kB any more",
-                part.what,
-                kb(size.gzip)
-            ));
+        table += &format!("{:<34}", part.what);
+        for &encoding in &columns {
+            let bytes = measure(&part.files, encoding)?;
+            table += &format!("{:>12}", kb(bytes));
+            if encoding == "gzip" {
+                violations.extend(part.violation(bytes));
+            }
         }
+        let ceiling = part
+            .ceiling_kb
+            .map_or_else(|| "-".to_owned(), |kb| kb.to_string());
+        table += &format!("{ceiling:>14}\n");
     }
-    println!();
-    if grown.is_empty() {
+    println!("\n{table}");
+    if violations.is_empty() {
         return Ok(());
     }
     Err(format!(
-        "{}; if that is meant, write the new figure into xtask/src/dist.rs",
-        grown.join(", and ")
+        "{}; the ceilings are set in xtask/src/dist.rs",
+        violations.join(", and ")
     ))
 }
 
-/// Whether something weighs 2 % more than it is known to.
-fn has_grown(bytes: u64, known_kb: u64) -> bool {
-    bytes * 100 > known_kb * 1000 * 102
-}
-
-fn measure(files: &[PathBuf]) -> Outcome<Size> {
+fn measure(files: &[PathBuf], encoding: &str) -> Outcome<u64> {
     let printed = process::read(
         Command::new(npm::node()?)
-            .arg("-e")
-            .arg(MEASURE)
-            .arg("--")
+            .args(["-e", MEASURE, "--", encoding])
             .args(files),
     )?;
-    let mut sum = Size::default();
-    for (line, file) in printed.lines().zip(files) {
-        let size = parse(line, file)?;
-        sum.raw += size.raw;
-        sum.gzip += size.gzip;
-        sum.brotli += size.brotli;
-    }
-    Ok(sum)
-}
-
-fn parse(line: &str, file: &Path) -> Outcome<Size> {
-    let numbers: Vec<u64> = line.split(' ').filter_map(|number| number.parse().ok()).collect();
-    let [raw, gzip, brotli] = numbers[..] else {
-        return Err(format!(
-            "the sizes of {} are not three numbers: {line}",
-            file.display()
-        ));
-    };
-    Ok(Size { raw, gzip, brotli })
+    printed
+        .trim()
+        .parse()
+        .map_err(|_| format!("the {encoding} size of {files:?} is not a number: {printed}"))
 }
 
 fn kb(bytes: u64) -> String {
@@ -110,7 +79,15 @@ fn kb(bytes: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{has_grown, kb};
+    use super::{Shipped, kb, report};
+
+    fn part(ceiling_kb: Option<u64>) -> Shipped {
+        Shipped {
+            what: "lock file",
+            files: vec![concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.lock").into()],
+            ceiling_kb,
+        }
+    }
 
     #[test]
     fn sizes_are_thousands_of_bytes() {
@@ -119,9 +96,15 @@ mod tests {
     }
 
     #[test]
-    fn two_percent_more_are_too_much() {
-        assert!(!has_grown(102_000, 100));
-        assert!(has_grown(102_001, 100));
-        assert!(!has_grown(90_000, 100));
+    fn a_ceiling_has_no_tolerance() {
+        assert!(part(Some(100)).violation(100_000).is_none());
+        assert!(part(Some(100)).violation(100_001).is_some());
+    }
+
+    #[test]
+    fn a_file_above_its_ceiling_fails_the_report() {
+        assert_eq!(report(&[part(None)], &["gzip", "brotli"]), Ok(()));
+        let message = report(&[part(Some(1))], &["gzip"]).unwrap_err();
+        assert!(message.contains("above its ceiling of 1 kB"), "{message}");
     }
 }

@@ -7,22 +7,30 @@ use std::{
 
 use crate::{
     Outcome,
-    chromium::Chromium,
+    chromium::{self, Chromium},
     dist, npm,
-    process::{self, cargo, say},
+    process::{self, cargo},
     serve,
     server::Server,
     setup::{self, NO_STD, WASM},
-    site::Names,
+    site::{self, Names},
     tally::Tally,
     tools,
     workspace::Workspace,
 };
 
+/// Cargo arguments for code that runs briefly or not at all. Unlike another profile, this reuses the build scripts and
+/// procedural macros that earlier stages have compiled.
+const UNOPTIMISED: [&str; 2] = ["--config", "profile.dev.opt-level=0"];
+
+/// `--locked` is needed because newer versions of Trunk's dependencies conflict.
+const TRUNK_MISSING: &str = "trunk is not installed; run `cargo install trunk --version 0.21.14 --locked`";
+
 /// One part of the gate.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Stage {
     Format,
+    Biome,
     Lint,
     Native,
     NoStd,
@@ -44,8 +52,9 @@ pub(crate) struct Gate<'a> {
 
 impl Stage {
     /// All stages, the quick ones first.
-    pub(crate) const ALL: [Self; 9] = [
+    pub(crate) const ALL: [Self; 10] = [
         Self::Format,
+        Self::Biome,
         Self::Lint,
         Self::Native,
         Self::NoStd,
@@ -60,6 +69,7 @@ impl Stage {
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Format => "fmt",
+            Self::Biome => "biome",
             Self::Lint => "clippy",
             Self::Native => "cargo",
             Self::NoStd => "no_std",
@@ -74,6 +84,7 @@ impl Stage {
     pub(crate) fn title(self) -> &'static str {
         match self {
             Self::Format => "the code is formatted",
+            Self::Biome => "TypeScript and JavaScript pass Biome's lint and format checks",
             Self::Lint => "clippy has nothing to say",
             Self::Native => "tests on this machine",
             Self::NoStd => "core compiles without a standard library",
@@ -90,10 +101,16 @@ impl Stage {
         matches!(self, Self::Native | Self::Wasm | Self::Node | Self::Browser)
     }
 
+    /// Why the stage cannot run on this machine. Trunk is optional and slow to compile, so the gate does not install it.
+    pub(crate) fn skip_reason(self, workspace: &Workspace) -> Option<&'static str> {
+        (self == Self::Trunk && find_trunk(workspace).is_none()).then_some(TRUNK_MISSING)
+    }
+
     /// Finds or installs what the stage needs.
     pub(crate) fn set_up(self, workspace: &Workspace) -> Outcome {
         match self {
             Self::Format | Self::Native => Ok(()),
+            Self::Biome => npm::ready(&workspace.lint_package()),
             Self::Lint | Self::Trunk => tools::rust_targets(&[WASM]),
             Self::NoStd => tools::rust_targets(&[NO_STD]),
             Self::Wasm => {
@@ -121,17 +138,25 @@ impl Stage {
         let workspace = gate.workspace;
         match self {
             Self::Format => process::run(&mut cargo(workspace, &["fmt", "--all", "--check"])),
+            Self::Biome => process::run(
+                Command::new(npm::bin(&workspace.lint_package(), "biome"))
+                    .args(["ci", "--error-on-warnings"])
+                    .current_dir(workspace.root()),
+            ),
             Self::Lint => lint(workspace),
             Self::Native => {
                 let mut tests = cargo(workspace, &["test", "--workspace", "--no-fail-fast", "--"]);
                 process::run_observed(tests.args(&gate.names), |line| tally.observe(line))
             }
-            Self::NoStd => process::run(&mut cargo(
-                workspace,
-                &["build", "--package", "kubeloupe-core", "--target", NO_STD],
-            )),
+            Self::NoStd => process::run(
+                cargo(
+                    workspace,
+                    &["build", "--package", "kubeloupe-core", "--target", NO_STD],
+                )
+                .args(UNOPTIMISED),
+            ),
             Self::Wasm => wasm(gate, tally),
-            Self::Dist => dist::run(workspace),
+            Self::Dist => dist::check(workspace),
             Self::Trunk => trunk(workspace),
             Self::Node => node(gate, tally),
             Self::Browser => browser(gate, tally),
@@ -184,8 +209,13 @@ fn wasm_tests(gate: &Gate, name: Option<&str>, tally: &mut Tally) -> Outcome {
     let workspace = gate.workspace;
     let runner = tools::test_runner(workspace)?;
     let chromium = Chromium::ready()?;
-    let crates = ["test", "--package", "kubeloupe-web", "--package", "kubeloupe-www"];
-    let mut tests = cargo(workspace, &crates);
+    let mut tests = cargo(workspace, &["test", "--package", "kubeloupe-web"]);
+    tests.args(UNOPTIMISED);
+    // The runner only finds `#[wasm_bindgen_test]` functions. Without that dependency the visualizer has none.
+    if String::from_utf8_lossy(&site::read(&workspace.path("www/Cargo.toml"))?).contains("wasm-bindgen-test")
+    {
+        tests.args(["--package", "kubeloupe-www"]);
+    }
     tests
         .args(["--tests", "--no-fail-fast", "--target", WASM, "--"])
         .args(name);
@@ -193,27 +223,23 @@ fn wasm_tests(gate: &Gate, name: Option<&str>, tally: &mut Tally) -> Outcome {
     tests.env("CHROMEDRIVER", chromium.driver);
     tests.env(
         "WASM_BINDGEN_TEST_WEBDRIVER_JSON",
-        workspace.path("webdriver.json"),
+        chromium::webdriver_config(workspace)?,
     );
     tests.env("WASM_BINDGEN_USE_BROWSER", "1");
     process::run_observed(&mut tests, |line| tally.observe(line))
 }
 
+fn find_trunk(workspace: &Workspace) -> Option<PathBuf> {
+    let own = workspace.tools().join("bin/trunk");
+    own.is_file().then_some(own).or_else(|| tools::on_path("trunk"))
+}
+
 fn trunk(workspace: &Workspace) -> Outcome {
-    let tools_bin = workspace.tools().join("bin");
     let path = tools::path_with(&[
-        tools_bin.clone(),
+        workspace.tools().join("bin"),
         workspace.engine_package().join("node_modules/.bin"),
     ])?;
-    let own = tools_bin.join("trunk");
-    let Some(trunk) = own.is_file().then_some(own).or_else(|| tools::on_path("trunk")) else {
-        // `--locked`, because newer versions of its dependencies do not fit together.
-        say(
-            "Skipped",
-            "trunk is not on the PATH (`cargo install trunk --version 0.21.14 --locked` brings it)",
-        );
-        return Ok(());
-    };
+    let trunk = find_trunk(workspace).ok_or(TRUNK_MISSING)?;
     // Trunk looks for wasm-bindgen on the PATH, where the runner's installation has put it.
     tools::test_runner(workspace)?;
     let mut build = Command::new(trunk);
@@ -250,10 +276,14 @@ fn trunk(workspace: &Workspace) -> Outcome {
 
 fn node(gate: &Gate, tally: &mut Tally) -> Outcome {
     let package = gate.workspace.engine_package();
-    if !gate.has_dist && !package.join("dist/index.js").is_file() {
+    if !gate.has_dist {
         dist::package(gate.workspace)?;
     }
     let mut tests = node_tests(&package, &package.join("test"), &gate.names, processors())?;
+    tests.args(
+        ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"]
+            .map(|file| gate.workspace.path(file)),
+    );
     tests.env("KUBELOUPE_CHROMIUM", Chromium::ready()?.browser);
     process::run_observed(&mut tests, |line| tally.observe(line))
 }
@@ -274,6 +304,7 @@ fn browser(gate: &Gate, tally: &mut Tally) -> Outcome {
     let folder = workspace.browser_tests();
     let mut tests = node_tests(&folder, &folder, &gate.names, processors())?;
     tests
+        .arg(workspace.path("tests/compat/app.test.mjs"))
         .env("KUBELOUPE_URL", url)
         .env("KUBELOUPE_CHROMIUM", Chromium::ready()?.browser);
     process::run_observed(&mut tests, |line| tally.observe(line))

@@ -1,7 +1,11 @@
-use std::time::{Duration, Instant};
+use std::{
+    thread,
+    time::{Duration, Instant},
+};
 
 use crate::{
     Outcome,
+    process::say,
     stage::{Gate, Stage},
     tally::Tally,
     workspace::Workspace,
@@ -10,10 +14,39 @@ use crate::{
 /// How one stage has ended.
 struct Ended {
     stage: Stage,
-    outcome: Outcome,
+    status: Status,
     tally: Tally,
     took: Duration,
 }
+
+enum Status {
+    Passed,
+    Failed(String),
+    Skipped(&'static str),
+}
+
+impl Ended {
+    fn failure(&self) -> Option<&String> {
+        match &self.status {
+            Status::Failed(message) => Some(message),
+            Status::Passed | Status::Skipped(_) => None,
+        }
+    }
+
+    /// The numbers of passed and failed tests. A stage without a test runner counts as one test.
+    fn counts(&self) -> (u64, u64) {
+        match self.status {
+            Status::Passed if self.stage.has_tests() => (self.tally.passed, self.tally.failed),
+            Status::Passed => (1, 0),
+            Status::Failed(_) => (self.tally.passed, self.tally.failed.max(1)),
+            Status::Skipped(_) => (0, 0),
+        }
+    }
+}
+
+/// Stages that run while `dist` builds. Each has long single-threaded phases. None uses the build directory of `dist`,
+/// or a browser, whose timeouts are sensitive to load.
+const ALONGSIDE_DIST: [Stage; 3] = [Stage::Lint, Stage::Native, Stage::NoStd];
 
 /// Runs the gate: every stage, or those that the filters choose.
 pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
@@ -35,41 +68,78 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
         has_dist: false,
     };
     let mut ended: Vec<Ended> = Vec::new();
-    for (at, stage) in stages.iter().copied().enumerate() {
-        println!(
-            "\n==> {} ({}/{}): {}",
-            stage.name(),
-            at + 1,
-            stages.len(),
-            stage.title()
-        );
-        let start = Instant::now();
-        let mut tally = Tally::default();
-        let outcome = stage
-            .set_up(workspace)
-            .and_then(|()| stage.run(&gate, &mut tally));
-        let took = start.elapsed();
-        gate.has_dist |= stage == Stage::Dist && outcome.is_ok();
-        let failed = outcome.is_err();
-        match &outcome {
-            Ok(()) => println!("<== {} passed in {:.1} s", stage.name(), took.as_secs_f64()),
-            Err(message) => println!(
-                "<== {} failed after {:.1} s: {message}",
-                stage.name(),
-                took.as_secs_f64()
-            ),
+    for &stage in &stages {
+        if ended.iter().any(|ended| ended.stage == stage) {
+            continue;
         }
-        ended.push(Ended {
-            stage,
-            outcome,
-            tally,
-            took,
-        });
-        if failed && !keep_going {
+        if filters.is_empty() && stage == ALONGSIDE_DIST[0] {
+            ended.extend(run_alongside_dist(&gate, keep_going)?);
+        } else if let Some(reason) = stage.skip_reason(workspace).filter(|_| filters.is_empty()) {
+            // A stage that was requested by name is not skipped: it runs and fails.
+            ended.push(Ended {
+                stage,
+                status: Status::Skipped(reason),
+                tally: Tally::default(),
+                took: Duration::ZERO,
+            });
+        } else {
+            ended.push(run_stage(&gate, stage, &[stage]));
+        }
+        gate.has_dist = ended
+            .iter()
+            .any(|ended| ended.stage == Stage::Dist && ended.failure().is_none());
+        if !keep_going && ended.iter().any(|ended| ended.failure().is_some()) {
             break;
         }
     }
     summarise(&stages, &ended)
+}
+
+/// Runs `dist` on a second thread and [`ALONGSIDE_DIST`] on this one.
+fn run_alongside_dist(gate: &Gate, keep_going: bool) -> Outcome<Vec<Ended>> {
+    // rustup does not support concurrent installations.
+    ALONGSIDE_DIST
+        .iter()
+        .try_for_each(|stage| stage.set_up(gate.workspace))?;
+    thread::scope(|scope| {
+        // The set-up of `wasm` installs wasm-bindgen, which saves `dist` from compiling its own.
+        let dist = scope.spawn(|| run_stage(gate, Stage::Dist, &[Stage::Wasm, Stage::Dist]));
+        let mut ended = Vec::new();
+        for stage in ALONGSIDE_DIST {
+            ended.push(run_stage(gate, stage, &[]));
+            if !keep_going && ended.iter().any(|ended| ended.failure().is_some()) {
+                break;
+            }
+        }
+        if !dist.is_finished() {
+            say("Waiting", "for the dist stage to finish");
+        }
+        ended.push(dist.join().map_err(|_| "the dist stage panicked")?);
+        Ok(ended)
+    })
+}
+
+/// Installs the tools of the stages in `set_up`, then runs `stage`.
+fn run_stage(gate: &Gate, stage: Stage, set_up: &[Stage]) -> Ended {
+    let name = stage.name();
+    println!("\n==> {name}: {}", stage.title());
+    let start = Instant::now();
+    let mut tally = Tally::default();
+    let outcome = set_up
+        .iter()
+        .try_for_each(|stage| stage.set_up(gate.workspace))
+        .and_then(|()| stage.run(gate, &mut tally));
+    let took = start.elapsed();
+    match &outcome {
+        Ok(()) => println!("<== {name} passed in {:.1} s", took.as_secs_f64()),
+        Err(message) => println!("<== {name} failed after {:.1} s: {message}", took.as_secs_f64()),
+    }
+    Ended {
+        stage,
+        status: outcome.map_or_else(Status::Failed, |()| Status::Passed),
+        tally,
+        took,
+    }
 }
 
 /// A filter that names a stage chooses it; any other is part of a test's name, and without a stage chooses all that have tests.
@@ -87,47 +157,63 @@ fn chosen<'a>(filters: &[&'a str]) -> (Vec<Stage>, Vec<&'a str>) {
 
 fn summarise(stages: &[Stage], ended: &[Ended]) -> Outcome {
     println!("\n==> summary");
-    let (mut passed, mut failed) = (0, 0);
-    for Ended {
-        stage,
-        outcome,
-        tally,
-        took,
-    } in ended
-    {
-        // A stage without a runner is one test, and so is a runner that has failed without a failed test.
-        let (more_passed, more_failed) = match outcome {
-            Ok(()) if stage.has_tests() => (tally.passed, tally.failed),
-            Ok(()) => (1, 0),
-            Err(_) => (tally.passed, tally.failed.max(1)),
+    for &stage in stages {
+        let name = stage.name();
+        let Some(ended) = ended.iter().find(|ended| ended.stage == stage) else {
+            println!("{name:>8}  not run");
+            continue;
         };
-        passed += more_passed;
-        failed += more_failed;
-        let verdict = if outcome.is_ok() { "passed" } else { "FAILED" };
-        println!(
-            "{:>8}  {verdict}  {:>7.1} s  {more_passed} passed, {more_failed} failed",
-            stage.name(),
-            took.as_secs_f64()
+        let (passed, failed) = ended.counts();
+        let details = format!(
+            "{:>7.1} s  {passed} passed, {failed} failed",
+            ended.took.as_secs_f64()
         );
-    }
-    for stage in &stages[ended.len()..] {
-        println!("{:>8}  not run", stage.name());
+        match ended.status {
+            Status::Passed => println!("{name:>8}  passed  {details}"),
+            Status::Failed(_) => println!("{name:>8}  FAILED  {details}"),
+            Status::Skipped(reason) => println!("{name:>8}  SKIPPED: {reason}"),
+        }
     }
     println!();
     for line in ended.iter().flat_map(|ended| &ended.tally.closing) {
         println!("{line}");
     }
-    println!("{passed} passed, {failed} failed");
-    match ended.iter().find_map(|ended| ended.outcome.as_ref().err()) {
+    println!("{}", totals(ended));
+    match ended.iter().find_map(Ended::failure) {
         None => Ok(()),
         Some(message) => Err(message.clone()),
     }
 }
 
+fn totals(ended: &[Ended]) -> String {
+    let passed: u64 = ended.iter().map(|ended| ended.counts().0).sum();
+    let failed: u64 = ended.iter().map(|ended| ended.counts().1).sum();
+    let skipped = ended
+        .iter()
+        .filter(|ended| matches!(ended.status, Status::Skipped(_)))
+        .count();
+    format!("{passed} passed, {failed} failed, {skipped} skipped")
+}
+
 #[cfg(test)]
 mod tests {
-    use super::chosen;
-    use crate::stage::Stage;
+    use super::*;
+
+    #[test]
+    fn a_skipped_stage_is_not_counted_as_passed() {
+        let ended = [
+            (Stage::Format, Status::Passed),
+            (Stage::Trunk, Status::Skipped("not installed")),
+            (Stage::Node, Status::Failed("crashed".to_owned())),
+        ]
+        .map(|(stage, status)| Ended {
+            stage,
+            status,
+            tally: Tally::default(),
+            took: Duration::ZERO,
+        });
+        assert_eq!(totals(&ended), "1 passed, 1 failed, 1 skipped");
+    }
 
     #[test]
     fn without_filters_every_stage_runs() {

@@ -51,6 +51,11 @@ impl Workspace {
         self.path("tests/e2e")
     }
 
+    /// The npm package that installs Biome.
+    pub(crate) fn lint_package(&self) -> PathBuf {
+        self.path("xtask")
+    }
+
     /// The version of a package in `Cargo.lock`.
     pub(crate) fn locked_version(&self, package: &str) -> Outcome<String> {
         let path = self.path("Cargo.lock");
