@@ -1,7 +1,7 @@
 use super::Ask;
 use crate::apiserver::{Cluster, DeleteOptions, Request, Target, Verb};
+use crate::model::Config;
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
-use crate::sim::Config;
 
 /// When the kubelet has stopped a terminating pod: it uses the whole grace period, counted from its seeing the
 /// deletion. Of a pod found terminating only the deletionTimestamp tells, and that is when the grace ends.

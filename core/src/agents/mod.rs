@@ -3,6 +3,7 @@
 
 mod crd_cleanup;
 mod finalizer_controller;
+mod interface;
 mod kubelet;
 mod pod_start;
 mod scheduler;

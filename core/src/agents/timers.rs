@@ -4,8 +4,8 @@ use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
 use crate::apiserver::Cluster;
 use crate::apiserver::{Change, Request, Response, WatchEvent};
+use crate::model::{Agent, Config, Digester};
 use crate::object::{KindId, Name, Object, ObjectKey, Time};
-use crate::sim::{Agent, Config, Digester};
 use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 

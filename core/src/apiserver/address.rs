@@ -1,8 +1,8 @@
 use super::server::Context;
 use super::store::Link;
 use super::{ApiServer, DeleteOptions};
+use crate::model::Actor;
 use crate::object::{Name, Object, ObjectKey};
-use crate::sim::Actor;
 use alloc::vec::Vec;
 
 impl ApiServer {

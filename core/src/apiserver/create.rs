@@ -1,11 +1,11 @@
 use super::server::{Answer, Context};
 use super::{ApiServer, Cause, CauseReason, Create, Field, Reason, Response, Target};
 use super::{labels, namespace, references, tolerations, validation};
+use crate::model::Rule;
 use crate::object::{
     DeploymentStatus, Facts, Kind, List, Name, Names, NamespacePhase, Object, ObjectMeta, PodFacts, PodPhase,
     ReplicaSetStatus, RevisedSetStatus,
 };
-use crate::sim::Rule;
 use crate::versions::Switch;
 use alloc::sync::Arc;
 

@@ -1,8 +1,8 @@
 use super::server::{Answer, Context};
 use super::store::Link;
 use super::{ApiServer, DeleteOptions, Reason, Response};
+use crate::model::Rule;
 use crate::object::{Facts, KindId, Name, Object};
-use crate::sim::Rule;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

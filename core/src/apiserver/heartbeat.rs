@@ -1,10 +1,10 @@
 use super::server::Context;
 use super::{ApiServer, Cluster};
+use crate::model::{Actor, Effects, Rule};
 use crate::object::{
     ConditionStatus, Facts, KindId, LeaseFacts, List, Name, NodeCondition, NodeFacts, Object, ObjectKey,
     ObjectMeta, OwnerReference, Time,
 };
-use crate::sim::{Actor, Effects, Rule};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

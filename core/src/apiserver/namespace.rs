@@ -2,8 +2,8 @@ use super::server::{Answer, Context};
 use super::{
     ApiServer, Cluster, DeleteOptions, Finalize, NamespaceStatus, Policy, Reason, Response, Target, labels,
 };
+use crate::model::Rule;
 use crate::object::{Facts, KindId, List, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey};
-use crate::sim::Rule;
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,7 +1,7 @@
 use super::store::Store;
 use super::{Change, Cluster, Reason, Request, Response, Target, Verb, WatchEvent, namespace};
+use crate::model::{Actor, Effect, Effects, Rule};
 use crate::object::{KindId, Name, Names, Object, ObjectKey, Time};
-use crate::sim::{Actor, Effect, Effects, Rule};
 use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

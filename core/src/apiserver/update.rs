@@ -3,8 +3,8 @@ use super::{
     ApiServer, Patch, PatchForm, Reason, Response, Target, labels, namespace, node_facts, references,
     validation,
 };
+use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object};
-use crate::sim::Rule;
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -3,8 +3,8 @@ use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch
 use super::{GcContext, Identity, NodeId, RestMapper};
 use crate::Map;
 use crate::apiserver::{Cluster, Request, Response};
+use crate::model::{Decision, Digester, Effect, QueueName, Rule, Why};
 use crate::object::{Name, Time};
-use crate::sim::{Decision, Digester, Effect, QueueName, Rule, Why};
 use alloc::vec::Vec;
 
 const QUEUE: QueueName = QueueName::AttemptToOrphan;

@@ -2,8 +2,8 @@ use super::collector::Shared;
 use super::{GcContext, Graph, GraphChange, Identity, Node, NodeId};
 use crate::Map;
 use crate::apiserver::Change;
+use crate::model::{Effect, EventReason, EventRecord, Item, QueueName, Rule, Why};
 use crate::object::{Name, Names, Object, OwnerReference};
-use crate::sim::{Effect, EventReason, EventRecord, Item, QueueName, Rule, Why};
 use core::cmp::Ordering;
 
 /// The graph builder: the only one that changes nodes (GC-2), one change at a time, in the order of arrival (GC-3).

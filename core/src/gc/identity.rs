@@ -1,7 +1,7 @@
 use crate::apiserver::Cluster;
+use crate::model::Digester;
 use crate::object::{Name, Names, Object, OwnerReference};
 use crate::queue::QueueKey;
-use crate::sim::Digester;
 
 /// One node object of the graph. A node that was replaced by a clone, or removed, keeps its number and never gets it
 /// back, as a pointer would in Go (WQ-1).

@@ -13,6 +13,7 @@ mod edges;
 mod graph;
 mod graph_change;
 mod identity;
+mod interface;
 mod node;
 mod patches;
 mod rest_mapper;

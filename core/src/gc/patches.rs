@@ -1,7 +1,7 @@
 use super::{GcContext, Identity, RestMapper};
 use crate::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm, Request, Response, Target, Verb};
+use crate::model::{Actor, Effect, Rule};
 use crate::object::{Duration, List, Name, Object, ObjectKey, OwnerReference};
-use crate::sim::{Actor, Effect, Rule};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

@@ -1,6 +1,6 @@
 use crate::apiserver::Cluster;
+use crate::model::Digester;
 use crate::object::{DiscoveryFailure, KindId, Kinds, Name};
-use crate::sim::Digester;
 use alloc::sync::Arc;
 
 /// The REST mapper of the controller manager: what discovery said when it was last reset (GC-71). A kind that came since

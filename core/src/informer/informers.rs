@@ -1,8 +1,8 @@
 use super::reflector::{Delivery, Informer, Intake, Pending};
 use crate::apiserver::{Change, Cluster, WatchEvent};
 use crate::gc::MonitorStores;
+use crate::model::{Digester, InformerId, Watcher};
 use crate::object::{Duration, KindId, Object, ObjectKey, Time};
-use crate::sim::{Digester, InformerId, Watcher};
 use crate::sorted::{SortedMap, SortedSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -348,7 +348,7 @@ impl Informers {
         self.keep(|id| id != stopped);
     }
 
-    fn keep(&mut self, wanted: impl Fn(InformerId) -> bool) {
+    pub(crate) fn keep(&mut self, wanted: impl Fn(InformerId) -> bool) {
         self.informers.retain(|one| wanted(one.id));
         self.index.clear();
         self.by_kind.clear();

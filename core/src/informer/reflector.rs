@@ -1,8 +1,8 @@
 use crate::Map;
 use crate::Set;
 use crate::apiserver::{Change, WatchEvent};
+use crate::model::InformerId;
 use crate::object::{Duration, Object, ObjectKey, Time};
-use crate::sim::InformerId;
 use crate::sorted::sort_by_key;
 use crate::versions::{Switch, Switches};
 use alloc::collections::VecDeque;

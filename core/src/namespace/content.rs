@@ -1,10 +1,10 @@
 use super::controller::{NamespaceContext, Settings};
 use super::resources::{Resource, discover};
 use crate::apiserver::{Body, Cluster, DeleteOptions, Policy, Reason, Request, Response, Verb};
+use crate::model::Digester;
 use crate::object::{
     ContentFailure, ContentFault, DiscoveryFailure, Duration, Facts, Name, Object, ResourceCount, Time,
 };
-use crate::sim::Digester;
 use crate::sorted::SortedMap;
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;

@@ -1,8 +1,8 @@
 use super::pass::{Outcome, Pass, Turn};
 use crate::apiserver::{Change, Cluster, Request, Response};
+use crate::model::{Config, Digester, Effect, Effects, Item, QueueName, Rule, Why, WorkerId};
 use crate::object::{Duration, KindId, Name, Object, Time};
 use crate::queue::{Added, QueueConfig, WorkQueue};
-use crate::sim::{Config, Digester, Effect, Effects, Item, QueueName, Rule, Why, WorkerId};
 use crate::sorted::sort_by;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::versions::Switch;

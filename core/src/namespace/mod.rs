@@ -4,6 +4,7 @@
 mod conditions;
 mod content;
 mod controller;
+mod interface;
 mod pass;
 mod resources;
 

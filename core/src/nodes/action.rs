@@ -1,5 +1,5 @@
 use super::NodeChoice;
-use crate::sim::InformerId;
+use crate::model::InformerId;
 
 /// One step of the nodes' controllers or kubelets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -2,8 +2,8 @@ use super::room::{Stores, Surroundings, Written};
 use super::{NodeAction, NodeLifecycle, Nodes, PodId, RefusedVerb, TaintEviction, ZoneKey, ZoneOrder};
 use crate::apiserver::Cluster;
 use crate::informer::Informers;
+use crate::model::Watcher;
 use crate::object::{Name, Names, Object, Time};
-use crate::sim::Watcher;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -1,11 +1,11 @@
 use crate::apiserver::{Cluster, Request, Response, Target, Verb};
+use crate::model::{Effects, Rule};
 use crate::object::{KindId, Name, Object, ObjectKey, Time};
-use crate::sim::{Effects, Rule};
 use alloc::string::String;
 use alloc::sync::Arc;
 
 use super::NodeEffect;
-use crate::sim::Effect;
+use crate::model::Effect;
 
 /// What the nodes' controllers see of their informers' stores.
 pub trait NodeStores {

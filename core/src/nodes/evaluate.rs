@@ -4,8 +4,8 @@ use super::{
     Health, NodeContext, NodeEffect, NodeLifecycle, NodeStores, Owner, SkipReason, ZoneKey, pods, taints,
 };
 use crate::apiserver::Verb;
+use crate::model::EventReason;
 use crate::object::{ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, Time};
-use crate::sim::EventReason;
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::sync::Arc;

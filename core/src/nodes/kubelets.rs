@@ -1,8 +1,8 @@
 use super::{NodeFault, ZoneKey};
 use crate::Set;
 use crate::apiserver::{ApiServer, Change, Cluster, Heartbeat, WatchEvent};
+use crate::model::{Config, Digester, Effects, Random};
 use crate::object::{ConditionStatus, Duration, Facts, KindId, Name, Object, ObjectKey, Time};
-use crate::sim::{Config, Digester, Effects, Random};
 use crate::sorted::SortedMap;
 use crate::versions::Switch;
 use alloc::vec::Vec;

@@ -5,8 +5,8 @@ use super::{
     taints,
 };
 use crate::apiserver::{Change, Cluster};
+use crate::model::{Digester, EventReason};
 use crate::object::{Facts, Name, Names, Object, ObjectKey};
-use crate::sim::{Digester, EventReason};
 use crate::sorted::sort_by;
 use crate::{Map, Set};
 use alloc::collections::VecDeque;

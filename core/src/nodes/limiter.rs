@@ -1,6 +1,6 @@
+use crate::model::Digester;
 use crate::object::{Duration, Time};
 use crate::queue::TokenBucket;
-use crate::sim::Digester;
 
 /// What paces the evictions of one zone (RQ-5). Rates are 32-bit floats as the flags are.
 #[derive(Clone, PartialEq, Debug)]

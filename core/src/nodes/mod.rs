@@ -12,6 +12,7 @@ mod evaluate;
 mod fault;
 mod flags;
 mod health;
+mod interface;
 mod kubelets;
 mod lifecycle;
 mod limiter;

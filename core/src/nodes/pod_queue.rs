@@ -1,8 +1,8 @@
 use super::{NodeContext, NodeLifecycle, PodId, lifecycle, pods};
 use crate::Map;
+use crate::model::Digester;
 use crate::object::{ConditionStatus, Names, Time};
 use crate::queue::{QueueConfig, WorkQueue};
-use crate::sim::Digester;
 use alloc::vec::Vec;
 
 /// The queue of pods that were bound to a node (NL-18). It never forgets how often a pod failed.

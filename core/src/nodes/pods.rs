@@ -1,8 +1,8 @@
 use super::lifecycle::node_of;
 use super::{NodeContext, PodId, taints};
 use crate::apiserver::Verb;
+use crate::model::EventReason;
 use crate::object::{ConditionStatus, Facts, Name, Object, PodCondition, PodDetail, PodFacts};
-use crate::sim::EventReason;
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,7 +1,7 @@
 use super::Limiter;
 use crate::Map;
+use crate::model::Digester;
 use crate::object::{Duration, Name, Names, Time};
-use crate::sim::Digester;
 use alloc::vec::Vec;
 
 /// One entry of a zone's queue (RQ-1).

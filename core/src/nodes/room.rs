@@ -5,8 +5,8 @@ use super::{
 };
 use crate::apiserver::{ApiServer, Cluster, Request, Response, WatchEvent};
 use crate::informer::{Delivery, Informer, Informers};
+use crate::model::{Actor, Call, Config, Digester, Effect, Effects, InformerId, Rule, Watcher};
 use crate::object::{Duration, KindId, Name, Object, ObjectKey, Time};
-use crate::sim::{Actor, Call, Config, Digester, Effect, Effects, InformerId, Rule, Watcher};
 use alloc::boxed::Box;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;

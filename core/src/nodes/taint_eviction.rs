@@ -1,11 +1,11 @@
 use super::lifecycle::bring_forward;
 use super::{NodeContext, NodeEffect, NodeSwitches, comparing, taints, tolerated_for};
 use crate::apiserver::{Change, Cluster, DeleteOptions, Patch, PatchForm, Verb};
+use crate::model::{Digester, EventReason};
 use crate::object::{
     ConditionStatus, Duration, Facts, List, Name, Names, Object, ObjectKey, PodCondition, Taint, Time,
     Toleration,
 };
-use crate::sim::{Digester, EventReason};
 use crate::sorted::SortedMap;
 use crate::sorted::sort_by;
 use crate::{Map, Set};

@@ -1,8 +1,8 @@
 use super::NodeContext;
 use crate::apiserver::{Patch, PatchForm, Reason, Response, Verb};
 use crate::gc::Identity;
+use crate::model::{Effect, EventReason, EventRecord};
 use crate::object::{Facts, List, Name, NodeFacts, Object, ObjectKey, Taint, Time};
-use crate::sim::{Effect, EventReason, EventRecord};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

@@ -1,5 +1,5 @@
+use crate::model::Digester;
 use crate::object::{Duration, Time};
-use crate::sim::Digester;
 
 const NANOS_PER_SECOND: i64 = 1_000_000_000;
 

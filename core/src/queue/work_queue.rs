@@ -1,8 +1,8 @@
 use super::key::BitSet;
 use super::{QueueKey, TokenBucket};
 use crate::Map;
+use crate::model::Digester;
 use crate::object::{Duration, Time};
-use crate::sim::Digester;
 use crate::sorted::SortedMap;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;

@@ -5,25 +5,11 @@ use super::{
     Rule, Step, WorkerId, World,
 };
 use crate::apiserver::{Request, Response};
-use crate::gc::{GcContext, GraphChange};
-use crate::namespace::NamespaceContext;
+use crate::gc::GraphChange;
 use crate::nodes::NodeEffect;
 use crate::object::{Duration, Name, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
-
-/// The controllers' view of a world while they run: everything but themselves.
-macro_rules! gc_context {
-    ($world:expr, $fx:expr) => {
-        GcContext {
-            cluster: &$world.cluster,
-            now: $world.now,
-            fx: $fx,
-            mapper: $world.discovering.mapper(),
-            monitors: &$world.informers,
-        }
-    };
-}
 
 impl World {
     /// Takes one step. The answer is the step with its effects; a world that rejects an action is unchanged.
@@ -113,7 +99,7 @@ impl World {
         for entered in self.informers.take_in(informer, self.now) {
             count += 1;
             if informer.watcher == Watcher::Workloads {
-                self.workloads.store(entered);
+                self.controllers.workloads.store(entered);
             }
         }
         if count > 1 {
@@ -129,24 +115,10 @@ impl World {
             change: delivery.change,
             object: delivery.object.clone(),
         });
-        match informer.watcher {
-            Watcher::Workloads => self.show_to_workloads(delivery, relisted, fx),
-            Watcher::GarbageCollector => self.gc.observe(delivery.change, delivery.old, delivery.object),
-            Watcher::NamespaceController => {
-                let mut cx = NamespaceContext {
-                    cluster: &self.cluster,
-                    now: self.now,
-                    fx,
-                };
-                self.namespaces
-                    .observe(delivery.change, &delivery.object, &mut cx);
-            }
-            Watcher::NodeLifecycle | Watcher::TaintEviction => {
-                if let Some(nodes) = &mut self.nodes {
-                    nodes.observe(&self.cluster, informer, &delivery);
-                }
-            }
-        }
+        let (controllers, mut cx) = self.split(fx);
+        controllers
+            .watching(informer.watcher)
+            .on_delivery(informer, delivery, relisted, &mut cx);
         Ok(())
     }
 
@@ -163,18 +135,19 @@ impl World {
     }
 
     fn graph_step(&mut self, fx: &mut Effects) -> Result<(), Rejected> {
-        if self.gc.graph_changes_len() == 0 {
+        if self.controllers.gc.graph_changes_len() == 0 {
             return Err(Rejected::NoGraphChange);
         }
         // What an attempt found out is no news to other attempts: dependents that call an absent owner by two names have
         // them looked up in turns for ever (GC-25).
         if !matches!(
-            self.gc.graph_changes().next(),
+            self.controllers.gc.graph_changes().next(),
             Some(GraphChange::VirtualDelete(_))
         ) {
             self.news();
         }
-        self.gc.graph_step(&mut gc_context!(self, fx));
+        let (controllers, mut cx) = self.split(fx);
+        controllers.gc.graph_step(&mut (&mut cx).into());
         Ok(())
     }
 
@@ -196,25 +169,14 @@ impl World {
         if !self.can_take(worker.queue) {
             return Err(Rejected::QueueEmpty);
         }
-        let item = self.head(worker.queue).ok_or(Rejected::QueueEmpty)?;
+        let item = self
+            .controllers
+            .serving(worker.queue)
+            .peek(worker.queue)
+            .ok_or(Rejected::QueueEmpty)?;
         let began = (item, self.tried(&item), self.changes);
-        match worker.queue {
-            QueueName::GraphChanges => return Err(Rejected::NoSuchWorker),
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => {
-                self.gc.take(worker, &mut gc_context!(self, fx));
-            }
-            QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                self.take_workload(worker, fx)
-            }
-            QueueName::Namespace => {
-                let mut cx = NamespaceContext {
-                    cluster: &self.cluster,
-                    now: self.now,
-                    fx,
-                };
-                self.namespaces.take(worker, &mut cx);
-            }
-        }
+        let (controllers, mut cx) = self.split(fx);
+        controllers.serving_mut(worker.queue).start(worker, &mut cx);
         if self.request(worker).is_some() {
             self.throttle.claim(worker, self.now, fx);
         }
@@ -228,7 +190,7 @@ impl World {
             return;
         }
         let (item, tried, changes) = began;
-        if self.changes == changes && !self.namespaces.depends_on_time(&item) {
+        if self.changes == changes && !self.controllers.serving(worker.queue).is_time_dependent(&item) {
             self.fruitless.insert(tried);
         }
     }
@@ -259,7 +221,7 @@ impl World {
         fx: &mut Effects,
     ) -> Result<(), Rejected> {
         let request = self.request(worker).cloned().ok_or(Rejected::NoCall)?;
-        let by = actor_of(worker);
+        let by = self.controllers.serving(worker.queue).actor(worker.queue);
         self.throttle.sent(worker);
         let response = match answer {
             None => self.call(by, request, fx),
@@ -276,23 +238,10 @@ impl World {
                 response
             }
         };
-        match worker.queue {
-            QueueName::GraphChanges => return Err(Rejected::NoSuchWorker),
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => {
-                self.gc.answer(worker, &response, &mut gc_context!(self, fx));
-            }
-            QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                self.answer_workload(worker, &response, fx)
-            }
-            QueueName::Namespace => {
-                let mut cx = NamespaceContext {
-                    cluster: &self.cluster,
-                    now: self.now,
-                    fx,
-                };
-                self.namespaces.answer(worker, &response, &mut cx);
-            }
-        }
+        let (controllers, mut cx) = self.split(fx);
+        controllers
+            .serving_mut(worker.queue)
+            .resume(worker, &response, &mut cx);
         if self.request(worker).is_some() {
             self.throttle.claim(worker, self.now, fx);
         }
@@ -313,7 +262,7 @@ impl World {
                 spent = spent.max(until - self.now);
             }
             // Calls that are made at once take the time of one.
-            if self.workloads.begins_round(worker) {
+            if !self.controllers.serving(worker.queue).is_batched(worker) {
                 spent = Duration(spent.0.saturating_add(self.config.api_latency.0));
             }
             self.worker_call(worker, None, fx)?;
@@ -326,13 +275,18 @@ impl World {
     }
 
     fn wake(&mut self, agent: Agent, fx: &mut Effects) -> Result<(), Rejected> {
-        if !self.agents.ready(self.now).any(|ready| ready == agent) {
+        if !self
+            .controllers
+            .agents
+            .ready(self.now)
+            .any(|ready| ready == agent)
+        {
             return Err(Rejected::AgentIdle);
         }
         if let Agent::Kubelet(pod) = agent
             && let Some(node) = self.silent_kubelet(&pod)
         {
-            self.agents.hold(agent, node);
+            self.controllers.agents.hold(agent, node);
             fx.push(|| Effect::Nodes {
                 effect: NodeEffect::KubeletSilent {
                     node,
@@ -350,10 +304,10 @@ impl World {
             Agent::PodStart(_) => Actor::Kubelet,
         };
         // The agents are taken out while one of them acts, because its requests are shown to all of them.
-        let mut agents = core::mem::take(&mut self.agents);
+        let mut agents = core::mem::take(&mut self.controllers.agents);
         let cluster = self.cluster.clone();
         let mut written = Vec::new();
-        let (nodes, config) = (self.nodes.as_deref(), &*self.config);
+        let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
         let is_silent = |node: Name| super::nodes::is_silent(nodes, config, node);
         agents.wake(&cluster, agent, self.now, &is_silent, &mut |request| {
             let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
@@ -368,7 +322,7 @@ impl World {
             });
             response
         });
-        self.agents = agents;
+        self.controllers.agents = agents;
         self.publish_events(&written);
         Ok(())
     }
@@ -379,98 +333,31 @@ impl World {
         self.now = to;
         fx.push(|| Effect::ClockMoved { to });
         self.busy.retain(|_, until| *until > to);
-        self.gc.advance(&mut gc_context!(self, fx));
-        self.advance_workloads(fx);
-        self.namespaces.advance(&mut NamespaceContext {
-            cluster: &self.cluster,
-            now: self.now,
-            fx,
-        });
+        self.each(fx, |one, cx| one.on_clock(cx));
     }
 
     pub(super) fn request(&self, worker: WorkerId) -> Option<&Request> {
-        match worker.queue {
-            QueueName::GraphChanges => None,
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => self.gc.request(worker),
-            QueueName::Namespace => self.namespaces.request(worker),
-            QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                self.workloads.request(worker)
-            }
+        if worker.queue == QueueName::GraphChanges {
+            return None;
         }
+        self.controllers.serving(worker.queue).pending(worker)
     }
 
     pub(super) fn wait_of(&self, worker: WorkerId) -> Option<Time> {
-        match worker.queue {
-            QueueName::GraphChanges
-            | QueueName::Namespace
-            | QueueName::ReplicaSet
-            | QueueName::Deployment
-            | QueueName::StatefulSet
-            | QueueName::DaemonSet => None,
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => {
-                self.gc.wait(worker).max(self.throttle.waits_until(worker))
-            }
-        }
+        self.controllers
+            .serving(worker.queue)
+            .backoff(worker)
+            .max(self.throttle.waits_until(worker))
     }
 
     pub(super) fn can_take(&self, queue: QueueName) -> bool {
-        match queue {
-            QueueName::GraphChanges => false,
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => {
-                self.discovering.workers_may_run(self.now) && self.gc.can_take(queue)
-            }
-            QueueName::Namespace => self.namespaces.can_take(),
-            QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                self.workloads.can_take(queue)
-            }
-        }
-    }
-
-    fn head(&self, queue: QueueName) -> Option<Item> {
-        match queue {
-            QueueName::GraphChanges => None,
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => self.gc.head(queue),
-            QueueName::Namespace => self.namespaces.head(),
-            QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                self.workloads.head(queue)
-            }
-        }
+        let gated = matches!(queue, QueueName::AttemptToDelete | QueueName::AttemptToOrphan);
+        self.controllers.serving(queue).has_work(queue)
+            && (!gated || self.discovering.workers_may_run(self.now))
     }
 
     /// How many workers serve the queue.
     pub fn workers(&self, queue: QueueName) -> u32 {
-        match queue {
-            QueueName::GraphChanges => 0,
-            QueueName::AttemptToDelete | QueueName::AttemptToOrphan => self.config.concurrent_gc_syncs,
-            QueueName::Namespace => self.config.concurrent_namespace_syncs,
-            QueueName::ReplicaSet if self.config.replica_set_controller => {
-                self.config.concurrent_replica_set_syncs
-            }
-            QueueName::Deployment if self.config.deployment_controller => {
-                self.config.concurrent_deployment_syncs
-            }
-            QueueName::StatefulSet if self.config.stateful_set_controller => {
-                self.config.concurrent_stateful_set_syncs
-            }
-            QueueName::DaemonSet if self.config.daemon_set_controller => {
-                self.config.concurrent_daemon_set_syncs
-            }
-            QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                0
-            }
-        }
-    }
-}
-
-fn actor_of(worker: WorkerId) -> Actor {
-    match worker.queue {
-        QueueName::Namespace => Actor::NamespaceController,
-        QueueName::ReplicaSet => Actor::ReplicaSetController,
-        QueueName::Deployment => Actor::DeploymentController,
-        QueueName::StatefulSet => Actor::StatefulSetController,
-        QueueName::DaemonSet => Actor::DaemonSetController,
-        QueueName::GraphChanges | QueueName::AttemptToDelete | QueueName::AttemptToOrphan => {
-            Actor::GarbageCollector
-        }
+        self.controllers.serving(queue).concurrency(queue, &self.config)
     }
 }

@@ -62,10 +62,10 @@ impl QueueName {
 impl World {
     /// The metrics at present; counters begin anew with a restart of the controllers.
     pub fn metrics(&self) -> Metrics {
-        let gc = &self.gc;
+        let gc = &self.controllers.gc;
         let running = crate::workloads::QUEUES
             .into_iter()
-            .filter(|queue| self.workloads.queue(*queue).is_some());
+            .filter(|queue| self.controllers.workloads.queue(*queue).is_some());
         let queues = [
             QueueName::GraphChanges,
             QueueName::AttemptToDelete,
@@ -96,20 +96,26 @@ impl World {
 
     fn queue_metrics(&self, queue: QueueName) -> QueueMetrics {
         let (depth, delayed, counts) = match queue {
-            QueueName::GraphChanges => (self.gc.graph_changes_len(), 0, self.gc.queue_counts(queue)),
+            QueueName::GraphChanges => (
+                self.controllers.gc.graph_changes_len(),
+                0,
+                self.controllers.gc.queue_counts(queue),
+            ),
             QueueName::AttemptToDelete | QueueName::AttemptToOrphan => {
                 let (depth, delayed) = self
+                    .controllers
                     .gc
                     .queue(queue)
                     .map_or((0, 0), |queue| (queue.listed().count(), queue.delayed().count()));
-                (depth, delayed, self.gc.queue_counts(queue))
+                (depth, delayed, self.controllers.gc.queue_counts(queue))
             }
             QueueName::Namespace => {
-                let queue = self.namespaces.queue();
+                let queue = self.controllers.namespaces.queue();
                 (queue.listed().count(), queue.delayed().count(), queue.counts())
             }
             QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
-                self.workloads
+                self.controllers
+                    .workloads
                     .queue(queue)
                     .map_or((0, 0, QueueCounts::default()), |queue| {
                         (queue.listed().count(), queue.delayed().count(), queue.counts())

@@ -1,15 +1,13 @@
 use super::{Action, Config, Effects, InformerId, Rejected, World};
-use crate::apiserver::WatchEvent;
 use crate::nodes::{NodeAction, NodeFault, Nodes, Surroundings, Written};
-use crate::object::{Name, ObjectKey, Time};
-use alloc::boxed::Box;
+use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
 
 /// The controllers of nodes in the world. Each of these does nothing where none is switched on.
 impl World {
     /// The controllers of nodes and the kubelets, where they are switched on.
     pub fn nodes(&self) -> Option<&Nodes> {
-        self.nodes.as_deref()
+        self.controllers.nodes.as_deref()
     }
 
     pub(super) fn node_action(&mut self, action: NodeAction, fx: &mut Effects) -> Result<(), Rejected> {
@@ -29,7 +27,7 @@ impl World {
             .with_nodes(fx, |nodes, surroundings| nodes.fault(fault, surroundings))
             .ok_or(Rejected::NodesIdle)?;
         for node in came_up {
-            self.agents.release(node, self.now);
+            self.controllers.agents.release(node, self.now);
         }
         Ok(())
     }
@@ -39,7 +37,7 @@ impl World {
         fx: &mut Effects,
         run: impl FnOnce(&mut Nodes, &mut Surroundings<'_>) -> T,
     ) -> Option<T> {
-        let nodes = self.nodes.as_mut()?;
+        let nodes = self.controllers.nodes.as_mut()?;
         Some(run(
             nodes,
             &mut Surroundings {
@@ -65,38 +63,23 @@ impl World {
         }
     }
 
-    pub(super) fn start_node_informers(&mut self) {
-        let nodes = self.nodes.as_deref();
-        let watches = nodes.map(Nodes::watches).unwrap_or_default();
-        let stalled: Vec<InformerId> = nodes.map(|nodes| nodes.stalled().collect()).unwrap_or_default();
-        for id in watches {
-            self.informers.start(id, false);
-        }
-        for id in stalled {
+    pub(super) fn hold_stalled_informers(&mut self) {
+        for id in self.controllers.nodes.iter().flat_map(|nodes| nodes.stalled()) {
             self.informers.hold(id, true);
-        }
-    }
-
-    pub(super) fn restart_nodes(&mut self) {
-        if let Some(nodes) = &mut self.nodes {
-            nodes.restart(self.now);
-        }
-    }
-
-    pub(super) fn nodes_follow(&mut self, event: &WatchEvent, found: bool) {
-        if let Some(nodes) = &mut self.nodes {
-            nodes.follow(&self.cluster, event, self.now, found);
         }
     }
 
     /// Whether nothing comes from the kubelet of this node, and nobody stops its pods.
     pub fn is_silent(&self, node: Name) -> bool {
-        is_silent(self.nodes.as_deref(), &self.config, node)
+        is_silent(self.controllers.nodes.as_deref(), &self.config, node)
     }
 
     /// The node whose kubelet would have to stop this pod, and does not answer.
     pub(super) fn silent_kubelet(&self, pod: &ObjectKey) -> Option<Name> {
-        self.nodes.as_ref()?.silent_kubelet(self.api.get(pod)?)
+        self.controllers
+            .nodes
+            .as_ref()?
+            .silent_kubelet(self.api.get(pod)?)
     }
 
     /// Delivers what is next on its way to this informer; the caches of the nodes' controllers get everything that has
@@ -109,19 +92,10 @@ impl World {
         }
     }
 
-    pub(super) fn next_of_nodes(&self) -> Option<Action> {
-        self.nodes.as_ref()?.next_now(self.now).map(Action::Nodes)
-    }
-
-    pub(super) fn ready_of_nodes(&self) -> impl Iterator<Item = Action> {
-        let ready = self.nodes.iter().flat_map(|nodes| nodes.ready(self.now));
-        ready.map(Action::Nodes)
-    }
-
     /// The alternatives to the fixed orders of the nodes' controllers (spec nodes, section 8): which thing comes first, and
     /// one event alone where several have reached a cache of theirs (ND-6).
     pub(super) fn choices_of_nodes(&self) -> Vec<Action> {
-        let Some(nodes) = &self.nodes else {
+        let Some(nodes) = &self.controllers.nodes else {
             return Vec::new();
         };
         let several = |id: &InformerId| {
@@ -136,18 +110,6 @@ impl World {
             .map(Action::Deliver);
         let choices = nodes.choices(&self.cluster, &self.informers, self.now);
         events.chain(choices.into_iter().map(Action::Nodes)).collect()
-    }
-
-    pub(super) fn nodes_due_after(&self, now: Time) -> Option<Time> {
-        self.nodes.as_ref()?.next_due_after(now)
-    }
-
-    pub(super) fn nodes_are_at_rest(&self) -> bool {
-        self.nodes.as_ref().is_none_or(|nodes| nodes.is_at_rest(self.now))
-    }
-
-    pub(super) fn new_nodes(&self) -> Option<Box<Nodes>> {
-        Nodes::new(&self.config, &self.cluster, self.now)
     }
 }
 

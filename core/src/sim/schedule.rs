@@ -1,4 +1,4 @@
-use super::{Action, QueueName, Random, WorkerId, World};
+use super::{Action, DueReason, Item, QueueName, Random, WorkerId, World};
 use crate::object::Time;
 use alloc::vec::Vec;
 
@@ -11,31 +11,6 @@ pub enum Schedule {
     Random,
     /// The user picks each step.
     Manual,
-}
-
-/// Why the clock moves.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum DueReason {
-    /// A watch event arrives.
-    WatchEvent,
-    /// A delayed item of the collector becomes due.
-    Collector,
-    /// A delayed namespace becomes due.
-    Namespace,
-    /// A delayed ReplicaSet or Deployment becomes due.
-    Workloads,
-    /// A kubelet or another agent acts.
-    Agent,
-    /// A worker comes free.
-    Worker,
-    /// The collector's workers start though not every monitor has synced (GC-73).
-    StartGate,
-    /// The collector looks at discovery, where there is anything new to find (GC-71).
-    Discovery,
-    /// A call of the collector no longer has to wait for the client's rate limit (C-15).
-    Client,
-    /// Something of the nodes' controllers or kubelets is due.
-    Nodes,
 }
 
 /// The order in which a fair schedule serves the queues.
@@ -59,7 +34,7 @@ impl World {
             .ready(self.now)
             .map(|id| self.delivery(id))
             .collect();
-        if self.gc.graph_changes_len() > 0 {
+        if self.controllers.gc.graph_changes_len() > 0 {
             actions.push(Action::Graph);
         }
         if self.can_discover() {
@@ -75,8 +50,9 @@ impl World {
                 actions.push(Action::Take(worker));
             }
         }
-        actions.extend(self.ready_of_nodes());
-        actions.extend(self.agents.ready(self.now).map(Action::Wake));
+        for controller in self.controllers.all() {
+            actions.append(&mut controller.actions(self.now, usize::MAX));
+        }
         if self.next_due().is_some() {
             actions.push(Action::Advance);
         }
@@ -98,7 +74,7 @@ impl World {
     pub fn next_of_start(&self) -> Option<Action> {
         match self.informers.next() {
             Some((due, informer)) if due <= self.now => Some(self.delivery(informer)),
-            _ => (self.gc.graph_changes_len() > 0).then_some(Action::Graph),
+            _ => (self.controllers.gc.graph_changes_len() > 0).then_some(Action::Graph),
         }
     }
 
@@ -115,7 +91,7 @@ impl World {
         {
             return Some(self.delivery(informer));
         }
-        if self.gc.graph_changes_len() > 0 {
+        if self.controllers.gc.graph_changes_len() > 0 {
             return Some(Action::Graph);
         }
         if self.can_discover() {
@@ -129,8 +105,10 @@ impl World {
                 return Some(Action::Attempt(worker));
             }
         }
-        self.next_of_nodes()
-            .or_else(|| self.agents.ready(self.now).next().map(Action::Wake))
+        self.controllers
+            .all()
+            .iter()
+            .find_map(|one| one.actions(self.now, 1).pop())
     }
 
     fn next_random(&self) -> Option<Action> {
@@ -160,12 +138,10 @@ impl World {
 
     /// The workers of the queue that have a call to make now, the first one first.
     fn callers(&self, queue: QueueName) -> impl Iterator<Item = WorkerId> {
-        let idle = queue == QueueName::Namespace && !self.namespaces.is_at_work();
-        let workers = if idle { 0 } else { self.workers(queue) };
-        (0..workers)
-            .map(move |number| WorkerId { queue, number })
-            // Most workers have none, and are passed over before anything else is asked of them.
-            .filter(|worker| self.request(*worker).is_some())
+        self.under_way
+            .range_from(&WorkerId { queue, number: 0 })
+            .map(|(worker, _)| *worker)
+            .take_while(move |worker| worker.queue == queue)
             .filter(|worker| self.wait_of(*worker).is_none_or(|until| until <= self.now))
     }
 
@@ -184,19 +160,19 @@ impl World {
 
     /// The next thing that becomes due after now, and why.
     pub fn next_due_with_reason(&self) -> Option<(Time, DueReason)> {
-        let later = |due: Option<Time>| due.filter(|due| *due > self.now);
         [
             (self.informers.next_due_after(self.now), DueReason::WatchEvent),
-            (later(self.gc.next_due()), DueReason::Collector),
-            (later(self.namespaces.next_due()), DueReason::Namespace),
-            (later(self.workloads.next_due()), DueReason::Workloads),
-            (self.agents.next_due_after(self.now), DueReason::Agent),
             (self.next_free_worker(), DueReason::Worker),
             (self.throttle.next_after(self.now), DueReason::Client),
-            (self.nodes_due_after(self.now), DueReason::Nodes),
         ]
         .into_iter()
         .filter_map(|(due, reason)| due.map(|due| (due, reason)))
+        .chain(
+            self.controllers
+                .all()
+                .iter()
+                .filter_map(|one| one.deadline(self.now)),
+        )
         .chain(self.discovery_due())
         .min()
     }
@@ -218,36 +194,28 @@ impl World {
     /// Whether nothing will ever change: nothing is under way, nobody waits for a time, and everything that is still
     /// put off was attempted in vain since the last change.
     pub fn is_at_rest(&self) -> bool {
-        self.informers.next().is_none()
-            && self.gc.graph_changes_len() == 0
-            && SERVED.iter().all(|&queue| !self.can_take(queue))
-            && !self.is_at_work()
+        let futile = |item: &Item| self.fruitless.contains(&self.tried(item));
+        self.is_settled()
             && !self.awaits_discovery()
-            && self.agents.next().is_none()
-            && self.nodes_are_at_rest()
             && self
-                .gc
-                .delayed_items()
-                .all(|item| self.fruitless.contains(&self.tried(&item)))
-            && self
-                .namespaces
-                .delayed_items()
-                .all(|item| self.fruitless.contains(&self.tried(&item)))
-            && self.workloads_rest()
+                .controllers
+                .all()
+                .iter()
+                .all(|one| one.is_quiescent(self.now, &futile))
     }
 
     /// Whether the controllers have worked off what they found at their start, or what happened last: nothing is on its
     /// way to them and nothing waits for a worker. What they have put off, and what waits for its time, may still come.
     pub fn is_settled(&self) -> bool {
         self.informers.next().is_none()
-            && self.gc.graph_changes_len() == 0
+            && self.controllers.gc.graph_changes_len() == 0
             && SERVED.iter().all(|&queue| !self.can_take(queue))
             && !self.is_at_work()
     }
 
     /// Whether a worker has a call to make.
     fn is_at_work(&self) -> bool {
-        self.gc.is_at_work() || self.namespaces.is_at_work()
+        self.controllers.gc.is_at_work() || self.controllers.namespaces.is_at_work()
     }
 
     /// Takes steps of `schedule` until the cluster is at rest, `until` has come, or `max_steps` were taken. Returns

@@ -1,16 +1,15 @@
 use super::Item;
-use super::{Config, Digester, Discovering, Effects, InformerId, QueueName, Throttle, Watcher, WorkerId};
+use super::{Config, Digester, Discovering, Effects, QueueName, Throttle, WorkerId};
 use crate::Set;
 use crate::agents::Agents;
 use crate::apiserver::{ApiServer, Change, Cluster, WatchEvent};
+use crate::controllers::{Context, Controller, Manager};
 use crate::gc::{GarbageCollector, Identity, Node};
 use crate::informer::{Informers, Intake};
 use crate::namespace::NamespaceController;
-use crate::nodes::Nodes;
 use crate::object::{KindId, Name, Object, Time};
 use crate::sorted::{SortedMap, SortedSet};
 use crate::workloads::Workloads;
-use alloc::boxed::Box;
 use alloc::sync::Arc;
 
 /// The simulated cluster: an API server, the controllers that are switched on, their informers, and the time.
@@ -23,18 +22,13 @@ pub struct World {
     pub(super) now: Time,
     pub(super) api: ApiServer,
     pub(super) informers: Informers,
-    pub(super) gc: GarbageCollector,
+    pub(super) controllers: Manager,
     /// What the collector knows of discovery, and what holds its workers back at its start.
     pub(super) discovering: Discovering,
     /// The kinds whose monitors fail.
     pub(super) failing_monitors: SortedSet<KindId>,
     /// The collector's client.
     pub(super) throttle: Throttle,
-    pub(super) namespaces: NamespaceController,
-    pub(super) agents: Agents,
-    pub(super) workloads: Workloads,
-    /// The controllers of nodes, where they are switched on.
-    pub(super) nodes: Option<Box<Nodes>>,
     /// From which random schedules are drawn.
     pub(super) seed: u64,
     pub(super) steps: u64,
@@ -68,22 +62,18 @@ impl World {
             ..cluster
         };
         let mut cluster = cluster;
-        let workloads = Workloads::new(&config, &mut cluster);
+        let controllers = Manager::new(&config, &mut cluster);
         let switches = config.switches();
         let mut world = World {
-            workloads,
-            gc: GarbageCollector::new(&config),
+            controllers,
             discovering: Discovering::new(&cluster, switches, Time::START),
             failing_monitors: config.unsynced_monitors.iter().copied().collect(),
             throttle: Throttle::new(&config),
-            namespaces: NamespaceController::new(&config),
             config: Arc::new(config),
             cluster,
             now: Time::START,
             api: ApiServer::default(),
             informers: Informers::new(Intake::new(switches)),
-            agents: Agents::default(),
-            nodes: None,
             seed,
             steps: 0,
             busy: SortedMap::new(),
@@ -92,8 +82,7 @@ impl World {
             under_way: SortedMap::new(),
             last_write: Time::START,
         };
-        world.nodes = world.new_nodes();
-        world.api.tolerations_defaulted = world.nodes.is_some();
+        world.api.tolerations_defaulted = world.controllers.nodes.is_some();
         world.start_controllers(&mut Effects::off());
         world
     }
@@ -108,9 +97,7 @@ impl World {
                 object,
                 at: self.now,
             };
-            self.agents
-                .observe(&self.cluster, &self.config, &event, self.now, true);
-            self.nodes_follow(&event, true);
+            self.announce(&event, true);
             self.informers.list(&event, self.now);
         }
         self.workloads_listed();
@@ -123,16 +110,40 @@ impl World {
 
     fn start_controllers(&mut self, fx: &mut Effects) {
         self.start_monitors(fx);
-        self.start_workload_informers();
-        let namespace = self.cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE);
-        if let Some(kind) = namespace.filter(|_| self.config.namespace_controller) {
-            let id = InformerId {
-                watcher: Watcher::NamespaceController,
-                kind,
-            };
+        let informers = self
+            .controllers
+            .all()
+            .map(|one| one.informers(&self.cluster, &self.config));
+        for id in informers.into_iter().flatten() {
             self.start_informer(id, None);
         }
-        self.start_node_informers();
+        self.prepare_workloads();
+        self.hold_stalled_informers();
+    }
+
+    /// The controllers, and their view of the rest of the world.
+    pub(super) fn split<'a>(&'a mut self, fx: &'a mut Effects) -> (&'a mut Manager, Context<'a>) {
+        let cx = Context {
+            cluster: &mut self.cluster,
+            config: &self.config,
+            now: self.now,
+            fx,
+            mapper: self.discovering.mapper(),
+            informers: &self.informers,
+        };
+        (&mut self.controllers, cx)
+    }
+
+    /// Calls `hook` for each controller, in order.
+    pub(super) fn each(&mut self, fx: &mut Effects, hook: impl Fn(&mut dyn Controller, &mut Context<'_>)) {
+        let (controllers, mut cx) = self.split(fx);
+        for controller in controllers.all_mut() {
+            hook(controller, &mut cx);
+        }
+    }
+
+    fn announce(&mut self, event: &WatchEvent, loaded: bool) {
+        self.each(&mut Effects::off(), |one, cx| one.on_write(event, loaded, cx));
     }
 
     /// Virtual time.
@@ -177,17 +188,17 @@ impl World {
 
     /// The garbage collector.
     pub fn gc(&self) -> &GarbageCollector {
-        &self.gc
+        &self.controllers.gc
     }
 
     /// The garbage collector, for a replay that takes over an order which is free.
     pub fn gc_mut(&mut self) -> &mut GarbageCollector {
-        &mut self.gc
+        &mut self.controllers.gc
     }
 
     /// The namespace controller.
     pub fn namespaces(&self) -> &NamespaceController {
-        &self.namespaces
+        &self.controllers.namespaces
     }
 
     /// What the collector knows of discovery.
@@ -202,12 +213,12 @@ impl World {
 
     /// The controllers of workloads.
     pub fn workloads(&self) -> &Workloads {
-        &self.workloads
+        &self.controllers.workloads
     }
 
     /// Kubelets and others that wait for their time.
     pub fn agents(&self) -> &Agents {
-        &self.agents
+        &self.controllers.agents
     }
 
     /// Digest of the whole state: equal states give equal digests on every machine.
@@ -219,13 +230,13 @@ impl World {
             digester.object(&self.cluster, object);
         }
         self.informers.digest(&self.cluster, &mut digester);
-        self.gc.digest(&self.cluster, &mut digester);
+        self.controllers.gc.digest(&self.cluster, &mut digester);
         self.discovering.digest(&self.cluster, self.now, &mut digester);
         self.throttle.digest(&mut digester);
-        self.namespaces.digest(&self.cluster, &mut digester);
-        self.agents.digest(&self.cluster, &mut digester);
-        self.workloads.digest(&self.cluster, &mut digester);
-        if let Some(nodes) = &self.nodes {
+        self.controllers.namespaces.digest(&self.cluster, &mut digester);
+        self.controllers.agents.digest(&self.cluster, &mut digester);
+        self.controllers.workloads.digest(&self.cluster, &mut digester);
+        if let Some(nodes) = &self.controllers.nodes {
             nodes.digest(&self.cluster, &mut digester);
         }
         for (worker, until) in &self.busy {
@@ -238,15 +249,9 @@ impl World {
 
     /// Loses everything that the controllers know and starts them anew, with initial lists of what is stored.
     pub(super) fn restart_controllers(&mut self, fx: &mut Effects) {
-        self.informers.stop_all_of(Watcher::GarbageCollector);
-        self.informers.stop_all_of(Watcher::NamespaceController);
-        self.restart_workloads();
-        self.informers.stop_all_of(Watcher::NodeLifecycle);
-        self.informers.stop_all_of(Watcher::TaintEviction);
-        self.restart_nodes();
-        self.gc = GarbageCollector::new(&self.config);
+        self.informers.keep(|_| false);
+        self.each(fx, |one, cx| one.on_restart(cx));
         self.throttle = Throttle::new(&self.config);
-        self.namespaces = NamespaceController::new(&self.config);
         self.busy.clear();
         self.under_way.clear();
         self.news();
@@ -278,7 +283,12 @@ impl World {
         match *item {
             Item::Node { node, identity } => Tried::Node {
                 identity,
-                is_virtual: self.gc.graph().get(node).is_some_and(Node::is_virtual),
+                is_virtual: self
+                    .controllers
+                    .gc
+                    .graph()
+                    .get(node)
+                    .is_some_and(Node::is_virtual),
             },
             Item::GraphChange { identity, .. } => Tried::Node {
                 identity,
@@ -304,9 +314,7 @@ impl World {
         let arrives = self.now + self.config.watch_latency;
         for event in log {
             self.informers.send(event, arrives);
-            self.agents
-                .observe(&self.cluster, &self.config, event, arrives, false);
-            self.nodes_follow(event, false);
+            self.announce(event, false);
         }
     }
 

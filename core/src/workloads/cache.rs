@@ -1,7 +1,7 @@
 use super::controller_of;
 use crate::apiserver::Cluster;
+use crate::model::Digester;
 use crate::object::{LabelSelector, List, Name, Object};
-use crate::sim::Digester;
 use crate::sorted::{SortedMap, SortedSet};
 use alloc::sync::Arc;
 

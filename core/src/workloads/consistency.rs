@@ -1,7 +1,7 @@
 use super::{Stale, WorkloadCache};
+use crate::model::Digester;
 use crate::object::Names;
 use crate::object::{KindId, Name};
-use crate::sim::Digester;
 use crate::sorted::SortedMap;
 
 /// Versions that are no plain positive numbers cannot be compared (RS-30).

@@ -1,8 +1,8 @@
 use super::deployment::DeploymentEvent;
 use super::replica_set::PodEvent;
 use super::{Expected, PodKey, SyncError, Verdict};
+use crate::model::{Actor, QueueName, Rule};
 use crate::object::Name;
-use crate::sim::{Actor, QueueName, Rule};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -1,5 +1,5 @@
+use crate::model::Digester;
 use crate::object::{Duration, Name, Names, Time};
-use crate::sim::Digester;
 use crate::sorted::{SortedMap, SortedSet};
 
 /// How long unmet expectations hold a controller back (`ExpectationsTimeout`).

@@ -9,6 +9,7 @@ mod effect;
 mod error;
 mod expectations;
 pub mod history;
+mod interface;
 mod key;
 mod payload;
 mod ranking;

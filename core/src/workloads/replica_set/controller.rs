@@ -183,7 +183,7 @@ impl ReplicaSetController {
     }
 
     /// Adds the syncs under way to a digest.
-    pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::sim::Digester) {
+    pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::model::Digester) {
         for (&worker, attempt) in &self.attempts {
             digester.number(u64::from(worker));
             digester.name(names, attempt.view.key);

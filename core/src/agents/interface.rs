@@ -1,0 +1,29 @@
+use super::Agents;
+use crate::apiserver::WatchEvent;
+use crate::controllers::{Context, Controller};
+use crate::model::{Action, DueReason, Item};
+use crate::object::Time;
+use alloc::vec::Vec;
+
+impl Controller for Agents {
+    fn on_write(&mut self, event: &WatchEvent, loaded: bool, cx: &mut Context<'_>) {
+        let arrives = if loaded {
+            cx.now
+        } else {
+            cx.now + cx.config.watch_latency
+        };
+        self.observe(cx.cluster, cx.config, event, arrives, loaded);
+    }
+
+    fn actions(&self, now: Time, limit: usize) -> Vec<Action> {
+        self.ready(now).take(limit).map(Action::Wake).collect()
+    }
+
+    fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {
+        Some((self.next_due_after(now)?, DueReason::Agent))
+    }
+
+    fn is_quiescent(&self, _: Time, _: &dyn Fn(&Item) -> bool) -> bool {
+        self.next().is_none()
+    }
+}

@@ -1,0 +1,87 @@
+use crate::apiserver::{Cluster, Request, Response, WatchEvent};
+use crate::gc::RestMapper;
+use crate::informer::{Delivery, Informers};
+use crate::model::{Action, Actor, Config, DueReason, Effects, InformerId, Item, QueueName, WorkerId};
+use crate::object::Time;
+use alloc::vec::Vec;
+
+/// The parts of the world that a controller can access. Storage is not one of them.
+pub(crate) struct Context<'a> {
+    pub(crate) cluster: &'a mut Cluster,
+    pub(crate) config: &'a Config,
+    pub(crate) now: Time,
+    pub(crate) fx: &'a mut Effects,
+    pub(crate) mapper: &'a RestMapper,
+    pub(crate) informers: &'a Informers,
+}
+
+/// A state machine that the world drives with watch events and time.
+pub(crate) trait Controller {
+    /// The informers to start with the controller.
+    fn informers(&self, _cluster: &Cluster, _config: &Config) -> Vec<InformerId> {
+        Vec::new()
+    }
+
+    /// Handles an event from one of the controller's informers. `relisted` means that a relist produced it.
+    fn on_delivery(&mut self, _id: InformerId, _delivery: Delivery, _relisted: bool, _cx: &mut Context<'_>) {}
+
+    /// Handles a write, for controllers whose watches are not simulated as separate steps. `loaded` means that the
+    /// object is part of the initial state.
+    fn on_write(&mut self, _event: &WatchEvent, _loaded: bool, _cx: &mut Context<'_>) {}
+
+    /// Moves delayed items that are due into their queues.
+    fn on_clock(&mut self, _cx: &mut Context<'_>) {}
+
+    /// Discards the state that a restart of the controller manager loses.
+    fn on_restart(&mut self, _cx: &mut Context<'_>) {}
+
+    /// Up to `limit` timer-driven actions that are possible now, in the order of a fair schedule.
+    fn actions(&self, _now: Time, _limit: usize) -> Vec<Action> {
+        Vec::new()
+    }
+
+    /// The next time after `now` at which the controller has work.
+    fn deadline(&self, now: Time) -> Option<(Time, DueReason)>;
+
+    /// Whether no timer or retry can change anything. `futile` is true for items tried since the last change.
+    fn is_quiescent(&self, now: Time, futile: &dyn Fn(&Item) -> bool) -> bool;
+}
+
+/// A controller whose syncs can be interleaved call by call. The world's worker pool serves its queues.
+pub(crate) trait Workers: Controller {
+    /// The identity under which the queue's workers make requests.
+    fn actor(&self, queue: QueueName) -> Actor;
+
+    /// The number of workers of the queue.
+    fn concurrency(&self, queue: QueueName, config: &Config) -> u32;
+
+    /// Whether a worker can take an item.
+    fn has_work(&self, queue: QueueName) -> bool;
+
+    /// The item at the head of the queue.
+    fn peek(&self, queue: QueueName) -> Option<Item>;
+
+    /// Takes the head of the queue and runs until the first request.
+    fn start(&mut self, worker: WorkerId, cx: &mut Context<'_>);
+
+    /// The request that the worker makes next.
+    fn pending(&self, worker: WorkerId) -> Option<&Request>;
+
+    /// Passes the response to the worker, which runs until its next request.
+    fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>);
+
+    /// The end of the worker's back-off within a sync.
+    fn backoff(&self, _worker: WorkerId) -> Option<Time> {
+        None
+    }
+
+    /// Whether the pending request is sent together with the previous one, and so adds no latency.
+    fn is_batched(&self, _worker: WorkerId) -> bool {
+        false
+    }
+
+    /// Whether a retry can have a different result when only time has passed.
+    fn is_time_dependent(&self, _item: &Item) -> bool {
+        false
+    }
+}

@@ -1,0 +1,79 @@
+use super::{Controller, Workers};
+use crate::agents::Agents;
+use crate::apiserver::Cluster;
+use crate::gc::GarbageCollector;
+use crate::model::{Config, QueueName, Watcher};
+use crate::namespace::NamespaceController;
+use crate::nodes::Nodes;
+use crate::object::Time;
+use crate::workloads::Workloads;
+use alloc::boxed::Box;
+
+/// Owns the controllers of a world and routes queues and informers to them.
+///
+/// The order of [`Manager::all`] determines the order of steps, which saved links depend on: append only.
+#[derive(Clone, Debug)]
+pub(crate) struct Manager {
+    pub(crate) gc: GarbageCollector,
+    pub(crate) workloads: Workloads,
+    pub(crate) namespaces: NamespaceController,
+    pub(crate) nodes: Option<Box<Nodes>>,
+    pub(crate) agents: Agents,
+}
+
+impl Manager {
+    pub(crate) fn new(config: &Config, cluster: &mut Cluster) -> Self {
+        Manager {
+            gc: GarbageCollector::new(config),
+            workloads: Workloads::new(config, cluster),
+            namespaces: NamespaceController::new(config),
+            nodes: Nodes::new(config, cluster, Time::START),
+            agents: Agents::default(),
+        }
+    }
+
+    pub(crate) fn all(&self) -> [&dyn Controller; 5] {
+        [
+            &self.gc,
+            &self.workloads,
+            &self.namespaces,
+            &self.nodes,
+            &self.agents,
+        ]
+    }
+
+    pub(crate) fn all_mut(&mut self) -> [&mut dyn Controller; 5] {
+        [
+            &mut self.gc,
+            &mut self.workloads,
+            &mut self.namespaces,
+            &mut self.nodes,
+            &mut self.agents,
+        ]
+    }
+
+    pub(crate) fn watching(&mut self, watcher: Watcher) -> &mut dyn Controller {
+        match watcher {
+            Watcher::GarbageCollector => &mut self.gc,
+            Watcher::NamespaceController => &mut self.namespaces,
+            Watcher::Workloads => &mut self.workloads,
+            Watcher::NodeLifecycle | Watcher::TaintEviction => &mut self.nodes,
+        }
+    }
+
+    pub(crate) fn serving(&self, queue: QueueName) -> &dyn Workers {
+        match queue {
+            QueueName::GraphChanges | QueueName::AttemptToDelete | QueueName::AttemptToOrphan => &self.gc,
+            QueueName::Namespace => &self.namespaces,
+            _ => &self.workloads,
+        }
+    }
+
+    pub(crate) fn serving_mut(&mut self, queue: QueueName) -> &mut dyn Workers {
+        match queue {
+            QueueName::GraphChanges | QueueName::AttemptToDelete | QueueName::AttemptToOrphan => &mut self.gc,
+            QueueName::Namespace => &mut self.namespaces,
+            _ => &mut self.workloads,
+        }
+    }
+}

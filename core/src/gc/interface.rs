@@ -1,0 +1,78 @@
+use super::{GarbageCollector, GcContext};
+use crate::apiserver::{Request, Response};
+use crate::controllers::{Context, Controller, Workers};
+use crate::informer::Delivery;
+use crate::model::{Actor, Config, DueReason, InformerId, Item, QueueName, WorkerId};
+use crate::object::Time;
+
+impl<'a> From<&'a mut Context<'_>> for GcContext<'a> {
+    fn from(cx: &'a mut Context<'_>) -> Self {
+        GcContext {
+            cluster: cx.cluster,
+            now: cx.now,
+            fx: cx.fx,
+            mapper: cx.mapper,
+            monitors: cx.informers,
+        }
+    }
+}
+
+impl Controller for GarbageCollector {
+    fn on_delivery(&mut self, _: InformerId, delivery: Delivery, _: bool, _: &mut Context<'_>) {
+        self.observe(delivery.change, delivery.old, delivery.object);
+    }
+
+    fn on_clock(&mut self, cx: &mut Context<'_>) {
+        self.advance(&mut cx.into());
+    }
+
+    fn on_restart(&mut self, cx: &mut Context<'_>) {
+        *self = Self::new(cx.config);
+    }
+
+    fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {
+        Some((self.next_due().filter(|due| *due > now)?, DueReason::Collector))
+    }
+
+    fn is_quiescent(&self, _: Time, futile: &dyn Fn(&Item) -> bool) -> bool {
+        self.delayed_items().all(|item| futile(&item))
+    }
+}
+
+impl Workers for GarbageCollector {
+    fn actor(&self, _: QueueName) -> Actor {
+        Actor::GarbageCollector
+    }
+
+    fn concurrency(&self, queue: QueueName, config: &Config) -> u32 {
+        if queue == QueueName::GraphChanges {
+            0
+        } else {
+            config.concurrent_gc_syncs
+        }
+    }
+
+    fn has_work(&self, queue: QueueName) -> bool {
+        self.can_take(queue)
+    }
+
+    fn peek(&self, queue: QueueName) -> Option<Item> {
+        self.head(queue)
+    }
+
+    fn start(&mut self, worker: WorkerId, cx: &mut Context<'_>) {
+        self.take(worker, &mut cx.into());
+    }
+
+    fn pending(&self, worker: WorkerId) -> Option<&Request> {
+        self.request(worker)
+    }
+
+    fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>) {
+        self.answer(worker, response, &mut cx.into());
+    }
+
+    fn backoff(&self, worker: WorkerId) -> Option<Time> {
+        self.wait(worker)
+    }
+}

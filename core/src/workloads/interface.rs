@@ -1,0 +1,96 @@
+use super::{WorkloadContext, Workloads};
+use crate::apiserver::{Cluster, Request, Response};
+use crate::controllers::{Context, Controller, Workers};
+use crate::informer::Delivery;
+use crate::model::{Actor, Config, DueReason, InformerId, Item, QueueName, Watcher, WorkerId};
+use crate::object::Time;
+use alloc::vec::Vec;
+
+impl<'a> From<&'a mut Context<'_>> for WorkloadContext<'a> {
+    fn from(cx: &'a mut Context<'_>) -> Self {
+        WorkloadContext {
+            cluster: cx.cluster,
+            now: cx.now,
+            fx: cx.fx,
+        }
+    }
+}
+
+impl Controller for Workloads {
+    fn informers(&self, _: &Cluster, _: &Config) -> Vec<InformerId> {
+        let watcher = Watcher::Workloads;
+        self.watched().map(|kind| InformerId { watcher, kind }).collect()
+    }
+
+    fn on_delivery(&mut self, _: InformerId, delivery: Delivery, relisted: bool, cx: &mut Context<'_>) {
+        self.observe(delivery, relisted, &mut cx.into());
+    }
+
+    fn on_clock(&mut self, cx: &mut Context<'_>) {
+        self.advance(&mut cx.into());
+    }
+
+    fn on_restart(&mut self, cx: &mut Context<'_>) {
+        *self = Self::new(cx.config, cx.cluster);
+    }
+
+    fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {
+        Some((self.next_due().filter(|due| *due > now)?, DueReason::Workloads))
+    }
+
+    fn is_quiescent(&self, _: Time, futile: &dyn Fn(&Item) -> bool) -> bool {
+        // A key that is delayed without a failure waits for a deadline, so time still changes it.
+        self.delayed().all(|(queue, delayed)| {
+            delayed.failures > 0
+                && futile(&Item::Key {
+                    queue,
+                    key: delayed.item,
+                })
+        })
+    }
+}
+
+impl Workers for Workloads {
+    fn actor(&self, queue: QueueName) -> Actor {
+        match queue {
+            QueueName::Deployment => Actor::DeploymentController,
+            QueueName::StatefulSet => Actor::StatefulSetController,
+            QueueName::DaemonSet => Actor::DaemonSetController,
+            _ => Actor::ReplicaSetController,
+        }
+    }
+
+    fn concurrency(&self, queue: QueueName, config: &Config) -> u32 {
+        match queue {
+            QueueName::ReplicaSet if config.replica_set_controller => config.concurrent_replica_set_syncs,
+            QueueName::Deployment if config.deployment_controller => config.concurrent_deployment_syncs,
+            QueueName::StatefulSet if config.stateful_set_controller => config.concurrent_stateful_set_syncs,
+            QueueName::DaemonSet if config.daemon_set_controller => config.concurrent_daemon_set_syncs,
+            _ => 0,
+        }
+    }
+
+    fn has_work(&self, queue: QueueName) -> bool {
+        self.can_take(queue)
+    }
+
+    fn peek(&self, queue: QueueName) -> Option<Item> {
+        self.head(queue)
+    }
+
+    fn start(&mut self, worker: WorkerId, cx: &mut Context<'_>) {
+        self.take(worker, &mut cx.into());
+    }
+
+    fn pending(&self, worker: WorkerId) -> Option<&Request> {
+        self.request(worker)
+    }
+
+    fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>) {
+        self.answer(worker, response, &mut cx.into());
+    }
+
+    fn is_batched(&self, worker: WorkerId) -> bool {
+        !self.begins_round(worker)
+    }
+}
