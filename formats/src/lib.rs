@@ -13,6 +13,7 @@ pub mod live;
 pub mod reference;
 pub mod result;
 pub mod scenario;
+pub mod snapshot;
 pub mod template;
 pub mod text;
 pub mod versions;

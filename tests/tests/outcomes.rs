@@ -102,7 +102,11 @@ fn forecaster(file: &str) -> Forecaster {
         name: file,
         bytes: &bytes,
     };
-    Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is readable")
+    let controllers =
+        kubeloupe_core::controllers::ControllerSet::from_names(["garbagecollector", "namespace", "kubelet"])
+            .expect("known names");
+    Forecaster::read(&[source], Config::for_snapshot(controllers), &Options::default())
+        .expect("the dump is readable")
 }
 
 fn reference(forecaster: &Forecaster, object: &Object) -> String {

@@ -52,7 +52,9 @@ impl Agents {
         if let Some(after) = config.pod_start
             && cluster.kinds.get(object.kind).graceful
             && pod_start::is_to_start(cluster, object)
-            && !self.is_held(Agent::PodStart(object.key()))
+            && !(found && config.is_snapshot())
+            && (event.change == Change::Added && config.runs_reconcilers()
+                || !self.is_held(Agent::PodStart(object.key())))
         {
             self.set(Agent::PodStart(object.key()), arrives + after, object.meta.uid);
         }

@@ -49,7 +49,13 @@ pub(super) fn verdicts(
     let blocking = blocking_dependents(world);
     let mut verdicts = Vec::new();
     for object in start.iter().chain(&created) {
-        if outside.contains(&object.meta.uid) {
+        let requested = |entry: &Entry| {
+            entry
+                .why
+                .iter()
+                .any(|because| because.reason == Reason::Requested)
+        };
+        if outside.contains(&object.meta.uid) && !end.entry(object).is_some_and(requested) {
             continue;
         }
         let (fate, at) = end.fate(object);
@@ -66,6 +72,9 @@ pub(super) fn verdicts(
             assumes: end.assumes(object, fate),
             anyway: same.is_some_and(|(same, _)| *same == fate),
         });
+    }
+    if world.config().is_snapshot() {
+        super::net_effect::reduce(&mut verdicts, world, &end.known, baseline);
     }
     verdicts
 }
@@ -170,6 +179,13 @@ impl End<'_> {
                 at: since(asked, because.at),
                 ..because.clone()
             }));
+            if let Some(cause) = self.world.cause_of(subject.uid)
+                && let Some(first) = chain[from..]
+                    .iter_mut()
+                    .find(|because| because.rule.is_of_reconciler())
+            {
+                first.refs.push(self.identity(cause));
+            }
             let gone =
                 |because: &&Because| matches!(because.reason, Reason::OwnersAbsent | Reason::OwnerWaits);
             next = chain[from..]
@@ -285,7 +301,7 @@ impl End<'_> {
                 });
             } else if self.outside.contains(&uid) {
                 assumes.insert(Assumption::OwnerExists { kind, name, uid });
-            } else if !self.known.contains(&uid) {
+            } else if !self.known.contains(&uid) && self.known.contains(&object.meta.uid) {
                 assumes.insert(Assumption::OwnerOutside { kind, name, uid });
             }
         }
@@ -293,7 +309,11 @@ impl End<'_> {
         if fate == Fate::Stuck {
             for &finalizer in now.into_iter().flat_map(|now| &now.meta.finalizers) {
                 let collectors = finalizer == Name::FOREGROUND_DELETION || finalizer == Name::ORPHAN;
-                if !collectors {
+                let simulated = crate::controllers::is_removed_by(
+                    self.world.config(),
+                    self.world.cluster().names.text(finalizer),
+                );
+                if !collectors && !simulated {
                     assumes.insert(Assumption::FinalizerStays(finalizer));
                 }
             }

@@ -59,8 +59,16 @@ impl Ledger {
                     before,
                     after,
                     by,
-                    ..
-                } => self.written(*change, before.as_ref(), after, *by, at),
+                    rule,
+                } => {
+                    let mut by = *by;
+                    if rule.is_of_reconciler() {
+                        self.because(Subject::of(after), *rule, Reason::RECONCILED, Vec::new(), at);
+                        // The rule is the explanation; the actor must not add another.
+                        by = Actor::FinalizerController;
+                    }
+                    self.written(*change, before.as_ref(), after, by, at);
+                }
                 Effect::Classified {
                     item,
                     reference,
@@ -87,11 +95,9 @@ impl Ledger {
 
     fn because(&mut self, subject: Subject, rule: Rule, reason: Reason, refs: Vec<Identity>, at: Time) {
         let why = &mut self.entry(subject).why;
-        let last_same = why
-            .iter()
-            .rev()
-            .take(4)
-            .any(|known| known.reason == reason && known.refs == refs);
+        let last_same = why.iter().rev().take(4).any(|known| {
+            known.reason == reason && (known.rule == rule || !rule.is_of_reconciler()) && known.refs == refs
+        });
         if !last_same {
             why.push(Because {
                 of: None,

@@ -21,7 +21,7 @@ impl Observer {
         Observer {
             start: world.api().objects().cloned().collect(),
             ledger: Ledger::default(),
-            outside: Set::default(),
+            outside: world.gaps().map(|gaps| gaps.assumed.clone()).unwrap_or_default(),
         }
     }
 

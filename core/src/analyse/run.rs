@@ -1,6 +1,7 @@
 use super::diagnosis::{Coverage, Diagnosis, diagnose};
 use super::fates::verdicts;
 use super::ledger::Ledger;
+use super::net_effect::{Origin, origin};
 use super::subject::Subject;
 use super::{Fate, Forecast, Question};
 use crate::apiserver::{Cluster, DeleteOptions, Request, Target, Verb};
@@ -57,6 +58,8 @@ impl Default for ForecastLimits {
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
     pub(super) fates: Map<Subject, (Fate, Option<Time>)>,
+    /// How many objects are created.
+    pub(super) created: Map<Origin, usize>,
 }
 
 /// Lets every informer's initial list arrive and the graph be built, as a collector that has been running would have
@@ -125,6 +128,20 @@ impl ForecastRun {
             question,
             ..self.clone()
         }
+    }
+
+    /// Continues with `names`, which must extend this run's names. Runs that pass their names on in this way agree on
+    /// the names of the objects they create.
+    #[must_use]
+    pub fn with_names(mut self, names: Arc<crate::object::Names>) -> Self {
+        self.world.cluster_mut().names = names;
+        self
+    }
+
+    /// Lets a finished run continue, and returns its world to be changed.
+    pub(super) fn resume(&mut self) -> &mut World {
+        self.done = None;
+        &mut self.world
     }
 
     fn ask(&mut self) {
@@ -267,7 +284,17 @@ impl ForecastRun {
             .verdicts
             .iter()
             .map(|verdict| (Subject::of(&verdict.object), (verdict.fate, verdict.at)));
+        let known: Set<Name> = self.start.iter().map(|object| object.meta.uid).collect();
+        let mut created: Map<Origin, usize> = Map::default();
+        for verdict in forecast
+            .verdicts
+            .iter()
+            .filter(|verdict| verdict.fate == Fate::Created)
+        {
+            *created.entry(origin(&verdict.object, &known)).or_default() += 1;
+        }
         Baseline {
+            created,
             fates: fates.collect(),
         }
     }

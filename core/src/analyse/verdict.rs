@@ -72,7 +72,7 @@ pub enum Reason {
     NamespaceDeleted,
     /// The definition of its kind is being deleted.
     DefinitionDeleted,
-    /// The Service that it belongs to went.
+    /// The Service that it belongs to went; also [`Reason::RECONCILED`].
     ServiceRemoved,
     /// Its node has a taint that it does not tolerate, or no longer.
     Evicted,
@@ -90,6 +90,11 @@ pub enum Reason {
     Deadlock,
     /// A request of the user was refused.
     Refused,
+}
+
+impl Reason {
+    /// A reconciler acted on the object. The accompanying rule says why: see [`Rule::is_of_reconciler`].
+    pub const RECONCILED: Reason = Reason::ServiceRemoved;
 }
 
 /// What an object that is being deleted waits for.

@@ -1,4 +1,4 @@
-use crate::object::{DiscoveryFailure, Kinds, Names};
+use crate::object::{DiscoveryFailure, KindId, Kinds, Names};
 use crate::versions::{Overrides, Switch};
 use alloc::sync::Arc;
 
@@ -18,6 +18,18 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    /// The kind with this API group and name.
+    pub fn kind_named(&self, (group, kind): (&str, &str)) -> Option<KindId> {
+        self.kinds
+            .of_group(self.names.find(group)?, self.names.find(kind)?)
+    }
+
+    /// Whether `id` is the kind with this API group and name.
+    pub fn is_kind(&self, id: KindId, (group, kind): (&str, &str)) -> bool {
+        let known = self.kinds.get(id);
+        self.names.text(known.kind) == kind && self.names.text(known.group) == group
+    }
+
     /// Whether the API server of the simulated version has this behaviour.
     pub fn has(&self, switch: Switch) -> bool {
         self.overrides.is_on(switch, self.minor)

@@ -36,7 +36,7 @@ pub use validation::NameForm;
 pub use watch::{Change, WatchEvent};
 
 /// The name of `text`. Strings that are known already are found without touching what other worlds share.
-fn intern(cluster: &mut Cluster, text: &str) -> Name {
+pub(crate) fn intern(cluster: &mut Cluster, text: &str) -> Name {
     match cluster.names.find(text) {
         Some(name) => name,
         None => Arc::make_mut(&mut cluster.names).intern(text),

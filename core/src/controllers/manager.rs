@@ -1,4 +1,4 @@
-use super::{Controller, Workers};
+use super::{Controller, Reconcilers, Workers};
 use crate::agents::Agents;
 use crate::apiserver::Cluster;
 use crate::gc::GarbageCollector;
@@ -19,6 +19,7 @@ pub(crate) struct Manager {
     pub(crate) namespaces: NamespaceController,
     pub(crate) nodes: Option<Box<Nodes>>,
     pub(crate) agents: Agents,
+    pub(crate) reconcilers: Reconcilers,
 }
 
 impl Manager {
@@ -29,26 +30,29 @@ impl Manager {
             namespaces: NamespaceController::new(config),
             nodes: Nodes::new(config, cluster, Time::START),
             agents: Agents::default(),
+            reconcilers: Reconcilers::new(config, cluster),
         }
     }
 
-    pub(crate) fn all(&self) -> [&dyn Controller; 5] {
+    pub(crate) fn all(&self) -> [&dyn Controller; 6] {
         [
             &self.gc,
             &self.workloads,
             &self.namespaces,
             &self.nodes,
             &self.agents,
+            &self.reconcilers,
         ]
     }
 
-    pub(crate) fn all_mut(&mut self) -> [&mut dyn Controller; 5] {
+    pub(crate) fn all_mut(&mut self) -> [&mut dyn Controller; 6] {
         [
             &mut self.gc,
             &mut self.workloads,
             &mut self.namespaces,
             &mut self.nodes,
             &mut self.agents,
+            &mut self.reconcilers,
         ]
     }
 

@@ -1,7 +1,18 @@
-//! The interface between the simulation driver and the controllers.
+//! The controller interface, the selection of controllers, and the reconcilers.
+//!
+//! The world drives every controller through the `Controller` trait. Most controllers do not implement it themselves:
+//! they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
 
+mod builtin;
 mod interface;
 mod manager;
+mod reconcile;
+mod set;
 
+pub use builtin::{annotations_read, fields_read, needs_body};
+pub(crate) use builtin::{is_removed_by, operators, volumes};
 pub(crate) use interface::{Context, Controller, Workers};
 pub(crate) use manager::Manager;
+pub use reconcile::{Gaps, GroupKind, attach_fields, reconciler_of};
+pub(crate) use reconcile::{Reconcilers, Sync, detach_fields, kinds};
+pub use set::ControllerSet;

@@ -46,6 +46,28 @@ impl Informers {
         }
     }
 
+    /// Like [`Informers::list`], but the informer of `synced` stores the object without an event.
+    pub(crate) fn list_except(&mut self, synced: Watcher, event: &WatchEvent) {
+        self.sequence += 1;
+        for number in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
+            let position = self.by_kind[&event.object.kind][number];
+            if self.informers[position].id.watcher == synced {
+                self.informers[position].preload(event.object.clone());
+            } else {
+                self.push(
+                    position,
+                    Pending {
+                        due: event.at,
+                        sequence: self.sequence,
+                        event: event.clone(),
+                        relisted: false,
+                    },
+                );
+                self.informers[position].expect_list();
+            }
+        }
+    }
+
     /// The initial list of one informer that has just been started.
     pub fn list_for(&mut self, id: InformerId, stored: Vec<Arc<Object>>, now: Time, due: Time) {
         for object in stored {

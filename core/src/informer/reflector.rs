@@ -330,6 +330,10 @@ impl Informer {
         }
     }
 
+    pub(super) fn preload(&mut self, object: Arc<Object>) {
+        self.store.insert(object.key(), object);
+    }
+
     /// Whether it stalls.
     pub fn is_held(&self) -> bool {
         self.held

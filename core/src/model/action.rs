@@ -111,7 +111,8 @@ pub struct Injected {
 pub enum Agent {
     /// The kubelet of this pod's node: the grace period is over.
     Kubelet(ObjectKey),
-    /// The controller of this finalizer on this object.
+    /// The controller of this finalizer on this object, or a reconciler that syncs it: see
+    /// [`reconciler_of`](crate::controllers::reconciler_of).
     Finalizer {
         /// The object.
         key: ObjectKey,

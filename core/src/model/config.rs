@@ -114,6 +114,8 @@ impl Default for Config {
 }
 
 impl Config {
+    pub(crate) const POD_START: Duration = Duration::from_secs(2);
+
     /// Whether a controller of workloads runs.
     pub fn runs_workloads(&self) -> bool {
         self.makes_pods() || self.keeps_histories()
@@ -131,8 +133,8 @@ impl Config {
 
     /// Where controllers make pods and kubelets run, pods start after two seconds unless something else was said.
     pub fn start_pods_by_default(&mut self) {
-        if self.makes_pods() && self.kubelet {
-            self.pod_start = self.pod_start.or(Some(Duration::from_secs(2)));
+        if (self.makes_pods() || self.reconcilers_create_pods()) && self.kubelet {
+            self.pod_start = self.pod_start.or(Some(Self::POD_START));
         }
     }
 

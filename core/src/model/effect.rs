@@ -11,6 +11,13 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Rule(pub &'static str);
 
+impl Rule {
+    /// Whether this is the rule of a reconciler. Its catalogue entry is then the explanation of the write.
+    pub fn is_of_reconciler(self) -> bool {
+        self.0.starts_with("CTL-")
+    }
+}
+
 /// Who did something.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Actor {
@@ -22,7 +29,8 @@ pub enum Actor {
     NamespaceController,
     /// The kubelet of a pod's node.
     Kubelet,
-    /// A controller that removes custom finalizers (`finalizers:` of the scenario).
+    /// A controller that removes custom finalizers (`finalizers:` of the scenario), or a reconciler that has no variant
+    /// of its own.
     FinalizerController,
     /// The API server's own part that removes the instances of a CustomResourceDefinition being deleted.
     CrdCleanup,

@@ -5,6 +5,7 @@ mod condition;
 mod deployment;
 mod discovery;
 mod facts;
+mod fields;
 mod kind;
 mod lease;
 mod list;
@@ -29,6 +30,7 @@ pub use deployment::{
 };
 pub use discovery::{DiscoveryFailure, GroupError, GroupFailure};
 pub use facts::{CrdFacts, Facts, IpAddressFacts, NamespaceFacts, NamespacePhase, PodFacts, PodPhase};
+pub use fields::merge_fields;
 pub use kind::{DefaultPolicy, Kind, KindId, Kinds, KnownFrom, Scope, ServedVersion};
 pub use lease::LeaseFacts;
 pub use list::List;

@@ -24,6 +24,8 @@ pub struct Names {
     ends: Vec<u32>,
     hashes: Vec<u64>,
     table: Index,
+    /// By uid, the name of the text that [`Names::fields`] returns.
+    fields: crate::Map<Name, Name>,
 }
 
 macro_rules! well_known {
@@ -182,6 +184,7 @@ impl Default for Names {
             ends: Vec::new(),
             hashes: Vec::new(),
             table: Index::new(),
+            fields: crate::Map::new(),
         };
         for text in WELL_KNOWN {
             names.intern(text);
@@ -219,6 +222,22 @@ impl Names {
     /// The text of `name`.
     pub fn text(&self, name: Name) -> &str {
         self.at(name.0)
+    }
+
+    /// The allow-listed fields that were read for the object with this uid, as JSON in the shape of its manifest. See
+    /// [`fields_read`](crate::controllers::fields_read).
+    pub fn fields(&self, uid: Name) -> Option<&str> {
+        self.fields_name(uid).map(|name| self.text(name))
+    }
+
+    /// The interned form of [`Names::fields`]. Objects with equal fields share it.
+    pub fn fields_name(&self, uid: Name) -> Option<Name> {
+        self.fields.get(&uid).copied()
+    }
+
+    /// Records the interned JSON that [`Names::fields`] returns for this uid.
+    pub fn set_fields(&mut self, uid: Name, fields: Name) {
+        self.fields.insert(uid, fields);
     }
 
     /// The FNV-1a hash of the name's text, which does not depend on the order of interning (used by digests).

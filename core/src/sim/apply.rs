@@ -34,7 +34,7 @@ impl World {
     pub fn apply_with(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
         match action {
             Action::Client(request) => {
-                self.call(Actor::Client, (**request).clone(), fx);
+                self.client_request((**request).clone(), fx);
             }
             Action::Deliver(informer) => self.deliver(*informer, fx)?,
             Action::Drop(informer) => self.lose(*informer, fx)?,
@@ -71,12 +71,13 @@ impl World {
             Action::Fault(Fault::Monitor { kind, fails }) => self.set_monitor(*kind, *fails, fx),
         }
         self.follow_discovery(fx);
+        self.schedule_reconcilers(fx);
         self.steps += 1;
         Ok(())
     }
 
     /// Makes a request of the API server and sends what it wrote on its way.
-    fn call(&mut self, by: Actor, request: Request, fx: &mut Effects) -> Response {
+    pub(super) fn call(&mut self, by: Actor, request: Request, fx: &mut Effects) -> Response {
         let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
         self.publish();
         fx.push(|| {
@@ -275,6 +276,9 @@ impl World {
     }
 
     fn wake(&mut self, agent: Agent, fx: &mut Effects) -> Result<(), Rejected> {
+        if self.reconcile(agent, fx).is_some() {
+            return Ok(());
+        }
         if !self
             .controllers
             .agents
@@ -295,6 +299,13 @@ impl World {
                 },
                 rule: Rule("API-13"),
             });
+            return Ok(());
+        }
+        let (controllers, mut cx) = self.split(fx);
+        if let Agent::PodStart(pod) = agent
+            && controllers.reconcilers.is_unschedulable(pod, &mut cx)
+        {
+            controllers.agents.hold(agent, Name::EMPTY);
             return Ok(());
         }
         let by = match agent {

@@ -5,6 +5,7 @@ mod discovering;
 mod history;
 mod metrics;
 mod nodes;
+mod reconcile;
 mod schedule;
 mod throttle;
 mod workload_steps;

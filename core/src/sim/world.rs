@@ -1,11 +1,11 @@
 use super::Item;
-use super::{Config, Digester, Discovering, Effects, QueueName, Throttle, WorkerId};
+use super::{Config, Digester, Discovering, Effects, QueueName, Throttle, Watcher, WorkerId};
 use crate::Set;
 use crate::agents::Agents;
 use crate::apiserver::{ApiServer, Change, Cluster, WatchEvent};
 use crate::controllers::{Context, Controller, Manager};
 use crate::gc::{GarbageCollector, Identity, Node};
-use crate::informer::{Informers, Intake};
+use crate::informer::{Delivery, Informers, Intake};
 use crate::namespace::NamespaceController;
 use crate::object::{KindId, Name, Object, Time};
 use crate::sorted::{SortedMap, SortedSet};
@@ -98,9 +98,23 @@ impl World {
                 at: self.now,
             };
             self.announce(&event, true);
-            self.informers.list(&event, self.now);
+            if self.config.is_snapshot() {
+                // The workload controllers have already synced a snapshot, so only their caches learn of it.
+                self.informers.list_except(Watcher::Workloads, &event);
+                self.controllers.workloads.store(&Delivery {
+                    change: event.change,
+                    old: None,
+                    object: event.object,
+                });
+            } else {
+                self.informers.list(&event, self.now);
+            }
         }
         self.workloads_listed();
+        // Otherwise the first step does this, by which time every object is loaded.
+        if self.informers.next().is_none() {
+            self.schedule_reconcilers(&mut Effects::off());
+        }
     }
 
     /// Takes namespaces that are not stored as existing: files often come without them.
@@ -239,6 +253,7 @@ impl World {
         if let Some(nodes) = &self.controllers.nodes {
             nodes.digest(&self.cluster, &mut digester);
         }
+        self.controllers.reconcilers.digest(&self.cluster, &mut digester);
         for (worker, until) in &self.busy {
             digester.number(worker.queue as u64);
             digester.number(u64::from(worker.number));

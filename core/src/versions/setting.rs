@@ -1,10 +1,12 @@
 use super::{COMPARED, Gate, GateState, Switch, Switches};
 
-/// Switches that somebody set, whatever the minor says.
+/// Settings that override the defaults of a minor version: switches, and the selection of controllers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Overrides {
     on: Switches,
     off: Switches,
+    pub(crate) controllers: Option<crate::controllers::ControllerSet>,
+    pub(crate) snapshot: bool,
 }
 
 /// A switch that stands otherwise than the minor has it.
@@ -33,6 +35,11 @@ pub enum GateRefused {
 }
 
 impl Overrides {
+    /// Replaces the switches by those of `other`, and keeps the selection of controllers.
+    pub fn replace_switches(&mut self, other: Overrides) {
+        (self.on, self.off) = (other.on, other.off);
+    }
+
     /// Sets a switch.
     pub fn set(&mut self, switch: Switch, on: bool) {
         self.on = self.on.with(switch, on);

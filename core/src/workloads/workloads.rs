@@ -17,7 +17,8 @@ use alloc::vec::Vec;
 /// The controllers of workloads that are switched on, with the caches that they share.
 #[derive(Clone, Debug, Default)]
 pub struct Workloads {
-    cache: WorkloadCache,
+    /// Shared between clones of a world until one of them writes.
+    cache: Arc<WorkloadCache>,
     kinds: Option<Kinds>,
     replica_sets: Option<ReplicaSetController>,
     deployments: Option<DeploymentController>,
@@ -118,7 +119,7 @@ impl Workloads {
             ..replica_set_config
         };
         Workloads {
-            cache: WorkloadCache::default(),
+            cache: Arc::default(),
             kinds: Some(Kinds {
                 pods,
                 replica_sets,
@@ -181,7 +182,7 @@ impl Workloads {
     pub fn store(&mut self, entered: &Delivery) {
         let Some(kinds) = self.kinds else { return };
         let object = &entered.object;
-        let cache = &mut self.cache;
+        let cache = Arc::make_mut(&mut self.cache);
         let collection = match object.kind {
             kind if kind == kinds.pods => &mut cache.pods,
             kind if kind == kinds.replica_sets => &mut cache.replica_sets,
@@ -242,17 +243,17 @@ impl Workloads {
     pub fn saw(&mut self, kind: KindId, version: u64) {
         let Some(kinds) = self.kinds else { return };
         if kind == kinds.pods {
-            self.cache.pods.saw(version);
+            Arc::make_mut(&mut self.cache).pods.saw(version);
         } else if kind == kinds.replica_sets {
-            self.cache.replica_sets.saw(version);
+            Arc::make_mut(&mut self.cache).replica_sets.saw(version);
         } else if kind == kinds.deployments {
-            self.cache.deployments.saw(version);
+            Arc::make_mut(&mut self.cache).deployments.saw(version);
         } else if kind == kinds.stateful_sets {
-            self.cache.stateful_sets.saw(version);
+            Arc::make_mut(&mut self.cache).stateful_sets.saw(version);
         } else if kind == kinds.daemon_sets {
-            self.cache.daemon_sets.saw(version);
+            Arc::make_mut(&mut self.cache).daemon_sets.saw(version);
         } else if kind == kinds.revisions {
-            self.cache.revisions.saw(version);
+            Arc::make_mut(&mut self.cache).revisions.saw(version);
         }
     }
 

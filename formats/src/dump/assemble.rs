@@ -1,6 +1,7 @@
+use super::allow_list::Filter;
 use super::collector::{Collector, Graph};
 use super::definition::{CustomKind, api_version, define, group_of, plural_of};
-use super::draft::{Draft, DraftFacts, DraftNamespace};
+use super::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
 use super::epoch::Epoch;
 use super::leases::Leases;
 use super::note::{Note, Skipped};
@@ -48,6 +49,7 @@ pub(crate) fn assemble(
         collector,
         known: Map::default(),
         objects: Vec::with_capacity(drafts.len()),
+        fields: Vec::with_capacity(drafts.len()),
         places: Map::default(),
         gathered: Gathered::default(),
         failures: Vec::new(),
@@ -66,6 +68,7 @@ pub(crate) fn assemble(
     assembly.complete_references();
     assembly.make_up_versions();
     assembly.look_for_shared_uids();
+    assembly.record_fields();
     let Assembly {
         names,
         kinds,
@@ -175,6 +178,8 @@ struct Assembly<'a> {
     /// What apiVersion and kind were found to be.
     known: Map<(Name, Name), Option<KindId>>,
     objects: Vec<Object>,
+    /// The allow-listed fields of each of `objects`.
+    fields: Vec<Option<Name>>,
     /// Where in `objects` an object is.
     places: Map<ObjectKey, usize>,
     gathered: Gathered,
@@ -319,6 +324,7 @@ impl Assembly<'_> {
             DraftFacts::Undecided(parts) => parts.renewed,
             _ => None,
         };
+        let fields = fields_of(&draft, kind, self.names, self.kinds);
         let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
         if let Some(renewed) = renewed.filter(|_| self.names.text(self.kinds.get(kind).kind) == "Lease") {
             self.leases.add(self.names, &object, renewed);
@@ -351,6 +357,7 @@ impl Assembly<'_> {
             }
             if is_newer(&object, kept, same) {
                 *kept = object;
+                self.fields[place] = fields;
             }
             return;
         }
@@ -365,6 +372,7 @@ impl Assembly<'_> {
         }
         self.places.insert(key, self.objects.len());
         self.objects.push(object);
+        self.fields.push(fields);
     }
 
     fn note_unavailable(&mut self, draft: &Draft, kind: KindId) {
@@ -537,6 +545,16 @@ impl Assembly<'_> {
         }
     }
 
+    /// Fields are looked up by uid, so objects that share one keep only their metadata.
+    fn record_fields(&mut self) {
+        let shared: Set<ObjectKey> = self.gathered.shared_uid.iter().copied().collect();
+        for (object, fields) in self.objects.iter().zip(&self.fields) {
+            if let Some(fields) = fields.filter(|_| !shared.contains(&object.key())) {
+                self.names.set_fields(object.meta.uid, fields);
+            }
+        }
+    }
+
     fn look_for_shared_uids(&mut self) {
         let mut first: Map<Name, usize> = Map::default();
         for (index, object) in self.objects.iter().enumerate() {
@@ -560,6 +578,18 @@ fn is_newer(new: &Object, old: &Object, same_uid: bool) -> bool {
         return new.resource_version > old.resource_version;
     }
     (new.creation_timestamp, new.resource_version) > (old.creation_timestamp, old.resource_version)
+}
+
+/// The interned allow-listed fields of a draft of this kind.
+pub(crate) fn fields_of(draft: &Draft, kind: KindId, names: &mut Names, kinds: &Kinds) -> Option<Name> {
+    match draft.fields.as_ref()? {
+        DraftFields::Final(name) => Some(*name),
+        DraftFields::Provisional(json) => {
+            let kind = kinds.get(kind);
+            let filter = Filter::of(names.text(kind.group), names.text(kind.kind));
+            Some(names.intern(&filter.apply(&serde_json::from_str(json).ok()?)))
+        }
+    }
 }
 
 /// A draft whose kind is known as an object. `defined` is the kind that a definition defines.

@@ -1,5 +1,6 @@
+use super::allow_list::Filter;
 use super::collector::{Collector, Graph};
-use super::draft::Draft;
+use super::draft::{Draft, DraftFields};
 use super::metadata::Metadata;
 use super::note::Skipped;
 use super::parts::{Parts, Wanted};
@@ -250,7 +251,18 @@ impl Open {
             "spec" => self.parts.read_spec(context, map)?,
             "status" => self.parts.read_status(context, map)?,
             "data" | "revision" => self.parts.read_of_revision(context, key, map)?,
-            _ => map.ignore()?,
+            _ => self.parts.read_other(key, map)?,
+        }
+        if self.parts.filter.is_none()
+            && self.parts.captured.is_empty()
+            && ![self.api_version, self.kind].contains(&Name::EMPTY)
+        {
+            let (group, _) = context
+                .names
+                .text(self.api_version)
+                .split_once('/')
+                .unwrap_or_default();
+            self.parts.filter = Some(Filter::of(group, context.names.text(self.kind)));
         }
         Ok(())
     }
@@ -301,6 +313,16 @@ impl Open {
         }
         let wanted = self.parts.wanted;
         let mut parts = self.parts;
+        let allowed =
+            (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
+        parts.captured.push(
+            "metadata",
+            allowed.map(|json| format!(r#"{{"annotations":{json}}}"#)),
+        );
+        let fields = parts.captured.take().map(|json| match parts.filter {
+            Some(_) => DraftFields::Final(context.names.intern(&json)),
+            None => DraftFields::Provisional(json.into()),
+        });
         let whole = parts.whole.take().map(|mut whole| {
             if !annotations.is_empty() {
                 whole["metadata"]["annotations"] = annotations.into();
@@ -329,6 +351,7 @@ impl Open {
             facts,
             origin,
             whole,
+            fields,
         });
         context.check(Limit::Objects, collector.drafts.len())
     }

@@ -10,8 +10,18 @@ pub(crate) struct Draft {
     pub(crate) meta: ObjectMeta,
     pub(crate) facts: DraftFacts,
     pub(crate) origin: Origin,
+    /// The allow-listed fields.
+    pub(crate) fields: Option<DraftFields>,
     /// What the controllers of workloads read of a ReplicaSet, Deployment or pod, as JSON.
     pub(crate) whole: Option<Box<serde_json::Value>>,
+}
+
+/// JSON of the allow-listed fields.
+pub(crate) enum DraftFields {
+    /// Filtered for the object's group and kind, and interned.
+    Final(Name),
+    /// Read before the group and kind were known, so it may hold too much.
+    Provisional(Box<str>),
 }
 
 /// Where it was read, for notes.

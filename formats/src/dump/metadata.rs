@@ -1,3 +1,4 @@
+use super::allow_list::Filter;
 use crate::error::Expected;
 use crate::input::{
     Bool, Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, Integer, Members, Seed, Text,
@@ -11,7 +12,7 @@ use kubeloupe_core::sorted::sort_by;
 #[derive(Default)]
 pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
-    /// Annotations that the controllers of workloads read, where they are wanted.
+    /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
 }
 
@@ -68,7 +69,7 @@ impl Fields for Metadata {
                 });
                 meta.labels = labels.0.into();
             }
-            "annotations" if context.workloads => {
+            "annotations" => {
                 map.read(Members::loose(context, &mut Annotations(&mut self.annotations)))?;
             }
             _ => map.ignore()?,
@@ -83,11 +84,13 @@ struct Annotations<'a>(&'a mut serde_json::Map<String, serde_json::Value>);
 impl Fields for Annotations<'_> {
     fn field(
         &mut self,
-        _: &mut Context<'_>,
+        context: &mut Context<'_>,
         key: &str,
         map: &mut ErasedMapping<'_, '_>,
     ) -> Result<(), Failed> {
-        if crate::wire::is_read_annotation(key) {
+        if context.workloads && crate::wire::is_read_annotation(key)
+            || Filter::annotations().get(key).is_some()
+        {
             self.0.insert(key.to_owned(), map.read(Tree)?);
             return Ok(());
         }

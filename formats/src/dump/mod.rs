@@ -1,7 +1,8 @@
 //! What `kubectl get -o json|yaml` and its relatives print, to the core's objects: metadata and the few facts that a
-//! controller reads. Everything else (data of secrets, environments, annotations) is passed over while parsing and
+//! controller reads. Everything else (data of secrets, environments, other annotations) is passed over while parsing and
 //! never stored.
 
+mod allow_list;
 mod assemble;
 mod collector;
 mod definition;
@@ -22,7 +23,7 @@ pub(crate) use epoch::parse_timestamp;
 pub use note::{Note, PassedOver, Skipped};
 pub use reader::{DumpReader, Progress};
 
-pub(crate) use assemble::{Assembled, assemble, object_of};
+pub(crate) use assemble::{Assembled, assemble, fields_of, object_of};
 pub(crate) use collector::Collector;
 pub(crate) use definition::{CustomKind, define, group_of, plural_of};
 pub(crate) use document::Document;

@@ -1,8 +1,9 @@
+use super::allow_list::{Captured, Filter};
 use super::draft::{DraftDefinition, DraftFacts, DraftNamespace};
 use super::node_parts::NodeParts;
 use crate::input::{
     Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, LooseBool, LooseInteger, LooseText,
-    Members, Seed, Tree,
+    Members, Seed, Tree, erase,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{ConditionFact, ConditionMessage, Name, Names, PodFacts, PodPhase, Time};
@@ -54,6 +55,11 @@ pub(crate) struct Parts {
     /// What the controllers of nodes read, where it is kept.
     nodes: Option<Box<NodeParts>>,
     keeps_nodes: bool,
+    /// The allow-list of the object's kind, once group and kind are known.
+    pub(super) filter: Option<&'static Filter>,
+    /// Allow-listed fields of the object, and of the `spec` or `status` being read.
+    pub(super) captured: Captured,
+    section: Captured,
 }
 
 #[derive(Default)]
@@ -124,10 +130,7 @@ impl Parts {
         if self.keeps_whole(context) {
             return self.keep_whole(context, "spec", map);
         }
-        if matches!(self.wanted, Wanted::Nothing | Wanted::Workload | Wanted::Revised) {
-            return map.ignore();
-        }
-        map.read(Members::loose(context, &mut Spec(self)))
+        self.read_section(context, "spec", map)
     }
 
     /// Reads the next value as `status`.
@@ -139,10 +142,41 @@ impl Parts {
         if self.keeps_whole(context) {
             return self.keep_whole(context, "status", map);
         }
-        if matches!(self.wanted, Wanted::Nothing | Wanted::Workload | Wanted::Revised) {
+        self.read_section(context, "status", map)
+    }
+
+    fn allowed(&self, key: &str) -> Option<&'static Filter> {
+        self.filter.unwrap_or_else(Filter::any_kind).get(key)
+    }
+
+    fn read_section(
+        &mut self,
+        context: &mut Context<'_>,
+        name: &'static str,
+        map: &mut ErasedMapping<'_, '_>,
+    ) -> Result<(), Failed> {
+        let filter = self.allowed(name);
+        if filter.is_none() && self.wanted == Wanted::Nothing {
             return map.ignore();
         }
-        map.read(Members::loose(context, &mut Status(self)))
+        map.read(Members::loose(
+            context,
+            &mut Section {
+                parts: self,
+                name,
+                filter,
+            },
+        ))?;
+        self.captured.push(name, self.section.take());
+        Ok(())
+    }
+
+    /// Reads a top-level field if it is allow-listed.
+    pub(super) fn read_other(&mut self, key: &str, map: &mut ErasedMapping<'_, '_>) -> Result<(), Failed> {
+        match self.allowed(key) {
+            Some(filter) => self.captured.read(key, filter, map).map(drop),
+            None => map.ignore(),
+        }
     }
 
     /// Reads the next value as the member of a ControllerRevision that it is.
@@ -155,7 +189,7 @@ impl Parts {
         if context.workloads && self.wanted == Wanted::Revised {
             return self.keep_whole(context, member, map);
         }
-        map.ignore()
+        self.read_other(member, map)
     }
 
     fn keeps_whole(&self, context: &Context<'_>) -> bool {
@@ -170,6 +204,12 @@ impl Parts {
         map: &mut ErasedMapping<'_, '_>,
     ) -> Result<(), Failed> {
         let value = map.read(Tree)?;
+        self.captured.push(
+            member,
+            self.allowed(member)
+                .map(|filter| filter.apply(&value))
+                .filter(|json| json != "{}" && json != "null"),
+        );
         if self.wanted == Wanted::Pod {
             let mut name = |key: &str| context.names.intern(value[key].as_str().unwrap_or_default());
             if member == "spec" {
@@ -260,6 +300,59 @@ fn pod_phase(text: &str) -> PodPhase {
         "Failed" => PodPhase::Failed,
         "Unknown" => PodPhase::Unknown,
         _ => PodPhase::Pending,
+    }
+}
+
+/// `spec` or `status`: sends each field to the allow-list, to the reader of facts, or to both.
+struct Section<'p> {
+    parts: &'p mut Parts,
+    name: &'static str,
+    filter: Option<&'static Filter>,
+}
+
+impl Section<'_> {
+    fn read_facts(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut ErasedMapping<'_, '_>,
+    ) -> Result<(), Failed> {
+        match self.name {
+            "spec" => Spec(self.parts).field(context, key, map),
+            _ => Status(self.parts).field(context, key, map),
+        }
+    }
+}
+
+impl Fields for Section<'_> {
+    fn field(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut ErasedMapping<'_, '_>,
+    ) -> Result<(), Failed> {
+        let wanted = self.parts.wanted;
+        // Facts keep more of a condition than the allow-list does.
+        let for_facts = key == "conditions"
+            && !(wanted == Wanted::Template || wanted == Wanted::Pod && !context.keep_nodes);
+        let Some(filter) = self
+            .filter
+            .and_then(|filter| filter.get(key))
+            .filter(|_| !for_facts)
+        else {
+            return self.read_facts(context, key, map);
+        };
+        let json = self.parts.section.read(key, filter, map)?;
+        if !(matches!(key, "phase" | "taints" | "unschedulable")
+            || key == "template" && wanted.is(Wanted::Template))
+        {
+            return Ok(());
+        }
+        let value: Value = serde_json::from_str(json).unwrap_or_default();
+        erase(&value, |input| {
+            input.into_member(|map| self.read_facts(context, key, map))
+        })
+        .map_err(serde::de::Error::custom)
     }
 }
 

@@ -1,19 +1,21 @@
+use super::page::render;
 use super::report::{Report, cascade_word, report};
-use super::table::{markdown, table};
-use super::{Forecaster, TargetError};
+use super::{Forecaster, Summary, TargetError};
 use crate::dump::Note;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Cascade, Forecast, ForecastRun};
+use kubeloupe_core::analyse::{Cascade, Fate, Forecast, Impact, ImpactRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, ObjectKey};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// What a deletion does, under one policy or several.
 #[derive(Clone, Debug)]
 pub struct Answer {
     cluster: Cluster,
     delete: Vec<Arc<Object>>,
-    forecasts: Vec<Forecast>,
+    impacts: Vec<Impact>,
+    /// Copies of the first stages, made when they are asked for.
+    forecasts: OnceLock<Vec<Forecast>>,
     notes: Vec<Note>,
 }
 
@@ -38,7 +40,40 @@ impl Answer {
 
     /// The forecasts, in the order of the policies.
     pub fn forecasts(&self) -> &[Forecast] {
-        &self.forecasts
+        self.forecasts.get_or_init(|| {
+            self.impacts
+                .iter()
+                .map(|impact| impact.forecast.clone())
+                .collect()
+        })
+    }
+
+    /// The forecasts with their second stages and caveats, in the order of the policies.
+    pub fn impacts(&self) -> &[Impact] {
+        &self.impacts
+    }
+
+    /// Whether data is or may be destroyed under any of the policies; see [`Summary::loses_data`].
+    pub fn loses_data(&self) -> bool {
+        self.impacts.iter().any(|impact| Summary::of(impact).loses_data())
+    }
+
+    /// Whether a target, or an object that the deletion reaches, is stuck in either stage under any of the policies.
+    pub fn leaves_stuck(&self) -> bool {
+        self.impacts.iter().any(|impact| {
+            let mut stuck = impact
+                .forecast
+                .verdicts
+                .iter()
+                .chain(&impact.if_finalized)
+                .filter(|one| one.fate == Fate::Stuck);
+            stuck.any(|one| !one.anyway || impact.forecast.question.delete.contains(&one.object.key()))
+        })
+    }
+
+    /// [`Answer::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each forecast.
+    pub fn json(&self) -> String {
+        super::impact_report::json(self.report(), &self.impacts)
     }
 
     /// The same with more to say, before what the reader has to say.
@@ -55,17 +90,17 @@ impl Answer {
 
     /// For programs.
     pub fn report(&self) -> Report {
-        report(&self.cluster, &self.delete, &self.forecasts, &self.notes)
+        report(&self.cluster, &self.delete, &self.impacts, &self.notes)
     }
 
     /// For people.
     pub fn table(&self, lang: Lang) -> String {
-        table(&self.cluster, &self.delete, &self.forecasts, lang)
+        render(&self.delete, &self.impacts, lang, false)
     }
 
     /// For a ticket.
     pub fn markdown(&self, lang: Lang) -> String {
-        forecast_markdown(&self.cluster, &self.delete, &self.forecasts, lang)
+        impact_markdown(&self.delete, &self.impacts, lang)
     }
 }
 
@@ -75,8 +110,8 @@ pub struct Asking {
     keys: Vec<ObjectKey>,
     /// The policies that are still to be tried.
     cascades: Vec<Cascade>,
-    run: Option<ForecastRun>,
-    forecasts: Vec<Forecast>,
+    run: Option<ImpactRun>,
+    impacts: Vec<Impact>,
 }
 
 impl Asking {
@@ -92,27 +127,31 @@ impl Asking {
             keys: keys.collect::<Result<Vec<ObjectKey>, TargetError>>()?,
             cascades: cascades.iter().rev().copied().collect(),
             run: None,
-            forecasts: Vec::new(),
+            impacts: Vec::new(),
         })
     }
 
     /// Takes up to `steps` steps. Returns whether every policy is answered.
     pub fn advance(&mut self, forecaster: &Forecaster, steps: u64) -> bool {
         if let Some(run) = &mut self.run {
-            if run.advance(steps) {
-                self.forecasts.push(forecaster.finish(run));
+            if let Some(impact) = run.advance(steps, Some(forecaster.baseline())) {
+                self.impacts.push(impact);
                 self.run = None;
             }
         } else if let Some(cascade) = self.cascades.pop() {
-            self.run = Some(forecaster.ask(&self.keys, cascade));
+            let mut run = forecaster.ask(&self.keys, cascade);
+            if let Some(previous) = self.impacts.last() {
+                run = run.with_names(previous.cluster.names.clone());
+            }
+            self.run = Some(ImpactRun::new(run));
         }
         self.run.is_none() && self.cascades.is_empty()
     }
 
     /// How many steps were taken, with all policies.
     pub fn steps(&self) -> u64 {
-        let done: u64 = self.forecasts.iter().map(|forecast| forecast.steps).sum();
-        done + self.run.as_ref().map_or(0, ForecastRun::steps)
+        let done: u64 = self.impacts.iter().map(|impact| impact.forecast.steps).sum();
+        done + self.run.as_ref().map_or(0, ImpactRun::steps)
     }
 
     /// The answer, of the policies that were tried.
@@ -120,8 +159,13 @@ impl Asking {
         let stored = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
         Answer {
             delete: self.keys.iter().filter_map(stored).collect(),
-            forecasts: self.forecasts,
-            cluster: forecaster.cluster().clone(),
+            cluster: self
+                .impacts
+                .last()
+                .map_or(forecaster.cluster(), |impact| &impact.cluster)
+                .clone(),
+            impacts: self.impacts,
+            forecasts: OnceLock::new(),
             notes: forecaster.notes().to_vec(),
         }
     }
@@ -134,7 +178,16 @@ pub fn forecast_markdown(
     forecasts: &[Forecast],
     lang: Lang,
 ) -> String {
-    markdown(cluster, delete, forecasts, lang)
+    let impacts: Vec<Impact> = forecasts
+        .iter()
+        .map(|one| Impact::new(cluster.clone(), one.clone()))
+        .collect();
+    impact_markdown(delete, &impacts, lang)
+}
+
+/// Like [`forecast_markdown`], with second stages and caveats.
+pub fn impact_markdown(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {
+    render(delete, impacts, lang, true)
 }
 
 /// The policies that a word on the command line means: all without one, none that is unknown.

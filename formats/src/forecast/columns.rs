@@ -3,71 +3,40 @@ use std::fmt::Write as _;
 /// Rows of text whose cells are set under each other.
 #[derive(Default)]
 pub(super) struct Columns {
-    rows: Vec<Row>,
-}
-
-enum Row {
-    Cells(Vec<String>),
-    /// A line that does not take part in the alignment.
-    Line(String),
+    rows: Vec<Vec<String>>,
 }
 
 const GAP: usize = 2;
 
 impl Columns {
     pub(super) fn cells(&mut self, cells: Vec<String>) {
-        self.rows.push(Row::Cells(cells));
-    }
-
-    pub(super) fn line(&mut self, line: String) {
-        self.rows.push(Row::Line(line));
+        self.rows.push(cells);
     }
 
     /// The rows as lines, without spaces at their ends.
     pub(super) fn write_to(&self, text: &mut String) {
         let mut widths: Vec<usize> = Vec::new();
-        for row in &self.rows {
-            let Row::Cells(cells) = row else { continue };
+        for cells in &self.rows {
             widths.resize(widths.len().max(cells.len()), 0);
             for (widest, cell) in widths.iter_mut().zip(cells) {
                 *widest = (*widest).max(width(cell));
             }
         }
-        for row in &self.rows {
-            match row {
-                Row::Line(line) => text.push_str(line),
-                Row::Cells(cells) => {
-                    let mut line = String::new();
-                    for (cell, widest) in cells.iter().zip(&widths) {
-                        let fill = widest + GAP - width(cell);
-                        let _ = write!(line, "{cell}{:fill$}", "");
-                    }
-                    text.push_str(line.trim_end());
-                }
+        for cells in &self.rows {
+            let mut line = String::new();
+            for (cell, widest) in cells.iter().zip(&widths) {
+                let fill = widest + GAP - width(cell);
+                let _ = write!(line, "{cell}{:fill$}", "");
             }
+            text.push_str(line.trim_end());
             text.push('\n');
         }
     }
 
-    /// The rows as a table in Markdown, the first one its head. A line goes beside the row that it follows, in a column
-    /// of its own below `beside`. The texts are escaped here.
-    pub(super) fn write_markdown(&self, text: &mut String, beside: &str) {
-        let has_lines = self.rows.iter().any(|row| matches!(row, Row::Line(_)));
-        let mut rows: Vec<(&[String], Vec<String>)> = Vec::new();
-        for row in &self.rows {
-            match (row, rows.last_mut()) {
-                (Row::Cells(cells), _) => rows.push((cells, Vec::new())),
-                (Row::Line(line), Some((_, lines))) => lines.push(escaped(line.trim())),
-                (Row::Line(_), None) => {}
-            }
-        }
-        for (number, (cells, lines)) in rows.iter().enumerate() {
-            let told = cells.iter().map(|cell| escaped(cell));
-            let last = match number {
-                0 => escaped(beside),
-                _ => lines.join("<br>"),
-            };
-            let cells: Vec<String> = told.chain(has_lines.then_some(last)).collect();
+    /// The rows as a table in Markdown, the first one its head. The texts are escaped here.
+    pub(super) fn write_markdown(&self, text: &mut String) {
+        for (number, cells) in self.rows.iter().enumerate() {
+            let cells: Vec<String> = cells.iter().map(|cell| escaped(cell)).collect();
             let _ = writeln!(text, "| {} |", cells.join(" | "));
             if number == 0 {
                 let _ = writeln!(text, "|{}", " --- |".repeat(cells.len()));
@@ -123,26 +92,23 @@ mod tests {
     fn cells_are_set_under_each_other() {
         let mut columns = Columns::default();
         columns.cells(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
-        columns.line("a line".to_owned());
         columns.cells(vec!["Pod x".to_owned(), "b".to_owned()]);
         let mut text = String::new();
         columns.write_to(&mut text);
-        assert_eq!(text, "对象   a\na line\nPod x  b\n");
+        assert_eq!(text, "对象   a\nPod x  b\n");
     }
 
     #[test]
-    fn in_markdown_a_line_stands_beside_its_row_and_names_are_no_markup() {
+    fn in_markdown_names_are_no_markup() {
         let mut columns = Columns::default();
         columns.cells(vec!["object".to_owned(), "a".to_owned()]);
         columns.cells(vec!["Pod x|y".to_owned(), "<b>".to_owned()]);
-        columns.line("    one".to_owned());
-        columns.line("    *two*".to_owned());
         columns.cells(vec!["Pod z".to_owned(), String::new()]);
         let mut text = String::new();
-        columns.write_markdown(&mut text, "why");
+        columns.write_markdown(&mut text);
         assert_eq!(
             text,
-            "| object | a | why |\n| --- | --- | --- |\n| Pod x\\|y | \\<b\\> | one<br>\\*two\\* |\n| Pod z |  |  |\n"
+            "| object | a |\n| --- | --- |\n| Pod x\\|y | \\<b\\> |\n| Pod z |  |\n"
         );
     }
 

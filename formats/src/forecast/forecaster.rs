@@ -2,11 +2,10 @@ use super::target::{TargetError, resolve};
 use crate::LoadError;
 use crate::Source;
 use crate::dump::{Dump, Epoch, Note, Options, read_dump};
+use crate::snapshot::Snapshot;
 use crate::versions::minor_note;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{
-    Baseline, Cascade, Forecast, ForecastLimits, ForecastRun, Question, owners_outside,
-};
+use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastRun, Question};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, builtin_kinds};
 use kubeloupe_core::sim::{Config, World};
@@ -66,7 +65,8 @@ impl Forecaster {
         })
     }
 
-    /// What the deletion of these objects, in this order, does.
+    /// What the deletion of these objects, in this order, does. [`Forecaster::cluster`] does not have the names of
+    /// created objects; [`Answer::cluster`](super::Answer::cluster) does.
     pub fn forecast(&self, delete: &[ObjectKey], cascade: Cascade) -> Forecast {
         self.finish(&self.run(delete, cascade))
     }
@@ -81,6 +81,10 @@ impl Forecaster {
     /// The same before its first step.
     pub fn settled(&self) -> ForecastRun {
         self.settled.clone()
+    }
+
+    pub(super) fn baseline(&self) -> &Baseline {
+        &self.baseline
     }
 
     /// The answer of a run.
@@ -151,11 +155,18 @@ impl Preparation {
     }
 
     fn of_objects(cluster: Cluster, objects: Vec<Arc<Object>>, config: Config) -> Self {
-        let strangers = owners_outside(&cluster, &objects);
-        let outside: Set<Name> = strangers.iter().map(|object| object.meta.uid).collect();
-        let mut world = World::new(config, cluster, 1);
+        let Snapshot {
+            mut world,
+            objects,
+            assumed: outside,
+        } = Snapshot::new(cluster, objects, &Set::default(), config, 1);
+        if !objects
+            .iter()
+            .any(|object| world.cluster().is_kind(object.kind, ("", "Namespace")))
+        {
+            world.assume_namespaces();
+        }
         world.load(objects);
-        world.load(strangers);
         Preparation {
             world,
             outside,

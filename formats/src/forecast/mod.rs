@@ -4,16 +4,21 @@
 mod answer;
 mod columns;
 mod forecaster;
+mod impact_report;
 mod kind_word;
 mod mark;
+mod page;
 mod report;
 mod short_names;
-mod table;
+mod summary;
 mod target;
+mod tree;
 
-pub use answer::{Answer, Asking, forecast_markdown, parse_cascade};
+pub use answer::{Answer, Asking, forecast_markdown, impact_markdown, parse_cascade};
 pub(crate) use columns::harmless;
 pub use forecaster::{Forecaster, Preparation, built_in};
 pub use report::{ForecastReport, ObjectReport, Report, WhyReport, forecast_report};
 pub(crate) use report::{fate_word, identity_reference, reference, why_report};
+pub use summary::{Summary, Totals, assumptions, headline, warnings};
 pub use target::{TargetError, describe_target_error};
+pub use tree::rounded;

@@ -2,13 +2,13 @@ use crate::dump::Note;
 use crate::json::to_json;
 use crate::result::LeftOut;
 use crate::result::in_order;
-use crate::text::{Lang, assumption, describe_note, reason, waits_for};
+use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
 use crate::versions::switches_set;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use std::sync::Arc;
@@ -110,7 +110,7 @@ impl Report {
 pub(super) fn report(
     cluster: &Cluster,
     delete: &[Arc<Object>],
-    forecasts: &[Forecast],
+    impacts: &[kubeloupe_core::analyse::Impact],
     notes: &[Note],
 ) -> Report {
     Report {
@@ -118,8 +118,9 @@ pub(super) fn report(
         kubernetes: format!("1.{}", cluster.minor),
         switches: switches_set(cluster),
         delete: delete.iter().map(|object| reference(cluster, object)).collect(),
-        forecasts: forecasts
+        forecasts: impacts
             .iter()
+            .map(|impact| &impact.forecast)
             .map(|forecast| ForecastReport {
                 refused: refused(delete, forecast)
                     .map(|object| reference(cluster, object))
@@ -146,16 +147,19 @@ pub(super) fn refused<'a>(
     delete: &'a [Arc<Object>],
     forecast: &'a Forecast,
 ) -> impl Iterator<Item = &'a Arc<Object>> {
-    let moved = |object: &Object| {
-        let same = |of: &Object| of.key() == object.key() && of.meta.uid == object.meta.uid;
-        forecast.verdicts.iter().any(|verdict| same(&verdict.object))
-    };
-    delete.iter().filter(move |object| !moved(object))
+    let identity = |object: &Object| (object.key(), object.meta.uid);
+    let moved: kubeloupe_core::Set<_> = forecast
+        .verdicts
+        .iter()
+        .map(|verdict| identity(&verdict.object))
+        .collect();
+    delete
+        .iter()
+        .filter(move |object| !moved.contains(&identity(object)))
 }
 
 /// A forecast as programs read it.
 pub fn forecast_report(cluster: &Cluster, forecast: &Forecast) -> ForecastReport {
-    let references = References::of(cluster, forecast);
     let mut counts = SortedMap::new();
     for verdict in &forecast.verdicts {
         *counts.entry(fate_word(verdict.fate)).or_default() += 1;
@@ -169,12 +173,16 @@ pub fn forecast_report(cluster: &Cluster, forecast: &Forecast) -> ForecastReport
         counts,
         refused: Vec::new(),
         unchanged: Vec::new(),
-        objects: forecast
-            .verdicts
-            .iter()
-            .map(|verdict| object_report(cluster, &references, verdict))
-            .collect(),
+        objects: object_reports(cluster, &forecast.verdicts),
     }
+}
+
+pub(super) fn object_reports(cluster: &Cluster, verdicts: &[Verdict]) -> Vec<ObjectReport> {
+    let references = References::of(cluster, verdicts);
+    verdicts
+        .iter()
+        .map(|verdict| object_report(cluster, &references, verdict))
+        .collect()
 }
 
 fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) -> ObjectReport {
@@ -210,7 +218,7 @@ pub(crate) fn why_report(cluster: &Cluster, because: &Because, lang: Lang) -> Wh
             .as_ref()
             .map(|owner| identity_reference(cluster, owner)),
         rule: because.rule.0,
-        because: reason(because.reason, lang),
+        because: explanation(because, lang),
         refs: because
             .refs
             .iter()
@@ -226,9 +234,9 @@ pub(super) struct References {
 }
 
 impl References {
-    pub(super) fn of(cluster: &Cluster, forecast: &Forecast) -> Self {
+    pub(super) fn of(cluster: &Cluster, verdicts: &[Verdict]) -> Self {
         let mut ambiguous: Map<String, usize> = Map::default();
-        for verdict in &forecast.verdicts {
+        for verdict in verdicts {
             *ambiguous.entry(reference(cluster, &verdict.object)).or_default() += 1;
         }
         ambiguous.retain(|_, times| *times > 1);
@@ -247,8 +255,11 @@ impl References {
 
 /// `Kind namespace/name`.
 pub(crate) fn reference(cluster: &Cluster, object: &Object) -> String {
-    let kind = cluster.kinds.get(object.kind).kind;
-    coordinates(cluster, kind, object.meta.namespace, object.meta.name)
+    key_reference(cluster, object.key())
+}
+
+pub(super) fn key_reference(cluster: &Cluster, key: ObjectKey) -> String {
+    coordinates(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
 }
 
 /// The same for what the collector calls an object by. It gives owners the namespace of their dependent, which those of

@@ -162,6 +162,11 @@ fn describe(cluster: &Cluster, action: &Action) -> String {
         }
         Action::Advance => "advance".to_owned(),
         Action::Wake(Agent::Kubelet(key)) => format!("kubelet {}", ObjectRef::of_key(cluster, key)),
+        Action::Wake(_)
+            if let Some((name, key)) = kubeloupe_core::controllers::reconciler_of(&cluster.names, action) =>
+        {
+            format!("sync {name} {}", ObjectRef::of_key(cluster, &key))
+        }
         Action::Wake(Agent::Finalizer { key, finalizer }) => {
             format!(
                 "finalizer {} {}",

@@ -3,7 +3,7 @@ use super::expectation::Expectations;
 use super::fields::{Span, Word, span_of, unknown_field, unknown_word};
 use super::node_flags::DraftNodeFlags;
 use super::resolve::{resolve, resolve_action};
-use super::words::{CONTROLLERS, FINALIZER, FLAGS, KIND, LATENCY, MONITOR, SCHEDULES, TOP};
+use super::words::{FINALIZER, FLAGS, KIND, LATENCY, MONITOR, SCHEDULES, TOP};
 use super::{Loader, Scenario, Until};
 use crate::dump::{Collector, Document, Epoch, Note, read_into};
 use crate::error::{Expected, LoadError, Place, Problem, Vocabulary};
@@ -14,6 +14,7 @@ use crate::input::{
 use crate::json::number_of;
 use crate::limits::{Limit, Limits};
 use crate::versions::{VersionChoice, gate_of, minor_of, switch_of};
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::sync::Arc;
@@ -38,6 +39,8 @@ pub(super) struct File {
     pub(super) collector: Collector,
     objects: u32,
     version: bool,
+    controllers: Option<Vec<&'static str>>,
+    snapshot: bool,
     /// `enable-garbage-collector: false`, which goes before the list of controllers.
     pub(super) collector_disabled: bool,
     pub(super) node_flags: DraftNodeFlags,
@@ -70,8 +73,17 @@ pub(super) fn read(
     };
     read_source(source, &mut reader)?;
     let mut file = reader.file;
-    file.config.start_pods_by_default();
-    context.workloads = file.config.runs_workloads();
+    if file.controllers.is_some() || file.snapshot {
+        let names = file
+            .controllers
+            .as_deref()
+            .unwrap_or(&["garbagecollector", "namespace", "kubelet"]);
+        file.config.select(
+            ControllerSet::from_names(names.iter().copied()).unwrap_or_default(),
+            file.snapshot,
+        );
+    }
+    context.workloads = file.config.runs_workloads() && !file.snapshot;
     context.keep_nodes = file.config.nodes.is_on();
     let place = Place {
         source: source.name.to_owned(),
@@ -220,6 +232,8 @@ impl File {
             collector,
             objects: 0,
             version: false,
+            controllers: None,
+            snapshot: false,
             collector_disabled: false,
             node_flags: DraftNodeFlags::default(),
         }
@@ -265,8 +279,9 @@ impl Fields for File {
             "controllers" => {
                 let mut controllers = Controllers::default();
                 map.read(Elements::strict(context, &mut controllers, Limit::Actions))?;
-                controllers.apply(self);
+                self.controllers = Some(controllers.0);
             }
+            "snapshot" => self.snapshot = map.read(Bool { context })? == Some(true),
             "flags" => map.read(Members::strict(context, &mut Flags(self)))?,
             "latency" => map.read(Members::strict(context, &mut Latency(&mut self.config)))?,
             "finalizers" => {
@@ -352,32 +367,10 @@ impl Element for Controllers {
         let word = Word {
             context,
             vocabulary: Vocabulary::Controller,
-            known: CONTROLLERS,
+            known: ControllerSet::known_names(),
         };
         self.0.push(word.read(input)?);
         Ok(())
-    }
-}
-
-impl Controllers {
-    fn apply(self, file: &mut File) {
-        let on = |controller: &str| self.0.contains(&controller);
-        file.config.garbage_collector = on("garbagecollector");
-        file.config.namespace_controller = on("namespace");
-        file.config.kubelet = on("kubelet");
-        file.config.replica_set_controller = on("replicaset");
-        file.config.deployment_controller = on("deployment");
-        file.config.stateful_set_controller = on("statefulset");
-        file.config.daemon_set_controller = on("daemonset");
-        file.config.nodes.lifecycle = on("nodelifecycle");
-        file.config.nodes.taint_eviction = on("tainteviction");
-        file.config.nodes.heartbeats = file.config.nodes.is_on();
-        let in_part = self
-            .0
-            .iter()
-            .filter(|name| ["statefulset", "daemonset"].contains(name));
-        file.notes
-            .extend(in_part.map(|&controller| Note::ControllerWithoutPods(controller)));
     }
 }
 

@@ -20,7 +20,9 @@ use crate::dump::{Epoch, Note};
 use crate::error::LoadError;
 use crate::input::Source;
 use crate::limits::Limits;
+use crate::snapshot::Snapshot;
 use crate::versions::VersionChoice;
+use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
@@ -60,6 +62,19 @@ pub struct Scenario {
 impl Scenario {
     /// The world at the start.
     pub fn world(&self, seed: u64) -> World {
+        if self.config.is_snapshot() {
+            let Snapshot {
+                mut world, objects, ..
+            } = Snapshot::new(
+                self.cluster.clone(),
+                self.objects.clone(),
+                &Set::default(),
+                self.config.clone(),
+                seed,
+            );
+            world.load(objects);
+            return world;
+        }
         let mut world = World::new(self.config.clone(), self.cluster.clone(), seed);
         if self.namespaces_assumed {
             world.assume_namespaces();

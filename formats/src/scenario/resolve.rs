@@ -3,7 +3,8 @@ use super::file::{File, StatedKind};
 use super::node_fault::DraftNodeFault;
 use super::{Scenario, Timed};
 use crate::dump::{
-    Assembled, CustomKind, Draft, DraftFacts, Epoch, Note, assemble, define, group_of, object_of, plural_of,
+    Assembled, CustomKind, Draft, DraftFacts, Epoch, Note, assemble, define, fields_of, group_of, object_of,
+    plural_of,
 };
 use crate::error::{LoadError, Place, Problem};
 use crate::wire::{MINOR, read_patch};
@@ -23,12 +24,17 @@ use std::sync::Arc;
 pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<Scenario, LoadError> {
     let mut config = file.config;
     config.garbage_collector &= !file.collector_disabled;
-    (config.minor, config.overrides) = file.choice.settle().map_err(|(gate, problem)| {
+    let (minor, overrides) = file.choice.settle().map_err(|(gate, problem)| {
         let field = format!("featureGates.{}", gate.name());
         LoadError::of_field(place.clone(), field, problem)
     })?;
+    config.minor = minor;
+    config.overrides.replace_switches(overrides);
     let nodes = config.nodes.is_on();
     for draft in &mut file.collector.drafts {
+        if config.is_snapshot() {
+            draft.whole = None;
+        }
         settle(draft, &config, &names);
     }
     for action in &mut file.actions.0 {
@@ -46,8 +52,13 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
         notes,
         epoch,
         discovery_failure,
+        silent_nodes,
         ..
     } = assemble(&mut names, &mut kinds, file.collector, None);
+    if config.is_snapshot() {
+        config.silent_nodes.extend(silent_nodes);
+        config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
+    }
     if !nodes {
         objects.iter_mut().for_each(forget_nodes);
     }
@@ -58,6 +69,7 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
         epoch,
         place,
         nodes: nodes.then(|| KnownNodes::of(&objects, &file.actions.0, node_kind)),
+        reconcilers: config.runs_reconcilers(),
         notes: [file.choice.notes(), file.notes].concat(),
     };
     let drafts = file.actions.0;
@@ -128,6 +140,7 @@ pub(super) fn resolve_action(
         stored.for_each(|object| known.add(object.meta.name, ZoneKey::of(object)));
         known
     });
+    let reconcilers = world.config().runs_reconcilers();
     let cluster = world.cluster_mut();
     let mut resolver = Resolver {
         names: Arc::make_mut(&mut cluster.names),
@@ -135,6 +148,7 @@ pub(super) fn resolve_action(
         epoch,
         place,
         notes: Vec::new(),
+        reconcilers,
         nodes,
     };
     resolver.action("", draft.verb, None)
@@ -214,6 +228,8 @@ struct Resolver<'a> {
     epoch: Epoch,
     place: Place,
     notes: Vec<Note>,
+    /// Whether request bodies carry allow-listed fields.
+    reconcilers: bool,
     /// The nodes that there are or will be, where some controller of nodes runs.
     nodes: Option<KnownNodes>,
 }
@@ -320,7 +336,11 @@ impl Resolver<'_> {
         if let DraftFacts::Template(labels) = &mut draft.facts {
             template_labels = std::mem::take(labels).into();
         }
+        let fields = fields_of(&draft, kind, self.names, self.kinds).filter(|_| self.reconcilers);
         let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
+        if let Some(fields) = fields {
+            kubeloupe_core::controllers::attach_fields(self.names, &mut object, fields);
+        }
         if self.nodes.is_none() {
             forget_nodes(&mut object);
         }

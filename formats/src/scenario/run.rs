@@ -7,6 +7,7 @@ use crate::result::{
 };
 use crate::text::{Lang, describe_note};
 use kubeloupe_core::analyse::{Cascade, Forecast, Observer, Question};
+use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Fault, Schedule, World};
 use std::borrow::Cow;
@@ -229,7 +230,13 @@ impl<'s> ScenarioRun<'s> {
         for effect in fx.as_slice() {
             match effect {
                 Effect::Call(call) => {
-                    self.calls.push(|| CallResult::of(cluster, call, at));
+                    self.calls.push(|| {
+                        let result = CallResult::of(cluster, call, at);
+                        CallResult {
+                            by: reconciler_of(&cluster.names, action).map_or(result.by, |(name, _)| name),
+                            ..result
+                        }
+                    });
                     if call.by == Actor::Client
                         && let Some(refusal) = RefusalResult::of(cluster, call, at)
                     {

@@ -11,6 +11,7 @@ pub(super) const TOP: &[&str] = &[
     "seed",
     "schedule",
     "controllers",
+    "snapshot",
     "flags",
     "latency",
     "finalizers",
@@ -108,18 +109,6 @@ pub(super) const NODE_FAULTS: &[&str] = &[
 ];
 pub(super) const DISCOVERY: &[&str] = &["groupVersions"];
 
-pub(super) const CONTROLLERS: &[&str] = &[
-    "garbagecollector",
-    "namespace",
-    "nodelifecycle",
-    "tainteviction",
-    "replicaset",
-    "deployment",
-    "statefulset",
-    "daemonset",
-    "kubelet",
-];
-
 /// Flags of kube-controller-manager that concern controllers which are, or will be, simulated.
 pub(super) const FLAGS: &[&str] = &[
     "concurrent-gc-syncs",
@@ -168,7 +157,7 @@ pub fn words() -> impl Iterator<Item = &'static str> {
         SCHEDULES,
         EXPECT,
         EXPECTATION,
-        CONTROLLERS,
+        kubeloupe_core::controllers::ControllerSet::known_names(),
         FLAGS,
         FATES,
     ];

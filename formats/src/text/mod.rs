@@ -32,6 +32,6 @@ pub(crate) use phrase::Phrase;
 pub use request::describe_request;
 pub use rule::{RULES, rule};
 pub use switch::switch;
-pub use verdict::{assumption, fate, reason, reason_sentence, waits_for};
+pub use verdict::{assumption, explanation, fate, reason, reason_sentence, waits_for};
 pub use workload::{Words, condition_message, sync_error};
 pub use workload_effect::{workload_event, workload_key};

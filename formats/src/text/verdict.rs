@@ -49,9 +49,21 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
     phrase.text(lang)
 }
 
+/// Like [`reason`], but a reconciler's write is explained by its rule.
+pub fn explanation(because: &Because, lang: Lang) -> &'static str {
+    let rule = because
+        .rule
+        .is_of_reconciler()
+        .then(|| super::rule(because.rule.0, lang))
+        .flatten();
+    rule.map_or(reason(because.reason, lang), |rule| {
+        rule.trim_end_matches(['.', '。'])
+    })
+}
+
 /// A link of the chain of reasons, with the objects that it is about.
 pub fn reason_sentence(because: &Because, names: &Names, lang: Lang) -> Vec<Part> {
-    let words = text(reason(because.reason, lang));
+    let words = text(explanation(because, lang));
     if because.refs.is_empty() {
         return vec![words];
     }

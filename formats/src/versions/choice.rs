@@ -81,9 +81,11 @@ impl VersionChoice {
     ///
     /// The gate that cannot be set so in that minor, and why.
     pub fn configure(&self, config: &mut Config) -> Result<(), LoadError> {
-        (config.minor, config.overrides) = self
+        let (minor, overrides) = self
             .settle()
             .map_err(|(gate, problem)| at(&format!("--feature-gate {}", gate.name()), problem))?;
+        config.minor = minor;
+        config.overrides.replace_switches(overrides);
         Ok(())
     }
 

@@ -26,7 +26,7 @@ impl<'a> Member<'a> {
         let way = if self.way.is_empty() {
             name.to_owned()
         } else {
-            format!("{}.{name}", self.way)
+            [&self.way, ".", name].concat()
         };
         Member { value, way }
     }

@@ -368,7 +368,7 @@ fn facts_of(
 }
 
 /// What the API server sets in a Deployment where nothing is written: no controller sees one without it.
-fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) -> DeploymentFacts {
+pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) -> DeploymentFacts {
     let spec = &mut deployment.spec;
     if spec.strategy.kind == StrategyKind::RollingUpdate {
         let quarter = IntOrPercent::Text(names.intern("25%"));

@@ -9,7 +9,7 @@ const LAST_HEARD: Time = Time(-3_600_000_000_000);
 
 /// An object as the API would show it at the start, as far as it is kept: reading it again gives the same object, and
 /// what objects tell about the cluster too, such as which nodes in `silent` have stopped renewing their leases. Of
-/// workloads and nodes only the metadata is written.
+/// workloads and nodes only the metadata and the allow-listed fields are written.
 pub fn written(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
     let names = &cluster.names;
     let timestamp = |time| Value::from(epoch.timestamp(time));
@@ -73,6 +73,12 @@ pub fn written(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object
         | Facts::Deployment(_)
         | Facts::RevisedSet(_)
         | Facts::Revision(_) => {}
+    }
+    if let Some(fields) = names
+        .fields(object.meta.uid)
+        .and_then(|json| serde_json::from_str(json).ok())
+    {
+        kubeloupe_core::object::merge_fields(&mut shown, &fields);
     }
     shown
 }

@@ -192,6 +192,7 @@ const WRITTEN: &[Written] = &[
             ("seed", "?number"),
             ("schedule", "?\"fair\" | \"random\""),
             ("controllers", "?readonly Controller[]"),
+            ("snapshot", "?boolean"),
             ("flags", "?Readonly<Record<string, string | number | boolean>>"),
             ("latency", "?Latency"),
             ("finalizers", "?Readonly<Record<string, FinalizerController>>"),
@@ -414,12 +415,15 @@ fn types() -> String {
         "How a deletion goes on to dependents.",
         &cascades,
     );
-    let controllers = source("scenario/words.rs");
+    let controllers = kubeloupe_core::controllers::ControllerSet::known_names();
     declare_words(
         &mut text,
         "Controller",
         "A controller that can be simulated.",
-        &listed(&controllers, "CONTROLLERS"),
+        &controllers
+            .iter()
+            .map(|&name| name.to_owned())
+            .collect::<Vec<_>>(),
     );
     WRITTEN.iter().for_each(|table| written(&mut text, table));
     for (file, structs) in SERIALIZED {

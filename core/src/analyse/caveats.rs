@@ -1,0 +1,160 @@
+use super::{Fate, Impact, Verdict};
+use crate::Set;
+use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
+use crate::controllers::{ControllerSet, Sync, operators, volumes};
+use crate::model::Rule;
+use crate::object::{Name, Object, ObjectKey};
+use crate::sim::World;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// A warning about a deletion, or an assumption about something that the snapshot does not show.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Caveat {
+    /// The deletion removes the operator that must remove a finalizer.
+    OperatorRemoved {
+        /// The operator's workload.
+        operator: Arc<Object>,
+        /// One of the objects that have the finalizer.
+        object: Arc<Object>,
+        /// The finalizer.
+        finalizer: Name,
+    },
+    /// A fact about one object.
+    About(Concern, ObjectKey),
+    /// A node controller was selected by name, but those do not run on snapshots.
+    NodeControllersIgnored,
+}
+
+/// What a [`Caveat::About`] says about its object.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Concern {
+    /// The APIService loses its backend, which blocks the deletion of every namespace.
+    DiscoveryBroken,
+    /// The claim stays while a pod uses it, and its volume is destroyed afterwards.
+    DataLossDeferred,
+    /// The Namespace is not in the snapshot.
+    NamespaceAssumed,
+    /// The workload is incomplete, so it replaces nothing.
+    WorkloadIncomplete,
+    /// The claim is assumed to be in use, because pods or their specs are missing.
+    ClaimUsersUnknown,
+    /// The claim is deleted, and its volume's reclaim policy is unknown.
+    VolumeUnknown,
+    /// The object's GitOps inventory is not completely in the snapshot.
+    InventoryIncomplete,
+}
+
+impl Caveat {
+    /// Whether this is a warning rather than an assumption.
+    pub fn is_warning(&self) -> bool {
+        matches!(
+            self,
+            Caveat::OperatorRemoved { .. }
+                | Caveat::About(Concern::DiscoveryBroken | Concern::DataLossDeferred, _)
+        )
+    }
+
+    /// The claim whose data may be lost, although no volume is forecast to be destroyed.
+    pub fn claim_at_risk(&self) -> Option<ObjectKey> {
+        match *self {
+            Caveat::About(
+                Concern::DataLossDeferred | Concern::ClaimUsersUnknown | Concern::VolumeUnknown,
+                claim,
+            ) => Some(claim),
+            _ => None,
+        }
+    }
+}
+
+/// The caveats of a finished run.
+pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
+    let mut found = Set::default();
+    world.inspect(|cx| {
+        for verdict in impact.caused() {
+            examine(cx, verdict, &mut found);
+        }
+    });
+    let selected = world
+        .config()
+        .selected()
+        .filter(|set| *set != ControllerSet::all())
+        .unwrap_or_default();
+    let ignored = selected.contains("nodelifecycle") || selected.contains("tainteviction");
+    let about = found.drain().map(|(concern, key)| Caveat::About(concern, key));
+    about
+        .chain(ignored.then_some(Caveat::NodeControllersIgnored))
+        .collect()
+}
+
+fn examine(cx: &mut Sync<'_>, verdict: &Verdict, found: &mut Set<(Concern, ObjectKey)>) -> Option<()> {
+    let (object, key, gaps) = (&*verdict.object, verdict.object.key(), cx.gaps?);
+    if verdict.follows(Rule("CTL-23"))
+        && cx.get(key).is_some()
+        && cx.fields(object)["status"]["lostBackend"] == true
+    {
+        found.insert((Concern::DiscoveryBroken, key));
+    }
+    if !matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck) {
+        return None;
+    }
+    if cx.is(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
+        found.insert((Concern::NamespaceAssumed, key));
+    }
+    let owner = cx
+        .controller(object)
+        .filter(|owner| !owner.meta.is_deleting() && gaps.incomplete.contains(&owner.meta.uid));
+    found.extend(owner.map(|owner| (Concern::WorkloadIncomplete, owner.key())));
+    if !object.meta.finalizers.is_empty()
+        && operators::inventory(cx, object).is_some_and(|inventory| inventory.incomplete)
+    {
+        found.insert((Concern::InventoryIncomplete, key));
+    }
+    if cx.is(key.kind, CLAIM) {
+        found.extend(claim_concern(cx, object).map(|concern| (concern, key)));
+    }
+    // Claims that are deleted with this pod, but were not dumped.
+    for mount in volumes::mounts(cx, object) {
+        let set = cx
+            .self_or_controller(object, STATEFUL_SET)
+            .filter(|set| cx.active(*set).is_none());
+        let with_set = set.and_then(|set| cx.last_known(set)).is_some_and(|set| {
+            cx.fields(set)["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete"
+        });
+        if cx.last_known(mount.claim).is_none()
+            && (with_set || mount.template.is_some() || cx.is_terminating(key.namespace))
+        {
+            found.insert((Concern::VolumeUnknown, mount.claim));
+        }
+    }
+    Some(())
+}
+
+fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern> {
+    let namespace = claim.meta.namespace;
+    let remaining = cx.get(claim.key()).filter(|now| now.meta.uid == claim.meta.uid);
+    if remaining.is_some_and(|now| cx.has_finalizer(now, volumes::CLAIM_FINALIZER))
+        && (cx.gaps?.missing_pods.contains(&namespace)
+            || cx
+                .list(POD, Some(namespace))
+                .any(|pod| volumes::is_opaque(cx, pod)))
+    {
+        return Some(Concern::ClaimUsersUnknown);
+    }
+    let fields = cx.fields(claim);
+    let Some(name) = fields["spec"]["volumeName"].as_str() else {
+        return (fields["status"]["phase"] != "Pending").then_some(Concern::VolumeUnknown);
+    };
+    let volume = cx.named(VOLUME, Name::EMPTY, name)?;
+    let volume = cx
+        .last_known(volume)
+        .map(|volume| cx.fields(volume))
+        .unwrap_or_default();
+    match volume["spec"]["persistentVolumeReclaimPolicy"].as_str() {
+        None => Some(Concern::VolumeUnknown),
+        Some("Retain") => None,
+        Some(_) => remaining.map(|_| Concern::DataLossDeferred),
+    }
+}

@@ -1,0 +1,140 @@
+//! The complete answer to a deletion: the forecast, what follows behind operators' finalizers, and the caveats.
+
+use super::caveats::{Caveat, caveats};
+use super::operators::{abandoned, removed_operators};
+use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
+use crate::Map;
+use crate::apiserver::Cluster;
+use crate::controllers::operators::is_operator_finalizer;
+use crate::model::Rule;
+use crate::object::Name;
+use alloc::vec::Vec;
+
+/// What a deletion does.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Impact {
+    /// Names and kinds, including the names of created objects.
+    pub cluster: Cluster,
+    /// What the built-in controllers do.
+    pub forecast: Forecast,
+    /// The objects whose fate is different once operators have removed their finalizers.
+    pub if_finalized: Vec<Verdict>,
+    /// Warnings, and assumptions about what the snapshot does not show.
+    pub caveats: Vec<Caveat>,
+}
+
+impl Impact {
+    /// A forecast with no second stage.
+    pub fn new(cluster: Cluster, forecast: Forecast) -> Self {
+        Impact {
+            cluster,
+            forecast,
+            if_finalized: Vec::new(),
+            caveats: Vec::new(),
+        }
+    }
+
+    /// The verdicts of both stages that the deletion causes.
+    pub fn caused(&self) -> impl Iterator<Item = &Verdict> {
+        self.forecast
+            .verdicts
+            .iter()
+            .chain(&self.if_finalized)
+            .filter(|verdict| !verdict.anyway)
+    }
+}
+
+impl Verdict {
+    /// Whether this is a PersistentVolume whose storage is deleted or scrubbed.
+    pub fn destroys_data(&self) -> bool {
+        self.follows(Rule("CTL-15")) || self.follows(Rule("CTL-16"))
+    }
+
+    /// Whether this is a PersistentVolume that loses its claim and keeps its data.
+    pub fn releases_volume(&self) -> bool {
+        self.follows(Rule("CTL-14")) && !self.destroys_data()
+    }
+
+    pub(super) fn follows(&self, rule: Rule) -> bool {
+        self.why
+            .iter()
+            .any(|because| because.of.is_none() && because.rule == rule)
+    }
+}
+
+/// Computes an [`Impact`] in slices. If the forecast leaves objects waiting for operators, the same run continues with
+/// a stand-in for them. That second stage needs a snapshot configuration.
+#[derive(Clone, Debug)]
+pub struct ImpactRun {
+    run: ForecastRun,
+    first_stage: Option<Forecast>,
+}
+
+impl ImpactRun {
+    /// Wraps a run that has a question.
+    pub fn new(run: ForecastRun) -> Self {
+        ImpactRun {
+            run,
+            first_stage: None,
+        }
+    }
+
+    /// The number of steps taken.
+    pub fn steps(&self) -> u64 {
+        self.run.steps()
+    }
+
+    /// Takes up to `steps` steps, and returns the result when there is one. Do not call it again after that.
+    pub fn advance(&mut self, steps: u64, baseline: Option<&Baseline>) -> Option<Impact> {
+        if !self.run.advance(steps) {
+            return None;
+        }
+        let mut latest = self.run.finish(baseline);
+        super::net_effect::name_claim_users(self.run.resume(), &mut latest.verdicts);
+        let (forecast, if_finalized) = match self.first_stage.take() {
+            Some(first) => {
+                let before: Map<Name, Fate> = first
+                    .verdicts
+                    .iter()
+                    .map(|one| (one.object.meta.uid, one.fate))
+                    .collect();
+                let differs = |one: &Verdict| {
+                    !one.anyway
+                        && one.fate != Fate::Kept
+                        && before.get(&one.object.meta.uid) != Some(&one.fate)
+                };
+                (first, latest.verdicts.into_iter().filter(differs).collect())
+            }
+            None if self.waits_for_operators(&latest) => {
+                let abandoned = abandoned(self.run.parts().start, self.run.world(), &latest);
+                self.run.resume().start_operators(abandoned);
+                self.first_stage = Some(latest);
+                return None;
+            }
+            None => (latest, Vec::new()),
+        };
+        let mut impact = Impact {
+            if_finalized,
+            ..Impact::new(self.run.found(), forecast)
+        };
+        if self.run.world().config().is_snapshot() {
+            impact.caveats = removed_operators(self.run.parts().start, &impact);
+            let further = caveats(self.run.resume(), &impact);
+            impact.caveats.extend(further);
+            impact.cluster = self.run.found();
+        }
+        Some(impact)
+    }
+
+    fn waits_for_operators(&self, forecast: &Forecast) -> bool {
+        let world = self.run.world();
+        let stuck = forecast
+            .verdicts
+            .iter()
+            .filter(|one| one.fate == Fate::Stuck && !one.anyway);
+        let mut finalizers = stuck.flat_map(|one| &one.object.meta.finalizers);
+        world.config().is_snapshot()
+            && finalizers.any(|one| is_operator_finalizer(world.cluster().names.text(*one)))
+    }
+}

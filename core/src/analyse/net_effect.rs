@@ -1,0 +1,109 @@
+//! Reduces the verdicts of a run on a snapshot to its net effect: status updates and short-lived objects are omitted.
+
+use super::subject::Subject;
+use super::{Baseline, Because, Fate, Reason, Verdict, WaitsFor};
+use crate::Set;
+use crate::gc::Identity;
+use crate::model::Rule;
+use crate::object::{KindId, Name, Object};
+use crate::sim::World;
+use crate::workloads::controller_of;
+use alloc::vec::Vec;
+
+/// Identifies a created object across runs, in which its uid and generated name differ: its kind, its namespace, and
+/// the uid of its controller if that existed at the start.
+pub(super) type Origin = (KindId, Name, Option<Name>);
+
+pub(super) fn origin(object: &Object, known: &Set<Name>) -> Origin {
+    let owner = controller_of(object)
+        .map(|owner| owner.uid)
+        .filter(|uid| known.contains(uid));
+    (object.kind, object.meta.namespace, owner)
+}
+
+/// `known` has the uids of the objects that existed at the start.
+pub(super) fn reduce(
+    verdicts: &mut Vec<Verdict>,
+    world: &World,
+    known: &Set<Name>,
+    baseline: Option<&Baseline>,
+) {
+    let mut expected = baseline
+        .map(|baseline| baseline.created.clone())
+        .unwrap_or_default();
+    verdicts.retain_mut(|verdict| {
+        let before = verdict.object.clone();
+        let stored = world
+            .api()
+            .get(&before.key())
+            .filter(|now| Subject::of(now) == Subject::of(&before));
+        let Some(now) = stored else {
+            return known.contains(&before.meta.uid);
+        };
+        let mut explain = |rule| {
+            if !verdict.why.iter().any(|because| because.rule.is_of_reconciler()) {
+                let refs = Vec::from_iter(
+                    controller_of(now).map(|owner| Identity::of_reference(owner, now.meta.namespace)),
+                );
+                verdict.why.push(Because {
+                    of: None,
+                    rule,
+                    reason: Reason::RECONCILED,
+                    refs,
+                    at: verdict.at.unwrap_or_default(),
+                });
+            }
+        };
+        if !known.contains(&before.meta.uid) {
+            explain(Rule("CTL-1"));
+            verdict.fate = Fate::Created;
+            let count = expected.entry(origin(&before, known)).or_default();
+            verdict.anyway = *count > 0;
+            *count = count.saturating_sub(1);
+            return true;
+        }
+        let adopted = controller_of(now).is_some_and(|owner| {
+            !before
+                .meta
+                .owner_references
+                .iter()
+                .any(|old| old.uid == owner.uid)
+        });
+        if adopted && !now.meta.is_deleting() {
+            explain(Rule("CTL-2"));
+            verdict.fate = Fate::Changed;
+        }
+        let (old, new) = (&before.meta, &now.meta);
+        verdict.fate != Fate::Changed
+            || (&old.owner_references, &old.finalizers, &old.labels)
+                != (&new.owner_references, &new.finalizers, &new.labels)
+            || verdict.why.iter().any(|because| because.rule.is_of_reconciler())
+    });
+}
+
+/// Adds the pods that use a stuck claim to what the claim waits for.
+pub(super) fn name_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
+    use crate::controllers::kinds::{CLAIM, POD};
+    use crate::controllers::volumes::{mounts, uses};
+    world.inspect(|cx| {
+        let stuck = verdicts
+            .iter_mut()
+            .filter(|one| one.fate == Fate::Stuck && cx.is(one.object.kind, CLAIM));
+        let mut claims: crate::Map<_, _> = stuck.map(|one| (one.object.key(), one)).collect();
+        if claims.is_empty() {
+            return;
+        }
+        for pod in cx.list(POD, None) {
+            for mount in mounts(cx, pod) {
+                if let Some(claim) = claims
+                    .get_mut(&mount.claim)
+                    .filter(|claim| uses(cx, pod, &claim.object))
+                {
+                    claim
+                        .waits_for
+                        .push(WaitsFor::Dependent(Identity::of(pod, Name::V1, Name::POD)));
+                }
+            }
+        }
+    });
+}

@@ -1,0 +1,160 @@
+//! Finds the workload that removes a finalizer. Kubernetes does not record this, so it is inferred from ownership and
+//! from names.
+
+use super::island::owner_of;
+use super::{Caveat, Fate, Forecast, Impact};
+use crate::apiserver::Cluster;
+use crate::controllers::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
+use crate::controllers::operators::is_operator_finalizer;
+use crate::object::{CrdFacts, Facts, KindId, Name, Object};
+use crate::sim::World;
+use crate::{Map, Set};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// Parts of a domain name that identify no operator.
+const GENERIC: [&str; 14] = [
+    "app",
+    "apps",
+    "com",
+    "controller",
+    "dev",
+    "example",
+    "finalizer",
+    "finalizers",
+    "io",
+    "k8s",
+    "kubernetes",
+    "operator",
+    "org",
+    "service",
+];
+
+fn is_workload(cluster: &Cluster, object: &Object) -> bool {
+    [DEPLOYMENT, STATEFUL_SET, DAEMON_SET]
+        .into_iter()
+        .any(|kind| cluster.is_kind(object.kind, kind))
+}
+
+/// For each custom kind, the workloads that share an owner with its CRD, as in a Crossplane package.
+fn packaged<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<KindId, Vec<&'a Object>> {
+    let mut owned: Map<Name, Vec<&Object>> = Map::default();
+    for workload in start.iter().filter(|one| is_workload(cluster, one)) {
+        for owner in &workload.meta.owner_references {
+            owned.entry(owner.uid).or_default().push(workload);
+        }
+    }
+    let operators = start.iter().filter_map(|crd| {
+        let Facts::Crd(CrdFacts { defines: Some(kind) }) = crd.facts else {
+            return None;
+        };
+        Some((
+            kind,
+            crd.meta
+                .owner_references
+                .iter()
+                .find_map(|owner| owned.get(&owner.uid))?
+                .clone(),
+        ))
+    });
+    operators.collect()
+}
+
+/// Uids of the objects that no operator will finalize: those that are stuck without the deletion, and those whose
+/// packaged operator is being removed.
+pub(super) fn abandoned(start: &[Arc<Object>], world: &World, forecast: &Forecast) -> Set<Name> {
+    let is_removed = |workload: &&Object| {
+        world.api().get(&workload.key()).is_none_or(|now| {
+            let mut owners = now
+                .meta
+                .owner_references
+                .iter()
+                .map(|one| owner_of(&world.cluster().kinds, world.api(), one, now.meta.namespace));
+            now.meta.is_deleting()
+                || owners.len() > 0 && owners.all(|owner| owner.is_none_or(|owner| owner.meta.is_deleting()))
+        })
+    };
+    let mut operators = packaged(world.cluster(), start);
+    operators.retain(|_, workloads| workloads.iter().all(is_removed));
+    let stuck = forecast
+        .verdicts
+        .iter()
+        .filter(|one| one.anyway && one.fate == Fate::Stuck)
+        .map(|one| &one.object);
+    stuck
+        .chain(start.iter().filter(|one| operators.contains_key(&one.kind)))
+        .map(|one| one.meta.uid)
+        .collect()
+}
+
+/// Warnings for the operators that are deleted together with objects they must finalize.
+pub(super) fn removed_operators(start: &[Arc<Object>], impact: &Impact) -> Vec<Caveat> {
+    let cluster = &impact.cluster;
+    let mut waiting: Map<(KindId, Name), &Arc<Object>> = Map::default();
+    let mut workloads: Map<Name, &Arc<Object>> = Map::default();
+    for verdict in impact
+        .caused()
+        .filter(|one| matches!(one.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck))
+    {
+        let object = &verdict.object;
+        for &finalizer in object
+            .meta
+            .finalizers
+            .iter()
+            .filter(|one| is_operator_finalizer(cluster.names.text(**one)))
+        {
+            waiting.entry((object.kind, finalizer)).or_insert(object);
+        }
+        if is_workload(cluster, object) {
+            workloads.insert(object.meta.uid, object);
+        }
+    }
+    if waiting.is_empty() {
+        return Vec::new();
+    }
+    let packaged = packaged(cluster, start);
+    let warnings = waiting.iter().filter_map(|(&(kind, finalizer), &object)| {
+        let operator = match packaged.get(&kind) {
+            Some(known) => known.iter().find_map(|one| workloads.get(&one.meta.uid)),
+            None => workloads
+                .values()
+                .find(|one| is_named_for(cluster, one, kind, finalizer)),
+        };
+        Some(Caveat::OperatorRemoved {
+            operator: Arc::clone(operator?),
+            object: object.clone(),
+            finalizer,
+        })
+    });
+    warnings.collect()
+}
+
+/// Whether the workload's name suggests that it is the operator of this kind or finalizer.
+fn is_named_for(cluster: &Cluster, workload: &Object, kind: KindId, finalizer: Name) -> bool {
+    let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
+    let (name, finalizer) = (names.text(workload.meta.name), names.text(finalizer));
+    if workload
+        .meta
+        .owner_references
+        .iter()
+        .any(|owner| owner.kind == kind.kind)
+    {
+        return false;
+    }
+    if finalizer.contains("argocd.argoproj.io") {
+        return name.ends_with("application-controller");
+    }
+    let is_operator = ["operator", "controller", "manager"]
+        .iter()
+        .any(|word| name.contains(word));
+    let domain = finalizer.split('/').next().unwrap_or_default();
+    let words = domain
+        .split('.')
+        .chain(names.text(kind.group).split('.'))
+        .filter(|word| !GENERIC.contains(word));
+    let mentions =
+        |word: &str| alloc::format!("-{name}-").contains(&alloc::format!("-{}-", word.to_lowercase()));
+    words
+        .chain(kind.custom.then(|| names.text(kind.kind)))
+        .any(|word| name == word || is_operator && mentions(word))
+}

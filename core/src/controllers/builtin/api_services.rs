@@ -1,0 +1,124 @@
+//! Controllers inside the API server: `pkg/controlplane/controller/crdregistration` (`handleVersionUpdate`), and
+//! kube-aggregator's controller of the `Available` condition.
+
+use super::{placement, pods};
+use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::model::{Actor, Rule};
+use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
+use alloc::format;
+use alloc::vec::Vec;
+use serde_json::json;
+
+pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
+    name: "crd-registration",
+    actor: Actor::ApiServer,
+    keys: |cx, object| {
+        let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts else {
+            return Vec::from_iter(cx.is(object.kind, API_SERVICE).then(|| object.key()));
+        };
+        let versions = cx.cluster.kinds.get(kind).versions.clone();
+        let keys = versions.iter().filter_map(|version| {
+            let (group, version) = cx.text(version.api_version).split_once('/')?;
+            cx.named(API_SERVICE, Name::EMPTY, &format!("{version}.{group}"))
+        });
+        keys.collect()
+    },
+    sync: |cx, key| {
+        let service = cx
+            .last_known(key)
+            .filter(|one| cx.label(one, "kube-aggregator.kubernetes.io/automanaged") == Some("true"))?;
+        cx.related_ever(key).next()?;
+        match (cx.related(key).next(), cx.gone(key)) {
+            (None, None) => cx.delete(Rule("CTL-22"), service),
+            (Some(_), Some(_)) => cx.restore(Rule("CTL-22"), service),
+            _ => {}
+        }
+        Some(())
+    },
+    ..Reconciler::DEFAULT
+};
+
+pub(super) const AVAILABILITY: Reconciler = Reconciler {
+    name: "apiservice-availability",
+    actor: Actor::ApiServer,
+    reads: &[
+        (API_SERVICE, &["spec.service.name", "spec.service.namespace"]),
+        (SERVICE, &["spec.selector"]),
+    ],
+    // An APIService is indexed by the nameless key of its Service's namespace.
+    keys: |cx, object| {
+        if !cx.is(object.kind, API_SERVICE) {
+            return Vec::new();
+        }
+        let namespace = backend(cx, object).map(|service| ObjectKey {
+            name: Name::EMPTY,
+            ..service
+        });
+        namespace.into_iter().chain([object.key()]).collect()
+    },
+    fan_out: |cx, object| {
+        let watched = cx.is(object.kind, POD) || cx.is(object.kind, SERVICE);
+        let namespace = cx
+            .key(SERVICE, object.meta.namespace, Name::EMPTY)
+            .filter(|_| watched);
+        namespace
+            .into_iter()
+            .flat_map(|key| cx.related(key))
+            .map(Object::key)
+            .collect()
+    },
+    sync: sync_availability,
+    ..Reconciler::DEFAULT
+};
+
+fn backend(cx: &mut Sync<'_>, api_service: &Object) -> Option<ObjectKey> {
+    let fields = cx.fields(api_service);
+    cx.referenced(SERVICE, &fields["spec"]["service"])
+}
+
+fn sync_availability(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let (version, group) = cx.text(key.name).split_once('.')?;
+    let group_version = cx.name(&format!("{group}/{version}"));
+    let failing = cx
+        .cluster
+        .discovery_failure
+        .as_ref()
+        .is_some_and(|failure| failure.concerns(group_version));
+    let Some(api_service) = cx.get(key) else {
+        cx.plan.discovery = failing.then_some((group_version, false));
+        return None;
+    };
+    let service = backend(cx, api_service)?;
+    let down = cx.gone(service).is_some()
+        || cx
+            .get(service)
+            .map_or(cx.is_terminating(service.namespace), |service| {
+                lost_pods(cx, service)
+            });
+    // An APIService that was unavailable from the start may have any cause, so it does not recover.
+    if down != failing && (down || cx.fields(api_service)["status"]["lostBackend"] == true) {
+        cx.plan.discovery = Some((group_version, down));
+        let rule = if down { Rule("CTL-23") } else { Rule("CTL-24") };
+        cx.update(
+            Some(rule),
+            api_service,
+            &json!({ "status": { "lostBackend": down } }),
+        );
+    }
+    Some(())
+}
+
+/// Whether a pod of the Service was deleted and no healthy one is left.
+fn lost_pods(cx: &mut Sync<'_>, service: &Object) -> bool {
+    let Some(selector) = placement::selector(cx, service) else {
+        return false;
+    };
+    let selected = || {
+        cx.list_ever(POD, Some(service.meta.namespace))
+            .filter(|pod| selector.matches(&pod.meta.labels))
+    };
+    !selected()
+        .filter_map(|pod| cx.get(pod.key()))
+        .any(pods::is_healthy)
+        && selected().any(|pod| cx.active(pod.key()).is_none())
+}

@@ -1,0 +1,160 @@
+//! `volume/persistentvolume` (`syncVolume`, `reclaimVolume`), with a stand-in for a CSI driver's sidecars
+//! (sig-storage-lib-external-provisioner: `shouldDelete`).
+
+use super::volumes::{VOLUME_FINALIZER, claim_keys};
+use crate::controllers::reconcile::{Reconciler, Sync, kinds::*, text};
+use crate::model::Rule;
+use crate::object::{Name, Object, ObjectKey};
+use alloc::format;
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
+const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
+const PROVISIONER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+const IN_TREE: &str = "kubernetes.io/pv-controller";
+const FINALIZERS: &[&str] = &[PROVISIONER, IN_TREE, "external-attacher/"];
+
+pub(super) const BINDER: Reconciler = Reconciler {
+    name: "persistentvolume-binder",
+    reads: &[
+        (
+            VOLUME,
+            &[
+                "spec.capacity.storage",
+                "spec.claimRef.name",
+                "spec.claimRef.namespace",
+                "spec.claimRef.uid",
+                "spec.persistentVolumeReclaimPolicy",
+                "spec.fc!",
+                "spec.iscsi!",
+                "spec.local!",
+                "spec.nfs!",
+            ],
+        ),
+        (
+            CLAIM,
+            &["spec.storageClassName", "spec.volumeName", "status.phase"],
+        ),
+        (
+            STORAGE_CLASS,
+            &["provisioner", "reclaimPolicy", "volumeBindingMode"],
+        ),
+    ],
+    annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
+    finalizers: FINALIZERS,
+    keys: |cx, object| {
+        if !cx.is(object.kind, VOLUME) {
+            return claim_keys(cx, object);
+        }
+        let fields = cx.fields(object);
+        Vec::from_iter(cx.referenced(CLAIM, &fields["spec"]["claimRef"]))
+    },
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+/// Syncs a claim and the volumes that refer to it.
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let (volumes, pods): (Vec<&Object>, Vec<&Object>) =
+        cx.related(key).partition(|one| cx.is(one.kind, VOLUME));
+    let mut bound = false;
+    for volume in volumes {
+        let fields = cx.fields(volume);
+        let (uid, phase) = (
+            fields["spec"]["claimRef"]["uid"].as_str(),
+            text(&fields["status"]["phase"]),
+        );
+        let replaced = cx
+            .get(key)
+            .zip(uid)
+            .is_some_and(|(claim, uid)| cx.text(claim.meta.uid) != uid && !cx.is_from_snapshot(claim));
+        // Without a uid, the volume is only reserved for a claim that may not exist yet.
+        let gone = cx.gone(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
+        if matches!(phase, "Released" | "Failed") {
+            reclaim(cx, volume, &fields);
+        } else if gone || replaced {
+            cx.update(
+                Some(Rule("CTL-14")),
+                volume,
+                &json!({ "status": { "phase": "Released" } }),
+            );
+        } else {
+            bound = true;
+        }
+    }
+    let claim = cx
+        .active(key)
+        .filter(|claim| !bound && !cx.is_from_snapshot(claim))?;
+    provision(cx, claim, !pods.is_empty())
+}
+
+fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {
+    let spec = &fields["spec"];
+    let policy = text(&spec["persistentVolumeReclaimPolicy"]);
+    // These in-tree volume plugins cannot delete a volume.
+    let undeletable = fields["metadata"]["annotations"][PROVISIONED_BY].is_null()
+        && ["fc", "iscsi", "local", "nfs"]
+            .iter()
+            .any(|source| spec[source].is_object());
+    if volume.meta.is_deleting() {
+        let destroys = policy == "Delete"
+            && [PROVISIONER, IN_TREE]
+                .iter()
+                .any(|one| cx.has_finalizer(volume, one));
+        let rule = if destroys { Rule("CTL-15") } else { Rule("CTL-11") };
+        cx.remove_finalizers(rule, volume, |one| {
+            FINALIZERS.iter().any(|prefix| one.starts_with(prefix))
+        });
+    } else if policy == "Delete" && !undeletable {
+        cx.delete(Rule("CTL-15"), volume);
+    } else if policy == "Recycle" {
+        cx.update(
+            Some(Rule("CTL-16")),
+            volume,
+            &json!({ "spec": { "claimRef": null }, "status": { "phase": "Available" } }),
+        );
+    }
+}
+
+fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
+    let fields = cx.fields(claim);
+    if fields["spec"]["volumeName"].is_string() {
+        return None;
+    }
+    let class =
+        cx.list(STORAGE_CLASS, None)
+            .find(|class| match fields["spec"]["storageClassName"].as_str() {
+                Some(name) => cx.text(class.meta.name) == name,
+                None => cx.fields(class)["metadata"]["annotations"][DEFAULT_CLASS] == "true",
+            })?;
+    let class = cx.fields(class);
+    if class["provisioner"] == "kubernetes.io/no-provisioner"
+        || class["volumeBindingMode"] == "WaitForFirstConsumer" && !has_consumer
+    {
+        return None;
+    }
+    let policy = class["reclaimPolicy"].as_str().unwrap_or("Delete");
+    let finalizers: Vec<&str> = (policy == "Delete")
+        .then_some(PROVISIONER)
+        .into_iter()
+        .chain([VOLUME_FINALIZER])
+        .collect();
+    let [namespace, name, uid] =
+        [claim.meta.namespace, claim.meta.name, claim.meta.uid].map(|name| cx.text(name));
+    let fields = json!({
+        "metadata": { "finalizers": finalizers },
+        "spec": {
+            "claimRef": { "namespace": namespace, "name": name, "uid": uid },
+            "persistentVolumeReclaimPolicy": policy,
+        },
+        "status": { "phase": "Bound" },
+    });
+    let name = format!("pvc-{uid}");
+    let key = cx.named(VOLUME, Name::EMPTY, &name)?;
+    let volume = cx.object(key, &fields);
+    cx.create(Rule("CTL-17"), volume, &fields);
+    cx.update(None, claim, &json!({ "spec": { "volumeName": name } }));
+    Some(())
+}

@@ -1,0 +1,174 @@
+//! `daemon`: `podsShouldBeOnNode` and `rollingUpdate`. Revisions are the job of `workloads::history`.
+
+use super::{placement, pods};
+use crate::Map;
+use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*};
+use crate::model::{Actor, Rule};
+use crate::object::{Facts, Name, Object, ObjectKey, merge_fields};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+pub(super) const DAEMON_SETS: Reconciler = Reconciler {
+    name: "daemonset",
+    actor: Actor::DaemonSetController,
+    reads: &[
+        (DAEMON_SET, pods::WORKLOAD),
+        (
+            DAEMON_SET,
+            &[
+                "spec.updateStrategy",
+                "spec.template.spec.hostNetwork",
+                "status.currentNumberScheduled",
+            ],
+        ),
+        (REVISION, &["revision"]),
+    ],
+    creates_pods: true,
+    keys: |cx, object| pods::keys(cx, object, DAEMON_SET),
+    fan_out: |cx, object| {
+        if cx.is(object.kind, NODE) {
+            cx.list(DAEMON_SET, None).map(Object::key).collect()
+        } else {
+            pods::adopters(cx, object, DAEMON_SET)
+        }
+    },
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let (set, fields) = pods::managed(cx, key)?;
+    let revision = match &set.facts {
+        Facts::RevisedSet(facts) => Some(cx.related(key).find(
+            |one| matches!(&one.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
+        )?),
+        _ => pods::newest_revision(cx, set),
+    };
+    let hash = revision
+        .and_then(|one| cx.label(one, pods::REVISION_LABEL))
+        .map(String::from);
+    let template = template(&fields["spec"]["template"], hash.as_deref());
+    let create = |cx: &mut Sync<'_>, node: Name| {
+        let mut template = template.clone();
+        merge_fields(&mut template, &json!({ "spec": { "nodeName": cx.text(node) } }));
+        pods::create(cx, set, &template, "");
+    };
+
+    let nodes = placements(cx, set, &template["spec"])?;
+    let strategy = &fields["spec"]["updateStrategy"];
+    let rolls = hash.is_some() && strategy["type"] != "OnDelete";
+    let surge = scaled(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
+    let limit = if surge > 0 {
+        surge
+    } else {
+        scaled(&strategy["rollingUpdate"]["maxUnavailable"], nodes.len(), 1)
+    };
+    let busy = nodes
+        .values()
+        .filter(|pods| !matches!(pods[..], [pod] if pods::is_healthy(pod)))
+        .count();
+    let mut budget = limit.saturating_sub(busy);
+    for (&node, running) in nodes.iter() {
+        let is_old = |pod: &&Object| rolls && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
+        let (old, new): (Vec<&Object>, Vec<&Object>) = running.iter().copied().partition(is_old);
+        match (old.first(), new.first()) {
+            (None, None) => create(cx, node),
+            (Some(old), Some(new)) if pods::is_healthy(new) => cx.delete(Rule("CTL-5"), old),
+            (Some(old), None) if budget > 0 || !pods::is_healthy(old) => {
+                budget -= usize::from(pods::is_healthy(old));
+                if surge > 0 {
+                    create(cx, node)
+                } else {
+                    cx.delete(Rule("CTL-5"), old)
+                }
+            }
+            _ => {}
+        }
+        for duplicate in new
+            .iter()
+            .filter(|pod| !pod.meta.is_deleting() && node != Name::EMPTY)
+            .skip(1)
+        {
+            cx.delete(Rule("CTL-4"), duplicate);
+        }
+    }
+    Some(())
+}
+
+/// The nodes that should run a pod, with the pods they have. Deletes the pods that should not be there.
+fn placements<'a>(cx: &mut Sync<'a>, set: &Object, spec: &Value) -> Option<Map<Name, Vec<&'a Object>>> {
+    // In a snapshot, the nodes that had a pod are better evidence than the subset of scheduling that is simulated.
+    let had_pod = cx
+        .related_ever(set.key())
+        .filter(|pod| cx.is(pod.kind, POD) && cx.is_from_snapshot(pod))
+        .map(pods::node);
+    let unsynced = cx
+        .list(NODE, None)
+        .filter(|node| !cx.is_from_snapshot(node) || !cx.is_from_snapshot(set));
+    let candidates = had_pod
+        .filter(|node| *node != Name::EMPTY)
+        .chain(unsynced.map(|node| node.meta.name));
+    let mut nodes: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
+    for pod in pods::claim(cx, set, |_, _| true)? {
+        if pods::phase(pod).is_finished() {
+            cx.delete(Rule("CTL-5"), pod);
+        }
+        nodes.entry(pods::node(pod)).or_default().push(pod);
+    }
+    let any = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
+    nodes.retain(|&name, running| {
+        let key = ObjectKey { name, ..any };
+        let Some(node) = cx.get(key) else {
+            return cx.gone(key).is_none();
+        };
+        if placement::fits(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
+            return true;
+        }
+        if cx.gaps.is_none() && !placement::fits(cx, spec, node, &[Name::NO_EXECUTE]) {
+            running.iter().for_each(|pod| cx.delete(Rule("CTL-4"), pod));
+        }
+        false
+    });
+    Some(nodes)
+}
+
+/// The template with the revision label and the tolerations of `AddOrUpdateDaemonPodTolerations`.
+fn template(template: &Value, hash: Option<&str>) -> Value {
+    let network = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);
+    let no_schedule = [
+        "disk-pressure",
+        "memory-pressure",
+        "pid-pressure",
+        "unschedulable",
+    ]
+    .into_iter()
+    .chain(network);
+    let taints = no_schedule
+        .map(|key| (key, "NoSchedule"))
+        .chain([("not-ready", "NoExecute"), ("unreachable", "NoExecute")]);
+    let added = taints.map(|(key, effect)| json!({ "key": format!("node.kubernetes.io/{key}"), "operator": "Exists", "effect": effect }));
+    let tolerations: Value = added
+        .chain(items(&template["spec"]["tolerations"]).iter().cloned())
+        .collect();
+    let mut template = template.clone();
+    merge_fields(&mut template, &json!({ "spec": { "tolerations": tolerations } }));
+    if let Some(hash) = hash {
+        merge_fields(
+            &mut template,
+            &json!({ "metadata": { "labels": { pods::REVISION_LABEL: hash } } }),
+        );
+    }
+    template
+}
+
+/// A count, or a percentage of `total` rounded up.
+fn scaled(value: &Value, total: usize, default: usize) -> usize {
+    let percent = value
+        .as_str()
+        .and_then(|text| text.strip_suffix('%')?.parse::<u8>().ok());
+    percent.map_or(pods::count(value, default), |percent| {
+        (total * usize::from(percent)).div_ceil(100)
+    })
+}

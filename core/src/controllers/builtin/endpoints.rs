@@ -1,0 +1,62 @@
+//! `endpoint` and `endpointslice`: `syncService`. Only the objects are simulated, not the addresses in them.
+
+use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::model::Rule;
+use crate::object::{Object, ObjectKey};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+const KIND: GroupKind = ("", "Endpoints");
+
+pub(super) const ENDPOINTS: Reconciler = Reconciler {
+    name: "endpoint",
+    reads: &[(SERVICE, &["spec.selector", "spec.type"])],
+    keys: |cx, object| {
+        let watched = cx.is(object.kind, SERVICE) || cx.is(object.kind, KIND);
+        Vec::from_iter(
+            watched
+                .then(|| cx.key(SERVICE, object.meta.namespace, object.meta.name))
+                .flatten(),
+        )
+    },
+    sync: |cx, key| {
+        let endpoints = cx.key(KIND, key.namespace, key.name)?;
+        if cx.gone(key).is_some() {
+            cx.delete(Rule("CTL-18"), cx.get(endpoints)?);
+        } else if cx.gone(endpoints).is_some() {
+            let mut object = cx.object(endpoints, &Value::Null);
+            object.meta.labels = selecting(cx, key)?.meta.labels.clone();
+            cx.create(Rule("CTL-19"), object, &Value::Null);
+        }
+        Some(())
+    },
+    ..Reconciler::DEFAULT
+};
+
+pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
+    name: "endpointslice",
+    keys: |cx, object| {
+        let watched = cx.is(object.kind, ("discovery.k8s.io", "EndpointSlice"));
+        Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| watched))
+    },
+    sync: |cx, key| {
+        let service = selecting(cx, key).filter(|service| !service.meta.is_deleting())?;
+        for slice in cx
+            .related_ever(key)
+            .filter(|slice| super::pods::is_controlled(slice, service))
+        {
+            if cx.gone(slice.key()).is_some() {
+                cx.restore(Rule("CTL-19"), slice);
+            }
+        }
+        Some(())
+    },
+    ..Reconciler::DEFAULT
+};
+
+/// The Service, if its endpoints come from a selector.
+fn selecting<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<&'a Object> {
+    let service = cx.get(key)?;
+    let spec = &cx.fields(service)["spec"];
+    (spec["selector"].is_object() && spec["type"] != "ExternalName").then_some(service)
+}

@@ -1,0 +1,77 @@
+//! The reconcilers. Each goes only as deep as is needed to say what a deletion leaves behind. Upstream paths are
+//! relative to `pkg/controller` in kubernetes/kubernetes.
+
+mod api_services;
+mod binder;
+mod daemon_set;
+mod endpoints;
+mod job;
+mod namespace_defaults;
+pub(crate) mod operators;
+pub(super) mod placement;
+mod pod_gc;
+mod pods;
+mod replication_controller;
+mod stateful_set;
+pub(crate) mod volumes;
+
+use super::reconcile::{GroupKind, Reconciler};
+
+/// The reconcilers that can be selected by name.
+pub(super) const RECONCILERS: &[Reconciler] = &[
+    stateful_set::STATEFUL_SETS,
+    daemon_set::DAEMON_SETS,
+    job::JOBS,
+    replication_controller::REPLICATION_CONTROLLERS,
+    pod_gc::POD_GC,
+    volumes::PVC_PROTECTION,
+    binder::BINDER,
+    volumes::PV_PROTECTION,
+    volumes::EPHEMERAL_VOLUMES,
+    endpoints::ENDPOINTS,
+    endpoints::ENDPOINT_SLICES,
+    namespace_defaults::SERVICE_ACCOUNTS,
+    namespace_defaults::TOKENS,
+    namespace_defaults::ROOT_CA_PUBLISHER,
+    api_services::CRD_REGISTRATION,
+    api_services::AVAILABILITY,
+];
+
+fn declarations() -> impl Iterator<Item = &'static Reconciler> {
+    RECONCILERS.iter().chain([&operators::OPERATORS])
+}
+
+/// The allow-list of fields outside `metadata` that controllers read, as dotted paths.
+///
+/// A path passes through arrays and selects the whole value at its end. The suffix `!` selects only the presence of a
+/// value. The suffix `?` selects a field only if the array element has another selected field.
+pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
+    let reads = declarations().flat_map(|one| one.reads).chain(pods::READS);
+    reads.flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
+}
+
+/// The allow-list of annotations that controllers read.
+pub fn annotations_read() -> impl Iterator<Item = &'static str> {
+    declarations()
+        .flat_map(|one| one.annotations)
+        .chain(pods::ANNOTATIONS)
+        .copied()
+}
+
+/// Whether a controller reads allow-listed fields of this kind, so that its metadata is not enough.
+pub fn needs_body(group: &str, kind: &str) -> bool {
+    fields_read().any(|(read, _)| read == (group, kind))
+}
+
+/// Whether a selected reconciler is responsible for this finalizer.
+pub(crate) fn is_removed_by(config: &crate::model::Config, finalizer: &str) -> bool {
+    owner_of(finalizer)
+        .zip(config.selected())
+        .is_some_and(|(owner, selected)| selected.contains(owner.name))
+}
+
+fn owner_of(finalizer: &str) -> Option<&'static Reconciler> {
+    RECONCILERS
+        .iter()
+        .find(|one| one.finalizers.iter().any(|prefix| finalizer.starts_with(prefix)))
+}

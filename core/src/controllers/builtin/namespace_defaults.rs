@@ -1,0 +1,70 @@
+//! `serviceaccount` (`syncNamespace`, `syncSecret`) and `certificates/rootcacertpublisher` (`syncNamespace`).
+
+use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::model::Rule;
+use crate::object::{Object, ObjectKey};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
+const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
+
+pub(super) const SERVICE_ACCOUNTS: Reconciler = Reconciler {
+    name: "serviceaccount",
+    keys: |cx, object| default_key(cx, object, SERVICE_ACCOUNT, "default"),
+    sync: ensure,
+    ..Reconciler::DEFAULT
+};
+
+pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
+    name: "root-ca-cert-publisher",
+    keys: |cx, object| default_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
+    sync: ensure,
+    ..Reconciler::DEFAULT
+};
+
+/// A token is recognised by its annotations, not by its `type`, so that the metadata of Secrets is enough.
+pub(super) const TOKENS: Reconciler = Reconciler {
+    name: "serviceaccount-token",
+    annotations: &[ACCOUNT_NAME, ACCOUNT_UID],
+    keys: |cx, object| {
+        if !cx.is(object.kind, ("", "Secret")) {
+            return Vec::from_iter(cx.is(object.kind, SERVICE_ACCOUNT).then(|| object.key()));
+        }
+        let fields = cx.fields(object);
+        let name = fields["metadata"]["annotations"][ACCOUNT_NAME].as_str();
+        Vec::from_iter(name.and_then(|name| cx.named(SERVICE_ACCOUNT, object.meta.namespace, name)))
+    },
+    sync: |cx, key| {
+        let account = cx.get(key).filter(|account| !cx.is_from_snapshot(account));
+        for secret in cx.related(key) {
+            let fields = cx.fields(secret);
+            let uid = fields["metadata"]["annotations"][ACCOUNT_UID].as_str();
+            if cx.gone(key).is_some()
+                || account
+                    .zip(uid)
+                    .is_some_and(|(account, uid)| cx.text(account.meta.uid) != uid)
+            {
+                cx.delete(Rule("CTL-21"), secret);
+            }
+        }
+        Some(())
+    },
+    ..Reconciler::DEFAULT
+};
+
+/// Maps a Namespace, and the default object itself, to the key of the default object.
+fn default_key(cx: &mut Sync<'_>, object: &Object, kind: GroupKind, name: &str) -> Vec<ObjectKey> {
+    Vec::from_iter(if cx.is(object.kind, NAMESPACE) {
+        cx.named(kind, object.meta.name, name)
+    } else {
+        (cx.is(object.kind, kind) && cx.text(object.meta.name) == name).then(|| object.key())
+    })
+}
+
+fn ensure(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    cx.gone(key)?;
+    let object = cx.object(key, &Value::Null);
+    cx.create(Rule("CTL-20"), object, &Value::Null);
+    Some(())
+}

@@ -1,0 +1,143 @@
+//! Selectors, and the scheduling constraints that decide whether a pod can run on a node.
+
+use super::{pods, volumes};
+use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::nodes::{comparing, tolerates};
+use crate::object::{
+    Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration, TolerationOperator,
+};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// `spec.selector` of a workload or Service, unless it is empty or invalid.
+pub(super) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelector> {
+    let fields = cx.fields(object);
+    let value = &fields["spec"]["selector"];
+    // Kinds of the core group have a plain map of labels.
+    let labels = if cx.cluster.kinds.get(object.kind).group == Name::EMPTY {
+        value
+    } else {
+        &value["matchLabels"]
+    };
+    let labels = labels.as_object().into_iter().flatten();
+    let labels = labels
+        .map(|(key, value)| (cx.name(key), cx.name(text(value))))
+        .collect();
+    let expressions = items(&value["matchExpressions"]).iter().map(|one| Expression {
+        key: cx.name(text(&one["key"])),
+        operator: Operator::of_text(
+            alloc::sync::Arc::make_mut(&mut cx.cluster.names),
+            text(&one["operator"]),
+        ),
+        values: items(&one["values"])
+            .iter()
+            .map(|value| cx.name(text(value)))
+            .collect(),
+    });
+    Some(LabelSelector {
+        labels,
+        expressions: expressions.collect(),
+    })
+    .filter(|selector| !selector.is_empty() && selector.invalid().is_none())
+}
+
+pub(super) fn tolerations(cx: &mut Sync<'_>, spec: &Value) -> List<Toleration> {
+    let toleration = |one: &Value| Toleration {
+        key: cx.name(text(&one["key"])),
+        operator: TolerationOperator::of_text(text(&one["operator"])),
+        value: cx.name(text(&one["value"])),
+        effect: cx.name(text(&one["effect"])),
+        seconds: one["tolerationSeconds"].as_i64(),
+    };
+    items(&spec["tolerations"]).iter().map(toleration).collect()
+}
+
+pub(super) fn taints(cx: &mut Sync<'_>, node: &Object) -> List<Taint> {
+    if let Facts::Node(facts) = &node.facts {
+        return facts.taints.clone();
+    }
+    let fields = cx.fields(node);
+    let taint = |one: &Value| Taint {
+        key: cx.name(text(&one["key"])),
+        value: cx.name(text(&one["value"])),
+        effect: cx.name(text(&one["effect"])),
+        time_added: None,
+    };
+    items(&fields["spec"]["taints"]).iter().map(taint).collect()
+}
+
+/// Whether a pod with this spec matches the node and tolerates its taints of the given effects.
+pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Name]) -> bool {
+    let taints: Vec<Taint> = taints(cx, node)
+        .iter()
+        .copied()
+        .filter(|taint| effects.contains(&taint.effect))
+        .collect();
+    let tolerations = if taints.is_empty() {
+        List::EMPTY
+    } else {
+        tolerations(cx, spec)
+    };
+    let name = cx.text(node.meta.name);
+    let terms = items(
+        &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"],
+    );
+    let term_matches = |term: &Value| {
+        items(&term["matchExpressions"])
+            .iter()
+            .all(|one| satisfies(cx.label(node, text(&one["key"])), one))
+            && items(&term["matchFields"])
+                .iter()
+                .all(|one| satisfies(Some(name), one))
+    };
+    ["", name].contains(&text(&spec["nodeName"]))
+        && spec["nodeSelector"]
+            .as_object()
+            .into_iter()
+            .flatten()
+            .all(|(key, value)| cx.label(node, key) == value.as_str())
+        && (terms.is_empty() || terms.iter().any(term_matches))
+        && taints.iter().all(|taint| {
+            tolerations
+                .iter()
+                .any(|one| tolerates(one, taint, comparing(cx.cluster)))
+        })
+}
+
+/// Evaluates a `NodeSelectorRequirement`.
+fn satisfies(value: Option<&str>, requirement: &Value) -> bool {
+    let listed = value.is_some_and(|value| items(&requirement["values"]).iter().any(|one| one == value));
+    let number = |text: &str| text.parse::<i64>().ok();
+    let numbers = value
+        .and_then(number)
+        .zip(number(text(&requirement["values"][0])));
+    match text(&requirement["operator"]) {
+        "In" => listed,
+        "NotIn" => !listed,
+        "Exists" => value.is_some(),
+        "DoesNotExist" => value.is_none(),
+        "Gt" => numbers.is_some_and(|(value, bound)| value > bound),
+        "Lt" => numbers.is_some_and(|(value, bound)| value < bound),
+        _ => false,
+    }
+}
+
+/// Whether the scheduler can bind the pod: none of its claims is gone or terminating, and some node fits.
+pub(in crate::controllers) fn is_schedulable(cx: &mut Sync<'_>, pod: &Object) -> bool {
+    // A pod that a snapshot shows as pending is pending for a reason that is not simulated.
+    if cx.is_from_snapshot(pod) {
+        return false;
+    }
+    if pods::node(pod) != Name::EMPTY {
+        return true;
+    }
+    let fields = cx.fields(pod);
+    let claims = volumes::mounts(cx, pod);
+    claims
+        .iter()
+        .all(|mount| cx.last_known(mount.claim).is_none() || cx.active(mount.claim).is_some())
+        && (cx.list_ever(NODE, None).next().is_none()
+            || cx
+                .list(NODE, None)
+                .any(|node| fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])))
+}

@@ -1,0 +1,65 @@
+//! `podgc`: `gcOrphaned` and `gcTerminating`.
+
+use super::{placement, pods};
+use crate::apiserver::DeleteOptions;
+use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::model::Rule;
+use crate::object::{Duration, Name, ObjectKey};
+use alloc::vec::Vec;
+
+/// The quarantine of 40 s, plus the check period of 20 s.
+const DELAY: Duration = Duration::from_secs(60);
+
+pub(super) const POD_GC: Reconciler = Reconciler {
+    name: "podgc",
+    keys: |cx, object| {
+        Vec::from_iter(match pods::node(object) {
+            Name::EMPTY => cx.is(object.kind, NODE).then(|| object.key()),
+            node => cx.key(NODE, Name::EMPTY, node),
+        })
+    },
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let node = cx.get(key);
+    if let Some(node) = node {
+        let taints = placement::taints(cx, node);
+        taints
+            .iter()
+            .find(|taint| cx.text(taint.key) == "node.kubernetes.io/out-of-service")?;
+        taints
+            .iter()
+            .find(|taint| [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key))?;
+    } else {
+        // A scenario without Nodes does not claim that its pods' nodes are gone.
+        cx.list_ever(NODE, None).next()?;
+        cx.wait_until(cx.gone(key)? + DELAY)?;
+    }
+    // A pod whose template pins it to the missing node would be deleted and replaced without end.
+    let gone = cx.gone(key);
+    for pod in cx.related(key) {
+        let replacement = pod
+            .meta
+            .creation_timestamp
+            .zip(gone)
+            .is_some_and(|(created, gone)| created >= (gone + DELAY).as_stored());
+        let due = if pod.meta.is_deleting() {
+            !pod.meta.grace_is_over()
+        } else {
+            node.is_none() && !replacement
+        };
+        if due {
+            cx.delete_with(
+                Rule("CTL-9"),
+                pod,
+                DeleteOptions {
+                    grace_period_s: Some(0),
+                    ..DeleteOptions::default()
+                },
+            );
+        }
+    }
+    Some(())
+}

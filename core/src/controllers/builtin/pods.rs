@@ -1,0 +1,232 @@
+//! What the controllers that own pods have in common.
+
+use super::placement;
+use crate::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm};
+use crate::controllers::reconcile::{Sync, kinds::*, text};
+use crate::model::Rule;
+use crate::object::{ConditionStatus, Facts, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase};
+use crate::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
+use alloc::format;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// The most pods that one sync creates (`BurstReplicas`).
+pub(super) const BURST: usize = 500;
+
+/// The label that names the revision of a StatefulSet's or DaemonSet's pod.
+pub(super) const REVISION_LABEL: &str = crate::hash::CONTROLLER_REVISION_HASH_LABEL;
+
+/// What is read of every kind that has a pod template.
+pub(super) const WORKLOAD: &[&str] = &[
+    "spec.replicas",
+    "spec.selector",
+    "spec.template.metadata.labels",
+    "spec.template.metadata.finalizers",
+    "spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+    "spec.template.spec.nodeName",
+    "spec.template.spec.nodeSelector",
+    "spec.template.spec.terminationGracePeriodSeconds",
+    "spec.template.spec.tolerations",
+    "spec.template.spec.volumes.name?",
+    "spec.template.spec.volumes.persistentVolumeClaim.claimName",
+    "spec.template.spec.volumes.ephemeral.volumeClaimTemplate.spec.storageClassName",
+    "status.replicas",
+];
+
+/// What the scheduler and the ReplicaSet and Deployment controllers need from a snapshot.
+pub(super) const READS: &[(GroupKind, &[&str])] = &[
+    (POD, &["status.conditions.type", "status.conditions.status"]),
+    (
+        NODE,
+        &[
+            "spec.taints",
+            "spec.unschedulable",
+            "status.nodeInfo.kubeletVersion",
+        ],
+    ),
+    (REPLICA_SET, WORKLOAD),
+    (REPLICA_SET, &["status.readyReplicas", "status.availableReplicas"]),
+    (DEPLOYMENT, WORKLOAD),
+    (
+        DEPLOYMENT,
+        &[
+            "spec.strategy",
+            "spec.paused",
+            "spec.revisionHistoryLimit",
+            "status.collisionCount",
+        ],
+    ),
+];
+
+pub(super) const ANNOTATIONS: &[&str] = &[
+    "deployment.kubernetes.io/revision",
+    "controller.kubernetes.io/pod-deletion-cost",
+];
+
+pub(super) fn node(pod: &Object) -> Name {
+    match &pod.facts {
+        Facts::Pod(facts) => facts.node,
+        _ => Name::EMPTY,
+    }
+}
+
+pub(super) fn phase(pod: &Object) -> PodPhase {
+    match &pod.facts {
+        Facts::Pod(facts) => facts.phase,
+        _ => PodPhase::Unknown,
+    }
+}
+
+/// Running, not terminating, and not reported as unready.
+pub(super) fn is_healthy(pod: &Object) -> bool {
+    let Facts::Pod(facts) = &pod.facts else {
+        return false;
+    };
+    let ready = facts
+        .detail
+        .as_ref()
+        .and_then(|detail| detail.condition(Name::READY));
+    facts.phase == PodPhase::Running
+        && !pod.meta.is_deleting()
+        && ready.is_none_or(|ready| ready.status == ConditionStatus::True)
+}
+
+/// Maps a workload to itself, a dependent to its controller, and an orphaned pod to the nameless key of its namespace.
+pub(super) fn keys(cx: &Sync<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
+    Vec::from_iter(if is_orphan(object) {
+        cx.key(kind, object.meta.namespace, Name::EMPTY)
+    } else {
+        cx.self_or_controller(object, kind)
+    })
+}
+
+fn is_orphan(object: &Object) -> bool {
+    matches!(object.facts, Facts::Pod(_)) && controller_of(object).is_none()
+}
+
+/// The workloads that select an orphaned pod.
+pub(super) fn adopters(cx: &mut Sync<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
+    if !is_orphan(object) {
+        return Vec::new();
+    }
+    let owners = cx.list(kind, Some(object.meta.namespace));
+    owners
+        .filter(|owner| {
+            placement::selector(cx, owner).is_some_and(|selector| selector.matches(&object.meta.labels))
+        })
+        .map(Object::key)
+        .collect()
+}
+
+/// The workload and its fields, if its controller should manage pods for it.
+pub(super) fn managed<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<(&'a Object, Arc<Value>)> {
+    let owner = cx.active(key).filter(|_| !cx.is_terminating(key.namespace))?;
+    let fields = cx.fields(owner);
+    let incomplete = cx
+        .gaps
+        .is_some_and(|gaps| gaps.incomplete.contains(&owner.meta.uid));
+    (!incomplete && fields["spec"]["template"].is_object()).then_some((owner, fields))
+}
+
+pub(super) fn is_controlled(object: &Object, owner: &Object) -> bool {
+    controller_of(object).is_some_and(|reference| reference.uid == owner.meta.uid)
+}
+
+/// Adopts and releases pods (`ClaimPods`), and returns those that `owner` controls.
+pub(super) fn claim<'a>(
+    cx: &mut Sync<'a>,
+    owner: &Object,
+    eligible: impl Fn(&Sync<'_>, &Object) -> bool,
+) -> Option<Vec<&'a Object>> {
+    let selector = placement::selector(cx, owner)?;
+    // The API server rejects a template that the selector does not match. Its pods would be released without end.
+    let fields = cx.fields(owner);
+    if !selector.matches(&cx.object(owner.key(), &fields["spec"]["template"]).meta.labels) {
+        return None;
+    }
+    let reference = controller_reference(cx.cluster, owner);
+    let claimer = Claimer {
+        controller: &Arc::new(owner.clone()),
+        selector: Some(&selector),
+        reference,
+        finalizers: List::EMPTY,
+        rechecks: false,
+    };
+    let orphans = cx.related(ObjectKey {
+        name: Name::EMPTY,
+        ..owner.key()
+    });
+    let mut owned = Vec::new();
+    for pod in cx
+        .related(owner.key())
+        .filter(|pod| matches!(pod.facts, Facts::Pod(_)))
+        .chain(orphans)
+    {
+        match claimer.decide(pod, eligible(cx, pod)) {
+            Claim::Ignore => {}
+            Claim::Keep => owned.push(pod),
+            Claim::Release => cx.patch(
+                Rule("CTL-3"),
+                pod,
+                release_patch(pod.meta.uid, &[owner.meta.uid], List::EMPTY),
+            ),
+            Claim::Adopt => {
+                let owner_references = Some(OwnerPatch::Merge([OwnerDirective::Set(reference)].into()));
+                cx.patch(
+                    Rule("CTL-2"),
+                    pod,
+                    Patch {
+                        form: PatchForm::Strategic,
+                        owner_references,
+                        ..Patch::default()
+                    },
+                );
+                owned.push(pod);
+            }
+        }
+    }
+    Some(owned)
+}
+
+/// Creates a pod of `owner` from `template`. Its name is the owner's with `suffix`, or a generated one.
+pub(super) fn create(cx: &mut Sync<'_>, owner: &Object, template: &Value, suffix: &str) -> Option<()> {
+    let name = format!("{}-{suffix}", cx.text(owner.meta.name));
+    let key = cx.named(POD, owner.meta.namespace, &name)?;
+    let (mut pod, spec) = (cx.object(key, template), &template["spec"]);
+    pod.meta.owner_references = List::from_iter([controller_reference(cx.cluster, owner)]);
+    pod.facts = Facts::Pod(PodFacts {
+        node: cx.name(text(&spec["nodeName"])),
+        phase: PodPhase::Pending,
+        termination_grace_period_s: spec["terminationGracePeriodSeconds"].as_i64().unwrap_or(30),
+        detail: Some(Arc::new(PodDetail {
+            tolerations: placement::tolerations(cx, spec),
+            ..PodDetail::default()
+        })),
+    });
+    cx.create(Rule("CTL-1"), pod, template);
+    Some(())
+}
+
+/// A count in a spec or status.
+pub(super) fn count(value: &Value, default: usize) -> usize {
+    value
+        .as_i64()
+        .map_or(default, |count| count.clamp(0, i32::MAX.into()) as usize)
+}
+
+/// The newest ControllerRevision of a StatefulSet or DaemonSet in a snapshot. It is created again if it was deleted.
+pub(super) fn newest_revision<'a>(cx: &mut Sync<'a>, set: &Object) -> Option<&'a Object> {
+    let revisions: Vec<&Object> = cx
+        .related_ever(set.key())
+        .filter(|one| cx.is(one.kind, REVISION) && is_controlled(one, set))
+        .collect();
+    let numbered = revisions
+        .into_iter()
+        .filter_map(|one| Some((cx.fields(one)["revision"].as_i64()?, one)));
+    let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
+    if cx.gone(newest.key()).is_some() {
+        cx.restore(Rule("CTL-1"), newest);
+    }
+    Some(newest)
+}

@@ -1,0 +1,39 @@
+//! `replication`, which runs `syncReplicaSet` on ReplicationControllers.
+
+use super::pods;
+use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::model::{Actor, Rule};
+use crate::object::ObjectKey;
+use crate::sorted::sort_by_key;
+use crate::workloads::is_active;
+use core::cmp::Reverse;
+
+pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
+    name: "replicationcontroller",
+    actor: Actor::ReplicaSetController,
+    reads: &[(REPLICATION_CONTROLLER, pods::WORKLOAD)],
+    creates_pods: true,
+    keys: |cx, object| pods::keys(cx, object, REPLICATION_CONTROLLER),
+    fan_out: |cx, object| pods::adopters(cx, object, REPLICATION_CONTROLLER),
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let (owner, fields) = pods::managed(cx, key)?;
+    let mut active = pods::claim(cx, owner, |_, pod| {
+        is_active(pod) || pods::is_controlled(pod, owner)
+    })?;
+    active.retain(|pod| is_active(pod));
+    let replicas = pods::count(&fields["spec"]["replicas"], 1);
+    for _ in (active.len()..replicas).take(pods::BURST) {
+        pods::create(cx, owner, &fields["spec"]["template"], "");
+    }
+    sort_by_key(&mut active, |pod| {
+        (Reverse(pods::is_healthy(pod)), pod.meta.creation_timestamp)
+    });
+    for pod in active.iter().skip(replicas) {
+        cx.delete(Rule("CTL-4"), pod);
+    }
+    Some(())
+}

@@ -1,0 +1,229 @@
+//! `statefulset`: `processReplica`, `processCondemned` and `updateClaimOwnerRefForSetAndPod`. Revisions are the job of
+//! `workloads::history`.
+
+use super::{pods, volumes};
+use crate::apiserver::{OwnerPatch, Patch};
+use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
+use crate::model::{Actor, Rule};
+use crate::object::{Facts, Object, ObjectKey, PodPhase, merge_fields};
+use crate::sorted::SortedMap;
+use crate::workloads::controller_reference;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
+    name: "statefulset",
+    actor: Actor::StatefulSetController,
+    reads: &[
+        (STATEFUL_SET, pods::WORKLOAD),
+        (
+            STATEFUL_SET,
+            &[
+                "spec.ordinals",
+                "spec.persistentVolumeClaimRetentionPolicy",
+                "spec.podManagementPolicy",
+                "spec.updateStrategy",
+                "spec.volumeClaimTemplates.metadata.name",
+                "spec.volumeClaimTemplates.spec.storageClassName",
+                "status.currentRevision",
+                "status.updateRevision",
+            ],
+        ),
+        (REVISION, &["revision"]),
+    ],
+    creates_pods: true,
+    keys: |cx, object| pods::keys(cx, object, STATEFUL_SET),
+    fan_out,
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+/// Upstream retries a pod whose claim is terminating; here the claim's removal triggers the retry.
+fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+    if !cx.is(object.kind, CLAIM) || cx.gone(object.key()).is_none() {
+        return pods::adopters(cx, object, STATEFUL_SET);
+    }
+    let stem = cx.text(object.meta.name).rsplit_once('-').unwrap_or_default().0;
+    let names = stem
+        .match_indices('-')
+        .filter_map(|(at, _)| cx.cluster.names.find(&stem[at + 1..]));
+    names
+        .filter_map(|name| cx.key(STATEFUL_SET, object.meta.namespace, name))
+        .collect()
+}
+
+fn ordinal(cx: &Sync<'_>, set: &Object, pod: &Object) -> Option<usize> {
+    let (parent, ordinal) = cx.text(pod.meta.name).rsplit_once('-')?;
+    ordinal
+        .parse::<u32>()
+        .ok()
+        .filter(|_| parent == cx.text(set.meta.name))
+        .map(|ordinal| ordinal as usize)
+}
+
+/// The current and the update revision, once they are known.
+fn revisions(cx: &mut Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
+    if let Facts::RevisedSet(facts) = &set.facts {
+        let names = [facts.status.current_revision, facts.status.update_revision]
+            .map(|name| cx.text(name).to_string());
+        return (facts.status.observed_generation >= set.meta.generation && !names[1].is_empty())
+            .then_some(names);
+    }
+    // This controller does not watch revisions: only another event makes it restore one.
+    if cx
+        .related_ever(set.key())
+        .any(|one| cx.is(one.kind, POD) && !cx.is_from_snapshot(one))
+    {
+        pods::newest_revision(cx, set);
+    }
+    Some(["currentRevision", "updateRevision"].map(|field| text(&status[field]).to_string()))
+}
+
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let (set, fields) = pods::managed(cx, key)?;
+    let spec = &fields["spec"];
+    let [current, update] = revisions(cx, set, &fields["status"])?;
+    let owned = pods::claim(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
+    let owned: SortedMap<usize, &Object> = owned
+        .into_iter()
+        .filter_map(|pod| Some((ordinal(cx, set, pod)?, pod)))
+        .collect();
+    let start = pods::count(&spec["ordinals"]["start"], 0);
+    let wanted = start..start + pods::count(&spec["replicas"], 1);
+    let partition = start + pods::count(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
+    let ordered = spec["podManagementPolicy"] != "Parallel";
+
+    for ordinal in wanted.clone().take(owned.len() + pods::BURST) {
+        let pod = owned.get(&ordinal).copied();
+        match pod {
+            None => {
+                create_pod(
+                    cx,
+                    set,
+                    spec,
+                    ordinal,
+                    if ordinal < partition { &current } else { &update },
+                );
+            }
+            Some(pod) if pods::phase(pod).is_finished() => cx.delete(Rule("CTL-5"), pod),
+            Some(pod) if pods::phase(pod) == PodPhase::Pending => {
+                create_claims(cx, set, spec, ordinal);
+            }
+            Some(pod) if cx.is_from_snapshot(pod) => {}
+            Some(pod) => own_claims(cx, set, spec, ordinal, pod, false),
+        }
+        if ordered && !pod.is_some_and(pods::is_healthy) {
+            return None;
+        }
+    }
+    for (&ordinal, pod) in owned
+        .iter()
+        .rev()
+        .filter(|(ordinal, _)| !wanted.contains(ordinal))
+    {
+        own_claims(cx, set, spec, ordinal, pod, true);
+        cx.delete(Rule("CTL-4"), pod);
+        if ordered {
+            return None;
+        }
+    }
+    if spec["updateStrategy"]["type"] == "OnDelete" || update.is_empty() {
+        return None;
+    }
+    for ordinal in (partition..wanted.end).rev() {
+        let pod = owned.get(&ordinal)?;
+        if cx.label(pod, pods::REVISION_LABEL) != Some(&update) {
+            cx.delete(Rule("CTL-5"), pod);
+            break;
+        }
+        if !pods::is_healthy(pod) {
+            break;
+        }
+    }
+    Some(())
+}
+
+/// The claims of one ordinal, each with its template.
+fn claims<'v>(
+    cx: &mut Sync<'_>,
+    set: &Object,
+    spec: &'v Value,
+    ordinal: usize,
+) -> Vec<(ObjectKey, &'v Value)> {
+    let claim = |template: &'v Value| {
+        let name = format!(
+            "{}-{}-{ordinal}",
+            text(&template["metadata"]["name"]),
+            cx.text(set.meta.name)
+        );
+        Some((cx.named(CLAIM, set.meta.namespace, &name)?, template))
+    };
+    items(&spec["volumeClaimTemplates"])
+        .iter()
+        .filter_map(claim)
+        .collect()
+}
+
+/// Creates the missing claims of one ordinal. Returns `None` if one of them is terminating.
+fn create_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize) -> Option<Vec<Value>> {
+    let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
+    let mut mounts = Vec::new();
+    for (key, template) in claims(cx, set, spec, ordinal) {
+        if cx.gone(key).is_some() {
+            volumes::create_claim(cx, key, template, owner);
+        } else if cx.get(key).is_some_and(|claim| claim.meta.is_deleting()) {
+            return None;
+        }
+        mounts.push(json!({ "persistentVolumeClaim": { "claimName": cx.text(key.name) } }));
+    }
+    Some(mounts)
+}
+
+fn create_pod(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, revision: &str) -> Option<()> {
+    let mut mounts = create_claims(cx, set, spec, ordinal)?;
+    let mut template = spec["template"].clone();
+    mounts.extend_from_slice(items(&template["spec"]["volumes"]));
+    let name = format!("{}-{ordinal}", cx.text(set.meta.name));
+    let labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
+    merge_fields(
+        &mut template,
+        &json!({ "metadata": { "labels": labels }, "spec": { "volumes": mounts } }),
+    );
+    pods::create(cx, set, &template, &ordinal.to_string())
+}
+
+/// Makes the owner references of one ordinal's claims match the retention policy.
+fn own_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, pod: &Object, condemned: bool) {
+    let policy = &spec["persistentVolumeClaimRetentionPolicy"];
+    let owner = if condemned && policy["whenScaled"] == "Delete" {
+        Some(pod)
+    } else {
+        Some(set).filter(|_| policy["whenDeleted"] == "Delete")
+    };
+    for (key, _) in claims(cx, set, spec, ordinal) {
+        let Some(claim) = cx.active(key) else { continue };
+        let mut references = claim.meta.owner_references.to_vec();
+        references.retain(|one| one.uid != set.meta.uid && one.uid != pod.meta.uid);
+        if references.iter().all(|one| one.controller != Some(true)) {
+            references.extend(owner.map(|owner| controller_reference(cx.cluster, owner)));
+        }
+        let before = &claim.meta.owner_references;
+        if references.len() != before.len()
+            || references
+                .iter()
+                .any(|one| before.iter().all(|old| old.uid != one.uid))
+        {
+            let owner_references = Some(OwnerPatch::Replace(references.into()));
+            cx.patch(
+                Rule("CTL-6"),
+                claim,
+                Patch {
+                    owner_references,
+                    ..Patch::default()
+                },
+            );
+        }
+    }
+}

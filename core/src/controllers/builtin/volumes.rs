@@ -1,0 +1,185 @@
+//! `volume/pvcprotection` (`podUsesPVC`), `volume/pvprotection` (`isBeingUsed`) and `volume/ephemeral` (`handleVolume`).
+
+use super::pods;
+use crate::apiserver::Patch;
+use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
+use crate::model::Rule;
+use crate::object::{Facts, List, Name, Object, ObjectKey};
+use crate::workloads::controller_reference;
+use alloc::format;
+use alloc::vec::Vec;
+use serde_json::Value;
+
+pub(crate) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
+pub(super) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
+
+pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
+    name: "pvc-protection",
+    reads: &[(
+        POD,
+        &[
+            "spec.containers!",
+            "spec.volumes.name?",
+            "spec.volumes.persistentVolumeClaim.claimName",
+            "spec.volumes.ephemeral.volumeClaimTemplate.spec.storageClassName",
+        ],
+    )],
+    finalizers: &[CLAIM_FINALIZER],
+    keys: |cx, object| {
+        if is_opaque(cx, object) {
+            Vec::from_iter(cx.key(CLAIM, object.meta.namespace, Name::EMPTY))
+        } else {
+            claim_keys(cx, object)
+        }
+    },
+    sync: protect_claim,
+    ..Reconciler::DEFAULT
+};
+
+pub(super) const PV_PROTECTION: Reconciler = Reconciler {
+    name: "pv-protection",
+    reads: &[(VOLUME, &["status.phase"])],
+    finalizers: &[VOLUME_FINALIZER],
+    keys: |cx, object| Vec::from_iter(cx.is(object.kind, VOLUME).then(|| object.key())),
+    sync: |cx, key| {
+        let volume = protected(cx, key, VOLUME_FINALIZER)?;
+        let fields = cx.fields(volume);
+        let bound = match fields["status"]["phase"].as_str() {
+            Some(phase) => phase == "Bound",
+            None => fields["spec"]["claimRef"].is_object() || fields["spec"].is_null() && cx.gaps.is_some(),
+        };
+        (!bound).then(|| cx.remove_finalizers(Rule("CTL-11"), volume, |one| one == VOLUME_FINALIZER))
+    },
+    ..Reconciler::DEFAULT
+};
+
+pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
+    name: "ephemeral-volume",
+    keys: |cx, object| Vec::from_iter(cx.self_or_controller(object, POD)),
+    sync: |cx, key| {
+        let pod = cx.active(key)?;
+        for Mount { claim, template } in mounts(cx, pod) {
+            let missing = cx.gone(claim).is_some() || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
+            if let Some(template) = template.filter(|_| missing) {
+                create_claim(cx, claim, &template, Some(pod));
+            }
+        }
+        Some(())
+    },
+    ..Reconciler::DEFAULT
+};
+
+/// A pod's use of a claim.
+pub(crate) struct Mount {
+    pub(crate) claim: ObjectKey,
+    /// The claim's template, for a generic ephemeral volume.
+    pub(crate) template: Option<Value>,
+}
+
+/// The claims that a pod uses; none for other kinds.
+pub(crate) fn mounts(cx: &mut Sync<'_>, pod: &Object) -> Vec<Mount> {
+    if !matches!(pod.facts, Facts::Pod(_)) {
+        return Vec::new();
+    }
+    let fields = cx.fields(pod);
+    let mount = |volume: &Value| {
+        let template = volume["ephemeral"].get("volumeClaimTemplate").cloned();
+        let name = match template {
+            Some(_) => &format!("{}-{}", cx.text(pod.meta.name), text(&volume["name"])),
+            None => volume["persistentVolumeClaim"]["claimName"].as_str()?,
+        };
+        Some(Mount {
+            claim: cx.named(CLAIM, pod.meta.namespace, name)?,
+            template,
+        })
+    };
+    items(&fields["spec"]["volumes"])
+        .iter()
+        .filter_map(mount)
+        .collect()
+}
+
+/// Maps a claim to itself and a pod to its claims.
+pub(super) fn claim_keys(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+    let own = cx.is(object.kind, CLAIM).then(|| object.key());
+    mounts(cx, object)
+        .iter()
+        .map(|mount| mount.claim)
+        .chain(own)
+        .collect()
+}
+
+/// Whether this is a pod whose volumes the snapshot does not show.
+pub(crate) fn is_opaque(cx: &mut Sync<'_>, object: &Object) -> bool {
+    cx.is(object.kind, POD) && cx.fields(object)["spec"].is_null() && cx.is_from_snapshot(object)
+}
+
+/// Creates a claim, with the finalizer that admission adds.
+pub(super) fn create_claim(cx: &mut Sync<'_>, key: ObjectKey, template: &Value, owner: Option<&Object>) {
+    let mut claim = cx.object(key, template);
+    claim.meta.finalizers = List::from_iter([cx.name(CLAIM_FINALIZER)]);
+    claim.meta.owner_references = List::from_iter(owner.map(|owner| controller_reference(cx.cluster, owner)));
+    cx.create(Rule("CTL-12"), claim, template);
+}
+
+/// Adds a missing protection finalizer. Returns the object if it is terminating.
+fn protected<'a>(cx: &mut Sync<'a>, key: ObjectKey, finalizer: &str) -> Option<&'a Object> {
+    let object = cx.get(key)?;
+    if !object.meta.is_deleting() && !cx.has_finalizer(object, finalizer) && !cx.is_from_snapshot(object) {
+        let finalizers = Some(
+            object
+                .meta
+                .finalizers
+                .iter()
+                .copied()
+                .chain([cx.name(finalizer)])
+                .collect(),
+        );
+        cx.patch(
+            Rule("CTL-13"),
+            object,
+            Patch {
+                finalizers,
+                ..Patch::default()
+            },
+        );
+    }
+    object.meta.is_deleting().then_some(object)
+}
+
+/// The nameless key indexes the pods with unknown volumes, which hold every claim in their namespace.
+fn protect_claim(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let missing = cx
+        .gaps
+        .is_some_and(|gaps| gaps.missing_pods.contains(&key.namespace));
+    if missing
+        || cx
+            .related(ObjectKey {
+                name: Name::EMPTY,
+                ..key
+            })
+            .next()
+            .is_some()
+    {
+        return None;
+    }
+    if key.name == Name::EMPTY {
+        for claim in cx.list(CLAIM, Some(key.namespace)) {
+            protect_claim(cx, claim.key());
+        }
+        return None;
+    }
+    let claim = protected(cx, key, CLAIM_FINALIZER)?;
+    let used = cx.related(key).any(|pod| uses(cx, pod, claim));
+    (!used).then(|| cx.remove_finalizers(Rule("CTL-10"), claim, |one| one == CLAIM_FINALIZER))
+}
+
+/// Whether the pod keeps the claim from being deleted.
+pub(crate) fn uses(cx: &mut Sync<'_>, pod: &Object, claim: &Object) -> bool {
+    let shut_down = pod.meta.is_deleting() && pod.meta.deletion_grace_period_s == Some(0);
+    let holds = |mount: &Mount| {
+        mount.claim == claim.key()
+            && (mount.template.is_none() || !shut_down && pods::is_controlled(claim, pod))
+    };
+    pods::node(pod) != Name::EMPTY && mounts(cx, pod).iter().any(holds)
+}

@@ -1,0 +1,50 @@
+use crate::object::{KindId, Name, Object, ObjectKey, Time};
+use crate::{Map, Set};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// What a snapshot leaves unknown. Controllers do not act on it.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Gaps {
+    /// Uids of the owners and Namespaces that were added because other objects imply them.
+    pub assumed: Set<Name>,
+    /// Uids of the workloads whose spec, ReplicaSets or pods are missing.
+    pub incomplete: Set<Name>,
+    /// Namespaces in which a missing pod may use a claim.
+    pub missing_pods: Set<Name>,
+}
+
+/// The last known state of every object, shared by all reconcilers. Deleted objects stay as tombstones.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Cache {
+    pub(super) entries: Map<ObjectKey, Entry>,
+    /// Keys by kind and namespace.
+    pub(super) lists: Map<KindId, Map<Name, Vec<ObjectKey>>>,
+    /// For a reconciler's position and a key, the other objects that map to that key.
+    pub(super) related: Map<(usize, ObjectKey), Set<ObjectKey>>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Entry {
+    pub(super) object: Arc<Object>,
+    /// The interned JSON of its allow-listed fields.
+    pub(super) fields: Name,
+    /// Whether it is part of the initial state.
+    pub(super) loaded: bool,
+    pub(super) deleted: Option<Time>,
+}
+
+impl Cache {
+    pub(super) fn insert(&mut self, entry: Entry) {
+        let key = entry.object.key();
+        if self.entries.insert(key, entry).is_none() {
+            self.lists
+                .entry(key.kind)
+                .or_default()
+                .entry(key.namespace)
+                .or_default()
+                .push(key);
+        }
+    }
+}

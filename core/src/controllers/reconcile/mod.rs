@@ -1,0 +1,62 @@
+//! The runtime for level-triggered controllers.
+//!
+//! A [`Reconciler`] maps each object to the keys it affects, and syncs one key at a time: it reads the shared cache and
+//! returns requests. A sync has no side effects, so the runtime tries it first and schedules a step only if there is
+//! something to write. The cache is never stale, and a sync's requests are made in one step.
+
+mod body;
+mod cache;
+pub(crate) mod kinds;
+mod runtime;
+mod sync;
+
+pub use body::attach_fields;
+pub(crate) use body::detach_fields;
+pub use cache::Gaps;
+pub use kinds::GroupKind;
+pub(crate) use runtime::Reconcilers;
+pub use runtime::reconciler_of;
+pub(crate) use sync::{Sync, items, text};
+
+use crate::model::Actor;
+use crate::object::{Object, ObjectKey};
+use alloc::vec::Vec;
+
+/// The declaration of a level-triggered controller.
+#[derive(Debug)]
+pub(crate) struct Reconciler {
+    /// The name that selects it.
+    pub(crate) name: &'static str,
+    /// The identity of its requests.
+    pub(crate) actor: Actor,
+    /// The fields it reads; see [`fields_read`](super::fields_read) for the syntax.
+    pub(crate) reads: &'static [(GroupKind, &'static [&'static str])],
+    /// The annotations it reads, on any kind.
+    pub(crate) annotations: &'static [&'static str],
+    /// Prefixes of the finalizers it removes.
+    pub(crate) finalizers: &'static [&'static str],
+    /// Whether it creates pods, which then need a scheduler and kubelets.
+    pub(crate) creates_pods: bool,
+    /// The keys to sync when the object changes. They also index the object for [`Sync::related`], so they must depend
+    /// on the object alone.
+    pub(crate) keys: fn(&mut Sync<'_>, &Object) -> Vec<ObjectKey>,
+    /// Further keys to sync, found by searching the cache.
+    pub(crate) fan_out: fn(&mut Sync<'_>, &Object) -> Vec<ObjectKey>,
+    /// Plans the requests for one key. The result only lets a sync return early with `?`.
+    pub(crate) sync: fn(&mut Sync<'_>, ObjectKey) -> Option<()>,
+}
+
+impl Reconciler {
+    /// Values for the fields that a declaration omits.
+    pub(crate) const DEFAULT: Reconciler = Reconciler {
+        name: "",
+        actor: Actor::FinalizerController,
+        reads: &[],
+        annotations: &[],
+        finalizers: &[],
+        creates_pods: false,
+        keys: |_, _| Vec::new(),
+        fan_out: |_, _| Vec::new(),
+        sync: |_, _| None,
+    };
+}

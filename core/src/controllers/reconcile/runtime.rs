@@ -1,0 +1,295 @@
+use super::cache::{Cache, Entry, Gaps};
+use super::kinds::{POD, REPLICA_SET};
+use super::sync::Plan;
+use super::{Reconciler, Sync};
+use crate::apiserver::{Change, Cluster, WatchEvent};
+use crate::controllers::builtin::{RECONCILERS, operators, placement};
+use crate::controllers::{Context, Controller};
+use crate::model::{Action, Actor, Agent, Config, Digester, DueReason, Item};
+use crate::object::{Name, Names, Object, ObjectKey, Time};
+use crate::sorted::SortedMap;
+use crate::{Map, Set};
+use alloc::format;
+use alloc::string::ToString;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// Marks the name of a reconciler in [`Agent::Finalizer`]. A finalizer cannot contain a colon.
+const PREFIX: &str = "controller:";
+
+/// The name of the reconciler and the key that it syncs, if `action` is the step of a reconciler.
+pub fn reconciler_of(names: &Names, action: &Action) -> Option<(&'static str, ObjectKey)> {
+    let Action::Wake(Agent::Finalizer { key, finalizer }) = action else {
+        return None;
+    };
+    let name = names.text(*finalizer).strip_prefix(PREFIX)?;
+    Some((RECONCILERS.iter().find(|one| one.name == name)?.name, *key))
+}
+
+/// A reconciler's position among the running ones, and a key.
+type Task = (usize, ObjectKey);
+
+/// The running reconcilers, with their shared cache and queue.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Reconcilers {
+    running: Vec<(&'static Reconciler, Name)>,
+    pub(crate) gaps: Option<Arc<Gaps>>,
+    abandoned: Set<Name>,
+    cache: Arc<Cache>,
+    parsed: Map<Name, Arc<Value>>,
+    dirty: Set<Task>,
+    queue: SortedMap<(Time, u64), Task>,
+    queued: Map<Task, (Time, u64)>,
+    sequence: u64,
+    /// For the uid of an object that a reconciler wrote, the object whose sync wrote it.
+    pub(crate) causes: Map<Name, Arc<Object>>,
+}
+
+impl Reconcilers {
+    pub(crate) fn new(config: &Config, cluster: &mut Cluster) -> Self {
+        let mut reconcilers = Reconcilers {
+            gaps: config.is_snapshot().then(Arc::default),
+            ..Self::default()
+        };
+        let selected = config.selected().unwrap_or_default();
+        for reconciler in RECONCILERS.iter().filter(|one| selected.contains(one.name)) {
+            reconcilers.start(reconciler, cluster);
+        }
+        reconcilers
+    }
+
+    pub(crate) fn is_on(&self) -> bool {
+        !self.running.is_empty() || self.gaps.is_some()
+    }
+
+    fn start(&mut self, reconciler: &'static Reconciler, cluster: &mut Cluster) {
+        let name = crate::apiserver::intern(cluster, &format!("{PREFIX}{}", reconciler.name));
+        self.running.push((reconciler, name));
+    }
+
+    /// Starts the stand-in for operators, which finalizes every object except the `abandoned` ones.
+    pub(crate) fn start_operators(&mut self, abandoned: Set<Name>, cx: &mut Context<'_>) {
+        self.abandoned = abandoned;
+        self.start(&operators::OPERATORS, cx.cluster);
+        let deleting = self
+            .cache
+            .entries
+            .values()
+            .filter(|entry| entry.deleted.is_none() && entry.object.meta.is_deleting());
+        for entry in deleting.cloned().collect::<Vec<Entry>>() {
+            self.store(entry, true, cx);
+        }
+        self.schedule(cx);
+    }
+
+    /// A view of the cache, with the index of the reconciler at this position.
+    pub(crate) fn view<'a>(&'a mut self, reconciler: usize, cx: &'a mut Context<'_>) -> Sync<'a> {
+        Sync {
+            cluster: cx.cluster,
+            now: cx.now,
+            gaps: self.gaps.as_deref(),
+            abandoned: &self.abandoned,
+            plan: Plan::default(),
+            cache: &self.cache,
+            parsed: &mut self.parsed,
+            reconciler,
+        }
+    }
+
+    fn tasks(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
+        let mut tasks = Vec::new();
+        for position in 0..self.running.len() {
+            let (reconciler, _) = self.running[position];
+            let map = if fan_out {
+                reconciler.fan_out
+            } else {
+                reconciler.keys
+            };
+            tasks.extend(
+                map(&mut self.view(position, cx), object)
+                    .into_iter()
+                    .map(|key| (position, key)),
+            );
+        }
+        tasks
+    }
+
+    /// Replaces a cache entry and its place in the index. With `notify`, the keys it affects become dirty.
+    fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
+        let (object, key) = (entry.object.clone(), entry.object.key());
+        let previous = self.cache.entries.get(&key).map(|entry| entry.object.clone());
+        let before = previous
+            .map(|previous| self.tasks(&previous, false, cx))
+            .unwrap_or_default();
+        Arc::make_mut(&mut self.cache).insert(entry);
+        let after = self.tasks(&object, false, cx);
+        let related = &mut Arc::make_mut(&mut self.cache).related;
+        if before != after {
+            for task in &before {
+                if let Some(keys) = related.get_mut(task) {
+                    keys.remove(&key);
+                }
+            }
+        }
+        for task in after.iter().filter(|task| task.1 != key) {
+            related.entry(*task).or_default().insert(key);
+        }
+        if notify {
+            let further = self.tasks(&object, true, cx);
+            self.dirty.extend(before.into_iter().chain(after).chain(further));
+        }
+    }
+
+    pub(crate) fn set_fields(&mut self, key: ObjectKey, fields: Name, cx: &mut Context<'_>) {
+        if let Some(entry) = self.cache.entries.get(&key).cloned() {
+            self.store(Entry { fields, ..entry }, true, cx);
+        }
+    }
+
+    /// The fields of a ReplicaSet or pod that the Deployment or ReplicaSet controller created.
+    fn inherited(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
+        let mut view = self.view(0, cx);
+        let owner = crate::workloads::controller_of(object)?;
+        let kind = view.cluster.kinds.known(owner.api_version, owner.kind)?;
+        let fields = view.fields(view.last_known(ObjectKey {
+            kind,
+            name: owner.name,
+            ..object.key()
+        })?);
+        if view.is(object.kind, POD) {
+            return Some(view.name(&fields["spec"]["template"].to_string()));
+        }
+        view.is(object.kind, REPLICA_SET)
+            .then(|| view.name(&fields.to_string()))
+    }
+
+    fn plan(&mut self, (position, key): Task, cx: &mut Context<'_>) -> Plan {
+        let sync = self.running[position].0.sync;
+        let mut view = self.view(position, cx);
+        sync(&mut view, key);
+        view.plan
+    }
+
+    /// Queues the dirty keys whose sync has something to do. Called after every step.
+    pub(crate) fn schedule(&mut self, cx: &mut Context<'_>) {
+        if self.dirty.is_empty() {
+            return;
+        }
+        let arrives = cx.now + cx.config.watch_latency;
+        for task in core::mem::take(&mut self.dirty).drain() {
+            if self.queued.get(&task).is_some_and(|(due, _)| *due <= arrives) {
+                continue;
+            }
+            let plan = self.plan(task, cx);
+            let idle = plan.writes.is_empty() && plan.statuses.is_empty() && plan.discovery.is_none();
+            self.requeue(task, if idle { plan.requeue } else { Some(arrives) });
+        }
+    }
+
+    fn requeue(&mut self, task: Task, due: Option<Time>) {
+        if let Some(slot) = self.queued.remove(&task) {
+            self.queue.remove(&slot);
+        }
+        if let Some(due) = due {
+            self.sequence += 1;
+            self.queue.insert((due, self.sequence), task);
+            self.queued.insert(task, (due, self.sequence));
+        }
+    }
+
+    /// Runs the sync that `agent` names, if it is due. Also returns the last known state of the synced object.
+    pub(crate) fn take(
+        &mut self,
+        agent: Agent,
+        cx: &mut Context<'_>,
+    ) -> Option<(Actor, Plan, Option<Arc<Object>>)> {
+        let Agent::Finalizer { key, finalizer } = agent else {
+            return None;
+        };
+        let task = (self.running.iter().position(|(_, name)| *name == finalizer)?, key);
+        self.queued.get(&task).filter(|(due, _)| *due <= cx.now)?;
+        let plan = self.plan(task, cx);
+        self.requeue(task, plan.requeue);
+        let subject = self.cache.entries.get(&key).map(|entry| entry.object.clone());
+        Some((self.running[task.0].0.actor, plan, subject))
+    }
+
+    /// Whether the scheduler must leave this pod pending.
+    pub(crate) fn is_unschedulable(&mut self, pod: ObjectKey, cx: &mut Context<'_>) -> bool {
+        let mut view = self.view(0, cx);
+        view.get(pod)
+            .is_some_and(|pod| !placement::is_schedulable(&mut view, pod))
+    }
+
+    pub(crate) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
+        if self.running.is_empty() {
+            return;
+        }
+        for entry in self.cache.entries.values() {
+            if cluster
+                .names
+                .fields_name(entry.object.meta.uid)
+                .unwrap_or_default()
+                != entry.fields
+            {
+                digester.name(&cluster.names, entry.fields);
+            }
+        }
+        for ((due, _), (position, key)) in &self.queue {
+            digester.signed(due.0);
+            digester.name(&cluster.names, self.running[*position].1);
+            digester.key(cluster, key);
+        }
+    }
+}
+
+impl Controller for Reconcilers {
+    fn on_write(&mut self, event: &WatchEvent, loaded: bool, cx: &mut Context<'_>) {
+        if !self.is_on() {
+            return;
+        }
+        let object = event.object.clone();
+        let notify = !loaded || self.gaps.is_none() || object.meta.is_deleting();
+        let (fields, loaded) = match self.cache.entries.get(&object.key()) {
+            Some(known) if event.change != Change::Added => (Some(known.fields), known.loaded),
+            _ if loaded => (cx.cluster.names.fields_name(object.meta.uid), true),
+            _ => (self.inherited(&object, cx), false),
+        };
+        let deleted = (event.change == Change::Deleted).then_some(cx.now);
+        self.store(
+            Entry {
+                object,
+                fields: fields.unwrap_or_default(),
+                loaded,
+                deleted,
+            },
+            notify,
+            cx,
+        );
+    }
+
+    fn actions(&self, now: Time, limit: usize) -> Vec<Action> {
+        let due = self
+            .queue
+            .iter()
+            .take(limit)
+            .take_while(|((due, _), _)| *due <= now);
+        due.map(|(_, &(position, key))| {
+            Action::Wake(Agent::Finalizer {
+                key,
+                finalizer: self.running[position].1,
+            })
+        })
+        .collect()
+    }
+
+    fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {
+        let ((due, _), _) = self.queue.range_from(&(now, u64::MAX)).next()?;
+        Some((*due, DueReason::Agent))
+    }
+
+    fn is_quiescent(&self, _: Time, _: &dyn Fn(&Item) -> bool) -> bool {
+        self.queue.is_empty()
+    }
+}

@@ -1,0 +1,371 @@
+use super::cache::{Cache, Gaps};
+use super::kinds::{GroupKind, NAMESPACE};
+use crate::apiserver::{Cluster, Create, DeleteOptions, Patch, Request, Target, Verb};
+use crate::model::Rule;
+use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, ObjectMeta, Time};
+use crate::workloads::controller_of;
+use crate::{Map, Set};
+use alloc::boxed::Box;
+use alloc::string::ToString;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// A reconciler's view of the cluster, and the plan that it builds.
+pub(crate) struct Sync<'a> {
+    pub(crate) cluster: &'a mut Cluster,
+    pub(crate) now: Time,
+    /// `None` unless the world started from a snapshot.
+    pub(crate) gaps: Option<&'a Gaps>,
+    /// Uids of the objects that operators do not finalize.
+    pub(crate) abandoned: &'a Set<Name>,
+    pub(crate) plan: Plan,
+    pub(super) cache: &'a Cache,
+    pub(super) parsed: &'a mut Map<Name, Arc<Value>>,
+    pub(super) reconciler: usize,
+}
+
+/// The result of a sync.
+#[derive(Default)]
+pub(crate) struct Plan {
+    pub(crate) writes: Vec<Write>,
+    /// Updates of fields that only reconcilers read, such as a Job's failure count.
+    pub(crate) statuses: Vec<(ObjectKey, Name)>,
+    /// A group version, and whether its discovery fails from now on.
+    pub(crate) discovery: Option<(Name, bool)>,
+    pub(super) requeue: Option<Time>,
+}
+
+/// One request of a plan.
+pub(crate) struct Write {
+    pub(crate) rule: Rule,
+    pub(crate) request: Request,
+    /// The fields of the object that it creates.
+    pub(crate) fields: Option<Name>,
+}
+
+/// The elements of a JSON array; none for any other value.
+pub(crate) fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// A JSON string; empty for any other value.
+pub(crate) fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+/// Reading.
+impl<'a> Sync<'a> {
+    pub(crate) fn text(&self, name: Name) -> &str {
+        self.cluster.names.text(name)
+    }
+
+    pub(crate) fn name(&mut self, text: &str) -> Name {
+        crate::apiserver::intern(self.cluster, text)
+    }
+
+    pub(crate) fn is(&self, id: KindId, kind: GroupKind) -> bool {
+        self.cluster.is_kind(id, kind)
+    }
+
+    pub(crate) fn key(&self, kind: (&str, &str), namespace: Name, name: Name) -> Option<ObjectKey> {
+        let kind = self.cluster.kind_named(kind)?;
+        let namespace = if self.cluster.kinds.get(kind).is_namespaced() {
+            namespace
+        } else {
+            Name::EMPTY
+        };
+        Some(ObjectKey {
+            kind,
+            namespace,
+            name,
+        })
+    }
+
+    pub(crate) fn named(&mut self, kind: (&str, &str), namespace: Name, name: &str) -> Option<ObjectKey> {
+        let name = self.name(name);
+        self.key(kind, namespace, name)
+    }
+
+    /// The key of a reference with the fields `namespace` and `name`.
+    pub(crate) fn referenced(&mut self, kind: (&str, &str), reference: &Value) -> Option<ObjectKey> {
+        let namespace = self.name(text(&reference["namespace"]));
+        self.named(kind, namespace, reference["name"].as_str()?)
+    }
+
+    /// The key of `object` if it is of this kind, or else of its controller if that is.
+    pub(crate) fn self_or_controller(&self, object: &Object, kind: GroupKind) -> Option<ObjectKey> {
+        if self.is(object.kind, kind) {
+            return Some(object.key());
+        }
+        let owner = controller_of(object).filter(|owner| self.text(owner.kind) == kind.1)?;
+        let key = self.key(kind, object.meta.namespace, owner.name)?;
+        (self.cluster.kinds.known(owner.api_version, owner.kind) == Some(key.kind)).then_some(key)
+    }
+
+    pub(crate) fn get(&self, key: ObjectKey) -> Option<&'a Object> {
+        self.cache
+            .entries
+            .get(&key)
+            .filter(|entry| entry.deleted.is_none())
+            .map(|entry| &*entry.object)
+    }
+
+    /// The object, unless it is being deleted.
+    pub(crate) fn active(&self, key: ObjectKey) -> Option<&'a Object> {
+        self.get(key).filter(|object| !object.meta.is_deleting())
+    }
+
+    /// The object's controller, if it exists.
+    pub(crate) fn controller(&self, object: &Object) -> Option<&'a Object> {
+        let owner = controller_of(object)?;
+        let kind = self.cluster.kinds.known(owner.api_version, owner.kind)?;
+        let key = ObjectKey {
+            kind,
+            name: owner.name,
+            ..object.key()
+        };
+        self.get(key).filter(|found| found.meta.uid == owner.uid)
+    }
+
+    /// The object, or its last state if it was deleted.
+    pub(crate) fn last_known(&self, key: ObjectKey) -> Option<&'a Object> {
+        self.cache.entries.get(&key).map(|entry| &*entry.object)
+    }
+
+    /// Since when the object is known not to exist. Being missing from a snapshot does not count.
+    pub(crate) fn gone(&self, key: ObjectKey) -> Option<Time> {
+        match self.cache.entries.get(&key) {
+            Some(entry) => entry.deleted,
+            None => self.gaps.is_none().then_some(Time::START),
+        }
+    }
+
+    /// Whether the object comes from a snapshot, so that the real controllers have already synced it.
+    pub(crate) fn is_from_snapshot(&self, object: &Object) -> bool {
+        self.gaps.is_some()
+            && self
+                .cache
+                .entries
+                .get(&object.key())
+                .is_some_and(|entry| entry.loaded)
+    }
+
+    /// Every existing object.
+    pub(crate) fn objects(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
+        self.cache
+            .entries
+            .values()
+            .filter(|entry| entry.deleted.is_none())
+            .map(|entry| &*entry.object)
+    }
+
+    /// The existing objects of a kind, in one namespace or in all.
+    pub(crate) fn list(
+        &self,
+        kind: GroupKind,
+        namespace: Option<Name>,
+    ) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let cache = self.cache;
+        self.list_ever(kind, namespace)
+            .filter(|object| cache.entries[&object.key()].deleted.is_none())
+    }
+
+    /// Like [`Sync::list`], including deleted objects.
+    pub(crate) fn list_ever(
+        &self,
+        kind: GroupKind,
+        namespace: Option<Name>,
+    ) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let cache = self.cache;
+        let lists = self
+            .cluster
+            .kind_named(kind)
+            .and_then(|kind| cache.lists.get(&kind));
+        let one = namespace.and_then(|namespace| lists?.get(&namespace));
+        let all = lists
+            .filter(|_| namespace.is_none())
+            .into_iter()
+            .flat_map(Map::values);
+        all.chain(one).flatten().map(|key| &*cache.entries[key].object)
+    }
+
+    /// The existing objects that this reconciler maps to `key`.
+    pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let cache = self.cache;
+        self.related_ever(key)
+            .filter(|object| cache.entries[&object.key()].deleted.is_none())
+    }
+
+    /// Like [`Sync::related`], including deleted objects.
+    pub(crate) fn related_ever(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let cache = self.cache;
+        let keys = cache
+            .related
+            .get(&(self.reconciler, key))
+            .into_iter()
+            .flat_map(Set::iter);
+        keys.map(|key| &*cache.entries[key].object)
+    }
+
+    /// The object's allow-listed fields; `null` if only its metadata is known.
+    pub(crate) fn fields(&mut self, object: &Object) -> Arc<Value> {
+        let entry = self
+            .cache
+            .entries
+            .get(&object.key())
+            .filter(|entry| entry.object.meta.uid == object.meta.uid);
+        let names = &self.cluster.names;
+        let json = entry
+            .map(|entry| entry.fields)
+            .or_else(|| names.fields_name(object.meta.uid))
+            .unwrap_or_default();
+        let parse = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
+        self.parsed.entry(json).or_insert_with(parse).clone()
+    }
+
+    pub(crate) fn label(&self, object: &Object, key: &str) -> Option<&str> {
+        let (_, value) = object
+            .meta
+            .labels
+            .iter()
+            .find(|(label, _)| self.text(*label) == key)?;
+        Some(self.text(*value))
+    }
+
+    pub(crate) fn has_finalizer(&self, object: &Object, finalizer: &str) -> bool {
+        object
+            .meta
+            .finalizers
+            .iter()
+            .any(|one| self.text(*one) == finalizer)
+    }
+
+    /// Whether the API server refuses new objects in the namespace (NS-4).
+    pub(crate) fn is_terminating(&self, namespace: Name) -> bool {
+        let namespace = self
+            .key(NAMESPACE, Name::EMPTY, namespace)
+            .and_then(|key| self.last_known(key));
+        namespace.is_some_and(|namespace| namespace.meta.is_deleting())
+    }
+}
+
+/// Planning.
+impl Sync<'_> {
+    /// Requeues the key for `time` and returns `None`, unless that time has come.
+    pub(crate) fn wait_until(&mut self, time: Time) -> Option<()> {
+        self.plan.requeue = Some(time).filter(|time| *time > self.now);
+        self.plan.requeue.is_none().then_some(())
+    }
+
+    /// An object with the labels and finalizers of `template`.
+    pub(crate) fn object(&mut self, key: ObjectKey, template: &Value) -> Object {
+        let metadata = &template["metadata"];
+        let labels = metadata["labels"].as_object().into_iter().flatten();
+        let meta = ObjectMeta {
+            name: key.name,
+            namespace: key.namespace,
+            labels: labels
+                .map(|(key, value)| (self.name(key), self.name(text(value))))
+                .collect(),
+            finalizers: items(&metadata["finalizers"])
+                .iter()
+                .map(|one| self.name(text(one)))
+                .collect(),
+            ..ObjectMeta::default()
+        };
+        Object {
+            kind: key.kind,
+            meta,
+            facts: Facts::None,
+        }
+    }
+
+    /// Creates an object. A name that ends with `-` is sent as `generateName`.
+    pub(crate) fn create(&mut self, rule: Rule, object: Object, fields: &Value) {
+        if self.is_terminating(object.meta.namespace) {
+            return;
+        }
+        let key = ObjectKey {
+            name: Name::EMPTY,
+            ..object.key()
+        };
+        let mut create = Create::new(object);
+        if self.text(create.object.meta.name).ends_with('-') {
+            create.generate_name = core::mem::take(&mut create.object.meta.name);
+        }
+        let fields = self.name(&fields.to_string());
+        self.request(rule, key, Verb::Create(Box::new(create)), Some(fields));
+    }
+
+    /// Creates a copy of a deleted object.
+    pub(crate) fn restore(&mut self, rule: Rule, deleted: &Object) {
+        let (mut object, fields) = (deleted.clone(), self.fields(deleted));
+        object.meta.finalizers = List::EMPTY;
+        self.create(rule, object, &fields);
+    }
+
+    /// Deletes an object, unless it is already being deleted.
+    pub(crate) fn delete(&mut self, rule: Rule, object: &Object) {
+        if !object.meta.is_deleting() {
+            self.delete_with(rule, object, DeleteOptions::default());
+        }
+    }
+
+    pub(crate) fn delete_with(&mut self, rule: Rule, object: &Object, options: DeleteOptions) {
+        self.request(rule, object.key(), Verb::Delete(options), None);
+    }
+
+    pub(crate) fn patch(&mut self, rule: Rule, object: &Object, patch: Patch) {
+        self.request(rule, object.key(), Verb::Patch(Box::new(patch)), None);
+    }
+
+    /// Removes the finalizers that match, if there are any.
+    pub(crate) fn remove_finalizers(&mut self, rule: Rule, object: &Object, matches: impl Fn(&str) -> bool) {
+        let kept: List<Name> = object
+            .meta
+            .finalizers
+            .iter()
+            .copied()
+            .filter(|one| !matches(self.text(*one)))
+            .collect();
+        if kept != object.meta.finalizers {
+            self.patch(
+                rule,
+                object,
+                Patch {
+                    finalizers: Some(kept),
+                    ..Patch::default()
+                },
+            );
+        }
+    }
+
+    /// Merges `changes`, an object of objects, into the object's fields. With a rule this is a visible write.
+    pub(crate) fn update(&mut self, rule: Option<Rule>, object: &Object, changes: &Value) {
+        let mut fields = Value::clone(&self.fields(object));
+        crate::object::merge_fields(&mut fields, changes);
+        let fields = self.name(&fields.to_string());
+        self.plan.statuses.push((object.key(), fields));
+        if let Some(rule) = rule {
+            self.patch(
+                rule,
+                object,
+                Patch {
+                    status: true,
+                    touches: true,
+                    ..Patch::default()
+                },
+            );
+        }
+    }
+
+    fn request(&mut self, rule: Rule, key: ObjectKey, verb: Verb, fields: Option<Name>) {
+        let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred());
+        self.plan.writes.push(Write {
+            rule,
+            request: Request { target, verb },
+            fields,
+        });
+    }
+}

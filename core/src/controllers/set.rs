@@ -1,0 +1,131 @@
+use super::builtin::RECONCILERS;
+use crate::model::Config;
+
+/// Controllers that have a field of their own in [`Config`], and the wildcard.
+const FIXED: [&str; 8] = [
+    "*",
+    "garbagecollector",
+    "namespace",
+    "kubelet",
+    "nodelifecycle",
+    "tainteviction",
+    "replicaset",
+    "deployment",
+];
+
+static NAMES: [&str; FIXED.len() + RECONCILERS.len()] = {
+    let mut names = [""; FIXED.len() + RECONCILERS.len()];
+    let mut index = 0;
+    while index < names.len() {
+        names[index] = if index < FIXED.len() {
+            FIXED[index]
+        } else {
+            RECONCILERS[index - FIXED.len()].name
+        };
+        index += 1;
+    }
+    names
+};
+
+/// A selection of controllers, by the names that kube-controller-manager's `--controllers` flag uses.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct ControllerSet(u64);
+
+impl ControllerSet {
+    /// Every controller.
+    pub fn all() -> Self {
+        ControllerSet((1 << NAMES.len()) - 2)
+    }
+
+    /// The names that [`ControllerSet::from_names`] accepts, starting with `*`.
+    pub fn known_names() -> &'static [&'static str] {
+        &NAMES
+    }
+
+    /// The named controllers. `*` selects all of them.
+    ///
+    /// # Errors
+    ///
+    /// Returns the first unknown name.
+    pub fn from_names<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Self, &'a str> {
+        names.into_iter().try_fold(ControllerSet(0), |set, name| {
+            match NAMES.iter().position(|known| *known == name).ok_or(name)? {
+                0 => Ok(Self::all()),
+                index => Ok(ControllerSet(set.0 | 1 << index)),
+            }
+        })
+    }
+
+    /// The names of the selected controllers.
+    pub fn names(self) -> impl Iterator<Item = &'static str> {
+        (1..NAMES.len())
+            .filter(move |index| self.0 >> index & 1 == 1)
+            .map(|index| NAMES[index])
+    }
+
+    /// Whether the named controller is selected.
+    pub fn contains(self, name: &str) -> bool {
+        self.names().any(|selected| selected == name)
+    }
+}
+
+impl Config {
+    /// The configuration for a snapshot of a running cluster; see [`Config::is_snapshot`].
+    pub fn for_snapshot(controllers: ControllerSet) -> Self {
+        let mut config = Config::default();
+        config.select(controllers, true);
+        config
+    }
+
+    /// Runs exactly these controllers, starting from a snapshot or from a complete cluster.
+    pub fn select(&mut self, controllers: ControllerSet, snapshot: bool) {
+        let on = |name| controllers.contains(name);
+        self.overrides.controllers = Some(controllers);
+        self.overrides.snapshot = snapshot;
+        self.garbage_collector = on("garbagecollector");
+        self.namespace_controller = on("namespace");
+        self.kubelet = on("kubelet");
+        self.replica_set_controller = on("replicaset");
+        self.deployment_controller = on("deployment");
+        // A snapshot keeps neither whole pod templates, which revisions need, nor heartbeats.
+        self.stateful_set_controller = !snapshot && on("statefulset");
+        self.daemon_set_controller = !snapshot && on("daemonset");
+        self.nodes.lifecycle = !snapshot && on("nodelifecycle");
+        self.nodes.taint_eviction = !snapshot && on("tainteviction");
+        self.nodes.heartbeats = self.nodes.is_on();
+        self.start_pods_by_default();
+    }
+
+    /// The argument of the last [`Config::select`], if there was one.
+    pub fn selected(&self) -> Option<ControllerSet> {
+        self.overrides.controllers
+    }
+
+    /// Whether the initial objects are a snapshot of a running cluster, such as a dump.
+    ///
+    /// Controllers have already synced a snapshot, so they only react to changes. An object that is missing from it may
+    /// still exist.
+    pub fn is_snapshot(&self) -> bool {
+        self.overrides.snapshot
+    }
+
+    /// Whether any reconciler is selected.
+    pub fn runs_reconcilers(&self) -> bool {
+        self.selected().is_some_and(|set| set.0 >> FIXED.len() != 0)
+    }
+
+    /// Restores the steps that `#v1/` links count: no reconciler runs, and so none of their pods need starting.
+    pub fn disable_reconcilers(&mut self) {
+        if self.reconcilers_create_pods() && !self.makes_pods() {
+            self.pod_start = self.pod_start.filter(|delay| *delay != Config::POD_START);
+        }
+        self.overrides.controllers = None;
+    }
+
+    pub(crate) fn reconcilers_create_pods(&self) -> bool {
+        let selected = self.selected().unwrap_or_default();
+        RECONCILERS
+            .iter()
+            .any(|one| one.creates_pods && selected.contains(one.name))
+    }
+}

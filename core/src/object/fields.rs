@@ -1,0 +1,13 @@
+use serde_json::Value;
+
+/// Merges the objects in `changes` into `target` recursively. Any other value replaces the one in `target`.
+pub fn merge_fields(target: &mut Value, changes: &Value) {
+    match (target, changes) {
+        (Value::Object(target), Value::Object(changes)) => {
+            for (key, change) in changes {
+                merge_fields(target.entry(key).or_insert(Value::Null), change);
+            }
+        }
+        (target, changes) => target.clone_from(changes),
+    }
+}

@@ -1,0 +1,109 @@
+//! Carries out the plans of reconcilers.
+
+use super::{Actor, Agent, Effect, Effects, World};
+use crate::Set;
+use crate::apiserver::Request;
+use crate::controllers::{Gaps, Sync, detach_fields, kinds};
+use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+impl World {
+    /// Declares what the snapshot leaves unknown. Call it before [`World::load`].
+    pub fn set_gaps(&mut self, gaps: Gaps) {
+        self.controllers.reconcilers.gaps = Some(Arc::new(gaps));
+    }
+
+    /// What the snapshot leaves unknown; `None` if the world did not start from a snapshot.
+    pub fn gaps(&self) -> Option<&Gaps> {
+        self.controllers.reconcilers.gaps.as_deref()
+    }
+
+    /// The object whose sync wrote the object with this uid: a volume's claim, a pod's Node.
+    pub(crate) fn cause_of(&self, uid: Name) -> Option<&Arc<Object>> {
+        self.controllers.reconcilers.causes.get(&uid)
+    }
+
+    /// Reads the reconcilers' cache.
+    pub(crate) fn inspect<T>(&mut self, read: impl FnOnce(&mut Sync<'_>) -> T) -> T {
+        let fx = &mut Effects::off();
+        let (controllers, mut cx) = self.split(fx);
+        read(&mut controllers.reconcilers.view(0, &mut cx))
+    }
+
+    /// From now on, operators finalize every object except those with the `abandoned` uids.
+    pub(crate) fn start_operators(&mut self, abandoned: Set<Name>) {
+        let fx = &mut Effects::off();
+        let (controllers, mut cx) = self.split(fx);
+        controllers.reconcilers.start_operators(abandoned, &mut cx);
+    }
+
+    pub(super) fn schedule_reconcilers(&mut self, fx: &mut Effects) {
+        let (controllers, mut cx) = self.split(fx);
+        controllers.reconcilers.schedule(&mut cx);
+    }
+
+    pub(super) fn client_request(&mut self, mut request: Request, fx: &mut Effects) {
+        let fields = detach_fields(&self.cluster.names, &mut request);
+        self.call_with_fields(Actor::Client, request, fields, fx);
+    }
+
+    fn call_with_fields(&mut self, by: Actor, request: Request, fields: Option<Name>, fx: &mut Effects) {
+        let response = self.call(by, request, fx);
+        if let Some((object, fields)) = response.as_object().zip(fields) {
+            let (controllers, mut cx) = self.split(fx);
+            controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
+            if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
+                // A new claim can make pending pods schedulable.
+                controllers.agents.release(Name::EMPTY, cx.now);
+            }
+        }
+    }
+
+    /// Runs the sync that `agent` names. Returns `None` if it names none that is due.
+    pub(super) fn reconcile(&mut self, agent: Agent, fx: &mut Effects) -> Option<()> {
+        let (controllers, mut cx) = self.split(fx);
+        let (by, plan, subject) = controllers.reconcilers.take(agent, &mut cx)?;
+        for (key, fields) in plan.statuses {
+            controllers.reconcilers.set_fields(key, fields, &mut cx);
+        }
+        for write in plan.writes {
+            let mut effects = Effects::default();
+            self.call_with_fields(by, write.request, write.fields, &mut effects);
+            for mut effect in effects.take() {
+                if let Effect::Written {
+                    rule,
+                    after,
+                    by: writer,
+                    ..
+                } = &mut effect
+                    && *writer == by
+                {
+                    *rule = write.rule;
+                    if let Some(subject) = subject.clone().filter(|subject| subject.key() != after.key()) {
+                        self.controllers
+                            .reconcilers
+                            .causes
+                            .entry(after.meta.uid)
+                            .or_insert(subject);
+                    }
+                }
+                fx.push(|| effect);
+            }
+        }
+        if let Some((group_version, fails)) = plan.discovery {
+            let mut groups = match &self.cluster.discovery_failure {
+                Some(DiscoveryFailure::Groups(groups)) => groups.to_vec(),
+                _ => Vec::new(),
+            };
+            groups.retain(|group| group.group_version != group_version);
+            groups.extend(fails.then_some(GroupFailure {
+                group_version,
+                error: GroupError::Stale,
+            }));
+            self.cluster.discovery_failure = DiscoveryFailure::of_groups(&self.cluster.names, groups);
+            self.news();
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,210 @@
+//! Copies the fields that controllers declare into compact JSON while parsing. Everything else is skipped.
+
+use crate::input::{Erased, ErasedMapping, Failed, Seed, Token, erase};
+use crate::json::write_text;
+use kubeloupe_core::controllers::{annotations_read, fields_read};
+use std::sync::LazyLock;
+
+/// A tree of allowed fields. A node without children allows the whole value.
+#[derive(Default)]
+pub(super) struct Filter {
+    children: Vec<(&'static str, Filter)>,
+    presence_only: bool,
+    /// Not a reason to keep the array element that it is in.
+    incidental: bool,
+}
+
+struct Filters {
+    /// Group, kind and filter.
+    kinds: Vec<(&'static str, &'static str, Filter)>,
+    /// For an object whose kind is not known yet.
+    union: Filter,
+    /// For all other kinds.
+    annotations: Filter,
+}
+
+static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
+    let annotations = || {
+        let mut filter = Filter::default();
+        for key in annotations_read() {
+            filter.entry("metadata").entry("annotations").entry(key);
+        }
+        filter
+    };
+    let mut filters = Filters {
+        kinds: Vec::new(),
+        union: annotations(),
+        annotations: annotations(),
+    };
+    for ((group, kind), path) in fields_read() {
+        let position = filters
+            .kinds
+            .iter()
+            .position(|known| (known.0, known.1) == (group, kind))
+            .unwrap_or_else(|| {
+                filters.kinds.push((group, kind, annotations()));
+                filters.kinds.len() - 1
+            });
+        for root in [&mut filters.kinds[position].2, &mut filters.union] {
+            let leaf = path
+                .trim_end_matches(['!', '?'])
+                .split('.')
+                .fold(root, Filter::entry);
+            (leaf.presence_only, leaf.incidental) = (path.ends_with('!'), path.ends_with('?'));
+        }
+    }
+    filters
+});
+
+impl Filter {
+    pub(super) fn of(group: &str, kind: &str) -> &'static Filter {
+        FILTERS
+            .kinds
+            .iter()
+            .find(|known| (known.0, known.1) == (group, kind))
+            .map_or(&FILTERS.annotations, |known| &known.2)
+    }
+
+    /// The filter for an object whose group or kind is not known yet.
+    pub(super) fn any_kind() -> &'static Filter {
+        &FILTERS.union
+    }
+
+    /// The filter for `metadata.annotations`.
+    pub(super) fn annotations() -> &'static Filter {
+        &FILTERS.annotations.children[0].1.children[0].1
+    }
+
+    pub(super) fn get(&self, key: &str) -> Option<&Filter> {
+        self.children
+            .iter()
+            .find(|(known, _)| *known == key)
+            .map(|(_, child)| child)
+    }
+
+    fn entry(&mut self, key: &'static str) -> &mut Filter {
+        let position = self
+            .children
+            .iter()
+            .position(|(known, _)| *known == key)
+            .unwrap_or_else(|| {
+                self.children.push((key, Filter::default()));
+                self.children.len() - 1
+            });
+        &mut self.children[position].1
+    }
+
+    /// The allowed part of a parsed value.
+    pub(super) fn apply(&self, value: &serde_json::Value) -> String {
+        let mut json = String::new();
+        erase(value, |input| Copy(self, &mut json).read(input)).map_or_else(|_| "null".to_owned(), |_| json)
+    }
+}
+
+/// The fields of a JSON object under construction, without the braces.
+#[derive(Default)]
+pub(super) struct Captured(String);
+
+impl Captured {
+    /// Copies the allowed part of the next value, and returns it.
+    pub(super) fn read(
+        &mut self,
+        key: &str,
+        filter: &Filter,
+        map: &mut ErasedMapping<'_, '_>,
+    ) -> Result<&str, Failed> {
+        write_key(&mut self.0, key);
+        let start = self.0.len();
+        map.read(Copy(filter, &mut self.0))?;
+        Ok(&self.0[start..])
+    }
+
+    pub(super) fn push(&mut self, key: &str, json: Option<String>) {
+        if let Some(json) = json {
+            write_key(&mut self.0, key);
+            self.0.push_str(&json);
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Takes the object out, unless it is empty.
+    pub(super) fn take(&mut self) -> Option<String> {
+        (!self.0.is_empty()).then(|| ["{", &std::mem::take(&mut self.0), "}"].concat())
+    }
+}
+
+fn separate(json: &mut String) {
+    if !json.is_empty() && !json.ends_with(['{', '[']) {
+        json.push(',');
+    }
+}
+
+fn write_key(json: &mut String, key: &str) {
+    separate(json);
+    write_text(json, key);
+    json.push(':');
+}
+
+/// Appends the allowed part of a value. The result is whether it is worth keeping as an array element.
+struct Copy<'a>(&'a Filter, &'a mut String);
+
+impl Seed for Copy<'_> {
+    type Value = bool;
+
+    fn read(self, input: Erased<'_, '_>) -> Result<bool, Failed> {
+        let Copy(filter, json) = self;
+        let whole = filter.children.is_empty();
+        input.any(|token| {
+            let mut keep = whole;
+            match token {
+                token @ (Token::List(_) | Token::Mapping(_)) if filter.presence_only => {
+                    json.push_str(if matches!(token, Token::List(_)) {
+                        "[]"
+                    } else {
+                        "{}"
+                    });
+                    token.pass_over()?;
+                }
+                Token::Mapping(mut map) => {
+                    json.push('{');
+                    let mut key = String::new();
+                    while map.key(&mut key)? {
+                        let Some(child) = (if whole { Some(filter) } else { filter.get(&key) }) else {
+                            map.ignore()?;
+                            continue;
+                        };
+                        keep |= !child.incidental;
+                        write_key(json, &key);
+                        map.read(Copy(child, json))?;
+                    }
+                    json.push('}');
+                }
+                Token::List(mut list) => {
+                    json.push('[');
+                    loop {
+                        let start = json.len();
+                        separate(json);
+                        let element = list.read(Copy(filter, json))?;
+                        if element != Some(true) {
+                            json.truncate(start);
+                        }
+                        if element.is_none() {
+                            break;
+                        }
+                    }
+                    json.push(']');
+                }
+                _ if !whole || filter.presence_only => json.push_str("null"),
+                Token::Text(text) => write_text(json, text),
+                Token::Bool(value) => json.push_str(&value.to_string()),
+                Token::Signed(value) => json.push_str(&value.to_string()),
+                Token::Unsigned(value) => json.push_str(&value.to_string()),
+                Token::Null | Token::Huge(_) | Token::Float(_) => json.push_str("null"),
+            }
+            Ok(keep)
+        })
+    }
+}

@@ -1,0 +1,71 @@
+//! The JSON of a forecast: a [`Report`] with the summary and the second stage added to each policy.
+
+use super::report::{ForecastReport, ObjectReport, Report, object_reports};
+use super::summary::{Summary, assumptions, warnings};
+use crate::json::to_json;
+use crate::result::{LeftOut, in_order};
+use crate::text::Lang;
+use kubeloupe_core::analyse::Impact;
+use kubeloupe_core::sorted::SortedMap;
+use serde::Serialize;
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Document {
+    kubeloupe: &'static str,
+    kubernetes: String,
+    #[serde(skip_serializing_if = "SortedMap::is_empty", serialize_with = "in_order")]
+    switches: SortedMap<&'static str, bool>,
+    delete: Vec<String>,
+    forecasts: Vec<ImpactReport>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notes: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    left_out: Vec<LeftOut>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct ImpactReport {
+    #[serde(flatten)]
+    forecast: ForecastReport,
+    /// The headline.
+    summary: Summary,
+    /// The objects whose fate is different once operators remove their finalizers.
+    if_finalized: Vec<ObjectReport>,
+    /// Dangers of the deletion, a sentence each.
+    warnings: Vec<String>,
+    /// What the forecast assumes, a sentence each.
+    assumptions: Vec<String>,
+}
+
+pub(super) fn json(report: Report, impacts: &[Impact]) -> String {
+    let Report {
+        kubeloupe,
+        kubernetes,
+        switches,
+        delete,
+        forecasts,
+        notes,
+        left_out,
+    } = report;
+    let forecasts = forecasts
+        .into_iter()
+        .zip(impacts)
+        .map(|(forecast, impact)| ImpactReport {
+            forecast,
+            summary: Summary::of(impact),
+            if_finalized: object_reports(&impact.cluster, &impact.if_finalized),
+            warnings: warnings(impact, Lang::En),
+            assumptions: assumptions(impact, Lang::En),
+        });
+    to_json(&Document {
+        kubeloupe,
+        kubernetes,
+        switches,
+        delete,
+        forecasts: forecasts.collect(),
+        notes,
+        left_out,
+    })
+}

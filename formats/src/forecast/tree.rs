@@ -1,0 +1,228 @@
+//! Arranges verdicts by what caused them, with replicas folded into one row.
+
+use super::report::{identity_reference, reference};
+use super::summary::some_of;
+use crate::text::{Lang, Phrase, explanation, fate, fill_text, waits_for};
+use kubeloupe_core::Map;
+use kubeloupe_core::analyse::{Fate, Reason, Verdict};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
+use kubeloupe_core::workloads::controller_of;
+
+/// Siblings that are not replicas are folded when there are more of them than this.
+const LISTED: usize = 20;
+
+/// Deeper rows are not indented further.
+const MAX_DEPTH: usize = 12;
+
+pub(super) struct Row {
+    pub(super) depth: usize,
+    pub(super) fate: Fate,
+    pub(super) label: String,
+    /// The fate and its time.
+    pub(super) outcome: String,
+    /// Empty if the row's place in the tree is the explanation.
+    pub(super) explanation: String,
+}
+
+/// The rows for the verdicts that the deletion causes, depth first.
+pub(super) fn rows(cluster: &Cluster, verdicts: &[Verdict], lang: Lang) -> Vec<Row> {
+    let verdicts: Vec<&Verdict> = verdicts.iter().filter(|verdict| !verdict.anyway).collect();
+    let parents = parents(&verdicts);
+    let mut children = vec![Vec::new(); verdicts.len()];
+    let mut roots = Vec::new();
+    for (index, parent) in parents.iter().enumerate() {
+        parent
+            .map_or(&mut roots, |parent| &mut children[parent])
+            .push(index);
+    }
+    kubeloupe_core::sorted::sort_by_key(&mut roots, |&index| {
+        !has_reason(verdicts[index], Reason::Requested)
+    });
+    let mut shown = vec![false; verdicts.len()];
+    let mut rows = Vec::new();
+    // What the roots do not reach is in a cycle.
+    for start in [roots]
+        .into_iter()
+        .chain((0..verdicts.len()).map(|index| vec![index]))
+    {
+        let mut stack = Vec::new();
+        let (mut siblings, mut depth) = (start, 0);
+        loop {
+            siblings.retain(|&index| !std::mem::replace(&mut shown[index], true));
+            stack.extend(
+                fold(&verdicts, &siblings)
+                    .into_iter()
+                    .rev()
+                    .map(|group| (group, depth)),
+            );
+            let Some((group, level)) = stack.pop() else { break };
+            let folded: Vec<&Verdict> = group.iter().map(|&index| verdicts[index]).collect();
+            rows.push(row(cluster, &folded, level, lang));
+            siblings = group
+                .iter()
+                .flat_map(|&index| &children[index])
+                .copied()
+                .collect();
+            depth = MAX_DEPTH.min(level + 1);
+        }
+    }
+    rows
+}
+
+fn has_reason(verdict: &Verdict, reason: Reason) -> bool {
+    verdict
+        .why
+        .iter()
+        .any(|because| because.of.is_none() && because.reason == reason)
+}
+
+/// For each verdict, the index of its owner, or else of the object, Namespace or CRD that it goes with.
+fn parents(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
+    let (mut uids, mut namespaces, mut crds) = (Map::new(), Map::new(), Map::new());
+    for (index, Verdict { object, .. }) in verdicts.iter().enumerate() {
+        uids.insert(object.meta.uid, index);
+        match object.facts {
+            Facts::Namespace(_) => namespaces.insert(object.meta.name, index),
+            Facts::Crd(CrdFacts { defines: Some(kind) }) => crds.insert(kind, index),
+            _ => None,
+        };
+    }
+    let parent = |verdict: &&Verdict| {
+        let object = &verdict.object;
+        let causes = verdict
+            .why
+            .iter()
+            .filter(|because| because.of.is_none())
+            .flat_map(|because| &because.refs);
+        let mut related = object
+            .meta
+            .owner_references
+            .iter()
+            .map(|owner| owner.uid)
+            .chain(causes.map(|cause| cause.uid));
+        let found = related
+            .find_map(|uid| uids.get(&uid))
+            .or_else(|| namespaces.get(&object.meta.namespace))
+            .or_else(|| crds.get(&object.kind));
+        found.copied().filter(|_| !has_reason(verdict, Reason::Requested))
+    };
+    verdicts.iter().map(parent).collect()
+}
+
+/// Groups the siblings that share a row.
+fn fold(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
+    let mut groups: Map<_, Vec<usize>> = Map::new();
+    for &index in siblings {
+        let verdict = verdicts[index];
+        let replica_of =
+            controller_of(&verdict.object).filter(|_| matches!(verdict.object.facts, Facts::Pod(_)));
+        let replica_of = replica_of.map(|owner| {
+            if siblings.len() > LISTED * LISTED {
+                Name::EMPTY
+            } else {
+                owner.uid
+            }
+        });
+        groups
+            .entry((
+                replica_of,
+                verdict.object.kind,
+                verdict.fate,
+                &verdict.waits_for,
+                verdict.destroys_data(),
+            ))
+            .or_default()
+            .push(index);
+    }
+    let split = groups.drain().flat_map(|((replica_of, ..), group)| {
+        if replica_of.is_some() || group.len() > LISTED {
+            vec![group]
+        } else {
+            group.into_iter().map(|index| vec![index]).collect()
+        }
+    });
+    split.collect()
+}
+
+fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
+    let first = group[0];
+    let mut label = reference(cluster, &first.object);
+    if group.len() > 1 {
+        for other in group {
+            let other = reference(cluster, &other.object);
+            while !other.starts_with(&label) || !label.ends_with([' ', '/', '-']) {
+                label.pop();
+            }
+        }
+        label = format!("{label}* ×{}", group.len());
+    }
+    let word = fate(first.fate, lang);
+    let outcome = match group
+        .iter()
+        .filter_map(|one| one.at)
+        .max()
+        .filter(|at| *at >= Time::from_secs(1))
+    {
+        Some(at) => fill_text(Phrase::FateAfter, lang, &[word, &rounded(at)]),
+        None => word.to_owned(),
+    };
+    Row {
+        depth,
+        fate: first.fate,
+        label,
+        outcome,
+        explanation: explain(cluster, first, depth > 0, lang).unwrap_or_default(),
+    }
+}
+
+fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Option<String> {
+    if !verdict.waits_for.is_empty() {
+        let waits: Vec<String> = verdict
+            .waits_for
+            .iter()
+            .map(|one| waits_for(one, &cluster.names, lang))
+            .collect();
+        return Some(fill_text(Phrase::RowWaits, lang, &[&some_of(&waits, lang)]));
+    }
+    let mut own = verdict.why.iter().filter(|because| because.of.is_none());
+    let because = if verdict.destroys_data() {
+        own.find(|one| matches!(one.rule.0, "CTL-15" | "CTL-16"))
+    } else {
+        own.next()
+    }?;
+    let implied = matches!(
+        because.reason,
+        Reason::OwnersAbsent
+            | Reason::OwnerWaits
+            | Reason::OrphanedByOwner
+            | Reason::NamespaceDeleted
+            | Reason::DefinitionDeleted
+    ) || verdict.fate == Fate::Created;
+    if because.reason == Reason::Requested || nested && implied {
+        return None;
+    }
+    let refs: Vec<String> = because
+        .refs
+        .iter()
+        .map(|one| identity_reference(cluster, one))
+        .collect();
+    let words = explanation(because, lang);
+    Some(
+        if refs.is_empty() || nested && verdict.fate == Fate::Deleted || verdict.releases_volume() {
+            words.to_owned()
+        } else {
+            fill_text(Phrase::ReasonWith, lang, &[words, &some_of(&refs, lang)])
+        },
+    )
+}
+
+/// A time rounded to seconds, or to minutes from one hour on: `30s`, `1m2s`, `2h5m`.
+pub fn rounded(time: Time) -> String {
+    match time.0.saturating_add(500_000_000) / 1_000_000_000 {
+        ..=0 => "<1s".to_owned(),
+        seconds @ 1..60 => format!("{seconds}s"),
+        seconds @ 60..3600 => format!("{}m{}s", seconds / 60, seconds % 60),
+        seconds => format!("{}h{}m", seconds / 3600, seconds / 60 % 60),
+    }
+}

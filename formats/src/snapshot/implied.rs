@@ -1,0 +1,105 @@
+//! Kinds and Namespaces that a dump implies without containing them.
+
+use crate::dump::{CustomKind, group_of, plural_of};
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{
+    Facts, KnownFrom, List, Name, NamespaceFacts, Object, ObjectMeta, Scope, ServedVersion,
+};
+use std::sync::Arc;
+
+/// A dump without CRDs does not say which custom kinds are served, so those that owner references name are assumed to be.
+pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) {
+    if objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))) {
+        return;
+    }
+    let kinds = cluster.kinds.ids().map(|id| cluster.kinds.get(id));
+    let built_in: Set<Name> = kinds
+        .filter(|kind| kind.known_from == KnownFrom::BuiltIn)
+        .map(|kind| kind.group)
+        .collect();
+    // The owner of a cluster-scoped object is cluster-scoped, so those objects decide first.
+    for scope in [Scope::Cluster, Scope::Namespaced] {
+        let dependents = objects
+            .iter()
+            .filter(|object| (object.meta.namespace == Name::EMPTY) == (scope == Scope::Cluster));
+        for owner in dependents.flat_map(|object| &object.meta.owner_references) {
+            let (api_version, kind) = (owner.api_version, owner.kind);
+            let failing = cluster
+                .discovery_failure
+                .as_ref()
+                .is_some_and(|failure| failure.concerns(api_version));
+            if failing || kind == Name::EMPTY || cluster.kinds.known(api_version, kind).is_some() {
+                continue;
+            }
+            let names = Arc::make_mut(&mut cluster.names);
+            let group = group_of(names, api_version);
+            if built_in.contains(&group) || !names.text(group).contains('.') {
+                continue;
+            }
+            let mut served = match cluster
+                .kinds
+                .of_group(group, kind)
+                .map(|id| cluster.kinds.get(id))
+            {
+                Some(known) if known.known_from == KnownFrom::Objects => known.clone(),
+                Some(_) => continue,
+                None => CustomKind {
+                    group,
+                    kind,
+                    resource: plural_of(names, kind),
+                    scope,
+                    versions: Vec::new(),
+                    known_from: KnownFrom::Objects,
+                }
+                .into_kind(),
+            };
+            served.versions.push(ServedVersion {
+                api_version,
+                served: true,
+            });
+            Arc::make_mut(&mut cluster.kinds).add(served);
+        }
+    }
+}
+
+/// Adds an active Namespace to `added` for each namespace that holds objects and is not among them.
+pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], added: &mut Vec<Arc<Object>>) {
+    let Some(kind) = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE) else {
+        return;
+    };
+    let facts = Facts::Namespace(Arc::new(NamespaceFacts {
+        spec_finalizers: List::from_iter([Name::KUBERNETES]),
+        ..NamespaceFacts::default()
+    }));
+    for owner in added.iter_mut().filter(|owner| owner.kind == kind) {
+        Arc::make_mut(owner).facts = facts.clone();
+    }
+    let namespaces = objects
+        .iter()
+        .chain(added.iter())
+        .filter(|object| object.kind == kind);
+    let mut known: Set<Name> = namespaces
+        .map(|object| object.meta.name)
+        .chain([Name::EMPTY])
+        .collect();
+    for name in objects
+        .iter()
+        .map(|object| object.meta.namespace)
+        .filter(|name| known.insert(*name))
+    {
+        let names = Arc::make_mut(&mut cluster.names);
+        let uid = names.intern(&format!("assumed-namespace-{}", names.text(name)));
+        let meta = ObjectMeta {
+            name,
+            uid,
+            resource_version: 1,
+            ..ObjectMeta::default()
+        };
+        added.push(Arc::new(Object {
+            kind,
+            meta,
+            facts: facts.clone(),
+        }));
+    }
+}

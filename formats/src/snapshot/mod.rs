@@ -1,0 +1,62 @@
+//! Prepares the objects of a dump for simulation: adds what they imply, and finds what they leave unknown.
+
+mod implied;
+mod workloads;
+
+use kubeloupe_core::Set;
+use kubeloupe_core::analyse::owners_outside;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::Gaps;
+use kubeloupe_core::object::{KindId, Name, Object};
+use kubeloupe_core::sim::{Config, World};
+use std::sync::Arc;
+
+/// An empty world and the objects to load into it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Snapshot {
+    /// The world. Its names and kinds extend those that were passed in.
+    pub world: World,
+    /// The given objects in their order, followed by the assumed ones.
+    pub objects: Vec<Arc<Object>>,
+    /// Uids of the assumed owners and Namespaces.
+    pub assumed: Set<Name>,
+}
+
+impl Snapshot {
+    /// `listed` has the kinds of which `objects` is known to hold every object. Unless [`Config::is_snapshot`] is true,
+    /// this only adds the owners of kinds that were not dumped.
+    pub fn new(
+        mut cluster: Cluster,
+        mut objects: Vec<Arc<Object>>,
+        listed: &Set<KindId>,
+        config: Config,
+        seed: u64,
+    ) -> Self {
+        let is_snapshot = config.is_snapshot();
+        if is_snapshot && listed.is_empty() {
+            implied::serve_owner_kinds(&mut cluster, &objects);
+        }
+        let mut added = owners_outside(&cluster, &objects);
+        if is_snapshot {
+            implied::add_namespaces(&mut cluster, &objects, &mut added);
+        }
+        added.retain(|object| !listed.contains(&object.kind));
+        let assumed: Set<Name> = added.iter().map(|object| object.meta.uid).collect();
+        objects.append(&mut added);
+        let mut gaps = Gaps::default();
+        if is_snapshot && (config.makes_pods() || config.runs_reconcilers()) {
+            gaps = workloads::prepare(&mut cluster, &mut objects, listed);
+        }
+        let mut world = World::new(config, cluster, seed);
+        if is_snapshot {
+            gaps.assumed.clone_from(&assumed);
+            world.set_gaps(gaps);
+        }
+        Snapshot {
+            world,
+            objects,
+            assumed,
+        }
+    }
+}

@@ -1,0 +1,192 @@
+//! Derives what the ReplicaSet and Deployment controllers read from allow-listed fields, for the workloads that a dump
+//! holds completely.
+//!
+//! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
+//! current ReplicaSet, and the hash state is recovered from that ReplicaSet's `pod-template-hash`.
+
+use crate::dump::Epoch;
+use crate::wire::{
+    Hashed, TemplateHasher, WorkloadReader, is_read_annotation, read_deployment, read_pod, read_replica_set,
+    with_defaults,
+};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::{Gaps, fields_read};
+use kubeloupe_core::hash::{Fnv1a, safe_decode};
+use kubeloupe_core::object::{
+    Facts, KindId, List, Name, Names, Object, PodDetail, PodTemplate, ReplicaSetFacts,
+};
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::{Map, Set};
+use serde_json::Value;
+use std::sync::Arc;
+
+pub(super) fn prepare(cluster: &mut Cluster, objects: &mut [Arc<Object>], listed: &Set<KindId>) -> Gaps {
+    let [pod, replica_set, deployment, stateful_set] = [
+        ("", "Pod"),
+        ("apps", "ReplicaSet"),
+        ("apps", "Deployment"),
+        ("apps", "StatefulSet"),
+    ]
+    .map(|kind| cluster.kind_named(kind));
+    let templated = fields_read().filter(|(_, path)| path.starts_with("spec.template"));
+    let pod_owners: Set<KindId> = templated
+        .filter_map(|(kind, _)| cluster.kind_named(kind))
+        .filter(|kind| Some(*kind) != deployment)
+        .collect();
+    let names = Arc::make_mut(&mut cluster.names);
+    let mut gaps = Gaps::default();
+
+    let pods = prepare_pods(names, objects);
+    if pods.is_empty() && !pod.is_some_and(|kind| listed.contains(&kind)) {
+        gaps.missing_pods = objects.iter().map(|object| object.meta.namespace).collect();
+    }
+    // By Deployment uid; `None` for an incomplete ReplicaSet.
+    let mut replica_sets: Map<Name, Vec<Option<Arc<ReplicaSetFacts>>>> = Map::default();
+    for object in objects
+        .iter_mut()
+        .filter(|object| pod_owners.contains(&object.kind))
+    {
+        let (uid, fields) = (object.meta.uid, fields(names, object));
+        let (spec, status) = (&fields["spec"], &fields["status"]);
+        let present = pods.get(&uid).copied().unwrap_or(0);
+        let counted = ["replicas", "currentNumberScheduled", "active"]
+            .iter()
+            .find_map(|field| status[field].as_u64());
+        let desired = spec["replicas"].as_u64();
+        let missing = present
+            < counted
+                .or(desired)
+                .unwrap_or(u64::from(status["conditions"].is_null()));
+        // A ReplicaSet that lacks pods is blocked by something that is not simulated, such as a quota.
+        let blocked = Some(object.kind) != stateful_set && present < desired.unwrap_or(0);
+        let mut complete = !missing && !blocked && spec["template"].is_object();
+        if missing
+            && (spec["template"]["spec"]["volumes"][0].is_object()
+                || spec["volumeClaimTemplates"][0].is_object())
+        {
+            gaps.missing_pods.insert(object.meta.namespace);
+        }
+        if Some(object.kind) == replica_set {
+            let facts = complete
+                .then(|| read_replica_set(&mut reader(names, uid), &fields).ok())
+                .flatten();
+            let facts = facts
+                .filter(|facts| {
+                    facts
+                        .spec
+                        .selector
+                        .as_ref()
+                        .is_some_and(|selector| selector.matches(&facts.spec.template.labels))
+                })
+                .map(Arc::new);
+            complete = facts.is_some();
+            if let Some(owner) = controller_of(object) {
+                replica_sets.entry(owner.uid).or_default().push(facts.clone());
+            }
+            Arc::make_mut(object).facts = facts.map_or(Facts::None, Facts::ReplicaSet);
+        }
+        gaps.incomplete.extend((!complete).then_some(uid));
+    }
+    for object in objects
+        .iter_mut()
+        .filter(|object| Some(object.kind) == deployment)
+    {
+        let sets: Option<Vec<_>> = replica_sets
+            .remove(&object.meta.uid)
+            .and_then(|sets| sets.into_iter().collect());
+        let facts = sets.and_then(|sets| deployment_facts(names, object, &sets));
+        gaps.incomplete.extend(facts.is_none().then_some(object.meta.uid));
+        Arc::make_mut(object).facts = facts.unwrap_or_default();
+    }
+    gaps
+}
+
+fn fields(names: &Names, object: &Object) -> Value {
+    names
+        .fields(object.meta.uid)
+        .and_then(|json| serde_json::from_str(json).ok())
+        .unwrap_or_default()
+}
+
+/// A reader that gives the template of each uid a content digest of its own.
+fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
+    let content = names.hash_of(uid).into();
+    WorkloadReader {
+        names,
+        epoch: Epoch::DEFAULT,
+        template: move |_: &Value| Some(Hashed { state: 0, content }),
+        keep_annotation: is_read_annotation,
+    }
+}
+
+/// Gives pods their readiness, and counts them by the uid of their controller.
+fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>]) -> Map<Name, u64> {
+    let mut counts: Map<Name, u64> = Map::default();
+    let mut details: Map<Option<Name>, Option<Arc<PodDetail>>> = Map::default();
+    for pod in objects
+        .iter_mut()
+        .filter(|object| matches!(object.facts, Facts::Pod(_)))
+    {
+        *counts
+            .entry(controller_of(pod).map_or(Name::EMPTY, |owner| owner.uid))
+            .or_default() += 1;
+        let detail = details.entry(names.fields_name(pod.meta.uid)).or_insert_with(|| {
+            let fields = fields(names, pod);
+            let detail = read_pod(&mut reader(names, Name::EMPTY), &fields).ok()?.detail?;
+            Some(Arc::new(PodDetail {
+                conditions: List::from_iter(detail.condition(Name::READY).copied()),
+                ..PodDetail::clone(&detail)
+            }))
+        });
+        if let Facts::Pod(facts) = &mut Arc::make_mut(pod).facts {
+            facts.detail.clone_from(detail);
+        }
+    }
+    counts
+}
+
+fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFacts>]) -> Option<Facts> {
+    let fields = Some(fields(names, object)).filter(|fields| fields["spec"]["template"].is_object())?;
+    let facts = read_deployment(&mut reader(names, Name::EMPTY), &fields).ok()?;
+    let mut facts = with_defaults(names, facts);
+    let value = |pairs: &[(Name, Name)], key: &str| {
+        pairs
+            .iter()
+            .find(|pair| names.text(pair.0) == key)
+            .map(|pair| names.text(pair.1))
+    };
+    let revision = |annotations: &[(Name, Name)]| {
+        value(annotations, "deployment.kubernetes.io/revision")?
+            .parse::<u64>()
+            .ok()
+    };
+    let current = sets
+        .iter()
+        .max_by_key(|set| (revision(&set.annotations), set.spec.replicas))?;
+    if revision(&current.annotations) < revision(&facts.annotations)
+        || !facts.spec.selector.matches(&current.spec.template.labels)
+    {
+        return None;
+    }
+    let labels = &current.spec.template.labels;
+    let mut state = Fnv1a(
+        value(labels, "pod-template-hash")
+            .and_then(safe_decode)
+            .unwrap_or_default(),
+    );
+    if let Some(count) = facts.status.collision_count {
+        state.unwrite(&u64::from(count.cast_unsigned()).to_le_bytes());
+    }
+    facts.spec.template = Arc::new(PodTemplate {
+        labels: labels
+            .iter()
+            .copied()
+            .filter(|pair| names.text(pair.0) != "pod-template-hash")
+            .collect(),
+        hash_state: state.0,
+        ..PodTemplate::clone(&current.spec.template)
+    });
+    // A missed deadline changes only a condition, but would keep the run going for ten minutes.
+    facts.spec.progress_deadline_seconds = None;
+    Some(Facts::Deployment(Arc::new(facts)))
+}

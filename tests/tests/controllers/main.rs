@@ -1,0 +1,84 @@
+//! Forecasts and scenarios with all controllers.
+
+mod operators;
+mod partial_dumps;
+mod recorded;
+mod report;
+mod scenarios;
+
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::sim::Config;
+use kubeloupe_formats::Source;
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::forecast::{Answer, Forecaster};
+use serde_json::{Value, json};
+
+fn file(path: &str) -> Vec<u8> {
+    std::fs::read(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
+}
+
+fn full_cluster(name: &str) -> Value {
+    let bytes = file(&format!("dumps/full-cluster/{name}.json.gz"));
+    serde_json::from_reader(std::io::BufReader::new(flate2::read::GzDecoder::new(&bytes[..]))).expect(name)
+}
+
+fn read(bytes: &[u8]) -> Forecaster {
+    let config = Config {
+        minor: 34,
+        ..Config::for_snapshot(ControllerSet::all())
+    };
+    Forecaster::read(&[Source { name: "dump", bytes }], config, &Options::default()).expect("a valid dump")
+}
+
+fn case(name: &str) -> Forecaster {
+    read(&file(&format!("forecasts/{name}.yaml")))
+}
+
+/// The full cluster, with the objects that `edit` keeps.
+fn edited(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
+    let mut objects = list(&full_cluster("everything")["items"]).to_vec();
+    objects.retain_mut(edit);
+    read(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
+}
+
+fn answer(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> Answer {
+    let targets: Vec<String> = targets.split_whitespace().map(String::from).collect();
+    Answer::new(dump, &targets, None, cascades).expect("the targets exist")
+}
+
+fn forecast_with(dump: &Forecaster, targets: &str, cascade: Cascade) -> Value {
+    let mut report: Value = serde_json::from_str(&answer(dump, targets, &[cascade]).json()).expect("JSON");
+    assert_eq!(report["forecasts"][0]["quiescent"], true, "{targets}");
+    report["forecasts"][0].take()
+}
+
+fn forecast(dump: &Forecaster, targets: &str) -> Value {
+    forecast_with(dump, targets, Cascade::Background)
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+/// The sorted references, without uids, of the objects that have this fate.
+fn with_fate<'a>(objects: &'a Value, fate: &str) -> Vec<&'a str> {
+    let matching = list(objects).iter().filter(|object| object["fate"] == fate);
+    let mut references: Vec<&str> = matching
+        .filter_map(|object| text(&object["ref"]).split('#').next())
+        .collect();
+    references.sort_unstable();
+    references
+}
+
+#[track_caller]
+fn assert_mentions(sentences: &Value, part: &str) {
+    assert!(
+        sentences.to_string().contains(part),
+        "{part:?} is not in {sentences}"
+    );
+}

@@ -1,0 +1,146 @@
+//! The second stage of a forecast, and discovery during a run.
+
+use crate::*;
+
+#[test]
+fn an_application_set_takes_the_workloads() {
+    let dump = case("71-applicationset-takes-the-workloads");
+    let background = forecast(&dump, "applicationset/stores");
+    assert_eq!(background["counts"], json!({ "deleted": 1, "stuck": 1 }));
+    assert_eq!(
+        with_fate(&background["ifFinalized"], "deleted"),
+        [
+            "Application argocd/store-north",
+            "ConfigMap north/prices",
+            "Deployment north/till",
+            "Pod north/till-6c7d9-k2x4p",
+            "ReplicaSet north/till-6c7d9"
+        ]
+    );
+    assert_eq!(background["warnings"], json!([]));
+    assert_eq!(
+        forecast_with(&dump, "applicationset/stores", Cascade::Orphan)["ifFinalized"],
+        json!([])
+    );
+    assert_mentions(
+        &forecast(&dump, "ns/argocd")["warnings"],
+        "argocd-application-controller",
+    );
+}
+
+#[test]
+fn a_provider_is_removed_before_its_resources_are_finalized() {
+    let forecast = forecast(
+        &case("72-forecast-stops-at-a-working-finalizer"),
+        "provider/provider-queue",
+    );
+    assert_eq!(with_fate(&forecast["ifFinalized"], "deleted").len(), 4);
+    assert_eq!(
+        with_fate(&forecast["ifFinalized"], "stuck"),
+        ["CustomResourceDefinition queues.mq.example.com", "Queue orders"]
+    );
+    assert_eq!(list(&forecast["warnings"]).len(), 1);
+    assert_mentions(
+        &forecast["warnings"],
+        "Deployment crossplane-system/provider-queue-3fa9",
+    );
+}
+
+#[test]
+fn a_node_pool_takes_its_nodes_and_their_pods() {
+    let forecast = forecast(&case("73-nodepool-takes-its-nodes"), "nodepool/burst");
+    assert_eq!(
+        with_fate(&forecast["ifFinalized"], "deleted"),
+        [
+            "Node burst-1",
+            "NodeClaim burst-h7q2m",
+            "Pod shop/search-6c7d9-k2x4p"
+        ]
+    );
+}
+
+#[test]
+fn discovery_follows_an_api_service() {
+    let dump = case("77-namespace-holds-its-own-api-server");
+    let namespace = forecast(&dump, "ns/certs");
+    assert_eq!(with_fate(&namespace["objects"], "stuck"), ["Namespace certs"]);
+    assert_eq!(with_fate(&namespace["objects"], "deleted").len(), 4);
+    for target in ["ns/certs", "svc/certs-hook", "deploy/certs-hook"] {
+        assert_mentions(
+            &forecast(&dump, target)["warnings"],
+            "v1beta1.admission.certs.example.com",
+        );
+    }
+    let fixed = forecast(
+        &case("77-namespace-holds-its-own-api-server.after"),
+        "apiservice/v1beta1.admission.certs.example.com",
+    );
+    assert_eq!(fixed["counts"], json!({ "deleted": 2 }));
+}
+
+#[test]
+fn inventories_honour_prune_and_orphan_settings() {
+    let argo = (
+        "argoproj.io/v1alpha1",
+        "Application",
+        "resources-finalizer.argocd.argoproj.io/background",
+    );
+    let flux = (
+        "kustomize.toolkit.fluxcd.io/v1",
+        "Kustomization",
+        "finalizers.fluxcd.io",
+    );
+    let helm = ("helm.toolkit.fluxcd.io/v2", "HelmRelease", "finalizers.fluxcd.io");
+    for ((api_version, kind, finalizer), spec, annotations, deleted) in [
+        (argo, "", "", true),
+        ((argo.0, argo.1, "example.com/other"), "", "", false),
+        (argo, "destination: {name: other}", "", false),
+        (argo, "", "argocd.argoproj.io/sync-options: Prune=false", true),
+        (
+            argo,
+            "",
+            "argocd.argoproj.io/sync-options: 'Prune=false, Delete=false'",
+            false,
+        ),
+        (argo, "syncPolicy: {syncOptions: [Delete=false]}", "", false),
+        (flux, "prune: true", "", true),
+        (flux, "prune: false", "", false),
+        (flux, "prune: false, deletionPolicy: Delete", "", true),
+        (flux, "prune: true, deletionPolicy: Orphan", "", false),
+        (flux, "prune: true, suspend: true", "", false),
+        (
+            flux,
+            "prune: true, kubeConfig: {secretRef: {name: other}}",
+            "",
+            false,
+        ),
+        (
+            flux,
+            "prune: true",
+            "kustomize.toolkit.fluxcd.io/prune: disabled",
+            false,
+        ),
+        (helm, "", "", true),
+        (helm, "", "helm.sh/resource-policy: keep", false),
+    ] {
+        let dump = format!(
+            "apiVersion: {api_version}
+kind: {kind}
+metadata: {{name: app, namespace: ops, finalizers: [{finalizer}]}}
+spec: {{{spec}}}
+status:
+  resources: [{{kind: ConfigMap, namespace: shop, name: prices}}]
+  inventory: {{entries: [{{id: shop_prices__ConfigMap}}]}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {{name: prices, namespace: shop, annotations: {{{annotations}}}}}"
+        );
+        let forecast = forecast(&read(dump.as_bytes()), &format!("{kind}/app"));
+        assert_eq!(
+            with_fate(&forecast["ifFinalized"], "deleted").len(),
+            1 + usize::from(deleted),
+            "{dump}"
+        );
+    }
+}

@@ -1,0 +1,135 @@
+//! What a dump does not show becomes an assumption, never an action.
+
+use crate::*;
+use kubeloupe_core::analyse::diagnosis::Coverage;
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::text::Lang;
+
+fn metadata_only(object: &mut Value) -> bool {
+    object
+        .as_object_mut()
+        .expect("an object")
+        .retain(|key, _| !["spec", "status"].contains(&key.as_str()));
+    true
+}
+
+#[test]
+fn a_missing_kind_makes_no_controller_act() {
+    for kind in [
+        "Pod",
+        "ReplicaSet",
+        "Node",
+        "Namespace",
+        "PersistentVolumeClaim",
+        "PersistentVolume",
+        "ControllerRevision",
+        "Service",
+        "ServiceAccount",
+        "ConfigMap",
+        "Job",
+        "CustomResourceDefinition",
+    ] {
+        assert_eq!(
+            forecast(&edited(|object| object["kind"] != kind), "")["objects"],
+            json!([]),
+            "{kind}"
+        );
+    }
+}
+
+#[test]
+fn a_claim_is_not_freed_when_its_users_are_unknown() {
+    let without_pods = edited(|object| object["kind"] != "Pod");
+    let without_these_pods =
+        edited(|object| object["kind"] != "Pod" || object["metadata"]["namespace"] != "store");
+    for dump in [without_pods, without_these_pods, edited(metadata_only)] {
+        let forecast = forecast(&dump, "pvc/store/uploads");
+        assert_eq!(forecast["counts"], json!({ "stuck": 1 }));
+        assert_mentions(&forecast["assumptions"], "store/uploads is assumed to be in use");
+    }
+}
+
+#[test]
+fn an_incomplete_workload_invents_no_pods() {
+    let pod = "web-67cd7f8d8f-cs8ll";
+    for dump in [
+        edited(|object| object["kind"] != "Pod" || object["metadata"]["name"] == pod),
+        edited(metadata_only),
+    ] {
+        let forecast = forecast(&dump, &format!("pod/{pod}"));
+        assert_eq!(forecast["counts"], json!({ "deleted": 1 }));
+        assert_mentions(&forecast["assumptions"], "ReplicaSet store/web-67cd7f8d8f");
+    }
+}
+
+#[test]
+fn volumes_that_were_not_dumped_are_at_risk() {
+    for missing in [
+        &["PersistentVolume"][..],
+        &["PersistentVolume", "PersistentVolumeClaim"],
+    ] {
+        let dump = edited(|object| !missing.contains(&text(&object["kind"])));
+        assert_eq!(
+            list(&forecast(&dump, "sts/db/redis")["summary"]["claimsAtRisk"]).len(),
+            2
+        );
+        assert!(!answer(&dump, "sts/db/postgres", &Cascade::ALL).loses_data());
+    }
+}
+
+#[test]
+fn no_policy_is_stuck_without_namespace_objects() {
+    let dump = read(&file("dumps/full-cluster/readme-command.json.gz"));
+    assert!(!answer(&dump, "deployment/store/web", &Cascade::ALL).leaves_stuck());
+}
+
+#[test]
+fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
+    let dump = case("80-kind-not-dumped-is-called-not-served");
+    assert_eq!(forecast(&dump, "deploy/web")["counts"], json!({ "deleted": 3 }));
+    let diagnosis = Findings::of_run(&dump.undisturbed(), Coverage::Dump).text(Lang::En);
+    assert!(
+        diagnosis.contains("helmcharts") && !diagnosis.contains("patch") && !diagnosis.contains("not served"),
+        "{diagnosis}"
+    );
+}
+
+#[test]
+fn objects_imply_their_namespace() {
+    let forecast = forecast(&case("85-namespace-object-not-in-the-dump"), "ns/shop");
+    assert_eq!(
+        with_fate(&forecast["objects"], "deleted"),
+        [
+            "Deployment shop/web",
+            "Namespace shop",
+            "Pod shop/web-6c7d9-k2x4p",
+            "ReplicaSet shop/web-6c7d9",
+            "Service shop/web"
+        ]
+    );
+    assert_mentions(&forecast["assumptions"], "Namespace shop is not in the dump");
+}
+
+#[test]
+fn fields_of_the_wrong_type_are_ignored() {
+    for wrong in [json!("text"), json!([1]), json!(-1)] {
+        for field in [
+            "template/metadata",
+            "template/spec",
+            "selector",
+            "replicas",
+            "volumes",
+            "claimRef",
+        ] {
+            let dump = edited(|object| {
+                if let Some(value) = object.pointer_mut(&format!("/spec/{field}")) {
+                    value.clone_from(&wrong);
+                }
+                true
+            });
+            assert!(
+                with_fate(&forecast(&dump, "node/worker-2")["objects"], "deleted").contains(&"Node worker-2")
+            );
+        }
+    }
+}

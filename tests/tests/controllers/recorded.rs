@@ -1,0 +1,122 @@
+//! Deletions recorded on a real control plane with its default controllers.
+
+use crate::*;
+use kubeloupe_formats::forecast::parse_cascade;
+use kubeloupe_formats::wire::written;
+
+/// The fate of each uid, and a line for each created object with its kind and namespace.
+fn outcome(objects: &Value, created: &Value) -> Vec<String> {
+    let fates = list(objects).iter().map(|object| match text(&object["fate"]) {
+        "created" => {
+            let (kind, place) = text(&object["ref"]).split_once(' ').expect("a reference");
+            format!("created {kind} {}", place.split_once('/').unwrap_or_default().0)
+        }
+        "adopted" | "released" => format!("changed {}", object["uid"]),
+        fate => format!("{fate} {}", object["uid"]),
+    });
+    let created = list(created)
+        .iter()
+        .map(|one| format!("created {} {}", text(&one["kind"]), text(&one["namespace"])));
+    let mut lines: Vec<String> = fates.chain(created).collect();
+    lines.sort();
+    lines
+}
+
+fn assert_all_agree(dump: &Forecaster) {
+    let recording = full_cluster("outcomes");
+    assert_eq!(list(&recording["deletions"]).len(), 49);
+    let wrong = list(&recording["deletions"]).iter().filter_map(|deletion| {
+        let cascade = parse_cascade(deletion["cascade"].as_str()).expect("a policy")[0];
+        let target = text(&deletion["delete"]);
+        let forecast = outcome(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
+        let agrees = list(&deletion["outcomes"])
+            .iter()
+            .any(|real| outcome(&real["objects"], &real["created"]) == forecast);
+        (!agrees).then(|| format!("{target} {cascade:?}"))
+    });
+    assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn all_49_deletions_agree() {
+    assert_all_agree(&edited(|_| true));
+}
+
+#[test]
+fn an_export_gives_the_same_forecasts_and_contains_no_container() {
+    let dump = edited(|_| true);
+    let objects: Value = dump
+        .objects()
+        .map(|object| written(dump.cluster(), dump.epoch(), &[], object))
+        .collect();
+    let export = objects.to_string();
+    for field in ["\"image\"", "\"env\"", "\"data\":", "last-applied"] {
+        assert!(!export.contains(field), "{field}");
+    }
+    assert_all_agree(&read(export.as_bytes()));
+}
+
+#[test]
+fn the_order_of_fields_does_not_matter() {
+    let reversed = |object: &Value| {
+        let fields = object.as_object().expect("an object").iter().rev();
+        format!(
+            "{{{}}}\n",
+            fields
+                .map(|(key, value)| format!("{key:?}:{value}"))
+                .collect::<Vec<_>>()
+                .join(",")
+        )
+    };
+    let stream: String = list(&full_cluster("everything")["items"])
+        .iter()
+        .map(reversed)
+        .collect();
+    assert_all_agree(&read(stream.as_bytes()));
+}
+
+#[test]
+fn a_healthy_dump_is_not_written_to() {
+    for name in ["everything", "readme-command"] {
+        let dump = read(full_cluster(name).to_string().as_bytes());
+        assert_eq!(
+            dump.undisturbed().world().api().last_version(),
+            dump.world().api().last_version(),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_replica_set_is_created_again_with_its_name() {
+    let forecast = forecast_with(&edited(|_| true), "rs/store/web-67cd7f8d8f", Cascade::Orphan);
+    assert_eq!(
+        with_fate(&forecast["objects"], "created"),
+        ["ReplicaSet store/web-67cd7f8d8f"]
+    );
+}
+
+#[test]
+fn deleting_a_claim_and_its_pod_gives_a_stateful_set_an_empty_volume() {
+    let forecast = forecast(&edited(|_| true), "pvc/db/data-redis-0 pod/db/redis-0");
+    assert_eq!(list(&forecast["summary"]["volumesDestroyed"]).len(), 1);
+    assert_eq!(forecast["summary"]["stuck"], 0);
+    assert_eq!(
+        with_fate(&forecast["objects"], "created")[1..],
+        ["PersistentVolumeClaim db/data-redis-0", "Pod db/redis-0"]
+    );
+}
+
+#[test]
+fn a_job_past_its_backoff_limit_deletes_its_other_pods() {
+    let dump = edited(|object| {
+        if object["kind"] == "Job" {
+            object["spec"]["backoffLimit"] = json!(0);
+        }
+        true
+    });
+    assert_eq!(
+        forecast(&dump, "pod/batch/reindex-kt42k")["counts"],
+        json!({ "deleted": 2 })
+    );
+}

@@ -1,0 +1,29 @@
+//! The text of forecasts.
+
+use crate::*;
+use expect_test::expect_file;
+use kubeloupe_formats::text::Lang;
+
+#[test]
+fn the_answer_comes_first() {
+    let (full, background) = (edited(|_| true), &[Cascade::Background]);
+    let provider = answer(
+        &case("72-forecast-stops-at-a-working-finalizer"),
+        "provider/provider-queue",
+        background,
+    );
+    let pages = [
+        answer(&full, "sts/db/redis", &Cascade::ALL).table(Lang::En),
+        answer(&full, "node/worker-2", background).table(Lang::En),
+        answer(&full, "pvc/store/uploads", background).table(Lang::En),
+        answer(
+            &case("77-namespace-holds-its-own-api-server"),
+            "ns/certs",
+            background,
+        )
+        .table(Lang::En),
+        provider.table(Lang::En),
+        provider.markdown(Lang::Zh),
+    ];
+    expect_file!["report.txt"].assert_eq(&pages.join("\n========\n"));
+}

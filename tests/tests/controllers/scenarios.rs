@@ -1,0 +1,167 @@
+//! Reconcilers in scenarios, where the objects are the whole cluster.
+
+use crate::*;
+use kubeloupe_core::sim::Schedule;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
+
+fn run_with(mut scenario: Value, options: RunOptions) -> Value {
+    scenario["kubeloupe"] = json!("v1");
+    let json = scenario.to_string();
+    let source = Source {
+        name: "scenario",
+        bytes: json.as_bytes(),
+    };
+    let scenario =
+        read_scenario(source, &mut |path| Ok(file(path)), Limits::default()).expect("a valid scenario");
+    let result = run_scenario(&scenario, options);
+    assert!(result.quiescent);
+    serde_json::from_str(&result.to_json()).expect("JSON")
+}
+
+fn run(objects: Value, actions: Value) -> Value {
+    run_with(
+        json!({ "controllers": ["*"], "objects": objects, "actions": actions }),
+        RunOptions::default(),
+    )
+}
+
+fn workload(kind: &str, image: &str, mut spec: Value) -> Value {
+    spec["selector"] = json!({ "matchLabels": { "app": "db" } });
+    spec["template"]["metadata"] = json!({ "labels": { "app": "db" } });
+    spec["template"]["spec"]["containers"] = json!([{ "name": "main", "image": image }]);
+    json!({ "apiVersion": "apps/v1", "kind": kind, "metadata": { "name": "db", "namespace": "shop" }, "spec": spec })
+}
+
+fn node(name: &str, disk: &str) -> Value {
+    json!({ "apiVersion": "v1", "kind": "Node", "metadata": { "name": name, "labels": { "disk": disk } } })
+}
+
+/// The verbs of a controller's requests about pods.
+fn pod_calls(result: &Value, by: &str) -> String {
+    let calls = list(&result["calls"])
+        .iter()
+        .filter(|call| call["by"] == by && text(&call["ref"]).starts_with("Pod"));
+    calls
+        .map(|call| text(&call["verb"]).to_lowercase())
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+#[test]
+fn a_stateful_set_rolls_one_pod_at_a_time_down_to_its_partition() {
+    let set = |image| {
+        workload(
+            "StatefulSet",
+            image,
+            json!({ "replicas": 3, "updateStrategy": { "rollingUpdate": { "partition": 1 } } }),
+        )
+    };
+    let result = run(
+        json!([set("db:1")]),
+        json!([{ "at": "1m", "update": set("db:2") }]),
+    );
+    assert_eq!(
+        pod_calls(&result, "statefulset"),
+        "create create create delete create delete create"
+    );
+    assert_eq!(
+        with_fate(&result["objects"], "deleted"),
+        ["Pod shop/db-1", "Pod shop/db-2"]
+    );
+}
+
+#[test]
+fn scaling_down_deletes_claims_by_the_retention_policy() {
+    let set = |replicas| {
+        let claims = json!([{ "metadata": { "name": "data" } }]);
+        let policy = json!({ "whenScaled": "Delete" });
+        workload(
+            "StatefulSet",
+            "db:1",
+            json!({ "replicas": replicas, "volumeClaimTemplates": claims, "persistentVolumeClaimRetentionPolicy": policy }),
+        )
+    };
+    let result = run(
+        json!([]),
+        json!([{ "at": "0s", "create": set(2) }, { "at": "1m", "update": set(1) }]),
+    );
+    assert_eq!(
+        with_fate(&result["objects"], "deleted"),
+        ["PersistentVolumeClaim shop/data-db-1", "Pod shop/db-1"]
+    );
+}
+
+#[test]
+fn a_daemon_set_rolls_on_the_nodes_it_selects() {
+    for (surge, calls) in [
+        (0, "create create delete create delete create"),
+        (1, "create create create delete create delete"),
+    ] {
+        let template = json!({ "spec": { "nodeSelector": { "disk": "ssd" } } });
+        let set = |image| {
+            workload(
+                "DaemonSet",
+                image,
+                json!({ "template": template, "updateStrategy": { "rollingUpdate": { "maxSurge": surge } } }),
+            )
+        };
+        let objects = json!([node("a", "ssd"), node("b", "ssd"), node("c", "hdd"), set("db:1")]);
+        assert_eq!(
+            pod_calls(
+                &run(objects, json!([{ "at": "1m", "update": set("db:2") }])),
+                "daemonset"
+            ),
+            calls
+        );
+    }
+}
+
+#[test]
+fn pods_are_adopted_and_released() {
+    for kind in ["StatefulSet", "DaemonSet"] {
+        let set = workload(kind, "db:1", json!({ "updateStrategy": { "type": "OnDelete" } }));
+        let metadata = json!({ "name": "db-0", "namespace": "shop", "labels": { "app": "db" } });
+        let pod =
+            json!({ "apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": { "nodeName": "a" } });
+        let body = json!({ "metadata": { "labels": { "app": "debug" } } });
+        let relabel = json!({ "kind": "Pod", "namespace": "shop", "name": "db-0", "patch": body });
+        let result = run(
+            json!([node("a", "ssd"), set, pod]),
+            json!([{ "at": "1m", "patch": relabel }]),
+        );
+        assert!(
+            pod_calls(&result, &kind.to_lowercase()).starts_with("patch patch create"),
+            "{kind}"
+        );
+        assert_eq!(with_fate(&result["objects"], "orphaned"), ["Pod shop/db-0"]);
+    }
+}
+
+#[test]
+fn a_dump_in_a_scenario_gives_the_recorded_outcome_in_any_order() {
+    for (snapshot, schedule, seed) in [
+        (false, Schedule::Fair, 1),
+        (true, Schedule::Fair, 1),
+        (true, Schedule::Random, 1),
+        (true, Schedule::Random, 2),
+    ] {
+        let scenario = json!({
+            "kubernetes": "1.34",
+            "controllers": ["*"],
+            "snapshot": snapshot,
+            "files": ["dumps/full-cluster/everything.json.gz"],
+            "actions": [{ "at": "5s", "delete": { "kind": "StatefulSet", "namespace": "db", "name": "redis" } }],
+        });
+        let result = run_with(
+            scenario,
+            RunOptions {
+                schedule: Some(schedule),
+                seed: Some(seed),
+                ..RunOptions::default()
+            },
+        );
+        assert_eq!(with_fate(&result["objects"], "created"), [""; 0], "{snapshot}");
+        assert_eq!(with_fate(&result["objects"], "deleted").len(), 8, "{snapshot}");
+    }
+}
