@@ -253,6 +253,8 @@ fn check_smaller(file: &str) {
         let mut happened = deletion.fates.clone();
         happened.retain(|object, _| held.contains(object));
         let mut foreseen = forecast_fates(&forecaster, &run, &forecast);
+        // A target that the dump only implies has a verdict too.
+        foreseen.retain(|object, _| held.contains(object));
         for verdict in forecast
             .verdicts
             .iter()

@@ -308,7 +308,12 @@ impl End<'_> {
         let now = self.stored(object);
         if fate == Fate::Stuck {
             for &finalizer in now.into_iter().flat_map(|now| &now.meta.finalizers) {
-                let collectors = finalizer == Name::FOREGROUND_DELETION || finalizer == Name::ORPHAN;
+                let collectors = [
+                    Name::FOREGROUND_DELETION,
+                    Name::ORPHAN,
+                    Name::CUSTOM_RESOURCE_CLEANUP,
+                ]
+                .contains(&finalizer);
                 let simulated = crate::controllers::is_removed_by(
                     self.world.config(),
                     self.world.cluster().names.text(finalizer),

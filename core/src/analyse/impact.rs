@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Impact {
-    /// Names and kinds, including the names of created objects.
+    /// Names and kinds, including the names of created objects, and the state of discovery at the end.
     pub cluster: Cluster,
     /// What the built-in controllers do.
     pub forecast: Forecast,
@@ -124,6 +124,10 @@ impl ImpactRun {
             impact.caveats.extend(further);
             impact.cluster = self.run.found();
         }
+        impact
+            .cluster
+            .discovery_failure
+            .clone_from(&self.run.world().cluster().discovery_failure);
         Some(impact)
     }
 

@@ -63,6 +63,7 @@ impl Ledger {
                 } => {
                     let mut by = *by;
                     if rule.is_of_reconciler() {
+                        self.no_longer_kept(Subject::of(after));
                         self.because(Subject::of(after), *rule, Reason::RECONCILED, Vec::new(), at);
                         // The rule is the explanation; the actor must not add another.
                         by = Actor::FinalizerController;

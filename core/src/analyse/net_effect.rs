@@ -32,6 +32,13 @@ pub(super) fn reduce(
         .map(|baseline| baseline.created.clone())
         .unwrap_or_default();
     verdicts.retain_mut(|verdict| {
+        // The simulated garbage collector checks some owners when it starts. That explains nothing about a deletion.
+        if verdict.fate == Fate::Kept && verdict.anyway {
+            return false;
+        }
+        if verdict.fate != Fate::Kept {
+            verdict.why.retain(|because| because.reason != Reason::SolidOwner);
+        }
         let before = verdict.object.clone();
         let stored = world
             .api()

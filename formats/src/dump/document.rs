@@ -250,7 +250,13 @@ impl Open {
             }
             "spec" => self.parts.read_spec(context, map)?,
             "status" => self.parts.read_status(context, map)?,
-            "data" | "revision" => self.parts.read_of_revision(context, key, map)?,
+            "data" | "revision" => {
+                // kubectl prints `data` before `kind`. In the apps group, only a ControllerRevision has it.
+                if self.kind == Name::EMPTY && context.names.text(self.api_version).starts_with("apps/") {
+                    self.parts.wanted = Wanted::Revised;
+                }
+                self.parts.read_of_revision(context, key, map)?;
+            }
             _ => self.parts.read_other(key, map)?,
         }
         if self.parts.filter.is_none()

@@ -2,13 +2,13 @@ use crate::dump::Note;
 use crate::json::to_json;
 use crate::result::LeftOut;
 use crate::result::in_order;
-use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
+use crate::text::{Lang, Phrase, assumption, describe_note, explanation, fill_text, waits_for};
 use crate::versions::switches_set;
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict};
+use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_core::object::{DiscoveryFailure, Name, Object, ObjectKey};
 use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use std::sync::Arc;
@@ -120,8 +120,8 @@ pub(super) fn report(
         delete: delete.iter().map(|object| reference(cluster, object)).collect(),
         forecasts: impacts
             .iter()
-            .map(|impact| &impact.forecast)
-            .map(|forecast| ForecastReport {
+            .map(|impact| (&impact.cluster, &impact.forecast))
+            .map(|(cluster, forecast)| ForecastReport {
                 refused: refused(delete, forecast)
                     .map(|object| reference(cluster, object))
                     .collect(),
@@ -196,11 +196,7 @@ fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) 
         fate: fate_word(verdict.fate),
         at: verdict.at.map(|at| at.to_string()),
         why: why.collect(),
-        waits_for: verdict
-            .waits_for
-            .iter()
-            .map(|one| waits_for(one, &cluster.names, Lang::En))
-            .collect(),
+        waits_for: blockers(cluster, verdict, Lang::En),
         assumes: verdict
             .assumes
             .iter()
@@ -208,6 +204,27 @@ fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) 
             .collect(),
         anyway: verdict.anyway,
     }
+}
+
+/// What an object waits for. A namespace also waits for every group version whose discovery fails (NS-12).
+pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<String> {
+    let mut blockers: Vec<String> = verdict
+        .waits_for
+        .iter()
+        .map(|one| waits_for(one, &cluster.names, lang))
+        .collect();
+    if let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure
+        && verdict.waits_for.contains(&WaitsFor::NamespaceContent)
+    {
+        blockers.extend(groups.iter().map(|group| {
+            fill_text(
+                Phrase::WaitsDiscovery,
+                lang,
+                &[cluster.names.text(group.group_version)],
+            )
+        }));
+    }
+    blockers
 }
 
 /// One link of a chain of reasons, in words of `lang`.

@@ -193,6 +193,7 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
     let assumed: Set<&Assumption> = first_stage
         .chain(&impact.if_finalized)
         .flat_map(|one| &one.assumes)
+        .filter(|one| **one != Assumption::PodUsesGrace(0))
         .collect();
     let caveats = impact
         .caveats

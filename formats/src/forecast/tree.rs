@@ -1,8 +1,8 @@
 //! Arranges verdicts by what caused them, with replicas folded into one row.
 
-use super::report::{identity_reference, reference};
+use super::report::{blockers, identity_reference, reference};
 use super::summary::some_of;
-use crate::text::{Lang, Phrase, explanation, fate, fill_text, waits_for};
+use crate::text::{Lang, Phrase, explanation, fate, fill_text};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;
@@ -178,11 +178,7 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
 
 fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
-        let waits: Vec<String> = verdict
-            .waits_for
-            .iter()
-            .map(|one| waits_for(one, &cluster.names, lang))
-            .collect();
+        let waits = blockers(cluster, verdict, lang);
         return Some(fill_text(Phrase::RowWaits, lang, &[&some_of(&waits, lang)]));
     }
     let mut own = verdict.why.iter().filter(|because| because.of.is_none());

@@ -310,6 +310,7 @@ phrases! {
     ReasonWith: "{0}: {1}", "{0}：{1}";
 
     WaitsFinalizer: "finalizer {0}", "finalizer {0}";
+    WaitsDiscovery: "API discovery of {0}", "{0} 的 API 发现";
     WaitsKubelet: "the kubelet's confirmation", "kubelet 的确认";
     WaitsNoNode: "a kubelet, and it is on no node", "kubelet，但它不在任何节点上";
     WaitsSilentNode: "the kubelet of node {0}, which does not answer", "节点 {0} 的 kubelet，但它没有应答";

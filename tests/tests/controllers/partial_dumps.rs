@@ -41,7 +41,7 @@ fn a_missing_kind_makes_no_controller_act() {
 fn a_claim_is_not_freed_when_its_users_are_unknown() {
     let without_pods = edited(|object| object["kind"] != "Pod");
     let without_these_pods =
-        edited(|object| object["kind"] != "Pod" || object["metadata"]["namespace"] != "store");
+        edited(|object| object["kind"] != "Pod" || !text(&object["metadata"]["name"]).starts_with("files-"));
     for dump in [without_pods, without_these_pods, edited(metadata_only)] {
         let forecast = forecast(&dump, "pvc/store/uploads");
         assert_eq!(forecast["counts"], json!({ "stuck": 1 }));
@@ -53,7 +53,7 @@ fn a_claim_is_not_freed_when_its_users_are_unknown() {
 fn an_incomplete_workload_invents_no_pods() {
     let pod = "web-67cd7f8d8f-cs8ll";
     for dump in [
-        edited(|object| object["kind"] != "Pod" || object["metadata"]["name"] == pod),
+        edited(|object| object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"),
         edited(metadata_only),
     ] {
         let forecast = forecast(&dump, &format!("pod/{pod}"));

@@ -124,8 +124,8 @@ fn pods_are_adopted_and_released() {
         let metadata = json!({ "name": "db-0", "namespace": "shop", "labels": { "app": "db" } });
         let pod =
             json!({ "apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": { "nodeName": "a" } });
-        let body = json!({ "metadata": { "labels": { "app": "debug" } } });
-        let relabel = json!({ "kind": "Pod", "namespace": "shop", "name": "db-0", "patch": body });
+        let body = json!({ "labels": { "app": "debug" } });
+        let relabel = json!({ "kind": "Pod", "namespace": "shop", "name": "db-0", "metadata": body });
         let result = run(
             json!([node("a", "ssd"), set, pod]),
             json!([{ "at": "1m", "patch": relabel }]),
