@@ -4,7 +4,7 @@ use kubeloupe_tests::replay::check_recordings;
 
 #[test]
 fn every_designed_scenario_goes_as_recorded() {
-    check_recordings("designed.jsonl.gz", 66, 1696);
+    check_recordings("designed.jsonl.gz", 67, 1713);
 }
 
 #[test]

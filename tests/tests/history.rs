@@ -4,5 +4,5 @@ use kubeloupe_tests::replay::check_recordings;
 
 #[test]
 fn every_recorded_call_is_made_and_no_other() {
-    check_recordings("workloads-revisions-sync.jsonl.gz", 172, 296);
+    check_recordings("workloads-revisions-sync.jsonl.gz", 174, 299);
 }

@@ -14,12 +14,12 @@ fn rate_limited_queues_are_as_recorded() {
 
 #[test]
 fn taint_eviction_is_as_recorded() {
-    check_recordings("nodes/taint-eviction.jsonl.gz", 243, 1622);
+    check_recordings("nodes/taint-eviction.jsonl.gz", 244, 1633);
 }
 
 #[test]
 fn passes_of_the_node_lifecycle_controller_are_as_recorded() {
-    check_recordings("nodes/steps.jsonl.gz", 446, 11177);
+    check_recordings("nodes/steps.jsonl.gz", 447, 11196);
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn replica_sets_are_synced_as_recorded() {
 
 #[test]
 fn deployments_are_synced_as_recorded() {
-    replay("deployment-sync", 578, 2153);
+    replay("deployment-sync", 580, 2157);
 }
 
 /// Vectors TV-1 to TV-40 (spec 9.1): each is a case of its own or a recording, with the members that the vector is about.

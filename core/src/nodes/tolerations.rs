@@ -71,5 +71,8 @@ pub fn min_toleration_time(seconds: &[Option<i64>]) -> Duration {
     if given().any(|seconds| seconds <= 0) {
         return Duration::ZERO;
     }
-    Duration(given().min().unwrap_or(-1).wrapping_mul(NANOS_PER_SECOND))
+    match given().min() {
+        None | Some(i64::MAX) => Duration(-1),
+        Some(seconds) => Duration(seconds.wrapping_mul(NANOS_PER_SECOND)),
+    }
 }

@@ -263,6 +263,7 @@ impl DeploymentController {
                 cache
                     .pods
                     .controlled_by(set.meta.uid)
+                    .filter(|pod| pod.meta.namespace == namespace)
                     .cloned()
                     .collect::<Vec<_>>()
             };

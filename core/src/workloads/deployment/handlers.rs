@@ -115,8 +115,9 @@ impl DeploymentController {
         );
         let pods_left = || {
             let sets = cache.replica_sets.controlled_by(deployment.meta.uid);
-            sets.into_iter()
-                .any(|set| cache.pods.controlled_by(set.meta.uid).next().is_some())
+            sets.filter(|set| set.meta.namespace == deployment.meta.namespace)
+                .flat_map(|set| cache.pods.controlled_by(set.meta.uid))
+                .any(|pod| pod.meta.namespace == deployment.meta.namespace)
         };
         if recreates && (self.config.pod_deletion_enqueues || !pods_left()) {
             self.enqueue(cluster, &deployment, &mut told);

@@ -153,8 +153,7 @@ impl World {
         let cached = self.revisions();
         let pods = self.labelled_pods();
         let history = self.run(|calls| construct(parent, &cached, &pods, calls));
-        let error = history.as_ref().err().map(|error| self.error_text(error));
-        same("error", error.as_deref(), round["error"].as_str())?;
+        self.compare_error(history.as_ref().err(), &round["error"])?;
         let compared = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
         let live_count = self.live_set["status"].get("collisionCount").cloned();
         same("live count", live_count.as_ref(), round.get("liveCollisionCount"))?;
@@ -206,6 +205,33 @@ impl World {
                 None => return outcome,
             }
         }
+    }
+
+    /// Compares an error with a recorded message, or with a recorded aggregate in any order.
+    fn compare_error(&self, error: Option<&HistoryError>, recorded: &Value) -> Result<(), String> {
+        let Some(aggregate) = recorded["aggregate"].as_array() else {
+            let text = error.map(|error| self.error_text(error));
+            return same("error", text.as_deref(), recorded.as_str());
+        };
+        let Some(HistoryError::Claim(errors)) = error else {
+            return Err(format!("error: ours {error:?}, recorded {recorded}"));
+        };
+        // `CannotAdopt` holds the cause, but not the revision that upstream's message names.
+        let without_revision = |message: &str| match message.split_once("): ") {
+            Some((prefix, cause)) if prefix.starts_with("can't adopt ControllerRevision ") => {
+                format!("can't adopt ControllerRevisions: {cause}")
+            }
+            _ => message.to_owned(),
+        };
+        let mut ours: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
+        let mut recorded: Vec<String> = aggregate
+            .iter()
+            .filter_map(Value::as_str)
+            .map(without_revision)
+            .collect();
+        ours.sort();
+        recorded.sort();
+        same("errors", &ours, &recorded)
     }
 
     fn error_text(&self, error: &HistoryError) -> String {

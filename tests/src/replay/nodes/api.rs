@@ -170,6 +170,14 @@ impl Model {
 
     /// Removes an object, as somebody else's request does.
     pub(super) fn remove(&mut self, key: ObjectKey) {
+        // The recorded API model uses one resourceVersion per deletion. An API server uses two for a pod,
+        // unless its grace period is already over.
+        if let Some(stored) = self.api.get(&key).filter(|_| key.kind == self.kinds.pod) {
+            let mut pod = Object::clone(stored);
+            pod.meta.deletion_timestamp = Some(self.now.as_stored());
+            pod.meta.deletion_grace_period_s = Some(0);
+            self.api.insert(Arc::new(pod));
+        }
         let options = DeleteOptions {
             grace_period_s: Some(0),
             ..DeleteOptions::default()

@@ -119,7 +119,7 @@ fn replay_min_times(cases: &Value) -> Result<usize, String> {
             .flatten()
             .map(Value::as_i64)
             .collect();
-        let time = min_toleration_time(&list).0.max(-1);
+        let time = min_toleration_time(&list).0;
         same(&seconds.to_string(), &json!(time), recorded)?;
     }
     Ok(cases.len())

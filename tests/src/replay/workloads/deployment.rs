@@ -61,17 +61,18 @@ impl Simulation {
         };
         let cache = &recording["cache"];
         let meta = &cache["deployment"]["metadata"];
+        // Without a cached Deployment, any well-formed key is missing from the cache.
         simulation.key = format!(
             "{}/{}",
-            meta["namespace"].as_str().unwrap_or_default(),
-            meta["name"].as_str().unwrap_or_default()
+            meta["namespace"].as_str().unwrap_or("ns"),
+            meta["name"].as_str().unwrap_or("web")
         );
         let (pods, sets, deployments) = (
             simulation.book.pods,
             simulation.book.replica_sets,
             simulation.book.deployments,
         );
-        let one = json!([cache["deployment"]]);
+        let one: Value = cache.get("deployment").cloned().into_iter().collect();
         for (list, kind) in [
             (&cache["pods"], pods),
             (&cache["replicasets"], sets),

@@ -55,7 +55,8 @@ pub(super) mod fits {
         recording["manager"].is_string()
     }
     pub(crate) fn deployments(recording: &Value) -> bool {
-        recording["cache"]["deployment"].is_object()
+        let cache = &recording["cache"];
+        cache["deployment"].is_object() || (cache["replicasets"].is_array() && !replica_sets(recording))
     }
     pub(crate) fn replica_sets(recording: &Value) -> bool {
         recording["burst"].is_u64() && !op(&recording["steps"][0]["in"]).is_empty()
