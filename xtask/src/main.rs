@@ -10,6 +10,7 @@ mod bench;
 mod bindgen;
 mod bless;
 mod chromium;
+mod conformance;
 mod dist;
 mod npm;
 mod page;
@@ -38,6 +39,7 @@ cargo xtask <command>
   test [--keep-going] [filter…]         every test, browser ones too; a filter is a stage's name or part of a test's name
   dist                                  the npm package in web/npm/dist, the hosted app in dist/app, and their sizes
   replay PATH…                          replay recordings of the real controllers and compare
+  conformance [--help] [option…]        compare forecasts with a real control plane on 127.0.0.1
   schema                                write the core's table of Go types from the tables in tests/schema
   bench                                 measure the budgets
   bless                                 run the tests and accept what they print as expected
@@ -68,6 +70,7 @@ fn run(args: &[&str]) -> Outcome {
         ["test", options @ ..] => test::run(&workspace, options),
         ["dist"] => dist::run(&workspace),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
+        ["conformance", options @ ..] => conformance::run(&workspace, options),
         ["schema"] => schema::run(&workspace),
         ["bench", options @ ..] => bench::run(&workspace, options),
         ["bless", filters @ ..] => bless::run(&workspace, filters),

@@ -8,7 +8,7 @@ use std::{
 use crate::{
     Outcome,
     chromium::{self, Chromium},
-    dist, npm,
+    conformance, dist, npm,
     process::{self, cargo},
     serve,
     server::Server,
@@ -275,6 +275,7 @@ fn trunk(workspace: &Workspace) -> Outcome {
 }
 
 fn node(gate: &Gate, tally: &mut Tally) -> Outcome {
+    conformance::type_check(gate.workspace)?;
     let package = gate.workspace.engine_package();
     if !gate.has_dist {
         dist::package(gate.workspace)?;

@@ -1,0 +1,123 @@
+// Builds a seeded random cluster on a new control plane.
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ApiClient } from "./api-client.ts";
+import type { Binaries } from "./binaries.ts";
+import { ControlPlane } from "./control-plane.ts";
+import { kubelets } from "./kubelets.ts";
+import { CUSTOM_KINDS, crd, DRIVER, HOLD, manifest, node, staticVolume, storageClass } from "./manifests.ts";
+import { type KubeObject, referenceTo } from "./objects.ts";
+import { provisioner } from "./provisioner.ts";
+import { Random } from "./random.ts";
+import { WORKLOAD_KINDS, WorkloadGenerator } from "./workloads.ts";
+
+export const NAMESPACES = ["alpha", "beta", "gamma"];
+/** Longer than the 15 s resync period of the PersistentVolume binder. */
+export const QUIET_SECONDS = 16;
+/** Longer than the 30 s period at which the garbage collector refreshes discovery. */
+export const DISCOVERY_SECONDS = 35;
+
+/** Calls `use` with the cluster at rest, then stops the control plane. */
+export async function withCluster<T>(
+  binaries: Binaries,
+  folder: string,
+  seed: string,
+  use: (plane: ControlPlane) => Promise<T>,
+): Promise<T> {
+  const plane = new ControlPlane(binaries, folder);
+  try {
+    runStandIns(await plane.start()).catch((error) => plane.fail(error));
+    const random = new Random(`cluster/${seed}`);
+    await createInfrastructure(plane);
+    const discovered = sleep(DISCOVERY_SECONDS * 1000);
+    await createNodes(plane, random);
+    const objects: KubeObject[] = [];
+    for (const namespace of NAMESPACES) objects.push(...(await populate(plane, random, namespace)));
+    await plane.settle(3);
+    for (const object of objects) await addHistory(plane, random, object);
+    await Promise.all([discovered, plane.settle(QUIET_SECONDS)]);
+    return await use(plane);
+  } finally {
+    await plane.stop();
+  }
+}
+
+/** Runs until a request or a watch fails, at the latest when the API server stops. */
+async function runStandIns(api: ApiClient): Promise<never> {
+  const standIns = [await kubelets(api), await provisioner(api)];
+  for (;;) {
+    for (const sync of standIns) await sync();
+    await sleep(250);
+  }
+}
+
+async function createInfrastructure(plane: ControlPlane): Promise<void> {
+  await plane.create([
+    ...CUSTOM_KINDS.map(crd),
+    ...NAMESPACES.map((name) => manifest("v1", "Namespace", { name })),
+    manifest("storage.k8s.io/v1", "CSIDriver", { name: DRIVER }, { spec: { attachRequired: false } }),
+    storageClass("standard", "Delete", "Immediate"),
+    storageClass("retained", "Retain", "Immediate"),
+    storageClass("delayed", "Delete", "WaitForFirstConsumer"),
+    ...["static-1", "static-2"].map(staticVolume),
+  ]);
+  for (const namespace of NAMESPACES) {
+    await plane.kubectl(["wait", "--for=create", "serviceaccount/default", "-n", namespace, "--timeout=4m"]);
+  }
+  await plane.kubectl(["wait", "--for=condition=Established", "crd", "--all"]);
+}
+
+async function createNodes(plane: ControlPlane, random: Random): Promise<void> {
+  const version = await plane.version();
+  const manifests = Array.from({ length: random.integer(3, 5) }, (_, index) => {
+    const labels = { disk: index % 2 ? "hdd" : "ssd", "topology.kubernetes.io/zone": random.pick(["a", "b"]) };
+    const tainted = index >= 2 && random.percent(60);
+    const taints = tainted ? [{ key: "dedicated", effect: random.pick(["NoSchedule", "NoExecute"]) }] : [];
+    return node(`node-${index}`, version, labels, taints);
+  });
+  const leases = (await plane.create(manifests)).map((owner) => {
+    const { name } = owner.metadata;
+    const metadata = { name, namespace: "kube-node-lease", ownerReferences: [referenceTo(owner, false)] };
+    const spec = { holderIdentity: name, leaseDurationSeconds: 40 };
+    return manifest("coordination.k8s.io/v1", "Lease", metadata, { spec });
+  });
+  await plane.create(leases);
+}
+
+async function populate(plane: ControlPlane, random: Random, namespace: string): Promise<KubeObject[]> {
+  const owners: KubeObject[] = [];
+  for (const { kind, group, scope } of random.shuffled(CUSTOM_KINDS).slice(0, 3)) {
+    const namespaced = scope === "Namespaced";
+    const owned = namespaced && owners.length > 0 && random.percent(40);
+    const metadata = {
+      name: `${namespace}-${kind.toLowerCase()}`,
+      namespace: namespaced ? namespace : undefined,
+      finalizers: random.percent(20) ? [HOLD] : [],
+      ownerReferences: owned ? [referenceTo(random.pick(owners), true)] : [],
+    };
+    owners.push(...(await plane.create([manifest(`${group}/v1`, kind, metadata)])));
+  }
+  const generator = new WorkloadGenerator(random, namespace, owners);
+  const extra = Array.from({ length: random.integer(1, 4) }, () =>
+    random.pick(["Deployment", "StatefulSet", "Job"] as const),
+  );
+  for (const [index, kind] of [...WORKLOAD_KINDS, ...extra].entries()) {
+    generator.addWorkload(kind, `${kind.toLowerCase()}${index}`);
+  }
+  generator.addUnused("unused");
+  return plane.create(generator.manifests);
+}
+
+/** Adds what clusters accumulate: old revisions, claims of removed replicas, and the Jobs of CronJobs. */
+async function addHistory(plane: ControlPlane, random: Random, { kind, metadata }: KubeObject): Promise<void> {
+  const target = `${kind.toLowerCase()}/${metadata.name}`;
+  const kubectl = (...args: string[]) => plane.kubectl([...args, `--namespace=${metadata.namespace}`]);
+  if (kind === "CronJob") {
+    for (let count = random.integer(1, 2); count > 0; count--) {
+      await kubectl("create", "job", `${metadata.name}-${count}`, `--from=${target}`);
+    }
+  } else if (kind === "StatefulSet" && random.percent(25)) {
+    await kubectl("scale", target, "--replicas=1");
+  } else if (["Deployment", "StatefulSet", "DaemonSet"].includes(kind) && random.percent(40)) {
+    await kubectl("set", "image", target, "main=example/app:2");
+  }
+}

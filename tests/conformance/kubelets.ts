@@ -1,0 +1,84 @@
+// A stand-in for all kubelets. It only writes to the API server and runs no containers.
+import type { ApiClient } from "./api-client.ts";
+import type { KubeObject } from "./objects.ts";
+
+const HEARTBEAT_MS = 10_000;
+const SHUTDOWN_MS = 2_000;
+const SIGTERM_EXIT_CODE = 143;
+/** Commands that exit immediately. All others run until the pod is deleted. */
+const EXIT_CODES: Record<string, number> = { true: 0, false: 1 };
+
+/** The status of a pod that is running, or that has exited with `exitCode`. */
+function podStatus(pod: KubeObject, podIP: string, exitCode?: number): object {
+  const now = new Date().toISOString();
+  const startedAt = pod.status?.startTime ?? now;
+  const ready = exitCode === undefined;
+  const finalPhase = exitCode === 0 ? "Succeeded" : "Failed";
+  const state = ready ? { running: { startedAt } } : { terminated: { exitCode, startedAt, finishedAt: now } };
+  return {
+    phase: ready ? "Running" : finalPhase,
+    podIP,
+    podIPs: [{ ip: podIP }],
+    startTime: startedAt,
+    conditions: ["ContainersReady", "Ready"].map((type) => ({
+      type,
+      status: ready ? "True" : "False",
+      lastTransitionTime: now,
+    })),
+    containerStatuses: pod.spec?.containers?.map(({ name, image }) => ({ name, image, ready, started: ready, state })),
+  };
+}
+
+/** Returns the sync function of the kubelets. */
+export async function kubelets(api: ApiClient): Promise<() => Promise<void>> {
+  const nodes = await api.watch("/api/v1/nodes");
+  const pods = await api.watch("/api/v1/pods");
+  const shutdownDeadlines = new Map<string, number>();
+  let lastHeartbeat = 0;
+  let addresses = 0;
+
+  function allocateAddress(): string {
+    addresses += 1;
+    return `10.244.${addresses >> 8}.${addresses & 255}`;
+  }
+
+  async function syncPod(pod: KubeObject): Promise<void> {
+    const { namespace, name, uid, resourceVersion, deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
+    const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+    const phase = pod.status?.phase;
+    const report = (exitCode?: number) =>
+      api.write("PATCH", `${path}/status`, {
+        metadata: { resourceVersion },
+        status: podStatus(pod, pod.status?.podIP ?? allocateAddress(), exitCode),
+      });
+    if (deletionTimestamp) {
+      const deadline = shutdownDeadlines.get(uid) ?? Date.now() + SHUTDOWN_MS;
+      shutdownDeadlines.set(uid, deadline);
+      if (Date.now() < deadline) return;
+      if (phase === "Pending" || phase === "Running") {
+        await report(pod.spec?.restartPolicy === "Always" ? 0 : SIGTERM_EXIT_CODE);
+      } else if (deletionGracePeriodSeconds) {
+        await api.write("DELETE", path, { gracePeriodSeconds: 0, preconditions: { uid } });
+      }
+    } else if (phase === "Pending") {
+      await report();
+    } else if (phase === "Running") {
+      const exitCode = EXIT_CODES[pod.spec?.containers?.[0]?.command?.[0] ?? ""];
+      if (exitCode !== undefined) await report(exitCode);
+    }
+  }
+
+  return async () => {
+    const names = nodes().map((node) => node.metadata.name);
+    if (Date.now() - lastHeartbeat > HEARTBEAT_MS) {
+      lastHeartbeat = Date.now();
+      const spec = { renewTime: new Date().toISOString().replace("Z", "000Z") };
+      for (const name of names) {
+        await api.write("PATCH", `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`, { spec });
+      }
+    }
+    for (const pod of pods()) {
+      if (names.includes(pod.spec?.nodeName ?? "")) await syncPod(pod);
+    }
+  };
+}

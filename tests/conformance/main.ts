@@ -1,0 +1,110 @@
+// Entry point of `cargo xtask conformance`. See docs/conformance.md.
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { launch } from "../e2e/helpers/browser.mjs";
+import { appChecks } from "./app.ts";
+import { findBinaries } from "./binaries.ts";
+import { withCluster } from "./cluster.ts";
+import { compare } from "./compare.ts";
+import { prepareLive, runChecks } from "./live.ts";
+import { pluginChecks } from "./plugin.ts";
+import { record } from "./record.ts";
+import { ROUND } from "./targets.ts";
+
+const SUITES = ["deletions", "plugin", "app"];
+const USAGE = `cargo xtask conformance [deletions] [plugin] [app] [option…]
+
+Runs all three suites unless some are named.
+
+  --seeds A,B,…      one cluster for each seed, in parallel (default: 1,2,3)
+  --deletions N      deletions in each cluster (default and maximum: ${ROUND.length})
+  --recordings DIR   where dumps and outcomes are saved (default: target/conformance/recordings)
+  --compare-only     compare saved recordings; start no control plane
+  --built DIR        use web/npm/dist and dist/app of this checkout instead of building them
+
+The Kubernetes binaries are taken from KUBE_BIN, or from the PATH.`;
+
+function parseOptions() {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      seeds: { type: "string", default: "1,2,3" },
+      deletions: { type: "string", default: String(ROUND.length) },
+      recordings: { type: "string", default: join(__dirname, "recordings") },
+      "compare-only": { type: "boolean" },
+      built: { type: "string" },
+      help: { type: "boolean", short: "h" },
+    },
+  });
+  const available = values["compare-only"] ? ["deletions"] : SUITES;
+  const unknown = positionals.find((name) => !available.includes(name));
+  if (unknown) throw new Error(`Cannot run the suite "${unknown}". Choose from: ${available.join(", ")}.`);
+  if (!/^\w+(,\w+)*$/.test(values.seeds)) throw new Error("--seeds takes a comma-separated list, such as 1,2,3.");
+  const deletions = Number(values.deletions);
+  if (!Number.isInteger(deletions) || deletions < 1 || deletions > ROUND.length) {
+    throw new Error(`--deletions takes a number from 1 to ${ROUND.length}. For more deletions, add seeds.`);
+  }
+  const suites = positionals.length > 0 ? positionals : available;
+  return { ...values, deletions, suites, seeds: [...new Set(values.seeds.split(","))] };
+}
+
+function locateProduct(built: string | undefined, suites: string[]) {
+  const { KUBELOUPE_ROOT = ".", KUBELOUPE_XTASK = "xtask" } = process.env;
+  if (built === undefined) execFileSync(KUBELOUPE_XTASK, ["dist"], { stdio: "inherit" });
+  const npmPackage = resolve(built ?? KUBELOUPE_ROOT, "web/npm");
+  const app = resolve(built ?? KUBELOUPE_ROOT, "dist/app");
+  const required = [join(npmPackage, "dist/cli.js")];
+  if (suites.includes("plugin")) required.push(join(npmPackage, "dist/kubectl-loupe.js"));
+  if (suites.includes("app")) required.push(join(app, "index.html"));
+  const missing = required.find((file) => !existsSync(file));
+  if (missing) throw new Error(`${missing} does not exist. Run \`cargo xtask dist\` in that checkout.`);
+  return { npmPackage, app };
+}
+
+async function main(): Promise<boolean> {
+  const { suites, seeds, ...options } = parseOptions();
+  if (options.help) {
+    console.log(USAGE);
+    return true;
+  }
+  const binaries = options["compare-only"] ? undefined : findBinaries();
+  // Report a missing browser before the long steps.
+  if (suites.includes("app")) await (await launch()).close();
+  const { npmPackage, app } = locateProduct(options.built, suites);
+  const recordings = (seed: string) => resolve(options.recordings, `seed-${seed}`);
+  const scratch = (name: string) => join(__dirname, "control-planes", name);
+  const results: boolean[] = [];
+
+  if (suites.includes("deletions")) {
+    if (binaries) {
+      console.log(`Building a cluster for each seed: ${seeds.join(", ")}`);
+      const recordSeed = (seed: string) =>
+        withCluster(binaries, scratch(`seed-${seed}`), seed, (plane) =>
+          record(plane, seed, options.deletions, recordings(seed)),
+        );
+      await Promise.all(seeds.map(recordSeed));
+    }
+    results.push(await compare(npmPackage, seeds.map(recordings)));
+  }
+  if (binaries && suites.some((suite) => suite !== "deletions")) {
+    console.log("Building a cluster for the live readers");
+    await withCluster(binaries, scratch("live"), seeds.join(), async (plane) => {
+      const live = await prepareLive(plane, npmPackage);
+      if (suites.includes("plugin")) results.push(await runChecks(pluginChecks(live)));
+      if (suites.includes("app")) results.push(await runChecks(appChecks(live, app)));
+    });
+  }
+  return results.every(Boolean);
+}
+
+main().then(
+  (passed) => {
+    process.exitCode = passed ? 0 : 1;
+  },
+  (error: Error) => {
+    console.error(error.message);
+    process.exit(2);
+  },
+);

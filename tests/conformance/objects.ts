@@ -1,0 +1,68 @@
+// The fields of Kubernetes objects that the suite reads.
+
+export interface OwnerReference {
+  apiVersion: string;
+  kind: string;
+  name: string;
+  uid: string;
+  controller?: boolean;
+  blockOwnerDeletion?: boolean;
+}
+
+export interface Metadata {
+  name: string;
+  namespace?: string;
+  uid: string;
+  resourceVersion: string;
+  labels?: Record<string, string>;
+  annotations?: Record<string, string>;
+  finalizers?: string[];
+  ownerReferences?: OwnerReference[];
+  deletionTimestamp?: string;
+  deletionGracePeriodSeconds?: number;
+}
+
+export interface KubeObject {
+  apiVersion: string;
+  kind: string;
+  metadata: Metadata;
+  data?: Record<string, string>;
+  reclaimPolicy?: string;
+  spec?: {
+    nodeName?: string;
+    restartPolicy?: string;
+    containers?: { name: string; image: string; command?: string[] }[];
+    volumeName?: string;
+    storageClassName?: string;
+    accessModes?: string[];
+    resources?: { requests: object };
+    persistentVolumeReclaimPolicy?: string;
+    parallelism?: number;
+  };
+  status?: {
+    phase?: string;
+    podIP?: string;
+    startTime?: string;
+    active?: number;
+    failed?: number;
+    conditions?: { type: string; status: string }[];
+  };
+}
+
+/** `Kind namespace/name`, as in a forecast. */
+export function refOf({ kind, metadata: { namespace, name } }: KubeObject): string {
+  return namespace ? `${kind} ${namespace}/${name}` : `${kind} ${name}`;
+}
+
+/** `Kind/namespace/name`, as `--delete` takes it. */
+export function targetOf(object: KubeObject): string {
+  return refOf(object).replace(" ", "/");
+}
+
+export function referenceTo({ apiVersion, kind, metadata }: KubeObject, controller: boolean): OwnerReference {
+  return { apiVersion, kind, name: metadata.name, uid: metadata.uid, controller, blockOwnerDeletion: controller };
+}
+
+export function listJson(items: object[]): string {
+  return JSON.stringify({ apiVersion: "v1", kind: "List", items });
+}

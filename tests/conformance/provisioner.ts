@@ -1,0 +1,49 @@
+// A stand-in for a CSI external-provisioner.
+import type { ApiClient } from "./api-client.ts";
+import { DRIVER } from "./manifests.ts";
+import type { KubeObject } from "./objects.ts";
+
+const FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer";
+const VOLUMES = "/api/v1/persistentvolumes";
+
+/** Returns the sync function of the provisioner. */
+export async function provisioner(api: ApiClient): Promise<() => Promise<void>> {
+  const claims = await api.watch("/api/v1/persistentvolumeclaims");
+  const volumes = await api.watch(VOLUMES);
+  const classes = await api.watch("/apis/storage.k8s.io/v1/storageclasses");
+
+  async function provision({ apiVersion, kind, metadata, spec }: KubeObject): Promise<void> {
+    const { namespace, name, uid, annotations } = metadata;
+    if (!spec || spec.volumeName || annotations?.["volume.kubernetes.io/storage-provisioner"] !== DRIVER) return;
+    const policy = classes().find((each) => each.metadata.name === spec.storageClassName)?.reclaimPolicy;
+    if (!policy || volumes().some((volume) => volume.metadata.name === `pvc-${uid}`)) return;
+    await api.write("POST", VOLUMES, {
+      metadata: {
+        name: `pvc-${uid}`,
+        annotations: { "pv.kubernetes.io/provisioned-by": DRIVER },
+        finalizers: policy === "Delete" ? [FINALIZER] : [],
+      },
+      spec: {
+        capacity: spec.resources?.requests,
+        accessModes: spec.accessModes,
+        storageClassName: spec.storageClassName,
+        persistentVolumeReclaimPolicy: policy,
+        csi: { driver: DRIVER, volumeHandle: uid },
+        claimRef: { apiVersion, kind, namespace, name, uid },
+      },
+    });
+  }
+
+  async function reclaim({ metadata, spec, status }: KubeObject): Promise<void> {
+    if (status?.phase !== "Released" || spec?.persistentVolumeReclaimPolicy !== "Delete") return;
+    if (!metadata.finalizers?.includes(FINALIZER)) return;
+    const path = `${VOLUMES}/${metadata.name}`;
+    await api.write("DELETE", path);
+    await api.write("PATCH", path, { metadata: { "$deleteFromPrimitiveList/finalizers": [FINALIZER] } });
+  }
+
+  return async () => {
+    for (const claim of claims()) await provision(claim);
+    for (const volume of volumes()) await reclaim(volume);
+  };
+}

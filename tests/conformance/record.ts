@@ -1,0 +1,68 @@
+// Deletes objects one after another, and saves each dump with the real outcome.
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DISCOVERY_SECONDS, QUIET_SECONDS } from "./cluster.ts";
+import type { ControlPlane } from "./control-plane.ts";
+import { type KubeObject, listJson, targetOf } from "./objects.ts";
+import { outcomeOf, type Recording } from "./outcome.ts";
+import { Random } from "./random.ts";
+import { CASCADES, pickTarget, ROUND } from "./targets.ts";
+
+/** The StatefulSet controller does not watch these kinds. It re-creates such an object at its next sync. */
+const UNWATCHED_KINDS = ["ControllerRevision", "PersistentVolumeClaim"];
+
+/** How long a controller may wait, without writing, before it acts on `object`. */
+function timerSeconds({ kind, metadata, spec, status }: KubeObject, all: KubeObject[]): number {
+  if (kind === "Pod" && spec?.nodeName && metadata.deletionGracePeriodSeconds !== 0) {
+    // Pod GC checks every 20 s and quarantines a missing node for 40 s.
+    return all.some((node) => node.kind === "Node" && node.metadata.name === spec.nodeName) ? 0 : 85;
+  }
+  if (kind === "Job" && status?.failed && !metadata.deletionTimestamp) {
+    // The delay before a replacement pod starts at 10 s and doubles with each failure.
+    const stopped = status.conditions?.some((condition) => condition.status === "True");
+    if (!stopped && (status.active ?? 0) < (spec?.parallelism ?? 1)) return 10 * 2 ** (status.failed - 1) + 5;
+  }
+  return 0;
+}
+
+async function dumpAtRest(plane: ControlPlane, minimumSeconds: number): Promise<KubeObject[]> {
+  const since = Date.now();
+  for (let seconds = minimumSeconds; ; ) {
+    await plane.settle(seconds, since);
+    const objects = await plane.dump();
+    const required = Math.max(minimumSeconds, ...objects.map((object) => timerSeconds(object, objects)));
+    // This also rejects a dump during which something was written.
+    if (plane.quietSeconds(since) >= required) return objects;
+    seconds = Math.max(minimumSeconds, Math.min(required, plane.quietSeconds(since) + QUIET_SECONDS));
+  }
+}
+
+/** Triggers a sync now, so that its writes are not attributed to a later deletion. Returns the new dump. */
+async function resyncStatefulSets(plane: ControlPlane): Promise<KubeObject[]> {
+  await plane.kubectl(["label", "statefulsets", "--all", "-A", "--overwrite", `resync=${Date.now()}`]);
+  return dumpAtRest(plane, QUIET_SECONDS);
+}
+
+export async function record(plane: ControlPlane, seed: string, count: number, folder: string): Promise<void> {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  const random = new Random(`deletions/${seed}`);
+  const kubernetes = await plane.version();
+  let before = await plane.dump();
+  for (const [index, kinds] of random.shuffled(ROUND).slice(0, count).entries()) {
+    const target = pickTarget(random, before, kinds);
+    const cascade = random.pick(CASCADES);
+    const { name, namespace = "default" } = target.metadata;
+    await plane.kubectl(["delete", target.kind, name, "-n", namespace, `--cascade=${cascade}`, "--wait=false"]);
+    const after = await dumpAtRest(
+      plane,
+      target.kind === "CustomResourceDefinition" ? DISCOVERY_SECONDS : QUIET_SECONDS,
+    );
+    const recording: Recording = { kubernetes, delete: targetOf(target), cascade, ...outcomeOf(before, after) };
+    const stem = join(folder, String(index + 1).padStart(2, "0"));
+    writeFileSync(`${stem}.dump.json`, listJson(before));
+    writeFileSync(`${stem}.outcome.json`, `${JSON.stringify(recording, null, 2)}\n`);
+    console.log(`Recorded seed ${seed}, ${index + 1}/${count}: ${recording.delete} (${cascade})`);
+    before = UNWATCHED_KINDS.includes(target.kind) ? await resyncStatefulSets(plane) : after;
+  }
+}
