@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ApiClient } from "./api-client.ts";
 import type { Binaries } from "./binaries.ts";
 import { ControlPlane } from "./control-plane.ts";
-import { kubelets } from "./kubelets.ts";
+import { kubelets, microTime } from "./kubelets.ts";
 import { CUSTOM_KINDS, crd, DRIVER, HOLD, manifest, node, staticVolume, storageClass } from "./manifests.ts";
 import { type KubeObject, referenceTo } from "./objects.ts";
 import { provisioner } from "./provisioner.ts";
@@ -77,7 +77,8 @@ async function createNodes(plane: ControlPlane, random: Random): Promise<void> {
   const leases = (await plane.create(manifests)).map((owner) => {
     const { name } = owner.metadata;
     const metadata = { name, namespace: "kube-node-lease", ownerReferences: [referenceTo(owner, false)] };
-    const spec = { holderIdentity: name, leaseDurationSeconds: 40 };
+    // The node lifecycle controller ignores all renewals of a Lease that it first sees without renewTime.
+    const spec = { holderIdentity: name, leaseDurationSeconds: 40, renewTime: microTime() };
     return manifest("coordination.k8s.io/v1", "Lease", metadata, { spec });
   });
   await plane.create(leases);

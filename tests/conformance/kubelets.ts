@@ -8,6 +8,9 @@ const SIGTERM_EXIT_CODE = 143;
 /** Commands that exit immediately. All others run until the pod is deleted. */
 const EXIT_CODES: Record<string, number> = { true: 0, false: 1 };
 
+/** The current time in the format of a Lease. */
+export const microTime = () => new Date().toISOString().replace("Z", "000Z");
+
 /** The status of a pod that is running, or that has exited with `exitCode`. */
 function podStatus(pod: KubeObject, podIP: string, exitCode?: number): object {
   const now = new Date().toISOString();
@@ -69,10 +72,12 @@ export async function kubelets(api: ApiClient): Promise<() => Promise<void>> {
   }
 
   return async () => {
+    const lost = nodes().find((node) => node.status?.conditions?.some(({ status }) => status === "Unknown"));
+    if (lost) throw new Error(`Node ${lost.metadata.name} missed its heartbeats. Retry with fewer seeds or less load.`);
     const names = nodes().map((node) => node.metadata.name);
     if (Date.now() - lastHeartbeat > HEARTBEAT_MS) {
       lastHeartbeat = Date.now();
-      const spec = { renewTime: new Date().toISOString().replace("Z", "000Z") };
+      const spec = { renewTime: microTime() };
       for (const name of names) {
         await api.write("PATCH", `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`, { spec });
       }

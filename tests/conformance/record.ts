@@ -25,12 +25,15 @@ function timerSeconds({ kind, metadata, spec, status }: KubeObject, all: KubeObj
   return 0;
 }
 
-async function dumpAtRest(plane: ControlPlane, minimumSeconds: number): Promise<KubeObject[]> {
+/** Jobs that are unchanged since `previous`, the last dump at rest, have no running back-off. */
+async function dumpAtRest(plane: ControlPlane, previous: KubeObject[], minimumSeconds: number): Promise<KubeObject[]> {
   const since = Date.now();
+  const settledJobs = new Set(previous.filter(({ kind }) => kind === "Job").map((job) => job.metadata.resourceVersion));
   for (let seconds = minimumSeconds; ; ) {
     await plane.settle(seconds, since);
     const objects = await plane.dump();
-    const required = Math.max(minimumSeconds, ...objects.map((object) => timerSeconds(object, objects)));
+    const unsettled = objects.filter(({ metadata }) => !settledJobs.has(metadata.resourceVersion));
+    const required = Math.max(minimumSeconds, ...unsettled.map((object) => timerSeconds(object, objects)));
     // This also rejects a dump during which something was written.
     if (plane.quietSeconds(since) >= required) return objects;
     seconds = Math.max(minimumSeconds, Math.min(required, plane.quietSeconds(since) + QUIET_SECONDS));
@@ -38,9 +41,9 @@ async function dumpAtRest(plane: ControlPlane, minimumSeconds: number): Promise<
 }
 
 /** Triggers a sync now, so that its writes are not attributed to a later deletion. Returns the new dump. */
-async function resyncStatefulSets(plane: ControlPlane): Promise<KubeObject[]> {
+async function resyncStatefulSets(plane: ControlPlane, previous: KubeObject[]): Promise<KubeObject[]> {
   await plane.kubectl(["label", "statefulsets", "--all", "-A", "--overwrite", `resync=${Date.now()}`]);
-  return dumpAtRest(plane, QUIET_SECONDS);
+  return dumpAtRest(plane, previous, QUIET_SECONDS);
 }
 
 export async function record(plane: ControlPlane, seed: string, count: number, folder: string): Promise<void> {
@@ -56,6 +59,7 @@ export async function record(plane: ControlPlane, seed: string, count: number, f
     await plane.kubectl(["delete", target.kind, name, "-n", namespace, `--cascade=${cascade}`, "--wait=false"]);
     const after = await dumpAtRest(
       plane,
+      before,
       target.kind === "CustomResourceDefinition" ? DISCOVERY_SECONDS : QUIET_SECONDS,
     );
     const recording: Recording = { kubernetes, delete: targetOf(target), cascade, ...outcomeOf(before, after) };
@@ -63,6 +67,6 @@ export async function record(plane: ControlPlane, seed: string, count: number, f
     writeFileSync(`${stem}.dump.json`, listJson(before));
     writeFileSync(`${stem}.outcome.json`, `${JSON.stringify(recording, null, 2)}\n`);
     console.log(`Recorded seed ${seed}, ${index + 1}/${count}: ${recording.delete} (${cascade})`);
-    before = UNWATCHED_KINDS.includes(target.kind) ? await resyncStatefulSets(plane) : after;
+    before = UNWATCHED_KINDS.includes(target.kind) ? await resyncStatefulSets(plane, after) : after;
   }
 }
