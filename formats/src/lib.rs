@@ -10,6 +10,7 @@ pub mod input;
 mod json;
 pub mod limits;
 pub mod live;
+pub mod provenance;
 pub mod reference;
 pub mod result;
 pub mod scenario;

@@ -34,7 +34,6 @@ export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: str
       await page.goto(`http://${host}/loupe/`);
       await page.locator(".source b").waitFor();
       await page.locator(".source").click();
-      await page.getByRole("checkbox", { name: /^Read / }).check();
       await page.getByRole("button", { name: "Read this cluster" }).click();
       await page.locator(".source b", { hasText: host }).waitFor();
       await page.locator('.busy[data-busy="false"]').waitFor({ state: "attached" });

@@ -49,6 +49,7 @@ test("the cluster behind the page is read when asked for, page by page, and meta
   await atRest(page);
   assert.deepEqual(cluster.requests, [], "nothing is asked of the cluster before the button is pressed");
   await assertAccessible(page);
+  await page.getByLabel("Read metadata only").check();
   await read(page, cluster.host);
   assert.match(await page.locator(".source").innerText(), /139 objects/);
   assert.match(await page.locator(".version-button").innerText(), /1\.37/);
@@ -62,16 +63,14 @@ test("the cluster behind the page is read when asked for, page by page, and meta
   assert.deepEqual((await forecast(page, "kind:deployment ns:shop web")).map((text) => Number.parseInt(text, 10)), [6]);
 });
 
-test("whole pods are asked for only when that is ticked", async (t) => {
+test("by default the kinds that controllers inspect are read whole", async (t) => {
   const cluster = await startCluster(t, SHOP);
   const page = await openApp(browser, t, { url: cluster.url, ...WIDE });
-  await page.getByLabel("Read pods, nodes, namespaces and leases whole").check();
   await read(page, cluster.host);
   const whole = cluster.requests.filter(({ url, accept }) => url.includes("limit=") && accept === "application/json");
-  assert.deepEqual(
-    whole.map(({ url }) => url.split("?")[0]).sort(),
-    ["/api/v1/namespaces", "/api/v1/nodes", "/api/v1/pods", "/apis/coordination.k8s.io/v1/leases"],
-  );
+  const isWhole = (resource) => whole.some(({ url }) => url.includes(`/${resource}?`));
+  const needed = ["namespaces", "nodes", "pods", "leases", "replicasets", "persistentvolumeclaims"];
+  assert.deepEqual([...needed, "secrets", "configmaps", "databases"].filter(isWhole), needed);
 });
 
 test("an older server, another path, an expired page, and what may not be read", async (t) => {
@@ -133,7 +132,7 @@ test("reading can be cancelled, and what was open stays", async (t) => {
   while (cluster.aborted.length === 0) {
     await page.waitForTimeout(10);
   }
-  assert.deepEqual(cluster.aborted, ["/api/v1/pods?limit=500"]);
+  assert.deepEqual(cluster.aborted, ["/api/v1/pods?limit=200"]);
   assert.equal(await page.locator(".source b").innerText(), "shop-cluster");
   // Nothing of it comes back later.
   assert.equal(await page.locator(".problem").count(), 0);

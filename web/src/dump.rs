@@ -4,9 +4,14 @@ use crate::scenario::Question;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::sim::Config;
+use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::{DumpReader, Note};
-use kubeloupe_formats::forecast::{Answer, Asking, Forecaster, Preparation, built_in, parse_cascade};
+use kubeloupe_formats::forecast::{
+    Answer, Asking, Forecaster, Preparation, Selection, built_in, parse_cascade,
+};
+use kubeloupe_formats::live::{Access, LiveRead};
+use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::result::LeftOut;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use std::rc::Rc;
@@ -17,9 +22,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub struct DumpHandle {
     stage: Stage,
-    config: Config,
-    lang: Lang,
-    in_vain: Vec<Note>,
+    question: Question,
+    provenance: Provenance,
     /// Bytes read, objects, and steps of the controllers.
     progress: (u64, usize, u64),
 }
@@ -37,17 +41,13 @@ impl DumpHandle {
     /// Begins to read `dumps`, which are used up.
     #[wasm_bindgen(constructor)]
     pub fn new(dumps: Sources, question: &Question) -> Result<Self, JsValue> {
-        let mut config = Config::default();
-        let lang = question.lang;
-        let version = &question.version;
-        version
-            .configure(&mut config)
-            .map_err(|error| refused(&error, lang))?;
+        if let Some(minor) = question.version.minor {
+            config(question, minor)?;
+        }
         Ok(DumpHandle {
-            stage: Stage::Reading(Box::new(dumps.into_reader(built_in(config.minor)))),
-            config,
-            lang,
-            in_vain: version.in_vain(),
+            stage: Stage::Reading(Box::new(dumps.into_reader(built_in(question.version.minor())))),
+            question: question.clone(),
+            provenance: Provenance::default(),
             progress: (0, 0, 0),
         })
     }
@@ -57,13 +57,17 @@ impl DumpHandle {
         self.stage = match std::mem::replace(&mut self.stage, Stage::Refused) {
             Stage::Reading(mut reader) => {
                 let read = reader.advance((budget as usize).saturating_mul(1000));
-                let read = read.map_err(|error| refused(&error, self.lang))?;
+                let read = read.map_err(|error| refused(&error, self.question.lang))?;
                 self.progress = (read.read, read.objects, 0);
                 if read.done {
+                    if self.question.version.minor.is_none() {
+                        self.provenance.inferred_version = reader.infer_version();
+                    }
                     let (cluster, dump) = reader.finish();
-                    let dump = dump.map_err(|error| refused(&error, self.lang))?;
+                    let dump = dump.map_err(|error| refused(&error, self.question.lang))?;
                     self.progress.1 = dump.objects.len();
-                    Stage::Preparing(Box::new(Preparation::new(cluster, dump, self.config.clone())))
+                    let config = config(&self.question, cluster.minor)?;
+                    Stage::Preparing(Box::new(Preparation::new(cluster, dump, config)))
                 } else {
                     Stage::Reading(reader)
                 }
@@ -101,8 +105,23 @@ impl DumpHandle {
     pub fn remarks(&self, language: &str) -> Result<String, JsValue> {
         let forecaster = self.ready()?;
         let lang = Lang::of_tag(language);
-        let notes: Vec<Note> = self.in_vain.iter().chain(forecaster.notes()).cloned().collect();
-        Ok(describe_notes(&notes, forecaster.cluster(), lang).join("\n"))
+        let mut notes = self.question.version.in_vain();
+        // The provenance names all forbidden resources in one sentence.
+        let forbidden = self
+            .provenance
+            .access
+            .as_ref()
+            .map_or(&[][..], |access| &access.forbidden);
+        let is_named = |note: &Note| matches!(note, Note::NotRead { what, .. } if forbidden.contains(what));
+        notes.extend(forecaster.notes().iter().filter(|note| !is_named(note)).cloned());
+        let mut lines = describe_notes(&notes, forecaster.cluster(), lang);
+        lines.extend(self.provenance.describe(lang));
+        Ok(lines.join("\n"))
+    }
+
+    /// The simulated version, such as `1.37`.
+    pub fn kubernetes(&self) -> Result<String, JsValue> {
+        Ok(format!("1.{}", self.ready()?.cluster().minor))
     }
 
     /// What was in the input and is not among the objects, as JSON.
@@ -123,6 +142,19 @@ impl DumpHandle {
         namespace: Option<String>,
         cascade: Option<String>,
     ) -> Result<ForecastHandle, JsValue> {
+        self.select(targets, namespace, cascade, None, Sources::new(), false)
+    }
+
+    /// Like `forecast`, with the targets also selected by label or by manifest.
+    pub fn select(
+        &self,
+        targets: Vec<String>,
+        namespace: Option<String>,
+        cascade: Option<String>,
+        selector: Option<String>,
+        manifests: Sources,
+        ignore_not_found: bool,
+    ) -> Result<ForecastHandle, JsValue> {
         let cascades = parse_cascade(cascade.as_deref()).ok_or_else(|| {
             no_option(
                 "cascade",
@@ -131,24 +163,74 @@ impl DumpHandle {
             )
         })?;
         let forecaster = self.ready()?;
-        let asking = Asking::new(forecaster, &targets, namespace.as_deref(), &cascades)
-            .map_err(|error| no_target(&error, self.lang))?;
+        let manifests: Vec<Source<'_>> = manifests
+            .files()
+            .iter()
+            .map(|file| Source {
+                name: &file.name,
+                bytes: &file.bytes,
+            })
+            .collect();
+        let mut selection = Selection::default();
+        selection.targets = &targets;
+        selection.namespace = namespace.as_deref();
+        selection.selector = selector.as_deref();
+        selection.manifests = &manifests;
+        selection.ignore_not_found = ignore_not_found;
+        let keys = selection
+            .resolve(forecaster)
+            .map_err(|error| no_target(&error, self.question.lang))?;
+        let asking = Asking::of_keys(keys, &cascades);
         Ok(ForecastHandle {
             forecaster: forecaster.clone(),
             asking: Some(asking),
             answer: None,
-            in_vain: self.in_vain.clone(),
+            in_vain: self.question.version.in_vain(),
+            provenance: self.provenance.clone(),
         })
     }
 
     /// Looks for what is stuck, what will be deleted, and which owner references are wrong.
     pub fn diagnose(&self) -> Result<DiagnosisHandle, JsValue> {
         let run = self.ready()?.settled();
-        Ok(DiagnosisHandle { run, findings: None })
+        Ok(DiagnosisHandle {
+            run,
+            findings: None,
+            provenance: self.provenance.clone(),
+        })
     }
 }
 
+/// The configuration for a snapshot of Kubernetes 1.`minor`.
+fn config(question: &Question, minor: u32) -> Result<Config, JsValue> {
+    let mut config = Config::for_snapshot(question.controllers);
+    let mut version = question.version.clone();
+    version.minor = Some(minor);
+    version
+        .configure(&mut config)
+        .map_err(|error| refused(&error, question.lang))?;
+    Ok(config)
+}
+
 impl DumpHandle {
+    pub(crate) fn of_live(read: LiveRead, access: Access, question: &Question) -> Result<Self, JsValue> {
+        let config = config(question, read.cluster.minor)?;
+        let mut provenance = Provenance::default();
+        provenance.access = Some(access);
+        let listed = read.listed.into_iter().collect();
+        Ok(DumpHandle {
+            progress: (0, read.dump.objects.len(), 0),
+            stage: Stage::Preparing(Box::new(Preparation::with_listed(
+                read.cluster,
+                read.dump,
+                &listed,
+                config,
+            ))),
+            question: question.clone(),
+            provenance,
+        })
+    }
+
     fn ready(&self) -> Result<&Rc<Forecaster>, JsValue> {
         match &self.stage {
             Stage::Ready(forecaster) => Ok(forecaster),
@@ -164,6 +246,7 @@ pub struct ForecastHandle {
     forecaster: Rc<Forecaster>,
     asking: Option<Asking>,
     answer: Option<Answer>,
+    provenance: Provenance,
     in_vain: Vec<Note>,
 }
 
@@ -189,17 +272,31 @@ impl ForecastHandle {
 
     /// For programs: one JSON document in one line.
     pub fn json(&self) -> Result<String, JsValue> {
-        Ok(self.answer()?.report().to_json())
+        Ok(self.provenance.annotate_json(self.answer()?.json()))
+    }
+
+    /// Whether data is or may be destroyed under any of the policies.
+    #[wasm_bindgen(js_name = losesData)]
+    pub fn loses_data(&self) -> Result<bool, JsValue> {
+        Ok(self.answer()?.loses_data())
+    }
+
+    /// Whether an object is left stuck under any of the policies.
+    #[wasm_bindgen(js_name = leavesStuck)]
+    pub fn leaves_stuck(&self) -> Result<bool, JsValue> {
+        Ok(self.answer()?.leaves_stuck())
     }
 
     /// For people, in the language `en` or `zh`.
     pub fn text(&self, language: &str) -> Result<String, JsValue> {
-        Ok(self.answer()?.table(Lang::of_tag(language)))
+        let lang = Lang::of_tag(language);
+        Ok(self.provenance.annotate_text(self.answer()?.table(lang), lang))
     }
 
     /// For a ticket: Markdown, in the language `en` or `zh`.
     pub fn markdown(&self, language: &str) -> Result<String, JsValue> {
-        Ok(self.answer()?.markdown(Lang::of_tag(language)))
+        let lang = Lang::of_tag(language);
+        Ok(self.provenance.annotate_text(self.answer()?.markdown(lang), lang))
     }
 }
 
@@ -217,6 +314,7 @@ impl ForecastHandle {
 pub struct DiagnosisHandle {
     run: ForecastRun,
     findings: Option<Findings>,
+    provenance: Provenance,
 }
 
 #[wasm_bindgen]
@@ -224,7 +322,13 @@ impl DiagnosisHandle {
     /// Takes up to `steps` steps. Returns whether the findings are there.
     pub fn advance(&mut self, steps: u32) -> bool {
         if self.findings.is_none() && self.run.advance(u64::from(steps)) {
-            self.findings = Some(Findings::of_run(&self.run, Coverage::Dump));
+            // Discovery reports which kinds a live cluster serves.
+            let coverage = if self.provenance.access.is_some() {
+                Coverage::Cluster
+            } else {
+                Coverage::Dump
+            };
+            self.findings = Some(Findings::of_run(&self.run, coverage));
         }
         self.findings.is_some()
     }
@@ -236,17 +340,30 @@ impl DiagnosisHandle {
 
     /// For programs: one JSON document in one line, its sentences in the language `en` or `zh`.
     pub fn json(&self, language: &str) -> Result<String, JsValue> {
-        Ok(self.findings()?.report(Lang::of_tag(language)).to_json())
+        let report = self.findings()?.report(Lang::of_tag(language));
+        Ok(self.provenance.annotate_json(report.to_json()))
+    }
+
+    /// Removes the findings in other namespaces, and returns a sentence that counts them.
+    #[wasm_bindgen(js_name = retainNamespace)]
+    pub fn retain_namespace(&mut self, namespace: &str, language: &str) -> Option<String> {
+        self.findings
+            .as_mut()?
+            .retain_namespace(namespace, Lang::of_tag(language))
     }
 
     /// For people.
     pub fn text(&self, language: &str) -> Result<String, JsValue> {
-        Ok(self.findings()?.text(Lang::of_tag(language)))
+        let lang = Lang::of_tag(language);
+        Ok(self.provenance.annotate_text(self.findings()?.text(lang), lang))
     }
 
     /// For a ticket.
     pub fn markdown(&self, language: &str) -> Result<String, JsValue> {
-        Ok(self.findings()?.markdown(Lang::of_tag(language)))
+        let lang = Lang::of_tag(language);
+        Ok(self
+            .provenance
+            .annotate_text(self.findings()?.markdown(lang), lang))
     }
 
     /// Whether anything is wrong, rather than unknown.

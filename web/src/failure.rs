@@ -1,5 +1,5 @@
 use js_sys::{Error, JsString, Object, Reflect};
-use kubeloupe_formats::forecast::{TargetError, describe_target_error};
+use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Problem};
 use wasm_bindgen::JsValue;
@@ -41,9 +41,15 @@ pub(crate) fn not_possible(message: &str, reason: &str) -> JsValue {
     failed
 }
 
-/// The error of a text that names no object, with the code `target`.
-pub(crate) fn no_target(error: &TargetError, lang: Lang) -> JsValue {
-    failure(&describe_target_error(error, lang), "target")
+/// The error of a selection: code `input` for a manifest, `option` for a selector, otherwise `target`.
+pub(crate) fn no_target(error: &SelectionError, lang: Lang) -> JsValue {
+    let code = match error {
+        SelectionError::Unreadable(error) => return refused(error, lang),
+        SelectionError::MissingField { .. } => "input",
+        SelectionError::Selector { .. } => "option",
+        _ => "target",
+    };
+    failure(&error.describe(lang), code)
 }
 
 /// The error of a word that is none of those allowed, with the code `option`.
@@ -67,7 +73,7 @@ pub(crate) fn stopped(panic: &str) -> JsValue {
     failure(&message, "stopped")
 }
 
-fn failure(message: &str, code: &str) -> JsValue {
+pub(crate) fn failure(message: &str, code: &str) -> JsValue {
     let error: JsValue = Error::new(message).into();
     set(&error, "code", JsString::from(code).into());
     error

@@ -4,13 +4,14 @@ use crate::failure::{no_option, refused};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::analyse::MAX_COUNT;
 use kubeloupe_core::hash::{safe_decode, safe_encode};
+use kubeloupe_formats::Problem;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::template::{
-    CollisionReport, HashQuestion, HashReport, TemplateObject, describe_hash_error, minors_of, read_templates,
+    CollisionReport, HashQuestion, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
 };
 use kubeloupe_formats::text::{Lang, describe_notes};
-use kubeloupe_formats::{Problem, Source};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -19,6 +20,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct HashAnswer {
     report: HashReport,
+    provenance: Provenance,
     /// What was left out of folders.
     notes: Vec<Note>,
 }
@@ -27,12 +29,18 @@ pub struct HashAnswer {
 impl HashAnswer {
     /// For programs: one JSON document in one line.
     pub fn json(&self) -> String {
-        self.report.to_json()
+        self.provenance.annotate_json(self.report.to_json())
     }
 
     /// For people, in the language `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
-        self.report.text(Lang::of_tag(language))
+        let lang = Lang::of_tag(language);
+        self.provenance.annotate_text(self.report.text(lang), lang)
+    }
+
+    /// Appends the inferred version, if there is one, to a report.
+    pub fn annotate(&self, report: String, language: &str) -> String {
+        self.provenance.annotate_text(report, Lang::of_tag(language))
     }
 
     /// What else people should know. Empty when there is nothing.
@@ -40,6 +48,7 @@ impl HashAnswer {
         let lang = Lang::of_tag(language);
         let mut remarks = describe_notes(&self.notes, &Cluster::default(), lang);
         remarks.extend(self.report.remarks(lang));
+        remarks.extend(self.provenance.describe(lang));
         remarks.join("\n")
     }
 
@@ -70,40 +79,51 @@ pub fn hash_templates(
     let lang = Lang::of_tag(language);
     let minors = minors_of(kubernetes.as_deref()).ok_or_else(|| {
         let known = ["1.8 … 1.37", "all"];
-        no_option("kubernetes", &kubernetes.unwrap_or_default(), &known)
+        no_option("kubernetes", kubernetes.as_deref().unwrap_or_default(), &known)
     })?;
+    let (templates, mut notes) = templates(sources, lang)?;
+    let provenance = provenance(&templates, kubernetes.as_deref());
     let question = HashQuestion {
-        minors,
+        minors: provenance
+            .inferred_version
+            .as_ref()
+            .map_or(minors, |version| vec![version.minor]),
         collision_count,
         explain: explained,
         most: MAX_COUNT.max(collision_count.unwrap_or(0)),
     };
-    let (objects, mut notes) = templates(sources, lang)?;
     notes.extend(sources.passed_over());
     Ok(HashAnswer {
-        report: HashReport::new(&objects, &question, |error| describe_hash_error(error, lang)),
+        provenance,
+        report: HashReport::of_templates(&templates, &question, |error| describe_hash_error(error, lang)),
         notes,
     })
 }
 
+/// Infers the version unless one was given.
+fn provenance(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
+    let mut provenance = Provenance::default();
+    if kubernetes.is_none() {
+        provenance.inferred_version = templates.infer_version();
+    }
+    provenance
+}
+
 /// Every object with a template, and notes about files of folders that are left out. That a file in a folder holds no
 /// template is no news.
-fn templates(sources: &Sources, lang: Lang) -> Result<(Vec<TemplateObject>, Vec<Note>), JsValue> {
-    let mut objects = Vec::new();
+fn templates(sources: &Sources, lang: Lang) -> Result<(Templates, Vec<Note>), JsValue> {
+    let mut templates = Templates::default();
     let mut left_out = Vec::new();
     for file in sources.files() {
-        let source = Source {
-            name: &file.name,
-            bytes: &file.bytes,
-        };
-        match read_templates(&[source], Limits::default()) {
-            Ok(found) => objects.extend(found),
+        let reader = TemplateReader::new(&file.name, &file.bytes, Limits::default());
+        match reader.and_then(|reader| reader.finish_into(&mut templates)) {
+            Ok(()) => {}
             // A folder may hold anything, unless this module cannot read it for a reason of its own.
             Err(error) if file.found && error.problem != Problem::YamlNotBuiltIn => left_out.push(error),
             Err(error) => return Err(refused(&error, lang)),
         }
     }
-    if objects.is_empty()
+    if templates.objects().is_empty()
         && let Some(error) = left_out.first()
     {
         return Err(refused(error, lang));
@@ -111,7 +131,7 @@ fn templates(sources: &Sources, lang: Lang) -> Result<(Vec<TemplateObject>, Vec<
     let broken = left_out
         .into_iter()
         .filter(|error| error.problem != Problem::NoTemplate);
-    Ok((objects, broken.map(Note::FileSkipped).collect()))
+    Ok((templates, broken.map(Note::FileSkipped).collect()))
 }
 
 /// A template that collides with another one.
@@ -119,18 +139,20 @@ fn templates(sources: &Sources, lang: Lang) -> Result<(Vec<TemplateObject>, Vec<
 #[derive(Debug)]
 pub struct CollisionAnswer {
     report: CollisionReport,
+    provenance: Provenance,
 }
 
 #[wasm_bindgen]
 impl CollisionAnswer {
     /// For programs: one JSON document in one line.
     pub fn json(&self) -> String {
-        self.report.to_json()
+        self.provenance.annotate_json(self.report.to_json())
     }
 
     /// For people, in the language `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
-        self.report.text(Lang::of_tag(language))
+        let lang = Lang::of_tag(language);
+        self.provenance.annotate_text(self.report.text(lang), lang)
     }
 }
 
@@ -148,17 +170,22 @@ pub fn find_collision(
     let &[minor] = &minors[..] else {
         return Err(no_option(
             "kubernetes",
-            &kubernetes.unwrap_or_default(),
+            kubernetes.as_deref().unwrap_or_default(),
             &["1.8 … 1.37"],
         ));
     };
-    let (objects, _) = templates(sources, lang)?;
-    let found = match objects.first() {
+    let (templates, _) = templates(sources, lang)?;
+    let provenance = provenance(&templates, kubernetes.as_deref());
+    let minor = provenance
+        .inferred_version
+        .as_ref()
+        .map_or(minor, |version| version.minor);
+    let found = match templates.objects().first() {
         Some(object) => CollisionReport::find(object, image, minor),
         None => Ok(None),
     };
     match found {
-        Ok(Some(report)) => Ok(CollisionAnswer { report }),
+        Ok(Some(report)) => Ok(CollisionAnswer { report, provenance }),
         Ok(None) => Err(no_hash("nothing collides")),
         Err(error) => Err(no_hash(&describe_hash_error(&error, lang))),
     }

@@ -1,6 +1,7 @@
 use crate::Sources;
 use crate::failure::{no_option, refused};
 use crate::versions::choice;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -12,8 +13,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// How something is asked: in which language, of which version, and for scenarios with which schedule.
 #[wasm_bindgen]
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Question {
+    pub(crate) controllers: ControllerSet,
     pub(crate) lang: Lang,
     pub(crate) version: VersionChoice,
     pub(crate) schedule: Option<Schedule>,
@@ -35,9 +37,17 @@ impl Question {
         Ok(Question {
             lang,
             version: choice(kubernetes.as_deref(), switches, gates, lang)?,
+            controllers: ControllerSet::all(),
             schedule: None,
             seed: None,
         })
+    }
+
+    /// The controllers that run on a dump or a live cluster. `*`, the default, is all of them.
+    pub fn controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
+        self.controllers = ControllerSet::from_names(names.iter().map(String::as_str))
+            .map_err(|unknown| no_option("controllers", unknown, ControllerSet::known_names()))?;
+        Ok(())
     }
 
     /// Another schedule (`fair`, `random`, `manual`) and another seed than the scenario's.

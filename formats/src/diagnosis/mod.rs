@@ -6,6 +6,7 @@ mod markdown;
 mod report;
 mod row;
 mod said;
+mod scope;
 mod text;
 mod words;
 

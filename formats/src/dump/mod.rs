@@ -16,6 +16,7 @@ mod node_parts;
 mod note;
 mod parts;
 mod reader;
+mod version;
 
 pub use collector::Graph;
 pub use epoch::Epoch;

@@ -1,7 +1,9 @@
 use super::{Assembled, Collector, Dump, Feed, Options, PassedOver, assemble};
 use crate::error::{LoadError, Problem};
 use crate::input::Context;
+use crate::versions::InferredVersion;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::builtin_kinds;
 use std::borrow::Cow;
 use std::sync::Arc;
 
@@ -84,6 +86,18 @@ impl<'a> DumpReader<'a> {
                 Err(error)
             }
         }
+    }
+
+    /// Infers the version from the Nodes read so far. If there is one, the cluster's minor and kinds are replaced with
+    /// those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
+    pub fn infer_version(&mut self) -> Option<InferredVersion> {
+        let version = super::version::infer(&self.cluster.names, &self.collector.drafts)?;
+        self.cluster.minor = version.minor;
+        self.cluster.kinds = Arc::new(builtin_kinds(
+            Arc::make_mut(&mut self.cluster.names),
+            version.minor,
+        ));
+        Some(version)
     }
 
     /// The cluster, and the objects of everything that was added; it is read to its end if it was not. Where that fails

@@ -123,12 +123,17 @@ impl Asking {
         cascades: &[Cascade],
     ) -> Result<Self, TargetError> {
         let keys = targets.iter().map(|target| forecaster.object(target, namespace));
-        Ok(Asking {
-            keys: keys.collect::<Result<Vec<ObjectKey>, TargetError>>()?,
+        Ok(Self::of_keys(keys.collect::<Result<_, _>>()?, cascades))
+    }
+
+    /// The same for objects that are already resolved.
+    pub fn of_keys(keys: Vec<ObjectKey>, cascades: &[Cascade]) -> Self {
+        Asking {
+            keys,
             cascades: cascades.iter().rev().copied().collect(),
             run: None,
             impacts: Vec::new(),
-        })
+        }
     }
 
     /// Takes up to `steps` steps. Returns whether every policy is answered.

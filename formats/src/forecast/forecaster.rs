@@ -41,13 +41,17 @@ impl Forecaster {
 
     /// The same for objects at hand.
     pub fn new(cluster: Cluster, objects: Vec<Arc<Object>>, config: Config) -> Self {
-        Preparation::of_objects(cluster, objects, config).finish()
+        Preparation::of_objects(cluster, objects, &Set::default(), config).finish()
     }
 
     /// The object that `text` names (`KIND[.GROUP]/[NAMESPACE/]NAME`); without a namespace it is looked for in
     /// `namespace`, and in all of them when that is not given either.
     pub fn object(&self, text: &str, namespace: Option<&str>) -> Result<ObjectKey, TargetError> {
         resolve(&self.start, &self.short_names, text, namespace)
+    }
+
+    pub(super) fn short_names(&self) -> &[(Name, KindId)] {
+        &self.short_names
     }
 
     /// Runs the deletion of these objects, in this order, to its end.
@@ -143,6 +147,11 @@ struct Runs {
 impl Preparation {
     /// Begins with a dump that was read into `cluster`.
     pub fn new(cluster: Cluster, dump: Dump, config: Config) -> Self {
+        Self::with_listed(cluster, dump, &Set::default(), config)
+    }
+
+    /// The same where the dump is known to hold every object of the kinds in `listed`.
+    pub fn with_listed(cluster: Cluster, dump: Dump, listed: &Set<KindId>, config: Config) -> Self {
         let version = minor_note(config.minor);
         let config = dump.config(config);
         let objects = dump.objects.into_iter().map(Arc::new).collect();
@@ -150,16 +159,16 @@ impl Preparation {
             notes: version.into_iter().chain(dump.notes).collect(),
             epoch: dump.epoch,
             short_names: dump.short_names,
-            ..Self::of_objects(cluster, objects, config)
+            ..Self::of_objects(cluster, objects, listed, config)
         }
     }
 
-    fn of_objects(cluster: Cluster, objects: Vec<Arc<Object>>, config: Config) -> Self {
+    fn of_objects(cluster: Cluster, objects: Vec<Arc<Object>>, listed: &Set<KindId>, config: Config) -> Self {
         let Snapshot {
             mut world,
             objects,
             assumed: outside,
-        } = Snapshot::new(cluster, objects, &Set::default(), config, 1);
+        } = Snapshot::new(cluster, objects, listed, config, 1);
         if !objects
             .iter()
             .any(|object| world.cluster().is_kind(object.kind, ("", "Namespace")))

@@ -24,6 +24,7 @@ struct Document {
     left_out: Vec<LeftOut>,
 }
 
+/// A forecast with its summary and its second stage.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct ImpactReport {

@@ -1,6 +1,7 @@
 use super::kind_word::{kind_words, kinds_named};
 use crate::error::nearest;
 use crate::text::Lang;
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, KnownFrom, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::{dedup, sort};
@@ -61,14 +62,7 @@ pub(super) fn resolve(
 ) -> Result<ObjectKey, TargetError> {
     let target = Target::parse(text).ok_or_else(|| TargetError::Malformed(text.to_owned()))?;
     let cluster = world.cluster();
-    let kinds = kinds_named(cluster, short_names, target.kind);
-    if kinds.is_empty() {
-        let near = near_words(target.kind, kind_words(cluster, short_names));
-        return Err(TargetError::UnknownKind {
-            word: target.kind.to_owned(),
-            near,
-        });
-    }
+    let kinds = known_kinds(cluster, short_names, target.kind)?;
     if let Some(namespace) = target.namespace
         && let Some(&id) = kinds.iter().find(|id| !cluster.kinds.get(**id).is_namespaced())
     {
@@ -102,6 +96,22 @@ pub(super) fn resolve(
             candidates: several.iter().map(|object| written(world, object)).collect(),
         }),
     }
+}
+
+/// The kinds that `word` names; at least one.
+pub(super) fn known_kinds(
+    cluster: &Cluster,
+    short_names: &[(Name, KindId)],
+    word: &str,
+) -> Result<Vec<KindId>, TargetError> {
+    let kinds = kinds_named(cluster, short_names, word);
+    if kinds.is_empty() {
+        return Err(TargetError::UnknownKind {
+            word: word.to_owned(),
+            near: near_words(word, kind_words(cluster, short_names)),
+        });
+    }
+    Ok(kinds)
 }
 
 impl<'t> Target<'t> {
@@ -206,10 +216,10 @@ fn in_english(error: &TargetError) -> String {
             format!("a {kind} has no namespace: leave out `{namespace}/`")
         }
         TargetError::NotFound { text, near } if near.is_empty() => {
-            format!("the dump holds no {text}, and nothing else of that kind")
+            format!("{text} was not found, and no object of that kind was read")
         }
         TargetError::NotFound { text, near } => {
-            format!("the dump holds no {text}; did you mean {}?", or(near))
+            format!("{text} was not found; did you mean {}?", or(near))
         }
         TargetError::Ambiguous { text, candidates } => {
             format!(
@@ -240,10 +250,10 @@ fn in_chinese(error: &TargetError) -> String {
             format!("{kind} 不属于任何命名空间：请去掉 `{namespace}/`")
         }
         TargetError::NotFound { text, near } if near.is_empty() => {
-            format!("转储中没有 {text}，也没有该类型的其他对象")
+            format!("找不到 {text}，也没有读取到该类型的其他对象")
         }
         TargetError::NotFound { text, near } => {
-            format!("转储中没有 {text}；您是指 {} 吗？", or(near))
+            format!("找不到 {text}；您是指 {} 吗？", or(near))
         }
         TargetError::Ambiguous { text, candidates } => {
             format!(

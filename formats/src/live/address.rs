@@ -1,3 +1,4 @@
+use crate::text::{Lang, Phrase, fill_text};
 use std::fmt::{self, Write as _};
 
 /// Where the API is on the page's own origin: a path without a slash at its end, empty for the root.
@@ -15,6 +16,13 @@ pub struct Namespace(String);
 /// A text that no namespace can be called.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NotANamespace;
+
+impl NotANamespace {
+    /// The message for the user who typed `text`.
+    pub fn describe(self, text: &str, lang: Lang) -> String {
+        fill_text(Phrase::NamespaceInvalid, lang, &[text])
+    }
+}
 
 impl Namespace {
     /// Reads a name as a user types it; `None` for all namespaces, where nothing is typed.

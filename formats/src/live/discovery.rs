@@ -24,6 +24,7 @@ impl GroupVersion {
 pub(super) struct Served {
     pub(super) resource: String,
     pub(super) kind: String,
+    pub(super) short_names: Vec<String>,
     pub(super) namespaced: bool,
     pub(super) listed: bool,
     pub(super) monitored: bool,
@@ -92,6 +93,8 @@ struct ResourceItem {
     scope: String,
     #[serde(default)]
     verbs: Vec<String>,
+    #[serde(default)]
+    short_names: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -123,6 +126,7 @@ struct ResourceList {
 }
 
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 struct PlainResource {
     name: String,
     #[serde(default)]
@@ -131,6 +135,8 @@ struct PlainResource {
     kind: String,
     #[serde(default)]
     verbs: Vec<String>,
+    #[serde(default)]
+    short_names: Vec<String>,
 }
 
 /// Reads the answer of `/api` or `/apis`; `None` where it is none.
@@ -159,7 +165,15 @@ pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
         .resources
         .into_iter()
         .filter(|resource| !resource.name.contains('/'))
-        .map(|resource| Served::new(resource.name, resource.kind, resource.namespaced, &resource.verbs))
+        .map(|resource| {
+            Served::new(
+                resource.name,
+                resource.kind,
+                resource.short_names,
+                resource.namespaced,
+                &resource.verbs,
+            )
+        })
         .collect();
     Some(GroupVersion {
         name: list.group_version,
@@ -169,11 +183,18 @@ pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
 }
 
 impl Served {
-    fn new(resource: String, kind: String, namespaced: bool, verbs: &[String]) -> Self {
+    fn new(
+        resource: String,
+        kind: String,
+        short_names: Vec<String>,
+        namespaced: bool,
+        verbs: &[String],
+    ) -> Self {
         let has = |verb: &str| verbs.iter().any(|one| one == verb);
         Served {
             resource,
             kind,
+            short_names,
             namespaced,
             listed: has("list") && has("delete"),
             monitored: has("list") && has("watch") && has("delete"),
@@ -195,6 +216,7 @@ fn aggregated(group: &str, version: VersionItem) -> GroupVersion {
             Some(Served::new(
                 item.resource,
                 kind,
+                item.short_names,
                 item.scope == "Namespaced",
                 &item.verbs,
             ))
@@ -229,7 +251,7 @@ mod tests {
         let body = br#"{"kind":"APIGroupDiscoveryList","apiVersion":"apidiscovery.k8s.io/v2","metadata":{},"items":[
             {"metadata":{"name":"apps","creationTimestamp":null},"versions":[{"version":"v1","freshness":"Current","resources":[
                 {"resource":"deployments","responseKind":{"group":"apps","version":"v1","kind":"Deployment"},"scope":"Namespaced",
-                 "singularResource":"deployment","verbs":["create","delete","list","watch"],
+                 "singularResource":"deployment","shortNames":["deploy"],"verbs":["create","delete","list","watch"],
                  "subresources":[{"subresource":"scale","verbs":["get"]}]}]}]},
             {"metadata":{"name":"metrics.k8s.io"},"versions":[{"version":"v1beta1","freshness":"Stale"}]}]}"#;
         let Some(Found::Aggregated(found)) = read_root(body) else {
@@ -242,6 +264,7 @@ mod tests {
             [Served {
                 resource: "deployments".into(),
                 kind: "Deployment".into(),
+                short_names: vec!["deploy".into()],
                 namespaced: true,
                 listed: true,
                 monitored: true,

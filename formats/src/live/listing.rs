@@ -11,6 +11,8 @@ pub(super) struct Listing {
     pub(super) continue_token: Option<String>,
     /// How many more the server says there are after the pages so far.
     pub(super) remaining: u64,
+    /// Listing all namespaces was forbidden, so the fallback namespace is listed.
+    pub(super) narrowed: bool,
     restarts: u8,
     retries: u8,
     /// It is over: read to its end, or given up.

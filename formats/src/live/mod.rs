@@ -2,6 +2,7 @@
 //! requests, and metadata alone unless the caller asks for more. Nothing here opens a connection: whoever drives a
 //! [`LiveReading`] takes its requests, carries them out, and hands back the answers.
 
+mod access;
 mod address;
 mod discovery;
 mod listing;
@@ -9,6 +10,7 @@ mod reading;
 mod reply;
 mod resource;
 
+pub use access::Access;
 pub use address::{Base, Namespace, NotABase, NotANamespace};
 pub use reading::{LiveError, LiveOptions, LiveRead, LiveReading, Progress, Request, Ticket};
 pub use reply::{NotListed, Reply};

@@ -1,3 +1,4 @@
+use super::access::Access;
 use super::address::{Base, Namespace};
 use super::discovery::{self, Found, GroupVersion, read_group_version, read_root};
 use super::listing::{Listing, Next};
@@ -6,7 +7,9 @@ use super::resource::{Resource, resources, state};
 use crate::dump::{Assembled, Collector, Document, Draft, DraftFacts, Dump, Epoch, Note, assemble};
 use crate::input::{Context, Seed, erase};
 use crate::limits::{Limit, Limits};
+use crate::text::{Lang, Phrase, fill_text};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::needs_body;
 use kubeloupe_core::object::{
     CrdFacts, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, KnownFrom, Name, Names,
     PodPhase, builtin_kinds,
@@ -23,7 +26,8 @@ pub struct LiveOptions {
     pub base: Base,
     /// Only what is in this namespace is asked for: what somebody may read who has but a Role in it.
     pub namespace: Option<Namespace>,
-    /// Pods, nodes, namespaces and leases are asked for whole, and what the controllers read of them is kept.
+    /// Request whole objects of the kinds whose spec or status a controller reads, and keep those fields. Secrets are
+    /// never requested whole.
     pub facts: bool,
     /// The moment of reading, which becomes time 0 unless something in the cluster is younger.
     pub now: Option<Epoch>,
@@ -74,6 +78,20 @@ pub enum LiveError {
     Limit(Limit, u64),
 }
 
+impl LiveError {
+    /// The message for a user of kubectl.
+    pub fn describe(self, lang: Lang) -> String {
+        let (phrase, number) = match self {
+            LiveError::NoApi => (Phrase::LiveNoApi, 0),
+            LiveError::Unreachable => (Phrase::LiveUnreachable, 0),
+            LiveError::Refused(status) => (Phrase::LiveRefused, status.into()),
+            LiveError::Limit(Limit::Objects, most) => (Phrase::LiveTooManyObjects, most),
+            LiveError::Limit(_, most) => (Phrase::LiveTooManyBytes, most),
+        };
+        fill_text(phrase, lang, &[&number.to_string()])
+    }
+}
+
 /// A cluster as it was read.
 #[derive(Debug)]
 pub struct LiveRead {
@@ -91,6 +109,9 @@ pub struct LiveRead {
 /// [`LiveReading::answer`] in any order.
 pub struct LiveReading {
     options: LiveOptions,
+    fallback: Option<Namespace>,
+    skip_secrets: bool,
+    chosen_minor: Option<u32>,
     names: Names,
     version: String,
     minor: u32,
@@ -142,12 +163,13 @@ const PLAIN: &str = "application/json";
 /// Nothing else is accepted, so that a server that cannot do it answers nothing instead of specs.
 const METADATA_ONLY: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
-/// Of these the controllers read a few fields outside metadata.
-const WITH_FACTS: [(&str, &str); 4] = [
-    ("v1", "nodes"),
-    ("v1", "pods"),
-    ("v1", "namespaces"),
-    ("coordination.k8s.io/v1", "leases"),
+/// Groups and resources with typed facts outside metadata. [`needs_body`] covers the allow-listed fields.
+const WITH_FACTS: [(&str, &str); 5] = [
+    ("", "nodes"),
+    ("", "pods"),
+    ("", "namespaces"),
+    ("coordination.k8s.io", "leases"),
+    ("networking.k8s.io", "ipaddresses"),
 ];
 
 /// The node of pods of which only metadata was read. No real node has that name.
@@ -158,6 +180,9 @@ impl LiveReading {
     pub fn new(options: LiveOptions) -> Self {
         LiveReading {
             options,
+            fallback: None,
+            skip_secrets: false,
+            chosen_minor: None,
             names: Names::default(),
             version: String::new(),
             minor: *KNOWN.end(),
@@ -173,6 +198,45 @@ impl LiveReading {
             notes: Vec::new(),
             newest: None,
         }
+    }
+
+    /// Lists a resource in `namespace` when listing it in all namespaces is forbidden.
+    #[must_use]
+    pub fn with_fallback_namespace(mut self, namespace: Namespace) -> Self {
+        self.fallback = Some(namespace);
+        self
+    }
+
+    /// Simulates this minor instead of the server's.
+    #[must_use]
+    pub fn with_minor(mut self, minor: u32) -> Self {
+        self.chosen_minor = Some(minor);
+        self
+    }
+
+    /// Does not list Secrets. Otherwise their metadata is requested, in which client-side `kubectl apply` leaves a copy
+    /// of the data; that annotation is dropped while parsing.
+    #[must_use]
+    pub fn without_secrets(mut self) -> Self {
+        self.skip_secrets = true;
+        self
+    }
+
+    /// The resources that were forbidden or skipped so far.
+    pub fn access(&self) -> Access {
+        let mut access = Access {
+            namespace: self.fallback.as_ref().map(Namespace::to_string),
+            ..Access::default()
+        };
+        for (resource, listing) in self.resources.iter().zip(&self.listings) {
+            match listing.outcome {
+                Some(Err(NotListed::Forbidden)) => access.forbidden.push(resource.title()),
+                Some(Ok(())) if listing.narrowed => access.namespace_only.push(resource.title()),
+                _ if self.skip_secrets && resource.is_secrets() => access.skipped.push(resource.title()),
+                _ => {}
+            }
+        }
+        access
     }
 
     /// The next request to make; `None` while answers have to come in first, and when the reading is over.
@@ -202,7 +266,8 @@ impl LiveReading {
                 } else {
                     (PAGE, METADATA_ONLY)
                 };
-                let namespace = self.options.namespace.as_ref();
+                let fallback = self.fallback.as_ref().filter(|_| self.listings[index].narrowed);
+                let namespace = self.options.namespace.as_ref().or(fallback);
                 let path = base.list(group_version, namespace, resource, limit, token);
                 (path, accept)
             }
@@ -257,7 +322,8 @@ impl LiveReading {
 
     fn take_version(&mut self, reply: Reply) -> Result<(), LiveError> {
         let body = match reply {
-            Reply::Unreachable => return Err(LiveError::Unreachable),
+            // kubectl proxy responds with 500 when it cannot reach the server.
+            Reply::Unreachable | Reply::Answer { status: 500.., .. } => return Err(LiveError::Unreachable),
             Reply::Answer {
                 status: 200, body, ..
             } => body,
@@ -271,7 +337,11 @@ impl LiveReading {
         // `33+` is what some vendors say.
         let digits: String = version.minor.chars().take_while(char::is_ascii_digit).collect();
         let minor = digits.parse().ok().filter(|_| version.major == "1");
-        let simulated = minor.unwrap_or(*KNOWN.end()).clamp(*KNOWN.start(), *KNOWN.end());
+        let simulated = self
+            .chosen_minor
+            .or(minor)
+            .unwrap_or(*KNOWN.end())
+            .clamp(*KNOWN.start(), *KNOWN.end());
         if minor != Some(simulated) {
             self.notes.push(Note::OtherVersion {
                 server: version.git_version.clone(),
@@ -359,10 +429,7 @@ impl LiveReading {
         self.listings = self
             .resources
             .iter()
-            .map(|resource| {
-                let reachable = resource.namespaced || self.options.namespace.is_none();
-                Listing::new(resource.listed && reachable && !resource.is_events())
-            })
+            .map(|resource| Listing::new(self.is_wanted(resource)))
             .collect();
         if let Some(namespace) = &self.options.namespace {
             let beyond = |one: &&Resource| one.listed && !one.namespaced;
@@ -383,12 +450,19 @@ impl LiveReading {
         Ok(())
     }
 
+    fn is_wanted(&self, resource: &Resource) -> bool {
+        let reachable = resource.namespaced || self.options.namespace.is_none();
+        let skipped = resource.is_events() || (self.skip_secrets && resource.is_secrets());
+        resource.listed && reachable && !skipped
+    }
+
     fn is_asked_whole(&self, index: usize) -> bool {
         let resource = &self.resources[index];
+        let (group, _) = resource.group_version.split_once('/').unwrap_or_default();
         self.options.facts
-            && WITH_FACTS.iter().any(|&(group_version, name)| {
-                resource.group_version == group_version && resource.resource == name
-            })
+            && !resource.is_secrets()
+            && (WITH_FACTS.contains(&(group, resource.resource.as_str()))
+                || needs_body(group, &resource.kind))
     }
 
     fn take_list(&mut self, index: usize, reply: Reply) -> Result<(), LiveError> {
@@ -411,7 +485,14 @@ impl LiveReading {
             Next::Ask { delay_ms } => self.waiting.push_front((Task::List(index), delay_ms)),
             Next::Page(_) | Next::Over => {}
         }
-        if let Some(Err(why)) = self.listings[index].outcome {
+        let listing = &mut self.listings[index];
+        let can_narrow = self.fallback.is_some() && self.resources[index].namespaced && !listing.narrowed;
+        if can_narrow && listing.outcome == Some(Err(NotListed::Forbidden)) {
+            *listing = Listing::new(true);
+            listing.narrowed = true;
+            self.waiting.push_back((Task::List(index), 0));
+        }
+        if let Some(Err(why)) = listing.outcome {
             self.notes.push(Note::NotRead {
                 what: self.resources[index].title(),
                 why,
@@ -464,8 +545,16 @@ impl LiveReading {
         let failures = group_failures(roots, &mut self.names);
         let mut collector = Collector::default();
         let mut listed = Vec::new();
-        for ((resource, listing), &kind) in self.resources.iter().zip(self.listings).zip(&kind_of) {
-            if listing.outcome == Some(Ok(())) && resource.listed && !resource.is_events() {
+        let mut short_names = Vec::new();
+        let listings = std::mem::take(&mut self.listings);
+        for ((resource, listing), &kind) in self.resources.iter().zip(listings).zip(&kind_of) {
+            short_names.extend(
+                resource
+                    .short_names
+                    .iter()
+                    .map(|name| (self.names.intern(name), kind)),
+            );
+            if listing.outcome == Some(Ok(())) && self.is_wanted(resource) && !listing.narrowed {
                 listed.push(kind);
             }
             collector.drafts.extend(listing.drafts);
@@ -477,7 +566,7 @@ impl LiveReading {
             mut objects,
             mut notes,
             epoch,
-            short_names,
+            short_names: _,
             discovery_failure: _,
             graphs,
             silent_nodes,

@@ -8,6 +8,7 @@ pub(super) struct Resource {
     pub(super) group_version: String,
     pub(super) resource: String,
     pub(super) kind: String,
+    pub(super) short_names: Vec<String>,
     pub(super) namespaced: bool,
     /// Every group version that serves it, the preferred one first.
     pub(super) served: Vec<String>,
@@ -24,6 +25,10 @@ impl Resource {
             Some((group, _)) => format!("{}.{group}", self.resource),
             None => self.resource.clone(),
         }
+    }
+
+    pub(super) fn is_secrets(&self) -> bool {
+        self.group_version == "v1" && self.resource == "secrets"
     }
 
     /// Events of both groups: the collector ignores them (GC-70), and there may be more of them than of anything else.
@@ -61,6 +66,7 @@ pub(super) fn resources(group_versions: &[GroupVersion]) -> Vec<Resource> {
                     group_version: name.clone(),
                     resource: served.resource.clone(),
                     kind: served.kind.clone(),
+                    short_names: served.short_names.clone(),
                     namespaced: served.namespaced,
                     served: vec![name],
                     listed: served.listed,

@@ -1,5 +1,6 @@
 //! Pod templates: from JSON and YAML to the values that the core hashes, and what is told about their hashes.
 
+mod collection;
 mod collision;
 mod number;
 mod object;
@@ -7,6 +8,7 @@ mod reader;
 mod report;
 mod words;
 
+pub use collection::Templates;
 pub use collision::{CollisionReport, with_image};
 pub use number::go_float;
 pub use object::TemplateObject;

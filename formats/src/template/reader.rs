@@ -1,3 +1,4 @@
+use super::collection::Templates;
 use super::number::go_float;
 use super::object::TemplateObject;
 use crate::error::{Expected, Found, LoadError, Problem};
@@ -48,7 +49,7 @@ pub struct TemplateReader<'a> {
     text: Option<Stream<'a>>,
     /// The document that is read in pieces.
     open: Option<OpenObject>,
-    found: Vec<TemplateObject>,
+    found: Templates,
 }
 
 /// A mapping whose members come one by one.
@@ -79,7 +80,7 @@ impl<'a> TemplateReader<'a> {
             packed: Vec::new(),
             text: None,
             open: None,
-            found: Vec::new(),
+            found: Templates::default(),
         };
         reader.begin(name, bytes)?;
         Ok(reader)
@@ -148,12 +149,24 @@ impl<'a> TemplateReader<'a> {
     ///
     /// # Errors
     /// As [`Self::advance`], and where there is no template.
-    pub fn finish(mut self) -> Result<Vec<TemplateObject>, LoadError> {
+    pub fn finish(self) -> Result<Vec<TemplateObject>, LoadError> {
+        let mut templates = Templates::default();
+        self.finish_into(&mut templates)?;
+        Ok(templates.into_objects())
+    }
+
+    /// Reads to the end and adds the objects to `templates`.
+    ///
+    /// # Errors
+    /// As [`Self::finish`]. A source without templates still adds its kubelet versions.
+    pub fn finish_into(mut self, templates: &mut Templates) -> Result<(), LoadError> {
         while !self.advance(usize::MAX)? {}
-        if self.found.is_empty() {
+        let empty = self.found.objects().is_empty();
+        templates.append(self.found);
+        if empty {
             return Err(of_source(&self.name, Problem::NoTemplate));
         }
-        Ok(self.found)
+        Ok(())
     }
 
     fn in_archive(&self) -> bool {
@@ -181,7 +194,7 @@ impl<'a> TemplateReader<'a> {
 
 struct Pieces<'c, 'n> {
     context: &'c mut Context<'n>,
-    found: &'c mut Vec<TemplateObject>,
+    found: &'c mut Templates,
     source: String,
     open: &'c mut Option<OpenObject>,
 }
@@ -253,7 +266,7 @@ fn presumed(members: &[(Box<str>, Value)]) -> String {
 /// An object, or a list of them.
 struct Document<'c, 'n, 's> {
     context: &'c mut Context<'n>,
-    found: &'c mut Vec<TemplateObject>,
+    found: &'c mut Templates,
     source: &'s str,
     /// Its kind where it does not say.
     presumed: String,
@@ -265,11 +278,8 @@ impl Document<'_, '_, '_> {
         if !says_what_it_is && !self.presumed.is_empty() {
             members.push(("kind".into(), Value::text(&self.presumed)));
         }
-        if let Some(object) = TemplateObject::of(&Value::from(members), self.source) {
-            self.found.push(object);
-            self.context.check(Limit::Objects, self.found.len())?;
-        }
-        Ok(())
+        self.found.add(&Value::from(members), self.source);
+        self.context.check(Limit::Objects, self.found.objects().len())
     }
 }
 

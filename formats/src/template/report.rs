@@ -1,3 +1,4 @@
+use super::collection::Templates;
 use super::object::TemplateObject;
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{
@@ -47,6 +48,9 @@ pub(super) struct TemplateReport {
     #[serde(skip_serializing_if = "Option::is_none", rename = "error")]
     pub(super) error_text: Option<String>,
     pub(super) hashes: Vec<HashRow>,
+    /// The ReplicaSet in the input that has this Deployment's template.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) current_replica_set: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) label: Option<LabelReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -171,6 +175,19 @@ impl HashReport {
         }
     }
 
+    /// Like [`Self::new`], and names each Deployment's current ReplicaSet.
+    pub fn of_templates(
+        templates: &Templates,
+        question: &HashQuestion,
+        describe: impl Fn(&HashError) -> String,
+    ) -> HashReport {
+        let mut report = Self::new(templates.objects(), question, describe);
+        for (template, current) in report.templates.iter_mut().zip(templates.current_replica_sets()) {
+            template.current_replica_set = current.map(str::to_owned);
+        }
+        report
+    }
+
     /// Whether every template could be hashed, and every label of a ReplicaSet is explained.
     pub fn is_explained(&self) -> bool {
         self.templates.iter().all(|template| {
@@ -210,6 +227,7 @@ impl TemplateReport {
             error: None,
             error_text: None,
             hashes: Vec::new(),
+            current_replica_set: None,
             label: None,
             dump: None,
             versions_differ: Vec::new(),

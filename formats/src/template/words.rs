@@ -2,7 +2,7 @@
 
 use super::collision::CollisionReport;
 use super::report::{Comparison, HashReport, HashRow, LabelReport, MakerRow, TemplateReport, version};
-use crate::text::Lang;
+use crate::text::{Lang, Phrase, fill_text};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
     Expected, HashError, MAX_DEPTH, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, MAX_TEXT_BYTES, MAX_VALUES,
@@ -140,6 +140,12 @@ impl TemplateReport {
                 oldest = next.minor;
             }
             lines.push(hash_line(row, oldest));
+        }
+        if let Some(name) = &self.current_replica_set {
+            lines.push(format!(
+                "  {}",
+                fill_text(Phrase::HashCurrentReplicaSet, lang, &[name])
+            ));
         }
         if let Some(label) = &self.label {
             label.lines(lang, lines);

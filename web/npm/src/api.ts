@@ -1,4 +1,4 @@
-import { Dump, type ForecastQuestion, type TextForm } from "./dump.js";
+import { Dump, type Deletion, type Parts, type TextForm } from "./dump.js";
 import { InputError } from "./errors.js";
 import { type Bindings, type Host, using, withEngine } from "./host.js";
 import {
@@ -12,7 +12,7 @@ import {
   isYaml,
   sourcesOf,
 } from "./input.js";
-import { type Language, type Order, type Version, asked } from "./question.js";
+import { type Language, type Order, type Version, asked, askedOfSnapshot } from "./question.js";
 import { type Simulation, type SimulationOptions, begun } from "./simulation.js";
 import { type LongCall, inSlices } from "./slices.js";
 import type { Diagnosis, ForecastReport, HashReport, ScenarioResult } from "./types.js";
@@ -46,8 +46,8 @@ export interface HashOptions {
 /** What the package can do. */
 export interface Api {
   load(input: DumpInput, options?: LoadOptions): Promise<Dump>;
-  forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions & TextForm): Promise<string>;
-  forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions): Promise<ForecastReport>;
+  forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
+  forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport>;
   diagnose(input: DumpInput | Dump, options: LoadOptions & TextForm): Promise<string>;
   diagnose(input: DumpInput | Dump, options?: LoadOptions): Promise<Diagnosis>;
   podTemplateHash(input: DumpInput, options?: HashOptions): Promise<HashReport>;
@@ -65,9 +65,9 @@ export function api(host: Host): Api {
     return read(host, sourcesOf(input), [], options);
   }
 
-  function forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions & TextForm): Promise<string>;
-  function forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions): Promise<ForecastReport>;
-  function forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions): Promise<ForecastReport | string> {
+  function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
+  function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport>;
+  function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport | string> {
     return once(input, question, (dump) => dump.forecast(question));
   }
 
@@ -141,31 +141,40 @@ export async function read(
 ): Promise<Dump> {
   return withEngine(host, sources.some(isYaml), async (engine) => {
     const handle = using(engine, () => {
-      const question = asked(engine, options);
+      const question = askedOfSnapshot(engine, options);
       try {
         return new engine.DumpHandle(handed(engine, sources, passedOver), question);
       } finally {
         question.free();
       }
     });
-    const total = sources.reduce((sum, { bytes }) => sum + bytes.length, 0);
-    try {
-      await inSlices(
-        (budget) => using(engine, () => handle.advance(budget)),
-        options,
-        () => {
-          const [steps, objects] = [handle.steps(), handle.objects()];
-          return steps === 0
-            ? { phase: "reading", fraction: Math.min(handle.bytes() / Math.max(total, 1), 1), objects }
-            : { phase: "preparing", steps, objects };
-        },
-      );
-    } catch (error) {
-      handle.free();
-      throw error;
-    }
-    return Dump.of({ engine, handle, sources, options });
+    return prepared({ host, engine, handle, sources, options });
   });
+}
+
+/**
+ * Advances a dump in slices until it is ready.
+ * @internal
+ */
+export async function prepared(parts: Parts & { readonly options: LoadOptions }): Promise<Dump> {
+  const { engine, handle, sources, options } = parts;
+  const total = sources.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  try {
+    await inSlices(
+      (budget) => using(engine, () => handle.advance(budget)),
+      options,
+      () => {
+        const [steps, objects] = [handle.steps(), handle.objects()];
+        return steps === 0
+          ? { phase: "reading", fraction: Math.min(handle.bytes() / Math.max(total, 1), 1), objects }
+          : { phase: "preparing", steps, objects };
+      },
+    );
+  } catch (error) {
+    handle.free();
+    throw error;
+  }
+  return Dump.of(parts);
 }
 
 /**

@@ -1,8 +1,9 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { DiagnosisHandle, DumpHandle } from "../dist/wasm/engine.js";
+import type { DiagnosisHandle, DumpHandle, ForecastHandle } from "../dist/wasm/engine.js";
 import { disposable } from "./disposable.js";
-import { type Bindings, using } from "./host.js";
-import type { Source } from "./input.js";
+import { OptionError } from "./errors.js";
+import { type Bindings, type Host, using, withEngine } from "./host.js";
+import { type DumpInput, type Source, handed, isYaml, sourcesOf } from "./input.js";
 import { type Language } from "./question.js";
 import { Simulation, type SimulationOptions, simulationOf } from "./simulation.js";
 import { type LongCall, inSlices } from "./slices.js";
@@ -12,11 +13,25 @@ import type { Cascade, Diagnosis, ForecastReport, LeftOut } from "./types.js";
 export interface ForecastQuestion extends LongCall {
   /** The objects to delete, in order: `KIND[.GROUP]/[NAMESPACE/]NAME`, with kinds as kubectl takes them. */
   readonly delete: string | readonly string[];
+  /** A label selector, as for `kubectl -l`. With it, `delete` names kinds, such as `deploy,svc` or `all`. */
+  readonly selector?: string | undefined;
+  /** Manifests whose objects are deleted, as for `kubectl delete -f`. */
+  readonly manifests?: DumpInput | undefined;
+  /** Skip targets that do not exist. */
+  readonly ignoreNotFound?: boolean | undefined;
   /** The namespace of objects that are named without one; otherwise they are looked for in all of them. */
   readonly namespace?: string | undefined;
   /** One policy instead of all of them. */
   readonly cascade?: Cascade | undefined;
 }
+
+/** The deletion of the objects in manifests. */
+export interface ManifestQuestion extends Partial<ForecastQuestion> {
+  readonly manifests: DumpInput;
+}
+
+/** The objects to delete: by name, by label or by manifest. */
+export type Deletion = ForecastQuestion | ManifestQuestion;
 
 /** The form in which people get a report. */
 export interface TextForm {
@@ -30,7 +45,8 @@ export interface TextForm {
  * What a dump is made of.
  * @internal
  */
-interface Parts {
+export interface Parts {
+  readonly host: Host;
   readonly engine: Bindings;
   readonly handle: DumpHandle;
   readonly sources: readonly Source[];
@@ -66,24 +82,40 @@ export class Dump {
   }
 
   /** What the deletion of objects does, under one policy or all of them. */
-  forecast(question: ForecastQuestion & TextForm): Promise<string>;
-  forecast(question: ForecastQuestion): Promise<ForecastReport>;
-  async forecast(question: ForecastQuestion & Partial<TextForm>): Promise<ForecastReport | string> {
-    const targets = typeof question.delete === "string" ? [question.delete] : [...question.delete];
-    const handle = this.#with((dump) => dump.forecast(targets, question.namespace, question.cascade));
+  forecast(question: Deletion & TextForm): Promise<string>;
+  forecast(question: Deletion): Promise<ForecastReport>;
+  async forecast(question: Deletion & Partial<TextForm>): Promise<ForecastReport | string> {
+    const lang = question.lang ?? this.#parts.options.lang ?? "en";
+    return this.withForecast(question, (handle) => {
+      switch (question.format) {
+        case "text":
+          return handle.text(lang);
+        case "markdown":
+          return handle.markdown(lang);
+        case undefined:
+          return JSON.parse(handle.json()) as ForecastReport;
+      }
+    });
+  }
+
+  /**
+   * Runs a forecast and passes its handle to `read`.
+   * @internal
+   */
+  async withForecast<T>(question: Deletion, read: (handle: ForecastHandle) => T): Promise<T> {
+    const { namespace, cascade, selector, ignoreNotFound = false } = question;
+    if (question.delete === undefined && question.manifests === undefined) {
+      throw new OptionError("a forecast needs targets: set `delete` or `manifests`", "option");
+    }
+    const targets = typeof question.delete === "string" ? [question.delete] : [...(question.delete ?? [])];
+    const manifests = question.manifests === undefined ? [] : sourcesOf(question.manifests, "manifest");
+    const select = async (engine: Bindings) =>
+      this.#with((dump) => dump.select(targets, namespace, cascade, selector, handed(engine, manifests), ignoreNotFound));
+    const { host, engine } = this.#parts;
+    const handle = await (manifests.length === 0 ? select(engine) : withEngine(host, manifests.some(isYaml), select));
     try {
       await this.#run(handle, question);
-      const lang = question.lang ?? this.#parts.options.lang ?? "en";
-      return this.#with(() => {
-        switch (question.format) {
-          case "text":
-            return handle.text(lang);
-          case "markdown":
-            return handle.markdown(lang);
-          case undefined:
-            return JSON.parse(handle.json()) as ForecastReport;
-        }
-      });
+      return this.#with(() => read(handle));
     } finally {
       handle.free();
     }
@@ -122,9 +154,10 @@ export class Dump {
 
   /** A simulation that begins with these objects. */
   async simulate(options: SimulationOptions = {}): Promise<Simulation> {
-    this.#with((handle) => handle.objects());
+    const version = this.#with((handle) => handle.kubernetes());
     const { engine, sources, options: own } = this.#parts;
-    return simulationOf(engine, sources, { ...own, ...options });
+    const kubernetes = options.kubernetes ?? version;
+    return simulationOf(engine, sources, { ...own, ...options, kubernetes });
   }
 
   /** Gives the memory back. The dump cannot be used afterwards; simulations that began with it can. */

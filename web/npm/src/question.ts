@@ -1,12 +1,13 @@
 import type { Bindings } from "./host.js";
 import { OptionError } from "./errors.js";
+import type { Scenario } from "./types.js";
 
 /** The language of sentences. */
 export type Language = "en" | "zh";
 
 /** Which version of Kubernetes is simulated, and in which language sentences are. */
 export interface Version {
-  /** The minor version, such as `1.37`, the newest by default. */
+  /** The minor version, such as `1.37`. By default it is inferred from a dump, or else the newest. */
   readonly kubernetes?: string | undefined;
   /** Behaviours of other versions, by name or as `NAME=on`; `kubeloupe versions` lists them. */
   readonly switches?: Readonly<Record<string, boolean>> | readonly string[] | undefined;
@@ -40,6 +41,21 @@ export function asked(engine: Bindings, version: Version, { schedule, seed }: Or
   );
   try {
     question.schedule(schedule, seed === undefined ? undefined : wholeSeed(seed));
+  } catch (error) {
+    question.free();
+    throw error;
+  }
+  return question;
+}
+
+/**
+ * The same for a dump or a live cluster, with the controllers to simulate.
+ * @internal
+ */
+export function askedOfSnapshot(engine: Bindings, options: Version & Pick<Scenario, "controllers">) {
+  const question = asked(engine, options);
+  try {
+    question.controllers([...(options.controllers ?? ["*"])]);
   } catch (error) {
     question.free();
     throw error;

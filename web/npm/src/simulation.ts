@@ -29,7 +29,7 @@ import type {
 export interface SimulationOptions
   extends Version,
     Order,
-    Pick<Scenario, "controllers" | "flags" | "latency" | "finalizers" | "kinds"> {}
+    Pick<Scenario, "controllers" | "snapshot" | "flags" | "latency" | "finalizers" | "kinds"> {}
 
 /** How far a run goes. */
 export interface RunOptions extends LongCall {
@@ -274,11 +274,14 @@ function index(step: number): number {
  * @internal
  */
 export function simulationOf(engine: Bindings, dumps: readonly Source[], options: SimulationOptions): Simulation {
-  const { controllers, flags, latency, finalizers, kinds } = options;
+  const { controllers = ["*"], flags, latency, finalizers, kinds } = options;
+  // A snapshot keeps no pod templates. Callers that name their controllers may need them, to start a rollout.
+  const snapshot = options.snapshot ?? controllers.includes("*");
   // Names may be the same: the scenario calls them by numbers.
   const files = dumps.map((source, number) => ({ ...source, name: `${number}` }));
   const scenario = {
     kubeloupe: "v1",
+    snapshot,
     controllers,
     flags,
     latency,

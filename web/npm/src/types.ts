@@ -637,7 +637,7 @@ export type Fate = "deleted" | "orphaned" | "kept" | "stuck" | "uncollectable" |
 export type Cascade = "background" | "foreground" | "orphan" | "default";
 
 /** A controller that can be simulated. */
-export type Controller = "garbagecollector" | "namespace" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset" | "kubelet";
+export type Controller = "*" | "garbagecollector" | "namespace" | "kubelet" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset" | "job" | "replicationcontroller" | "podgc" | "pvc-protection" | "persistentvolume-binder" | "pv-protection" | "ephemeral-volume" | "endpoint" | "endpointslice" | "serviceaccount" | "serviceaccount-token" | "root-ca-cert-publisher" | "crd-registration" | "apiservice-availability";
 
 /** A scenario: a cluster, what is done to it and when, and what is expected. */
 export interface Scenario {
@@ -649,6 +649,7 @@ export interface Scenario {
   readonly seed?: number | undefined;
   readonly schedule?: "fair" | "random" | undefined;
   readonly controllers?: readonly Controller[] | undefined;
+  readonly snapshot?: boolean | undefined;
   readonly flags?: Readonly<Record<string, string | number | boolean>> | undefined;
   readonly latency?: Latency | undefined;
   readonly finalizers?: Readonly<Record<string, FinalizerController>> | undefined;
@@ -801,6 +802,70 @@ export interface Preconditions {
   readonly uid?: string;
   /** resourceVersion. */
   readonly resourceVersion?: string;
+}
+
+/** A forecast with its summary and its second stage. */
+export interface ImpactForecast extends Forecast {
+  /** The headline. */
+  readonly summary: ForecastSummary;
+  /** The objects whose fate is different once operators remove their finalizers. */
+  readonly ifFinalized: readonly ObjectForecast[];
+  /** Dangers of the deletion, a sentence each. */
+  readonly warnings: readonly string[];
+  /** What the forecast assumes, a sentence each. */
+  readonly assumptions: readonly string[];
+}
+
+/** The headline of a forecast. */
+export interface ForecastSummary extends ForecastTotals {
+  /** What follows once operators remove their finalizers. */
+  readonly ifFinalized: ForecastTotals;
+  /** Claims whose data may be lost later, or whose volume the dump does not show. */
+  readonly claimsAtRisk: readonly string[];
+}
+
+/** What one stage of a forecast causes. Anything that also happens without the deletion is not counted. */
+export interface ForecastTotals {
+  /** PersistentVolumes whose data is destroyed. */
+  readonly volumesDestroyed: readonly string[];
+  /** PersistentVolumes that lose their claim and keep their data. */
+  readonly volumesReleased: readonly string[];
+  /** The number of deleted objects. */
+  readonly deleted: number;
+  /** The number of objects that controllers create. */
+  readonly created: number;
+  /** The number of objects that lose an owner. */
+  readonly orphaned: number;
+  /** The number of objects that stay terminating. */
+  readonly stuck: number;
+}
+
+/** How the input of a report was obtained. */
+export interface Provenance {
+  /** Present when no version was given and the input indicates one. */
+  readonly inferredVersion?: InferredVersion;
+  /** Present when a live cluster was read. */
+  readonly access?: Access;
+}
+
+/** A Kubernetes version that was inferred from objects, which may be older than their control plane. */
+export interface InferredVersion {
+  /** The version that the objects indicate, such as `1.31`. The nearest supported version is simulated. */
+  readonly kubernetes: string;
+  /** The evidence: `kubeletVersion` or `pod-template-hash`. */
+  readonly from: string;
+}
+
+/** The resources of a live cluster that were not read, or were read only in one namespace. */
+export interface Access {
+  /** Resources that the user may not list. */
+  readonly forbidden: readonly string[];
+  /** Resources that were skipped on request. */
+  readonly skipped: readonly string[];
+  /** Resources that were read only in `namespace`. */
+  readonly namespaceOnly: readonly string[];
+  /** The namespace that is read where listing all namespaces is forbidden. */
+  readonly namespace: string | null;
 }
 
 /** An Event that a controller recorded. */
@@ -1116,7 +1181,7 @@ export interface TraceEffect {
 }
 
 /** Answers to one question, for programs: one forecast for each policy asked for. */
-export interface ForecastReport {
+export interface ForecastReport extends Provenance {
   /** Version of the format. */
   readonly kubeloupe: string;
   /** Minor version whose behaviour is simulated, such as `1.37`. */
@@ -1126,7 +1191,7 @@ export interface ForecastReport {
   /** What is deleted, in order. */
   readonly delete: readonly string[];
   /** One for each policy. */
-  readonly forecasts: readonly Forecast[];
+  readonly forecasts: readonly ImpactForecast[];
   /** What was assumed, made up or left out. */
   readonly notes?: readonly string[];
   /** What was in the dump and is not among the objects. */
@@ -1176,7 +1241,7 @@ export interface ObjectForecast {
 }
 
 /** What is told about templates. Keys never change their meaning; new ones may come. */
-export interface HashReport {
+export interface HashReport extends Provenance {
   /**  */
   readonly kubeloupe: string;
   /**  */
@@ -1199,6 +1264,8 @@ export interface TemplateHashes {
   readonly error?: string;
   /**  */
   readonly hashes: readonly TemplateHash[];
+  /** The ReplicaSet in the input that has this Deployment's template. */
+  readonly currentReplicaSet?: string;
   /**  */
   readonly label?: HashLabel;
   /**  */
@@ -1298,7 +1365,7 @@ export interface TemplateDifference {
 }
 
 /** A diagnosis for programs. Keys never change their meaning; new ones may come. */
-export interface Diagnosis {
+export interface Diagnosis extends Provenance {
   /** Version of the format. */
   readonly kubeloupe: string;
   /** Minor version whose behaviour is simulated, such as `1.37`. */

@@ -1,5 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { Dump as LocalDump, ForecastQuestion, TextForm } from "./dump.js";
+import type { Dump as LocalDump, Deletion, TextForm } from "./dump.js";
 import type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
 import { disposable } from "./disposable.js";
 import { made } from "./errors.js";
@@ -11,7 +11,7 @@ import type { LongCall } from "./slices.js";
 import type * as types from "./types.js";
 
 export type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
-export type { ForecastQuestion, TextForm } from "./dump.js";
+export type { Deletion, ForecastQuestion, ManifestQuestion, TextForm } from "./dump.js";
 export {
   type ErrorCode,
   InputError,
@@ -77,9 +77,9 @@ export async function load(input: DumpInput, options: LoadOptions = {}): Promise
 }
 
 /** Asks once what the deletion of objects does. */
-export function forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions & TextForm): Promise<string>;
-export function forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions): Promise<types.ForecastReport>;
-export function forecast(input: DumpInput | Dump, question: ForecastQuestion & LoadOptions): Promise<types.ForecastReport | string> {
+export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
+export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<types.ForecastReport>;
+export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<types.ForecastReport | string> {
   return call(undefined, "forecast", [input, question]);
 }
 
@@ -148,9 +148,9 @@ export class Dump extends Remote implements Asynchronous<LocalDump> {
   leftOut(): Promise<readonly types.LeftOut[]> {
     return this.call("leftOut");
   }
-  forecast(question: ForecastQuestion & TextForm): Promise<string>;
-  forecast(question: ForecastQuestion): Promise<types.ForecastReport>;
-  forecast(question: ForecastQuestion): Promise<types.ForecastReport | string> {
+  forecast(question: Deletion & TextForm): Promise<string>;
+  forecast(question: Deletion): Promise<types.ForecastReport>;
+  forecast(question: Deletion): Promise<types.ForecastReport | string> {
     return this.call("forecast", question);
   }
   diagnose(question: LongCall & TextForm): Promise<string>;
@@ -253,7 +253,7 @@ export class Simulation extends Remote implements Asynchronous<LocalSimulation> 
 
 /** A class whose members have become methods that return promises; the compiler sees that none is missing. */
 type Asynchronous<T> = {
-  [Name in Exclude<keyof T, "free" | "diagnosed" | typeof Symbol.dispose>]: (...args: never[]) => Promise<unknown>;
+  [Name in Exclude<keyof T, "free" | "diagnosed" | "withForecast" | typeof Symbol.dispose>]: (...args: never[]) => Promise<unknown>;
 };
 
 async function handed(method: string, args: readonly unknown[]): Promise<Handed> {

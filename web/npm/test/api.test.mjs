@@ -249,7 +249,7 @@ test("the views are plain data that stay as they are", async () => {
   const web = before.graph.find(({ ref }) => ref === "Deployment shop/web");
   assert.ok(web.dependents.includes("ReplicaSet shop/web-58c44d967"));
   assert.equal(before.object.metadata.deletionTimestamp !== undefined, true);
-  assert.deepEqual(before.queues.map(({ queue }) => queue), ["graphChanges", "attemptToDelete", "attemptToOrphan", "namespace"]);
+  assert.deepEqual(before.queues.map(({ queue }) => queue), ["graphChanges", "attemptToDelete", "attemptToOrphan", "namespace", "replicaset", "deployment"]);
   const pending = before.informers.flatMap((informer) => informer.pending);
   assert.deepEqual(pending.map(({ ref, change }) => [ref, change]), [["Deployment shop/web", "modified"]]);
   await simulation.run();

@@ -22,7 +22,8 @@ for (const line of expected) {
 for (const [key, digests] of forecasts) {
   test(`the forecast of ${key} is the same in WebAssembly`, async () => {
     const [file, target] = key.split(" ");
-    const { code, stdout, stderr } = await kubeloupe(["forecast", fixture(file), "--delete", target, "--json"]);
+    const config = ["--kubernetes", "1.37", "--controllers", "garbagecollector,namespace,kubelet"];
+    const { code, stdout, stderr } = await kubeloupe(["forecast", fixture(file), "--delete", target, "--json", ...config]);
     assert.equal(code, 0, stderr);
     const computed = JSON.parse(stdout).forecasts.map(({ cascade, digest }) => [cascade, digest]);
     assert.deepEqual(Object.fromEntries(computed), digests);

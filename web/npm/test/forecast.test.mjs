@@ -46,7 +46,9 @@ test("without a policy all four are answered", async () => {
 test("the forecast is what happened on a real cluster", async () => {
   const outcomes = JSON.parse(await readFile(fixture("dumps/shop-cluster/outcomes.json"), "utf8"));
   const anyway = new Set(outcomes.none.map(({ ref }) => ref));
-  const objects = await load({ name: "everything.json", data: await readFile(dump) });
+  // The recording ran only these controllers.
+  const controllers = ["garbagecollector", "namespace", "kubelet"];
+  const objects = await load({ name: "everything.json", data: await readFile(dump) }, { controllers });
   for (const [key, entries] of Object.entries(outcomes)) {
     const [, target, namespace, cascade] = /^(\S+\/\S+)(?: -n (\S+))? (background|foreground|orphan)$/.exec(key) ?? [];
     if (target === undefined) {
@@ -75,7 +77,7 @@ test("every object has its reasons, and says what is taken for granted", async (
 test("a dump is read from the standard input, from gzip, from YAML and from a folder", async () => {
   const args = ["--delete", "rs/web-58c44d967", "--cascade", "background"];
   const expected = fates((await forecast([yaml, ...args])).forecasts[0]);
-  assert.equal(Object.keys(expected).length, 4);
+  assert.deepEqual(Object.values(expected).sort(), [...Array(4).fill("created"), ...Array(4).fill("deleted")]);
 
   const text = await readFile(yaml);
   const piped = await forecast(["-", ...args], { input: text });
@@ -175,7 +177,7 @@ test("a kind is named as kubectl takes it", async () => {
 });
 
 const refused = [
-  ["deploy/wep", /holds no deploy\/wep; did you mean deployments\.apps\/shop\/web\?/],
+  ["deploy/wep", /deploy\/wep was not found; did you mean deployments\.apps\/shop\/web\?/],
   ["deploy/data/web", /deployments\.apps\/shop\/web/],
   ["deploymnt/web", /no kind is called `deploymnt`; did you mean .*deployment/i],
   ["node/shop/node-1", /Node has no namespace/],
@@ -208,16 +210,15 @@ test("what the API server refuses is said", async () => {
   const report = await forecast([dump, "--delete", "ns/default", "--cascade", "background"]);
   assert.deepEqual(report.forecasts[0].refused, ["Namespace default"]);
   const { stdout } = await kubeloupe(["forecast", dump, "--delete", "ns/default"]);
-  assert.match(stdout, /^The API server refuses to delete Namespace default\.$/m);
+  assert.match(stdout, /^  The API server refuses to delete Namespace default\.$/m);
 });
 
-test("people get a table with the reasons", async () => {
+test("the text has the answer first, then the policies and an owner tree", async () => {
   const { code, stdout } = await kubeloupe(["forecast", dump, "--delete", "deploy/web"]);
   assert.equal(code, 0);
-  assert.match(stdout, /^Deletion of Deployment shop\/web in Kubernetes 1\.37\n/);
-  assert.match(stdout, /^object +background +foreground +orphan +default$/m);
-  assert.match(stdout, /^ReplicaSet shop\/web-58c44d967 +✕ \S+ +✕ \S+ +◆ \S+ +✕ \S+$/m);
-  assert.match(stdout, /all owners absent: Deployment shop\/web \(GC-41\)/);
+  assert.match(stdout, /^Deleting Deployment shop\/web \(Kubernetes 1\.37.*\n  Volumes destroyed: 0\n  Objects deleted: 6\n/);
+  assert.match(stdout, /^--cascade +background +foreground +orphan +default\nObjects deleted +6 +6 +1 +6$/m);
+  assert.match(stdout, /^ {4}✕ ReplicaSet shop\/web-58c44d967: deleted\n {6}✕ Pod \S+ ×3: deleted after 30s$/m);
   assert.doesNotMatch(stdout, /\u001b/, "colours are for terminals");
   const chinese = await kubeloupe(["forecast", dump, "--delete", "deploy/web", "--lang", "zh"]);
   assert.match(chinese.stdout, /删除 Deployment shop\/web/);

@@ -162,7 +162,7 @@ test("hash names a StatefulSet's revision", async () => {
 test("hash prints Markdown, in both languages, with who made a label and what differs", async () => {
   const one = await kubeloupe(["hash", file("nginx.yaml"), file("made.json"), "--markdown"]);
   assert.equal(one.code, 0, one.stderr);
-  assert.match(one.stdout, /^# Template hashes\n\n\| object \| Kubernetes \| hash \| ReplicaSet \|\n\| --- \| --- \| --- \| --- \|\n\| Deployment shop\/nginx \| 1\.37 \| 69b9cdbbdd \| nginx-69b9cdbbdd \|\n/);
+  assert.match(one.stdout, /^# Template hashes\n\n\| object \| Kubernetes \| hash \| ReplicaSet \|\n\| --- \| --- \| --- \| --- \|\n\| Deployment shop\/nginx \| 1\.22 \| 6799fc88d8 \| nginx-6799fc88d8 \|\n/);
   assert.match(one.stdout, /- ReplicaSet shop\/nginx-6799fc88d8: The label 6799fc88d8 is made by Kubernetes 1\.22, .*Kubernetes 1\.19\./);
   const two = await kubeloupe(["hash", file("made.json"), file("changed.json"), "--explain", "--markdown", "--lang", "zh"]);
   assert.equal(two.code, 1);

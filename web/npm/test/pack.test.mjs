@@ -24,6 +24,7 @@ test("what is published is what is needed", () => {
       "dist/define.js",
       "dist/index.js",
       "dist/inline.js",
+      "dist/kubectl-loupe.js",
       "dist/player.js",
       "dist/wasm/engine_bg.wasm",
       "dist/wasm/player_bg.wasm",

@@ -18,7 +18,7 @@ before(async () => {
   // The programs that the README calls: this package, a cluster that was recorded, and an installation that was done.
   const programs = {
     kubeloupe: `exec "${process.execPath}" "${program}" "$@"`,
-    kubectl: `exec cat "${fixture("dumps/shop-cluster/apps.json")}"`,
+    kubectl: `exec gzip -dc "${fixture("dumps/full-cluster/everything.json.gz")}"`,
     npm: "exit 0",
   };
   for (const [name, body] of Object.entries(programs)) {

@@ -86,7 +86,7 @@ test("the colours of the marks are the program's own, and stay", async () => {
   const dump = fixture("dumps/shop-cluster/everything.json");
   const { code, stdout, stderr } = await kubeloupe(["forecast", dump, "--delete", "deploy/web"], { env });
   assert.equal(code, 0, stderr);
-  assert.ok(stdout.includes("\u001b[31m✕\u001b[39m deleted"));
+  assert.ok(stdout.includes("\u001b[31m✕\u001b[39m Deployment shop/web: deleted"));
 });
 
 test("the help explains every mark of the table", async () => {

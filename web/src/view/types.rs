@@ -28,6 +28,14 @@ const SERIALIZED: &[(&str, &[(&str, &str)])] = &[
         "result/call.rs",
         &[("CallResult", "CallResult"), ("Preconditions", "Preconditions")],
     ),
+    ("forecast/impact_report.rs", &[("ImpactReport", "ImpactForecast")]),
+    (
+        "forecast/summary.rs",
+        &[("Summary", "ForecastSummary"), ("Totals", "ForecastTotals")],
+    ),
+    ("provenance.rs", &[("Provenance", "Provenance")]),
+    ("versions/inference.rs", &[("InferredVersion", "InferredVersion")]),
+    ("live/access.rs", &[("Access", "Access")]),
     ("result/event.rs", &[("EventResult", "EventResult")]),
     (
         "result/expectation.rs",
@@ -103,6 +111,15 @@ const SERIALIZED: &[(&str, &[(&str, &str)])] = &[
     ),
 ];
 
+/// Interfaces whose JSON also has the fields of another interface.
+const EXTENDS: &[(&str, &str)] = &[
+    ("ForecastReport", "Provenance"),
+    ("ImpactForecast", "Forecast"),
+    ("ForecastSummary", "ForecastTotals"),
+    ("Diagnosis", "Provenance"),
+    ("HashReport", "Provenance"),
+];
+
 /// Members whose words are told by a type of their own.
 const WORDS: &[(&str, &str, &str)] = &[
     ("CallResult", "by", "Actor"),
@@ -110,6 +127,7 @@ const WORDS: &[(&str, &str, &str)] = &[
     ("RefusalResult", "reason", "Reason"),
     ("ObjectResult", "fate", "Fate"),
     ("ObjectForecast", "fate", "Fate"),
+    ("ForecastReport", "forecasts", "readonly ImpactForecast[]"),
     ("Forecast", "cascade", "Cascade"),
     ("TraceEffect", "by", "Actor"),
     ("EventResult", "type", "\"Normal\" | \"Warning\""),
@@ -535,7 +553,7 @@ fn words(file: &str, function: &str) -> Vec<String> {
 /// own; whatever is not known stops the test.
 fn serialized(text: &mut String, file: &str, name: &str, shown: &str) {
     let source = source(file);
-    let heads = ["pub", "pub(super)"].map(|visibility| format!("{visibility} struct {name} {{\n"));
+    let heads = ["pub ", "pub(super) ", ""].map(|visibility| format!("{visibility}struct {name} {{\n"));
     let (before, body) = heads
         .iter()
         .find_map(|head| source.split_once(head))
@@ -546,14 +564,20 @@ fn serialized(text: &mut String, file: &str, name: &str, shown: &str) {
         .lines()
         .filter_map(|line| line.strip_prefix("/// "))
         .collect();
-    let _ = writeln!(text, "\n/** {} */\nexport interface {shown} {{", doc.join(" "));
+    let base = EXTENDS.iter().find(|(name, _)| *name == shown);
+    let extends = base.map_or_else(String::new, |(_, base)| format!(" extends {base}"));
+    let _ = writeln!(
+        text,
+        "\n/** {} */\nexport interface {shown}{extends} {{",
+        doc.join(" ")
+    );
     let camel = above.contains("rename_all = \"camelCase\"");
     let (mut doc, mut renamed, mut optional, mut skipped) = (Vec::new(), None, false, false);
     for line in joined_attributes(body) {
         let line = line.trim();
         if let Some(comment) = line.strip_prefix("/// ") {
             doc.push(comment.to_owned());
-        } else if line == "#[serde(skip)]" {
+        } else if line == "#[serde(skip)]" || (line == "#[serde(flatten)]" && base.is_some()) {
             skipped = true;
         } else if let Some(attribute) = line.strip_prefix("#[serde(") {
             renamed = attribute
@@ -615,7 +639,8 @@ fn joined_attributes(body: &str) -> Vec<String> {
 fn member(line: &str) -> Option<(&str, &str)> {
     let line = line
         .strip_prefix("pub ")
-        .or_else(|| line.strip_prefix("pub(super) "))?;
+        .or_else(|| line.strip_prefix("pub(super) "))
+        .unwrap_or(line);
     line.split_once(": ")
 }
 

@@ -65,10 +65,10 @@ pub(super) static WORDS: Words = Words {
     notes_assumed: "Assumed or made up",
 
     cluster_title: "Read the cluster behind this page",
-    cluster_lead: "When kubectl proxy serves this page, the cluster's API is at the same address. It is read with GET requests and nothing else; of each object only its metadata is asked for.",
+    cluster_lead: "When kubectl proxy serves this page, the cluster's API is at the same address. It is read with GET requests only. For Secrets and ConfigMaps, only metadata is requested.",
     cluster_here: "kubectl proxy seems to serve this page.",
-    cluster_facts: "Read pods, nodes, namespaces and leases whole",
-    cluster_facts_about: "The controllers look at a few fields beside their metadata: where a pod runs, how long it may take to stop, what holds a namespace. Kubernetes hands these out only with the whole object; the rest is dropped at once. Without this, pods are taken to run and to stop within 30 s.",
+    cluster_metadata_only: "Read metadata only",
+    cluster_metadata_only_about: "Transfers less, but forecasts cannot show destroyed volumes or re-created pods. By default, workloads, volumes and other kinds that controllers inspect are read whole, and only the fields they need are kept.",
     collector: "Metrics",
     collector_title: "The collector: metrics and graph",
     collector_queue: "Queue",

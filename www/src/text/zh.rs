@@ -65,10 +65,10 @@ pub(super) static WORDS: Words = Words {
     notes_assumed: "假定或编造的",
 
     cluster_title: "读取此页面背后的集群",
-    cluster_lead: "由 kubectl proxy 提供此页面时，集群的 API 就在同一地址上。只发送 GET 请求；每个对象只索取元数据。",
+    cluster_lead: "由 kubectl proxy 提供此页面时，集群的 API 就在同一地址上。只发送 GET 请求；对 Secret 和 ConfigMap 只请求元数据。",
     cluster_here: "此页面似乎由 kubectl proxy 提供。",
-    cluster_facts: "完整读取 Pod、Node、Namespace 和 Lease",
-    cluster_facts_about: "除元数据外，控制器还会查看几个字段：Pod 运行在哪里、停止需要多久、什么阻止命名空间删除。Kubernetes 只随完整对象提供这些字段；其余内容会立即丢弃。不勾选时，假定 Pod 正在运行，并在 30 秒内停止。",
+    cluster_metadata_only: "只读取元数据",
+    cluster_metadata_only_about: "传输量更少，但预测无法显示被销毁的卷或重新创建的 Pod。默认会完整读取工作负载、卷以及控制器查看的其他类型，并且只保留控制器需要的字段。",
     collector: "指标",
     collector_title: "垃圾收集器：指标与图",
     collector_queue: "队列",

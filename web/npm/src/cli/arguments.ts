@@ -23,7 +23,10 @@ export type Argument =
 
 /** What a command was given. */
 export class Arguments {
-  constructor(readonly list: readonly Argument[]) {}
+  constructor(
+    readonly command: string,
+    readonly list: readonly Argument[],
+  ) {}
 
   /** Whether a switch is there. */
   has(name: string): boolean {
@@ -42,6 +45,11 @@ export class Arguments {
     );
   }
 
+  /** All comma-separated items of an option. */
+  items(name: string): string[] {
+    return this.values(name).flatMap((value) => value.split(",").map((item) => item.trim()));
+  }
+
   /** What is no option. */
   positionals(): string[] {
     return this.list.flatMap((argument) => (argument.kind === "positional" ? [argument.value] : []));
@@ -49,7 +57,7 @@ export class Arguments {
 }
 
 /** Reads the arguments of a command; anything that the command does not know is refused, since a flag that is ignored misleads. */
-export function parse(command: string, options: Options, args: readonly string[]): Arguments {
+export function parse(program: string, command: string, options: Options, args: readonly string[]): Arguments {
   const { tokens } = parseArgs({
     args: [...args],
     options: Object.fromEntries(
@@ -65,21 +73,24 @@ export function parse(command: string, options: Options, args: readonly string[]
   const list: Argument[] = [];
   for (const token of tokens) {
     if (token.kind === "option") {
-      check(command, options, token);
-      list.push({ kind: "option", name: token.name, value: token.value });
+      // As in kubectl, -o=json means -o json.
+      const value = token.inlineValue && !token.rawName.startsWith("--") ? token.value.replace(/^=/, "") : token.value;
+      check(program, command, options, { ...token, value });
+      list.push({ kind: "option", name: token.name, value });
     } else if (token.kind === "positional") {
       list.push({ kind: "positional", value: token.value });
     }
   }
-  return new Arguments(list);
+  return new Arguments(command, list);
 }
 
 function check(
+  program: string,
   command: string,
   options: Options,
   given: { readonly name: string; readonly rawName: string; readonly value?: string | undefined },
 ): void {
-  const remedy = `\`kubeloupe ${command} --help\` lists the options.`;
+  const remedy = `\`${program} ${command} --help\` lists the options.`;
   const option = Object.hasOwn(options, given.name) ? options[given.name] : undefined;
   if (option === undefined) {
     const near = nearest(given.name, Object.keys(options));

@@ -16,7 +16,7 @@ export interface Command {
 }
 
 /** The lines of `kubeloupe NAME --help`. */
-export function help(command: Command): string[] {
+export function help(program: string, command: Command): string[] {
   const rows = Object.entries(command.options).map(([name, option]) => {
     const short = option.short === undefined ? "    " : `-${option.short}, `;
     const choices = option.choices?.join("|") ?? option.value;
@@ -24,7 +24,7 @@ export function help(command: Command): string[] {
   });
   const width = Math.max(...rows.map(([left]) => left.length)) + 2;
   const lines = rows.map(([left, right]) => left.padEnd(width) + right);
-  return `kubeloupe ${command.name} ${command.synopsis}
+  return `${program} ${command.name} ${command.synopsis}
 
 ${command.summary}
 

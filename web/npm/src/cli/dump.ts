@@ -1,27 +1,45 @@
 import { read } from "../api.js";
-import type { Dump } from "../dump.js";
 import { host } from "../engines.js";
-import type { PassedOver, Source } from "../input.js";
 import type { Language } from "../question.js";
 import { advised } from "./advice.js";
 import type { Arguments } from "./arguments.js";
+import { Failure } from "./failure.js";
 import { followed } from "./progress.js";
-import type { Terminal } from "./terminal.js";
-import { versionWords } from "./version.js";
+import { loadOptions, type SnapshotSource } from "./snapshot.js";
+import { DUMP_EXTENSIONS, readSources } from "./sources.js";
 
-/** The dump that a command is about. */
-export async function readDump(
-  terminal: Terminal,
-  sources: readonly Source[],
-  passedOver: readonly PassedOver[],
-  given: Arguments,
-): Promise<Dump> {
-  const { kubernetes, switches, gates } = versionWords(given);
-  const options = { kubernetes, switches, featureGates: gates, lang: language(given) };
-  return followed(terminal, (call) => read(host, sources, passedOver, { ...options, ...call })).catch((error: unknown) => {
-    throw advised(error, "forecast", sources);
-  });
-}
+export const DUMP_COMMAND =
+  "kubectl get all,cm,secret,sa,ep,endpointslice,controllerrevision,pvc,pv,sc,ns,node,lease,crd,apiservice -A -o json";
+
+/** Dumps that are named on the command line. */
+export const DUMP_FILES: SnapshotSource = {
+  takesFiles: true,
+  details: `DUMP is kubectl's JSON or YAML output, a folder or tar archive of such files, or - for standard input; gzip is
+supported. Skipped files are reported. This command covers the built-in controllers; add your custom resources:
+
+  ${DUMP_COMMAND}
+
+Without -n, all namespaces are included. Without --kubernetes, the version is inferred from the dump.
+To read a cluster without a dump, use kubectl loupe.`,
+  options: {},
+  async open(paths, given, terminal) {
+    if (paths.length === 0) {
+      throw new Failure(
+        `${given.command} needs a dump.`,
+        `Use \`kubectl loupe ${given.command}\`, or create one: ${DUMP_COMMAND} > dump.json`,
+      );
+    }
+    const { sources, passedOver } = await readSources(paths, DUMP_EXTENSIONS);
+    try {
+      const dump = await followed(terminal, (call) =>
+        read(host, sources, passedOver, { ...loadOptions(given), ...call }),
+      );
+      return { dump, namespace: given.value("namespace") };
+    } catch (error) {
+      throw advised(error, "forecast", sources);
+    }
+  },
+};
 
 /** The language that was asked for: the option allows no other words. */
 export function language(given: Arguments): Language {

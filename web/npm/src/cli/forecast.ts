@@ -1,109 +1,100 @@
-import { existsSync } from "node:fs";
+import { TargetError } from "../errors.js";
 import type { Cascade } from "../types.js";
-import type { Argument } from "./arguments.js";
 import type { Command } from "./command.js";
-import { readDump } from "./dump.js";
+import { language } from "./dump.js";
 import { Failure } from "./failure.js";
+import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
-import { DUMP_EXTENSIONS, readSources } from "./sources.js";
-import { VERSION_OPTIONS } from "./version.js";
+import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
+import { readManifests, splitTargets } from "./targets.js";
 
-/** `kubeloupe forecast` */
-export const forecast: Command = {
+/** The `forecast` command. */
+export const forecast = (source: SnapshotSource): Command => ({
   name: "forecast",
-  synopsis:
-    "DUMP… --delete KIND[.GROUP]/[NS/]NAME… [--cascade background|foreground|orphan|default] [--kubernetes 1.NN] [--json | --markdown]",
-  summary: "Tells what a deletion would do to the objects of a dump, and why.",
-  details: `DUMP is what \`kubectl get … -o json\` or \`-o yaml\` prints, a folder or a tar archive of such files (a must-gather,
-\`kubectl cluster-info dump --output-directory\`), or - for the standard input; all of them also compressed with gzip.
-What was not read is told, with the reason.
-KIND is what kubectl accepts: deploy, deployments, deployment.apps, Deployment. Without a namespace, the object is looked
-for in all of them. Several objects are deleted in the order given.
-Without --cascade all policies are shown side by side; default is a DELETE without a policy, which the API server decides
-by kind.
+  synopsis: `${source.takesFiles ? "DUMP… " : ""}(KIND/NAME… | KIND NAME… | KIND -l SELECTOR | -f FILE) [-n NS] [options]`,
+  summary: "Predicts what a deletion would destroy, re-create or leave stuck. Nothing is deleted.",
+  details: `Name the targets as for kubectl delete. They are deleted in the order given.
 
-The table marks what becomes of an object:
-  ✕ deleted         it is gone
-  ◆ orphaned        it lives on and has lost an owner
-  ■ stuck           it is being deleted and will never go by itself
-  ◐ deleting        it is still being deleted at the end
-  ● kept            it lives on, since an owner of it lives
-  ▲ uncollectable   it lives on, although no owner of it can be reached
-  ~ changed         it was changed in another way
-  + created         it was made on the way
-  · untouched       nothing happens to it under this policy`,
+  deploy/web svc/web -n shop
+  deploy web api -n shop
+  deployment.apps/shop/web
+  all,pvc -l 'app=web,tier in (cache,db)'
+  -f manifest.yaml
+
+Without --cascade, all policies are compared. kubectl delete uses background; default is a DELETE request without a
+policy, for which the API server chooses one by kind.
+
+Each object has one fate:
+  ✕ deleted        it is removed
+  + created        a controller creates it
+  ◆ orphaned       it remains and loses an owner
+  ~ changed        it is modified, for example adopted or released
+  ■ stuck          it stays in Terminating
+  ◐ deleting       its deletion is still in progress when the simulation ends
+  ● kept           it remains because another owner exists
+  ▲ uncollectable  it remains although none of its owners can be resolved
+  · untouched      it is not affected, and not listed
+
+${source.details}
+
+Exit code 1 means that a --fail-on condition holds under one of the simulated policies:
+  data-loss  a volume is destroyed, or a claim's data is at risk
+  stuck      an object stays in Terminating, or waits for an operator's finalizer`,
   options: {
-    delete: { value: "KIND/NAME", help: "an object to delete; more may follow, and it may be repeated" },
-    namespace: { value: "NS", short: "n", help: "the namespace of the objects that are named without one" },
-    cascade: {
-      value: "NAME",
-      choices: ["background", "foreground", "orphan", "default"],
-      help: "one policy instead of all",
-    },
-    ...VERSION_OPTIONS,
-    json: { help: "print JSON" },
-    markdown: { help: "print Markdown, for a ticket" },
-    lang: { value: "NAME", choices: ["en", "zh"], help: "the language of sentences (en)" },
+    delete: { value: "KIND/NAME", help: "marks the start of targets; may be repeated" },
+    selector: { value: "SELECTOR", short: "l", help: "select by label: =, ==, !=, in, notin, <, >, KEY, !KEY" },
+    filename: { value: "FILE", short: "f", help: "a manifest, a folder of manifests, or -; may be repeated" },
+    "ignore-not-found": { help: "skip targets that do not exist" },
+    namespace: { value: "NS", short: "n", help: "the namespace of targets that name none" },
+    "all-namespaces": { short: "A", help: "look for targets in all namespaces" },
+    cascade: { value: "NAME", choices: ["background", "foreground", "orphan", "default"], help: "simulate one policy" },
+    "fail-on": { value: "data-loss,stuck", help: "the conditions that set exit code 1" },
+    ...SIMULATION_OPTIONS,
+    ...OUTPUT_OPTIONS,
+    ...source.options,
   },
   async run(given, terminal) {
-    const { dumps, targets } = split(given.list);
-    if (targets.length === 0) {
-      throw new Failure("forecast needs to know what to delete.", "Add --delete KIND/NAMESPACE/NAME.");
-    }
-    if (dumps.length === 0) {
+    const { dumps, targets } = splitTargets(given, source.takesFiles);
+    const files = given.values("filename");
+    if (targets.length === 0 && files.length === 0) {
       throw new Failure(
-        "forecast needs a dump.",
-        "kubectl get all,cm,secret,pvc -A -o json | kubeloupe forecast - --delete KIND/NAMESPACE/NAME",
+        "forecast needs to know what to delete.",
+        "Add KIND/NAME, KIND -l SELECTOR or -f FILE. Put --delete before a target that is also a path.",
       );
     }
-    const { sources, passedOver } = await readSources(dumps, DUMP_EXTENSIONS);
-    const asJson = given.has("json");
-    const asMarkdown = given.has("markdown");
-    if (asJson && asMarkdown) {
-      throw new Failure("--json and --markdown are two forms of one result.", "Give one of them.");
+    if (dumps.includes("-") && files.includes("-")) {
+      throw new Failure("the dump and the manifest cannot both be standard input.", "Save one of them to a file.");
     }
-    const dump = await readDump(terminal, sources, passedOver, given);
-    const remarks = dump.remarks;
-    const text = await followed(terminal, async (call) => {
-      const question = {
-        delete: targets,
-        namespace: given.value("namespace"),
-        // The option allows no other words.
-        cascade: given.value("cascade") as Cascade | undefined,
-        ...call,
-      };
-      return asJson
-        ? JSON.stringify(await dump.forecast(question))
-        : dump.forecast({ ...question, format: asMarkdown ? "markdown" : "text" });
-    });
-    if (remarks.length > 0) {
-      terminal.remark(remarks);
+    const conditions = given.items("fail-on");
+    const unknown = conditions.find((name) => name !== "data-loss" && name !== "stuck");
+    if (unknown !== undefined) {
+      throw new Failure(`--fail-on cannot be "${unknown}".`, "Use data-loss, stuck, or data-loss,stuck.");
     }
-    if (asJson) {
-      terminal.json(text);
-    } else {
-      terminal.print(text.split("\n"));
-    }
-    return 0;
-  },
-};
-
-/** Tells dumps from what is to be deleted: `--delete` may be followed by several objects, and those are no files. */
-function split(list: readonly Argument[]): { dumps: string[]; targets: string[] } {
-  const dumps: string[] = [];
-  const targets: string[] = [];
-  let afterDelete = false;
-  for (const argument of list) {
-    if (argument.kind === "option") {
-      afterDelete = argument.name === "delete";
-      if (afterDelete && argument.value !== undefined) {
-        targets.push(argument.value);
+    const format = outputFormat(given);
+    const manifests = files.length === 0 ? undefined : await readManifests(files);
+    const { dump, namespace } = await source.open(dumps, given, terminal);
+    const question = {
+      delete: targets,
+      selector: given.value("selector"),
+      manifests,
+      ignoreNotFound: given.has("ignore-not-found"),
+      namespace: given.has("all-namespaces") ? undefined : namespace,
+      cascade: given.value("cascade") as Cascade | undefined,
+    };
+    const { report, met } = await followed(terminal, (call) =>
+      dump.withForecast({ ...question, ...call }, (handle) => ({
+        report: handle[format](language(given)),
+        met: conditions.filter((name) => (name === "stuck" ? handle.leavesStuck() : handle.losesData())),
+      })),
+    ).catch((error: unknown) => {
+      // The target may be missing because its resource could not be listed.
+      if (error instanceof TargetError && !source.takesFiles && dump.remarks.length > 0) {
+        terminal.remark(dump.remarks);
       }
-    } else if (afterDelete && argument.value.includes("/") && !existsSync(argument.value)) {
-      targets.push(argument.value);
-    } else {
-      dumps.push(argument.value);
-    }
-  }
-  return { dumps, targets };
-}
+      throw error;
+    });
+    const failures = met.map((name) => `kubeloupe: the condition --fail-on ${name} holds.`);
+    printReport(terminal, format, report, [...dump.remarks, ...failures]);
+    return met.length > 0 ? 1 : 0;
+  },
+});

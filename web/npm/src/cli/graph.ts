@@ -1,5 +1,6 @@
 import { advised } from "./advice.js";
 import type { Command } from "./command.js";
+import { DUMP_COMMAND } from "./dump.js";
 import { withEngine } from "./engine.js";
 import { Failure } from "./failure.js";
 import { readSource, readSources } from "./sources.js";
@@ -32,7 +33,7 @@ may have led astray is no difference. --form upstream prints the graph with that
   async run(given, terminal) {
     const dumps = given.positionals();
     if (dumps.length === 0) {
-      throw new Failure("graph needs a dump.", "kubectl get all,cm,secret,pvc -A -o json | kubeloupe graph -");
+      throw new Failure("graph needs a dump.", `${DUMP_COMMAND} | kubeloupe graph -`);
     }
     const compared = given.value("compare");
     if (given.has("json") && compared === undefined) {

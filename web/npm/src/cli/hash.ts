@@ -4,6 +4,7 @@ import { language } from "./dump.js";
 import { withEngine } from "./engine.js";
 import { Failure } from "./failure.js";
 import { hashMarkdown } from "./markdown.js";
+import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { readSources } from "./sources.js";
 import type { Terminal } from "./terminal.js";
 
@@ -24,20 +25,19 @@ With --find-collision it looks for a template with another image that has the sa
 of the two are called. --encode and --decode need no file: they turn a sum into the characters of a hash, and back.
 The exit code is 1 when a ReplicaSet's label is explained by no version, 2 when a template cannot be hashed.`,
   options: {
-    kubernetes: { value: "1.NN|all", help: "the version of the controller-manager (1.37)" },
+    kubernetes: { value: "1.NN|all", help: "the version of the controller-manager (default: inferred, or 1.37)" },
     "collision-count": { value: "N", help: "the collisionCount, instead of that in the object's status" },
     explain: { help: "show what each field contributes, and what makes hashes differ" },
     "find-collision": { value: "IMAGE", help: "find a template with this image that has the hash of the first one" },
     encode: { value: "SUM", help: "how a 32-bit sum is written as a hash" },
     decode: { value: "HASH", help: "the 32-bit sum that a hash is written of" },
-    json: { help: "print JSON" },
-    markdown: { help: "print Markdown, for a ticket" },
-    lang: { value: "NAME", choices: ["en", "zh"], help: "the language of sentences (en)" },
+    ...OUTPUT_OPTIONS,
   },
   async run(given, terminal) {
+    const format = outputFormat(given);
     const coded = given.value("encode") ?? given.value("decode");
     if (coded !== undefined) {
-      return code(given.value("encode"), coded, given.has("json"), terminal);
+      return code(given.value("encode"), coded, format === "json", terminal);
     }
     const paths = given.positionals();
     if (paths.length === 0) {
@@ -45,9 +45,6 @@ The exit code is 1 when a ReplicaSet's label is explained by no version, 2 when 
     }
     const count = collisionCount(given.value("collision-count"));
     const lang = language(given);
-    if (given.has("json") && given.has("markdown")) {
-      throw new Failure("--json and --markdown are two forms of one result.", "Give one of them.");
-    }
     const { sources, passedOver } = await readSources(paths, EXTENSIONS);
     const names = sources.map((source) => source.name);
     const answer = await withEngine(names, (engine) => {
@@ -61,7 +58,7 @@ The exit code is 1 when a ReplicaSet's label is explained by no version, 2 when 
       const image = given.value("find-collision");
       if (image !== undefined) {
         const collision = engine.findCollision(inputs, image, given.value("kubernetes"), lang);
-        const output = given.has("json") ? collision.json() : collision.text(lang);
+        const output = format === "json" ? collision.json() : collision.text(lang);
         collision.free();
         inputs.free();
         return { output, remarks: "", code: 0 } as const;
@@ -69,10 +66,10 @@ The exit code is 1 when a ReplicaSet's label is explained by no version, 2 when 
       const hashes = engine.hashTemplates(inputs, given.value("kubernetes"), count, given.has("explain"), lang);
       try {
         return {
-          output: given.has("json")
+          output: format === "json"
             ? hashes.json()
-            : given.has("markdown")
-              ? hashMarkdown(JSON.parse(hashes.json()), lang).join("\n")
+            : format === "markdown"
+              ? hashes.annotate(hashMarkdown(JSON.parse(hashes.json()), lang).join("\n"), lang)
               : hashes.text(lang),
           remarks: hashes.remarks(lang),
           code: hashes.hasErrors() ? 2 : hashes.isExplained() ? 0 : 1,
@@ -84,14 +81,7 @@ The exit code is 1 when a ReplicaSet's label is explained by no version, 2 when 
     }).catch((error: unknown) => {
       throw advised(error, "forecast", sources);
     });
-    if (answer.remarks !== "") {
-      terminal.remark(answer.remarks.split("\n"));
-    }
-    if (given.has("json")) {
-      terminal.json(answer.output);
-    } else {
-      terminal.print(answer.output.split("\n"));
-    }
+    printReport(terminal, format, answer.output, answer.remarks === "" ? [] : answer.remarks.split("\n"));
     return answer.code;
   },
 };

@@ -1,0 +1,140 @@
+//! Label selectors in the syntax of `kubectl --selector`.
+
+const SYMBOLS: [&str; 9] = ["!=", "==", "!", "=", ",", "(", ")", "<", ">"];
+
+/// Label keys, each with the requirement that it must meet.
+pub(super) struct Selector<'t>(Vec<(&'t str, Requirement<'t>)>);
+
+enum Requirement<'t> {
+    Exists,
+    DoesNotExist,
+    In(Vec<&'t str>),
+    NotIn(Vec<&'t str>),
+    GreaterThan(i64),
+    LessThan(i64),
+}
+
+impl<'t> Selector<'t> {
+    /// Parses a selector. The error is the column, from 1, of the first invalid token.
+    pub(super) fn parse(text: &'t str) -> Result<Self, usize> {
+        let mut parser = Parser {
+            rest: text.trim_start(),
+        };
+        parser
+            .selector()
+            .ok_or_else(|| text[..text.len() - parser.rest.len()].chars().count() + 1)
+    }
+
+    /// `label` returns the value of an object's label.
+    pub(super) fn matches<'l>(&self, label: impl Fn(&str) -> Option<&'l str>) -> bool {
+        self.0.iter().all(|(key, requirement)| {
+            let value = label(key);
+            let number = || value?.parse::<i64>().ok();
+            match requirement {
+                Requirement::Exists => value.is_some(),
+                Requirement::DoesNotExist => value.is_none(),
+                Requirement::In(values) => value.is_some_and(|value| values.contains(&value)),
+                Requirement::NotIn(values) => value.is_none_or(|value| !values.contains(&value)),
+                Requirement::GreaterThan(bound) => number().is_some_and(|number| number > *bound),
+                Requirement::LessThan(bound) => number().is_some_and(|number| number < *bound),
+            }
+        })
+    }
+}
+
+/// After a failure, `rest` starts at the invalid token.
+struct Parser<'t> {
+    rest: &'t str,
+}
+
+impl<'t> Parser<'t> {
+    fn selector(&mut self) -> Option<Selector<'t>> {
+        let mut requirements = vec![self.requirement()?];
+        while self.eat(",") {
+            requirements.push(self.requirement()?);
+        }
+        self.rest.is_empty().then_some(Selector(requirements))
+    }
+
+    fn requirement(&mut self) -> Option<(&'t str, Requirement<'t>)> {
+        let negated = self.eat("!");
+        let key = self.take(is_key)?;
+        let requirement = if negated {
+            Requirement::DoesNotExist
+        } else if self.eat("=") || self.eat("==") {
+            Requirement::In(vec![self.value()])
+        } else if self.eat("!=") {
+            Requirement::NotIn(vec![self.value()])
+        } else if self.eat("in") {
+            Requirement::In(self.values()?)
+        } else if self.eat("notin") {
+            Requirement::NotIn(self.values()?)
+        } else if self.eat(">") {
+            Requirement::GreaterThan(self.number()?)
+        } else if self.eat("<") {
+            Requirement::LessThan(self.number()?)
+        } else {
+            Requirement::Exists
+        };
+        Some((key, requirement))
+    }
+
+    /// A label value, which may be empty.
+    fn value(&mut self) -> &'t str {
+        self.take(is_name).unwrap_or_default()
+    }
+
+    fn values(&mut self) -> Option<Vec<&'t str>> {
+        self.take(|token| token == "(")?;
+        let mut values = vec![self.value()];
+        while self.eat(",") {
+            values.push(self.value());
+        }
+        self.eat(")").then_some(values)
+    }
+
+    fn number(&mut self) -> Option<i64> {
+        self.take(|token| is_name(token) && token.parse::<i64>().is_ok())?
+            .parse()
+            .ok()
+    }
+
+    fn eat(&mut self, expected: &str) -> bool {
+        self.take(|token| token == expected).is_some()
+    }
+
+    fn take(&mut self, accept: impl Fn(&str) -> bool) -> Option<&'t str> {
+        let symbol = SYMBOLS.iter().find(|symbol| self.rest.starts_with(**symbol));
+        let end = symbol.map(|symbol| symbol.len()).or_else(|| {
+            self.rest
+                .find(|c: char| c.is_whitespace() || "!=,()<>".contains(c))
+        });
+        let (token, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
+        accept(token).then(|| {
+            self.rest = rest.trim_start();
+            token
+        })
+    }
+}
+
+fn is_key(text: &str) -> bool {
+    let Some((prefix, name)) = text.split_once('/') else {
+        return is_name(text);
+    };
+    prefix.len() <= 253
+        && !prefix.contains(|c: char| c.is_ascii_uppercase())
+        && prefix.split('.').all(|part| is_word(part, "-"))
+        && is_name(name)
+}
+
+fn is_name(text: &str) -> bool {
+    text.len() <= 63 && is_word(text, "-_.")
+}
+
+/// Alphanumeric, with `inner` allowed except at the ends.
+fn is_word(text: &str, inner: &str) -> bool {
+    let alphanumeric = |c: char| c.is_ascii_alphanumeric();
+    text.starts_with(alphanumeric)
+        && text.ends_with(alphanumeric)
+        && text.chars().all(|c| alphanumeric(c) || inner.contains(c))
+}

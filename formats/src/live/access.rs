@@ -1,0 +1,36 @@
+//! What a reader was not allowed to list.
+
+use crate::text::{Lang, Phrase, fill_text};
+use serde::Serialize;
+
+/// The resources of a live cluster that were not read, or were read only in one namespace.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Access {
+    /// Resources that the user may not list.
+    pub forbidden: Vec<String>,
+    /// Resources that were skipped on request.
+    pub skipped: Vec<String>,
+    /// Resources that were read only in `namespace`.
+    pub namespace_only: Vec<String>,
+    /// The namespace that is read where listing all namespaces is forbidden.
+    pub namespace: Option<String>,
+}
+
+impl Access {
+    /// One sentence for each list that is not empty.
+    pub fn describe(&self, lang: Lang) -> Vec<String> {
+        let sentence = |phrase, resources: &[String]| {
+            let namespace = self.namespace.as_deref().unwrap_or_default();
+            (!resources.is_empty())
+                .then(|| fill_text(phrase, lang, &[&resources.join(lang.comma()), namespace]))
+        };
+        let sentences = [
+            sentence(Phrase::AccessForbidden, &self.forbidden),
+            sentence(Phrase::AccessNamespaceOnly, &self.namespace_only),
+            sentence(Phrase::AccessSkipped, &self.skipped),
+        ];
+        sentences.into_iter().flatten().collect()
+    }
+}

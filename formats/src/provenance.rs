@@ -1,0 +1,50 @@
+//! What a report states about its input: an inferred version, and resources that were not read.
+
+use crate::json::to_json;
+use crate::live::Access;
+use crate::text::Lang;
+use crate::versions::InferredVersion;
+use serde::Serialize;
+
+/// How the input of a report was obtained.
+#[derive(Clone, Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Provenance {
+    /// Present when no version was given and the input indicates one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inferred_version: Option<InferredVersion>,
+    /// Present when a live cluster was read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub access: Option<Access>,
+}
+
+impl Provenance {
+    /// The sentences for the user.
+    pub fn describe(&self, lang: Lang) -> Vec<String> {
+        let version = self
+            .inferred_version
+            .iter()
+            .map(|version| version.describe_with_hint(lang));
+        version
+            .chain(self.access.iter().flat_map(|access| access.describe(lang)))
+            .collect()
+    }
+
+    /// Appends the sentences to a text or Markdown report.
+    pub fn annotate_text(&self, report: String, lang: Lang) -> String {
+        let append = |report: String, sentence| format!("{}\n\n{sentence}\n", report.trim_end());
+        self.describe(lang).into_iter().fold(report, append)
+    }
+
+    /// Adds the fields to a JSON report, which is an object with at least one field.
+    pub fn annotate_json(&self, mut report: String) -> String {
+        let fields = to_json(self);
+        if fields != "{}" {
+            report.pop();
+            report.push(',');
+            report.push_str(&fields[1..]);
+        }
+        report
+    }
+}

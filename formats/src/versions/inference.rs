@@ -1,0 +1,82 @@
+//! Infers the Kubernetes version of a cluster from its objects.
+
+use crate::text::{Lang, Phrase, fill_text};
+use kubeloupe_core::hash::analyse::{MAX_COUNT, makers_of};
+use kubeloupe_core::hash::{Form, Template};
+use serde::Serialize;
+use std::ops::RangeInclusive;
+
+/// How many of the newest ReplicaSets are examined. Each is hashed once for every version.
+const REPLICA_SETS_EXAMINED: usize = 3;
+
+/// A Kubernetes version that was inferred from objects, which may be older than their control plane.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct InferredVersion {
+    /// The version that the objects indicate, such as `1.31`. The nearest supported version is simulated.
+    pub kubernetes: String,
+    /// The evidence: `kubeletVersion` or `pod-template-hash`.
+    pub from: &'static str,
+    /// The nearest supported minor version.
+    #[serde(skip)]
+    pub minor: u32,
+}
+
+const KUBELET: &str = "kubeletVersion";
+const HASH: &str = "pod-template-hash";
+
+impl InferredVersion {
+    /// Combines the newest kubelet's minor with ReplicaSets' templates and hash labels, newest first.
+    ///
+    /// Both are lower bounds: a kubelet is never newer than the API server, and a ReplicaSet keeps its label across
+    /// upgrades. The higher bound wins.
+    pub(crate) fn from_evidence<'a>(
+        kubelet: Option<u32>,
+        replica_sets: impl Iterator<Item = (Template, &'a str)>,
+        supported: RangeInclusive<u32>,
+    ) -> Option<Self> {
+        let hashed = replica_sets
+            .take(REPLICA_SETS_EXAMINED)
+            .filter_map(|(template, label)| {
+                let makers = makers_of(&template, Form::Stored, label, MAX_COUNT).ok()?;
+                Some((makers.last()?.minor, makers.first()?.minor))
+            });
+        let (minor, from) = match (kubelet, hashed.max()) {
+            (Some(kubelet), Some((oldest, _))) if oldest > kubelet => (oldest, HASH),
+            (Some(kubelet), _) => (kubelet, KUBELET),
+            (None, Some((_, newest))) => (newest, HASH),
+            (None, None) => return None,
+        };
+        Some(InferredVersion {
+            kubernetes: format!("1.{minor}"),
+            from,
+            minor: minor.clamp(*supported.start(), *supported.end()),
+        })
+    }
+
+    /// States the version and the evidence for it.
+    pub fn describe(&self, lang: Lang) -> String {
+        let phrase = if self.from == KUBELET {
+            Phrase::VersionFromKubelet
+        } else {
+            Phrase::VersionFromHash
+        };
+        let sentence = fill_text(phrase, lang, &[&self.kubernetes]);
+        let simulated = format!("1.{}", self.minor);
+        if simulated == self.kubernetes {
+            sentence
+        } else {
+            fill_text(Phrase::VersionNearest, lang, &[&sentence, &simulated])
+        }
+    }
+
+    pub(crate) fn describe_with_hint(&self, lang: Lang) -> String {
+        fill_text(Phrase::VersionOverrideHint, lang, &[&self.describe(lang)])
+    }
+}
+
+/// The minor of a kubelet version such as `v1.31.4-eks-2d5f260`.
+pub(crate) fn kubelet_minor(version: &str) -> Option<u32> {
+    let rest = version.trim_start_matches('v').strip_prefix("1.")?;
+    rest.split(['.', '-', '+']).next()?.parse().ok()
+}

@@ -1,0 +1,120 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { setMaxListeners } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
+import { constants, tmpdir } from "node:os";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { Failure } from "./failure.js";
+
+/** Longer than the API server's default request timeout of 60 s, and long enough for an interactive login. */
+const IDLE_TIMEOUT_MS = 120_000;
+
+/** Unix socket paths are limited to about 100 bytes. */
+const MAX_TEMP_PATH_BYTES = 70;
+
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+export interface ApiResponse {
+  readonly status: number;
+  readonly retryAfter: number | undefined;
+  readonly body: Uint8Array;
+}
+
+export type ApiGet = (path: string, accept: string) => Promise<ApiResponse>;
+
+/** The namespace of the selected kubeconfig context. */
+export async function contextNamespace(flags: readonly string[]): Promise<string> {
+  const child = start(["config", "view", "--minify", "--output=jsonpath={.contexts[0].context.namespace}", ...flags]);
+  return (await output(child)).trim() || "default";
+}
+
+/**
+ * Runs `kubectl proxy` for the duration of `work`. Unlike `kubectl get --raw`, the proxy forwards the Accept header,
+ * which is the only way to request metadata without data.
+ *
+ * The proxy carries the user's credentials, so it rejects methods other than GET and listens on a socket in a private
+ * folder. Node has no Unix sockets on Windows; there it listens on a loopback port under a random path.
+ */
+export async function withProxy<T>(flags: readonly string[], work: (get: ApiGet) => Promise<T>): Promise<T> {
+  const parent = Buffer.byteLength(tmpdir()) > MAX_TEMP_PATH_BYTES ? "/tmp" : tmpdir();
+  const folder = process.platform === "win32" ? undefined : mkdtempSync(join(parent, "kubeloupe-"));
+  const socketPath = folder && join(folder, "api");
+  const prefix = socketPath ? "" : `/${randomUUID()}`;
+  const listen = socketPath ? [`--unix-socket=${socketPath}`] : ["--port=0", `--api-prefix=${prefix}/`];
+  const child = start(["proxy", ...listen, "--reject-methods=^[^G]", "--append-server-path", ...flags]);
+  const requests = new AbortController();
+  setMaxListeners(0, requests.signal);
+  const stop = () => {
+    requests.abort();
+    child.kill();
+    // If kubectl is a wrapper script, its child may keep the pipe open.
+    child.stdout?.destroy();
+    if (folder) {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  };
+  const exit = (signal: NodeJS.Signals) => process.exit(128 + constants.signals[signal]);
+  process.on("exit", stop);
+  for (const signal of SIGNALS) {
+    process.on(signal, exit);
+  }
+  try {
+    const banner = await output(child, /Starting to serve on .*\n/);
+    const address = socketPath ? { socketPath } : { host: "127.0.0.1", port: Number(/:(\d+)\s*$/.exec(banner)?.[1]) };
+    return await work(async (path, accept) => {
+      try {
+        const response = await new Promise<IncomingMessage>((resolve, reject) => {
+          const options = { ...address, path: prefix + path, headers: { accept }, signal: requests.signal };
+          const request = get(options, resolve).on("error", reject);
+          request.setTimeout(IDLE_TIMEOUT_MS, () => request.destroy(new Error("the request timed out")));
+        });
+        const retryAfter = Number(response.headers["retry-after"]);
+        return {
+          status: response.statusCode ?? 0,
+          retryAfter: retryAfter >= 0 ? retryAfter : undefined,
+          body: await buffer(response),
+        };
+      } catch (error) {
+        const cause = error instanceof Error ? error.message : String(error);
+        throw new Failure(`GET ${path} failed: ${cause}.`, "Check the connection with `kubectl cluster-info`.");
+      }
+    });
+  } finally {
+    stop();
+    process.off("exit", stop);
+    for (const signal of SIGNALS) {
+      process.off(signal, exit);
+    }
+  }
+}
+
+/** Standard input and standard error are inherited so that credential plugins can prompt. */
+function start(args: readonly string[]): ChildProcess {
+  return spawn("kubectl", args, { stdio: ["inherit", "pipe", "inherit"] });
+}
+
+/** Collects standard output until it matches `until`, or without a pattern until kubectl exits. */
+function output(child: ChildProcess, until?: RegExp): Promise<string> {
+  return new Promise((resolve, reject) => {
+    let text = "";
+    child.stdout?.setEncoding("utf8").on("data", (chunk: string) => {
+      text += chunk;
+      if (until?.test(text)) {
+        resolve(text);
+      }
+    });
+    child.on("error", (error) => {
+      reject(new Failure(`kubectl cannot be started: ${error.message}.`, "Install kubectl and add it to PATH."));
+    });
+    child.on("close", (code, signal) => {
+      if (code === 0 && until === undefined) {
+        resolve(text);
+      } else {
+        const message = `kubectl ${child.spawnargs[1]} stopped with ${signal ?? `exit code ${code}`}.`;
+        reject(new Failure(message, "Check --context and --kubeconfig with `kubectl config get-contexts`."));
+      }
+    });
+  });
+}

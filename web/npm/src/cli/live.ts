@@ -1,0 +1,78 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { LiveHandle, LiveRequest } from "../../dist/wasm/engine.js";
+import { prepared } from "../api.js";
+import { host } from "../engines.js";
+import { askedOfSnapshot } from "../question.js";
+import type { Options } from "./arguments.js";
+import { Failure } from "./failure.js";
+import { type ApiGet, contextNamespace, withProxy } from "./kubectl.js";
+import { followed } from "./progress.js";
+import { loadOptions, type SnapshotSource } from "./snapshot.js";
+import type { Terminal } from "./terminal.js";
+
+const CONCURRENT_REQUESTS = 4;
+
+/** The options that are passed to kubectl. */
+const KUBECTL_OPTIONS: Options = {
+  context: { value: "NAME", help: "the kubeconfig context" },
+  kubeconfig: { value: "FILE", help: "the kubeconfig file" },
+  as: { value: "USER", help: "the user to impersonate" },
+  "as-group": { value: "GROUP", help: "a group to impersonate; may be repeated" },
+};
+
+/** The cluster that kubectl is configured for. */
+export const LIVE_CLUSTER: SnapshotSource = {
+  takesFiles: false,
+  details: `The namespace defaults to that of the context. Because deletions cross namespaces, the whole cluster is read, with GET
+requests only. Where that is forbidden, only the namespace is read. Forbidden resources are reported.
+
+Only the metadata of Secrets is requested. Client-side kubectl apply copies a Secret's data into an annotation, which
+the API server sends with the metadata and kubeloupe discards. Use --skip-secrets to avoid that transfer.`,
+  options: { "skip-secrets": { help: "do not list Secrets" }, ...KUBECTL_OPTIONS },
+  async open(paths, given, terminal) {
+    if (paths.length > 0) {
+      throw new Failure(`unexpected argument ${paths[0]}.`, `To read a dump, use \`kubeloupe ${given.command} DUMP\`.`);
+    }
+    const flags = Object.keys(KUBECTL_OPTIONS).flatMap((name) =>
+      given.values(name).map((value) => `--${name}=${value}`),
+    );
+    const options = loadOptions(given);
+    const engine = await host.engine();
+    const question = askedOfSnapshot(engine, options);
+    const namespace = given.value("namespace") ?? (await contextNamespace(flags));
+    const reader = new engine.LiveHandle(namespace, given.has("skip-secrets"), Date.now(), question);
+    await withProxy(flags, (get) => readAll(reader, get, terminal)).finally(() => terminal.progress(undefined));
+    const handle = reader.finish(question);
+    question.free();
+    const dump = await followed(terminal, (call) =>
+      prepared({ host, engine, handle, sources: [], options: { ...options, ...call } }),
+    );
+    return { dump, namespace };
+  },
+};
+
+/** Sends the reader's requests until it has no more. */
+async function readAll(reader: LiveHandle, get: ApiGet, terminal: Terminal): Promise<void> {
+  async function send(request: LiveRequest) {
+    await sleep(request.delay);
+    return { request, ...(await get(request.path, request.accept)) };
+  }
+  const pending = new Map<LiveRequest, ReturnType<typeof send>>();
+  for (;;) {
+    const next = pending.size < CONCURRENT_REQUESTS ? reader.request() : undefined;
+    if (next !== undefined) {
+      pending.set(next, send(next));
+      continue;
+    }
+    if (pending.size === 0) {
+      return;
+    }
+    const { request, status, retryAfter, body } = await Promise.race(pending.values());
+    pending.delete(request);
+    reader.answer(request, status, retryAfter, body);
+    if (terminal.showsProgress) {
+      const [done, total, objects] = reader.progress();
+      terminal.progress(total ? `reading: ${done} of ${total} resources, ${objects} objects` : "discovering resources");
+    }
+  }
+}

@@ -1,0 +1,36 @@
+import type { Arguments, Options } from "./arguments.js";
+import { Failure } from "./failure.js";
+import type { Terminal } from "./terminal.js";
+
+const FORMATS = ["text", "json", "markdown"] as const;
+type Format = (typeof FORMATS)[number];
+
+export const OUTPUT_OPTIONS: Options = {
+  output: { value: "FORMAT", short: "o", choices: FORMATS, help: "the output format (default: text)" },
+  json: { help: "same as -o json" },
+  markdown: { help: "same as -o markdown" },
+  lang: { value: "NAME", choices: ["en", "zh"], help: "the language of the report (default: en)" },
+};
+
+export function outputFormat(given: Arguments): Format {
+  const [format = "text", other] = FORMATS.filter((name) => given.has(name) || given.value("output") === name);
+  if (other !== undefined) {
+    throw new Failure(`the output is ${format} or ${other}, not both.`, "Use one of -o, --json and --markdown.");
+  }
+  return format;
+}
+
+/** Prints a report, then writes the remarks that it does not already contain to standard error. */
+export function printReport(terminal: Terminal, format: Format, report: string, remarks: readonly string[]): void {
+  const lines = report.split("\n");
+  if (format === "json") {
+    terminal.json(report);
+  } else {
+    terminal.print(lines);
+  }
+  const printed = new Set(lines);
+  const remaining = remarks.filter((remark) => !printed.has(remark));
+  if (remaining.length > 0) {
+    terminal.remark(remaining);
+  }
+}

@@ -1,0 +1,130 @@
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { startCluster } from "../../../tests/e2e/helpers/cluster.mjs";
+import { fixture, kubeloupe } from "./helpers/cli.mjs";
+
+const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
+const DUMP = "shop-cluster/everything.json";
+const ONE_POLICY = ["--cascade=background", "-o", "json"];
+const fates = ({ stdout }) =>
+  JSON.parse(stdout)
+    .forecasts[0].objects.map(({ ref, fate }) => `${ref} ${fate}`)
+    // The stand-in's discovery has one version per CRD, but an owner reference in the namespace data uses another.
+    .filter((line) => !line.includes("data/orders-beta"))
+    .sort();
+
+/** Starts a stand-in API server. The stand-in kubectl is the only program on the plugin's PATH. */
+async function setUp(t, options = {}) {
+  const { url, requests } = await startCluster(t, { dump: DUMP, ...options });
+  const folder = await mkdtemp(join(tmpdir(), "kubeloupe-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const kubectl = join(folder, "kubectl");
+  await writeFile(kubectl, `#!/bin/sh\nexec "${process.execPath}" "${path("helpers/kubectl.mjs")}" "$@"\n`, {
+    mode: 0o755,
+  });
+  const env = { PATH: folder, KUBECTL_LOG: join(folder, "log"), KUBECTL_API_PORT: new URL(url).port };
+  let child;
+  return {
+    kubectl,
+    requests,
+    interrupt: () => child.kill("SIGTERM"),
+    calls: async () =>
+      (await readFile(env.KUBECTL_LOG, "utf8"))
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line)),
+    // The proxy inherits standard error, so this resolves only after the proxy has exited too.
+    loupe: (...args) =>
+      new Promise((resolve) => {
+        child = execFile(
+          process.execPath,
+          [path("../dist/kubectl-loupe.js"), ...args],
+          { env },
+          (error, stdout, stderr) => resolve({ code: error?.code ?? 0, stdout, stderr }),
+        );
+      }),
+  };
+}
+
+test("a live forecast equals that of the dump, using GET and no Secret bodies", async (t) => {
+  const { loupe, requests, calls } = await setUp(t, { page: 7 });
+  const live = await loupe("forecast", "deploy", "web", "--context", "shop", "--kubeconfig", "a b", ...ONE_POLICY);
+  assert.equal(live.code, 0, live.stderr);
+  assert.deepEqual(
+    fates(live),
+    fates(await kubeloupe(["forecast", fixture(`dumps/${DUMP}`), "deploy/web", ...ONE_POLICY])),
+  );
+  assert.equal(JSON.parse(live.stdout).inferredVersion, undefined);
+  assert.ok(requests.every(({ method }) => method === "GET"));
+  const accepted = (resource) => [
+    ...new Set(requests.filter(({ url }) => url.includes(`/${resource}?`)).map(({ accept }) => accept)),
+  ];
+  assert.deepEqual(accepted("secrets"), ["application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"]);
+  for (const resource of ["pods", "nodes", "replicasets", "ipaddresses", "apiservices", "persistentvolumeclaims"]) {
+    assert.deepEqual(accepted(resource), ["application/json"], resource);
+  }
+  const [config, proxy] = await calls();
+  for (const { args } of [config, proxy]) {
+    assert.deepEqual(args.slice(-2), ["--context=shop", "--kubeconfig=a b"]);
+  }
+  assert.equal(existsSync(dirname(proxy.socket)), false);
+});
+
+test("a user with a Role reads one namespace, and omitted resources are named", async (t) => {
+  const { loupe, requests } = await setUp(t, { role: "shop" });
+  const result = await loupe("forecast", "deploy/web", "-n", "shop", "--skip-secrets", ...ONE_POLICY);
+  assert.equal(result.code, 0, result.stderr);
+  assert.ok(fates(result).includes("ReplicaSet shop/web-58c44d967 deleted"));
+  const { access } = JSON.parse(result.stdout);
+  assert.ok(access.forbidden.includes("nodes") && access.namespaceOnly.includes("pods"));
+  assert.deepEqual(access.skipped, ["secrets"]);
+  assert.ok(requests.every(({ url }) => !url.includes("/secrets")));
+  const missing = await loupe("forecast", "node/node-1", "-n", "shop");
+  assert.equal(missing.code, 2);
+  assert.match(missing.stderr, /is forbidden, so the result omits them: .*nodes/);
+});
+
+test("diagnose reports the context's namespace and counts other findings", async (t) => {
+  const { loupe } = await setUp(t);
+  const all = await loupe("diagnose", "-A");
+  assert.equal(all.code, 1);
+  assert.match(all.stdout, /ConfigMap monitoring\/web-dashboard/);
+  const one = await loupe("diagnose", "-o", "json");
+  assert.ok(JSON.parse(one.stdout).findings.every(({ ref }) => !ref.includes("monitoring/")));
+  assert.match(one.stderr, /Findings outside the namespace default are not shown \(\d+\)/);
+});
+
+test("a signal stops the proxy and removes its socket", async (t) => {
+  const meddle = () => {
+    plugin.interrupt();
+    return { hold: true };
+  };
+  const plugin = await setUp(t, { meddle });
+  assert.equal((await plugin.loupe("diagnose", "-n", "shop")).code, 143);
+  assert.equal(existsSync(dirname((await plugin.calls())[0].socket)), false);
+});
+
+test("failures have exit code 2 and a remedy", async (t) => {
+  const meddle = (_, count) => ({ status: count === 1 ? 401 : 500, body: "" });
+  const { loupe, kubectl } = await setUp(t, { meddle });
+  const fails = async (args, message) => {
+    const { code, stderr } = await loupe("diagnose", ...args);
+    assert.equal(code, 2);
+    assert.match(stderr, message);
+    assert.doesNotMatch(stderr, /\n +at /);
+  };
+  await fails([], /status 401; check your credentials/);
+  await fails([], /unreachable; check the connection/);
+  await fails(["--context=missing"], /cannot locate context missing.*get-contexts/s);
+  await fails(["--context=missing", "-n", "shop"], /kubectl proxy stopped with exit code 1/);
+  await fails(["-n", "a/b"], /`a\/b` is not a namespace name/);
+  await fails(["dump.json"], /kubeloupe diagnose DUMP/);
+  await rm(kubectl);
+  await fails([], /Install kubectl/);
+});

@@ -1,0 +1,113 @@
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { load } from "kubeloupe";
+import { fixture, kubeloupe } from "./helpers/cli.mjs";
+
+const object = (kind, name, labels, namespace = "shop") => ({
+  apiVersion: kind === "Deployment" ? "apps/v1" : "v1",
+  kind,
+  metadata: { name, namespace, labels },
+});
+const items = [
+  object("Deployment", "web", { app: "web" }),
+  object("Deployment", "api"),
+  object("Service", "web", { app: "web" }),
+  object("Service", "web", { app: "web" }, "test"),
+  object("ConfigMap", "app.json", { app: "web" }),
+];
+const MANIFEST = `---
+# An empty document.
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web, namespace: test }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web, labels: { only: manifest } }
+`;
+
+// Folders named like targets are common in repositories.
+const cwd = await mkdtemp(join(tmpdir(), "kubeloupe-"));
+after(() => rm(cwd, { recursive: true }));
+for (const folder of ["deploy/web", "web", "api", "dumps"]) {
+  await mkdir(join(cwd, folder), { recursive: true });
+}
+for (const file of ["dump.json", "dumps/all.json"]) {
+  await writeFile(join(cwd, file), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+}
+await writeFile(join(cwd, "deploy/app.yaml"), MANIFEST);
+await writeFile(join(cwd, "deploy/web/nested.yaml"), "not a manifest");
+
+const forecast = (line) =>
+  kubeloupe(["forecast", ...line.split(" "), "--cascade=background", "-o=json"], { cwd, input: MANIFEST });
+const WEB = "Deployment shop/web";
+
+for (const [line, expected] of [
+  ["dump.json deploy/web cm/app.json", [WEB, "ConfigMap shop/app.json"]],
+  ["dumps deploy -n shop web api", [WEB, "Deployment shop/api"]],
+  ["cm app.json dump.json", ["ConfigMap shop/app.json"]],
+  ["--delete deploy/web dumps", [WEB]],
+  ["--delete deploy web --delete svc web dump.json -nshop", [WEB, "Service shop/web"]],
+  ["dump.json deploy,svc web -n=shop", [WEB, "Service shop/web"]],
+  ["dump.json svc -l app=web", ["Service shop/web", "Service test/web"]],
+  ["dump.json all,deploy,cm -l app -n shop", ["Service shop/web", WEB, "ConfigMap shop/app.json"]],
+  ["dump.json -f deploy", ["Service test/web", WEB]],
+  ["dump.json -f - -l only=manifest", [WEB]],
+  ["dump.json -f deploy/app.yaml -n test --ignore-not-found", ["Service test/web"]],
+]) {
+  test(`forecast ${line}`, async () => {
+    const { code, stdout, stderr } = await forecast(line);
+    assert.equal(code, 0, stderr);
+    assert.deepEqual(JSON.parse(stdout).delete, expected);
+  });
+}
+
+for (const [line, message] of [
+  ["dumb.json deploy/web", /there is no file dumb\.json/],
+  ["dump.json deploy web -l app", /takes only kinds/],
+  ["dump.json deploy -l app=db", /no objects match/],
+  ["dump.json deploy -l app=a=b", /invalid at column 6/],
+  ["dump.json -f deploy -n test", /app\.yaml: Deployment test\/web was not found/],
+  ["- -f -", /cannot both be standard input/],
+  ["dump.json deploy/web --markdown", /not both/],
+]) {
+  test(`forecast ${line} is an error`, async () => {
+    const { code, stderr } = await forecast(line);
+    assert.equal(code, 2);
+    assert.match(stderr, message);
+  });
+}
+
+test("the API takes manifests as text and as objects", async () => {
+  const dump = await load(items);
+  assert.deepEqual((await dump.forecast({ manifests: MANIFEST })).delete, ["Service test/web", WEB]);
+  assert.deepEqual((await dump.forecast({ manifests: [items[0]] })).delete, [WEB]);
+  const otherGroup = { ...items[0], apiVersion: "v1" };
+  await assert.rejects(dump.forecast({ manifests: otherGroup }), { code: "target" });
+  await assert.rejects(dump.forecast({ manifests: object("Service") }), {
+    code: "input",
+    message: /document 1: metadata\.name/,
+  });
+  await assert.rejects(dump.forecast({}), { code: "option" });
+});
+
+test("selectors select what a real API server selected", async () => {
+  const { labels, selected } = JSON.parse(await readFile(fixture("vectors/label-selectors.json"), "utf8"));
+  const dump = await load(Object.entries(labels).map(([name, set]) => object("Secret", name, set)));
+  for (const [selector, names] of Object.entries(selected)) {
+    const result = dump.forecast({ delete: "secrets", selector, ignoreNotFound: true, cascade: "background" });
+    if (names === null) {
+      await assert.rejects(result, { code: "option" }, selector);
+    } else {
+      assert.deepEqual(
+        (await result).delete,
+        names.map((name) => `Secret shop/${name}`),
+        selector,
+      );
+    }
+  }
+});

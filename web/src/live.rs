@@ -1,0 +1,103 @@
+//! Bindings of the live reader. JavaScript makes the requests.
+
+use crate::failure::{failure, stopped};
+use crate::{DumpHandle, Question};
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::live::{LiveOptions, LiveReading, Namespace, NotANamespace, Reply, Ticket};
+use kubeloupe_formats::text::Lang;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// A cluster that is being read.
+#[wasm_bindgen]
+pub struct LiveHandle {
+    reading: LiveReading,
+    lang: Lang,
+}
+
+/// One GET request.
+#[wasm_bindgen(getter_with_clone)]
+pub struct LiveRequest {
+    ticket: Ticket,
+    /// The path and query.
+    #[wasm_bindgen(readonly)]
+    pub path: String,
+    /// The Accept header.
+    #[wasm_bindgen(readonly)]
+    pub accept: String,
+    /// How long to wait before sending it, in milliseconds.
+    #[wasm_bindgen(readonly)]
+    pub delay: u32,
+}
+
+#[wasm_bindgen]
+impl LiveHandle {
+    /// Reads all namespaces, or only `namespace` where that is forbidden. `now_ms` is the Unix time.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        namespace: &str,
+        skip_secrets: bool,
+        now_ms: f64,
+        question: &Question,
+    ) -> Result<Self, JsValue> {
+        let lang = question.lang;
+        let fallback = Namespace::parse(namespace)
+            .and_then(|parsed| parsed.ok_or(NotANamespace))
+            .map_err(|error| failure(&error.describe(namespace, lang), "option"))?;
+        let options = LiveOptions {
+            facts: true,
+            now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
+            ..LiveOptions::default()
+        };
+        let mut reading = LiveReading::new(options).with_fallback_namespace(fallback);
+        if skip_secrets {
+            reading = reading.without_secrets();
+        }
+        if let Some(minor) = question.version.minor {
+            reading = reading.with_minor(minor);
+        }
+        Ok(LiveHandle { reading, lang })
+    }
+
+    /// The next request, if one can be sent now.
+    pub fn request(&mut self) -> Option<LiveRequest> {
+        self.reading.request().map(|request| LiveRequest {
+            ticket: request.ticket,
+            path: request.path,
+            accept: request.accept.to_owned(),
+            delay: request.delay_ms,
+        })
+    }
+
+    /// Consumes a request and its response.
+    pub fn answer(
+        &mut self,
+        request: LiveRequest,
+        status: u16,
+        retry_after_s: Option<u32>,
+        body: Vec<u8>,
+    ) -> Result<(), JsValue> {
+        let reply = Reply::Answer {
+            status,
+            retry_after_s,
+            body,
+        };
+        let taken = self.reading.answer(request.ticket, reply);
+        taken.map_err(|error| failure(&error.describe(self.lang), "input"))
+    }
+
+    /// Resources read, resources in total, and objects read.
+    pub fn progress(&self) -> Vec<usize> {
+        let progress = self.reading.progress();
+        vec![progress.resources_done, progress.resources, progress.objects]
+    }
+
+    /// Returns the objects, once every request is answered.
+    pub fn finish(self, question: &Question) -> Result<DumpHandle, JsValue> {
+        if !self.reading.is_over() {
+            return Err(stopped("a cluster was used before it was read"));
+        }
+        let access = self.reading.access();
+        DumpHandle::of_live(self.reading.finish(), access, question)
+    }
+}
