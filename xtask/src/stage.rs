@@ -226,6 +226,8 @@ fn wasm_tests(gate: &Gate, name: Option<&str>, tally: &mut Tally) -> Outcome {
         chromium::webdriver_config(workspace)?,
     );
     tests.env("WASM_BINDGEN_USE_BROWSER", "1");
+    // The default of 20 seconds leaves little margin for unoptimised code on a busy machine.
+    tests.env("WASM_BINDGEN_TEST_TIMEOUT", "120");
     process::run_observed(&mut tests, |line| tally.observe(line))
 }
 
