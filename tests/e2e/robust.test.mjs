@@ -8,6 +8,7 @@ import { gzipSync } from "node:zlib";
 import { APP_URL, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { startSite } from "./helpers/site.mjs";
 import { single } from "../../xtask/single.mjs";
 
@@ -306,8 +307,13 @@ test("a newer version is shown at the next visit and takes nothing from a page t
   await other.close();
   // With no page of the old version open, the new one takes its place.
   const last = await context.newPage();
+  // Wait outside the worker's scope: a page opened too early inside it would keep the old worker active.
+  const outside = new URL("/outside", url).href;
+  await last.route(outside, (route) => route.fulfill({ contentType: "text/html", body: "<title>outside</title>" }));
+  await last.goto(outside);
+  await eventuallyEqual(() => last.evaluate((old) => caches.has(old), old), false);
+  await last.unroute(outside);
   await last.goto(url);
-  await last.waitForFunction(async (old) => !(await caches.keys()).includes(old), old);
   state.down = true;
   await context.setOffline(true);
   await last.reload();

@@ -1,5 +1,6 @@
 // The served visualizer, opened in a page of its own.
 import assert from "node:assert/strict";
+import { eventuallyEqual } from "./eventually.mjs";
 
 /** The address of the app: what `cargo xtask test` serves, or `cargo xtask serve` by default. */
 export const APP_URL = process.env.KUBELOUPE_URL ?? "http://127.0.0.1:8080";
@@ -34,6 +35,6 @@ export async function openApp(browser, t, { hash = "", url = `${APP_URL}/`, expe
 
 /** What was copied, once it is in the clipboard; `pattern` tells it from what was there before. */
 export async function copied(page, pattern) {
-  await page.waitForFunction(async (source) => new RegExp(source, "m").test(await navigator.clipboard.readText()), pattern.source);
+  await eventuallyEqual(async () => new RegExp(pattern.source, "m").test(await page.evaluate(() => navigator.clipboard.readText())), true);
   return page.evaluate(() => navigator.clipboard.readText());
 }
