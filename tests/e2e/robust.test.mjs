@@ -340,7 +340,9 @@ test("a developer's server rids a browser of what it kept from the same address"
     return path === "offline.js" ? text("none.js") : html;
   };
   await page.goto(url);
-  await page.waitForFunction(async () => (await navigator.serviceWorker.getRegistrations()).length === 0 && (await caches.keys()).length === 0);
+  const leftovers = async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length;
+  // The worker reloads the page when it is done, which can interrupt a read.
+  await eventuallyEqual(() => page.evaluate(leftovers).catch(String), 0);
   await atRest(page);
 });
 
