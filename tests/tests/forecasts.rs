@@ -91,7 +91,8 @@ fn a_deletion_that_is_under_way_already_is_said_to_change_nothing() {
     assert!(json.contains(r#""unchanged":["ConfigMap a/held"]"#), "{json}");
     let table = answer.table(Lang::En);
     assert!(
-        table.contains("is being deleted already: to delete it again (background, default) changes nothing"),
+        table.contains("deleting it again with --cascade=background changes nothing")
+            && table.contains("Objects stuck: 1"),
         "{table}"
     );
     assert!(answer.table(Lang::Zh).contains("不起作用"));
@@ -110,7 +111,7 @@ fn what_does_not_end_in_time_is_said_to_last_longer_than_that() {
     assert_eq!(verdict.at.map(|at| at.0 / 1_000_000_000), Some(year_s - 10));
     let table = answer.table(Lang::En);
     assert!(
-        table.contains("not within ") && !table.contains("never"),
+        table.contains("still changing when the simulation stopped") && !table.contains("never"),
         "{table}"
     );
 }
@@ -176,7 +177,7 @@ fn a_guessed_owner_is_an_assumption_of_the_verdict() {
         let object = forecast.objects.iter().find(|object| object.reference == name);
         object.expect(name).assumes.join("\n")
     };
-    let words = "the owner that a reference names without a uid is ConfigMap owner";
+    let words = "An owner reference without a uid refers to ConfigMap owner";
     assert!(
         assumed("ConfigMap a/guessed").contains(words),
         "{}",

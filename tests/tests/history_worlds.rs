@@ -16,7 +16,13 @@ fn read(text: &str) -> Scenario {
         name: "scenario",
         bytes: text.as_bytes(),
     };
-    read_scenario(source, &mut loader, Limits::default()).unwrap_or_else(|error| panic!("{error}"))
+    let mut scenario =
+        read_scenario(source, &mut loader, Limits::default()).unwrap_or_else(|error| panic!("{error}"));
+    // Without kubelets no rollout ends, so those scenarios test the history alone.
+    if !scenario.config.kubelet {
+        scenario.config.disable_reconcilers();
+    }
+    scenario
 }
 
 /// What is left in the end.
@@ -119,10 +125,15 @@ fn scenario(kind: &str, actions: &[(&str, &str, String)]) -> String {
 #[test]
 fn case_54_of_twins_the_younger_is_gone_to_and_nothing_loops() {
     let (end, result) = case("54-twin-revisions-same-number.a");
-    let status = ("db-7c9d".to_owned(), "db-7c9f".to_owned(), Some(0));
+    let status = ("db-7c9f".to_owned(), "db-7c9f".to_owned(), Some(0));
     assert_eq!(end.status, Some(status));
     assert_eq!(end.numbers(), [1, 1]);
-    assert_eq!(calls(&result), ["put StatefulSet data/db 200"]);
+    let mut created = calls(&result);
+    created.retain(|call| call.starts_with("create"));
+    assert_eq!(
+        created,
+        [2, 1, 0].map(|ordinal| format!("create Pod data/db-{ordinal} 201"))
+    );
 }
 
 #[test]
@@ -130,7 +141,7 @@ fn case_56_bytes_make_another_revision_and_meaning_does_not() {
     let (end, _) = case("56-null-timestamp-in-revision-data.a");
     assert_eq!(end.numbers(), [1, 2]);
     let (current, update, count) = end.status.clone().expect("there is a set");
-    assert_eq!((current.as_str(), count), ("cache-84d9", Some(0)));
+    assert_eq!((&current, count), (&update, Some(0)));
     assert_eq!(update, end.revisions[1].1);
     assert_ne!(update, "cache-84d9");
     let (end, result) = case("56-null-timestamp-in-revision-data.b");

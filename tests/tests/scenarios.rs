@@ -276,12 +276,7 @@ expect: {objects: []}
         (options.policy, options.grace_period_s, options.resource_version),
         (Some(Policy::Foreground), Some(3), Some(5))
     );
-    assert_eq!(scenario.notes.len(), 1, "{:?}", scenario.notes);
-    let notes = run_scenario(&scenario, RunOptions::default()).notes;
-    assert!(
-        notes[0].contains("daemonset") && notes[0].contains("makes no pods"),
-        "{notes:?}"
-    );
+    assert_eq!(scenario.notes, []);
 }
 
 #[test]

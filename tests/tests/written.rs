@@ -60,17 +60,13 @@ fn a_report_in_markdown_has_every_policy_every_object_and_no_markup_of_names() {
         Answer::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL).expect("it is there");
     let report = answer.markdown(Lang::En);
     for expected in [
-        "## Deletion of Deployment shop/web in Kubernetes 1.37\n",
-        "| background | 6 | - |",
-        "### Because of the deletion\n\n| object | background | foreground | orphan | default | why |\n| --- |",
-        "| Pod shop/web-58c44d967-mrlgp | ✕ 30.0",
-        "### Taken for granted\n",
+        "## Deleting Deployment shop/web (Kubernetes 1.37, --cascade=background)\n",
+        "| --cascade | background | foreground | orphan | default |",
+        "| Objects deleted | 6 | 6 | 1 | 6 |",
+        "- Pod shop/web-58c44d967-\\* ×3: deleted after 30s",
+        "### Assumptions\n",
     ] {
         assert!(report.contains(expected), "{expected}\n{report}");
     }
-    assert!(
-        answer
-            .markdown(Lang::Zh)
-            .contains("## 在 Kubernetes 1.37 中删除 Deployment shop/web")
-    );
+    assert!(answer.markdown(Lang::Zh).contains("## 删除 Deployment shop/web"));
 }

@@ -5,6 +5,7 @@ use super::operators::{abandoned, removed_operators};
 use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
 use crate::Map;
 use crate::apiserver::Cluster;
+use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
 use crate::model::Rule;
 use crate::object::Name;
@@ -35,14 +36,31 @@ impl Impact {
         }
     }
 
-    /// The verdicts of both stages that the deletion causes.
+    /// Whether the verdict is part of the answer: the deletion causes it, or it is about a target or something that
+    /// blocks a target Namespace.
+    pub fn concerns(&self, verdict: &Verdict) -> bool {
+        concerns(&self.cluster, &self.forecast, verdict)
+    }
+
+    /// The verdicts of both stages that are part of the answer.
     pub fn caused(&self) -> impl Iterator<Item = &Verdict> {
         self.forecast
             .verdicts
             .iter()
             .chain(&self.if_finalized)
-            .filter(|verdict| !verdict.anyway)
+            .filter(|verdict| self.concerns(verdict))
     }
+}
+
+pub(super) fn concerns(cluster: &Cluster, forecast: &Forecast, verdict: &Verdict) -> bool {
+    let key = verdict.object.key();
+    !verdict.anyway
+        || forecast.question.delete.iter().any(|target| {
+            *target == key
+                || verdict.fate == Fate::Stuck
+                    && target.name == key.namespace
+                    && cluster.is_kind(target.kind, NAMESPACE)
+        })
 }
 
 impl Verdict {
@@ -136,7 +154,7 @@ impl ImpactRun {
         let stuck = forecast
             .verdicts
             .iter()
-            .filter(|one| one.fate == Fate::Stuck && !one.anyway);
+            .filter(|one| one.fate == Fate::Stuck && concerns(world.cluster(), forecast, one));
         let mut finalizers = stuck.flat_map(|one| &one.object.meta.finalizers);
         world.config().is_snapshot()
             && finalizers.any(|one| is_operator_finalizer(world.cluster().names.text(*one)))

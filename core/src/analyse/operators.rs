@@ -79,7 +79,7 @@ pub(super) fn abandoned(start: &[Arc<Object>], world: &World, forecast: &Forecas
     let stuck = forecast
         .verdicts
         .iter()
-        .filter(|one| one.anyway && one.fate == Fate::Stuck)
+        .filter(|one| one.fate == Fate::Stuck && !super::impact::concerns(world.cluster(), forecast, one))
         .map(|one| &one.object);
     stuck
         .chain(start.iter().filter(|one| operators.contains_key(&one.kind)))

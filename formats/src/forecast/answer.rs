@@ -60,15 +60,10 @@ impl Answer {
 
     /// Whether a target, or an object that the deletion reaches, is stuck in either stage under any of the policies.
     pub fn leaves_stuck(&self) -> bool {
-        self.impacts.iter().any(|impact| {
-            let mut stuck = impact
-                .forecast
-                .verdicts
-                .iter()
-                .chain(&impact.if_finalized)
-                .filter(|one| one.fate == Fate::Stuck);
-            stuck.any(|one| !one.anyway || impact.forecast.question.delete.contains(&one.object.key()))
-        })
+        self.impacts
+            .iter()
+            .flat_map(Impact::caused)
+            .any(|one| one.fate == Fate::Stuck)
     }
 
     /// [`Answer::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each forecast.

@@ -59,12 +59,12 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         page.tree(
             Phrase::TreeBuiltIn,
             &policies,
-            &rows(&impact.cluster, &impact.forecast.verdicts, lang),
+            &rows(impact, &impact.forecast.verdicts, lang),
         );
         page.tree(
             Phrase::TreeIfFinalized,
             &policies,
-            &rows(&impact.cluster, &impact.if_finalized, lang),
+            &rows(impact, &impact.if_finalized, lang),
         );
     }
     page.section(
@@ -75,7 +75,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         .forecast
         .verdicts
         .iter()
-        .filter(|one| one.anyway && !matches!(one.fate, Fate::Kept | Fate::Created | Fate::Changed))
+        .filter(|one| !first.concerns(one) && !matches!(one.fate, Fate::Kept | Fate::Created | Fate::Changed))
         .count();
     if unrelated > 0 {
         page.paragraph("", Phrase::Unrelated, &[&unrelated.to_string()]);

@@ -9,7 +9,7 @@ use serde::Serialize;
 /// How many names a line lists before it only counts.
 const NAMED: usize = 3;
 
-/// What one stage of a forecast causes. Anything that also happens without the deletion is not counted.
+/// What one stage of a forecast causes. Unrelated verdicts are not counted.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -30,7 +30,7 @@ pub struct Totals {
 
 impl Totals {
     fn of(impact: &Impact, verdicts: &[Verdict]) -> Self {
-        let caused = || verdicts.iter().filter(|verdict| !verdict.anyway);
+        let caused = || verdicts.iter().filter(|verdict| impact.concerns(verdict));
         let count = |fate| caused().filter(|verdict| verdict.fate == fate).count();
         let volumes = |test: fn(&Verdict) -> bool| {
             caused()
@@ -189,7 +189,7 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .forecast
         .verdicts
         .iter()
-        .filter(|one| !one.anyway && !finalized.contains(&one.object.meta.uid));
+        .filter(|one| impact.concerns(one) && !finalized.contains(&one.object.meta.uid));
     let assumed: Set<&Assumption> = first_stage
         .chain(&impact.if_finalized)
         .flat_map(|one| &one.assumes)

@@ -4,7 +4,7 @@ use super::report::{blockers, identity_reference, reference};
 use super::summary::some_of;
 use crate::text::{Lang, Phrase, explanation, fate, fill_text};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Fate, Reason, Verdict};
+use kubeloupe_core::analyse::{Fate, Impact, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
 use kubeloupe_core::workloads::controller_of;
@@ -26,8 +26,11 @@ pub(super) struct Row {
 }
 
 /// The rows for the verdicts that the deletion causes, depth first.
-pub(super) fn rows(cluster: &Cluster, verdicts: &[Verdict], lang: Lang) -> Vec<Row> {
-    let verdicts: Vec<&Verdict> = verdicts.iter().filter(|verdict| !verdict.anyway).collect();
+pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row> {
+    let verdicts: Vec<&Verdict> = verdicts
+        .iter()
+        .filter(|verdict| impact.concerns(verdict))
+        .collect();
     let parents = parents(&verdicts);
     let mut children = vec![Vec::new(); verdicts.len()];
     let mut roots = Vec::new();
@@ -58,7 +61,7 @@ pub(super) fn rows(cluster: &Cluster, verdicts: &[Verdict], lang: Lang) -> Vec<R
             );
             let Some((group, level)) = stack.pop() else { break };
             let folded: Vec<&Verdict> = group.iter().map(|&index| verdicts[index]).collect();
-            rows.push(row(cluster, &folded, level, lang));
+            rows.push(row(&impact.cluster, &folded, level, lang));
             siblings = group
                 .iter()
                 .flat_map(|&index| &children[index])

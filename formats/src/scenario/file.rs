@@ -84,7 +84,7 @@ pub(super) fn read(
         );
     }
     context.workloads = file.config.runs_workloads() && !file.snapshot;
-    context.keep_nodes = file.config.nodes.is_on();
+    context.keep_nodes = file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.snapshot;
     let place = Place {
         source: source.name.to_owned(),
         document: 1,
@@ -106,7 +106,10 @@ pub(super) fn read_action(
     epoch: Epoch,
     limits: Limits,
 ) -> Result<Action, LoadError> {
-    let (workloads, keep_nodes) = (world.config().runs_workloads(), world.config().nodes.is_on());
+    let (workloads, keep_nodes) = (
+        world.config().runs_workloads(),
+        world.config().nodes.is_on() || world.config().runs_reconcilers(),
+    );
     let cluster = world.cluster_mut();
     let mut context = Context::new(Arc::make_mut(&mut cluster.names), limits);
     context.workloads = workloads;

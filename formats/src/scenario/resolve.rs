@@ -60,7 +60,9 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
         config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
     }
     if !nodes {
-        objects.iter_mut().for_each(forget_nodes);
+        objects
+            .iter_mut()
+            .for_each(|object| forget_nodes(object, config.runs_reconcilers()));
     }
     let node_kind = kinds.of_group(Name::EMPTY, Name::NODE);
     let mut resolver = Resolver {
@@ -169,9 +171,12 @@ fn settle(draft: &mut Draft, config: &Config, names: &Names) {
     }
 }
 
-/// Drops what only the controllers of nodes read.
-fn forget_nodes(object: &mut Object) {
-    if let Facts::Node(_) | Facts::Lease(_) = &object.facts {
+/// Drops what only the controllers of nodes read. Reconcilers read taints.
+fn forget_nodes(object: &mut Object, reconcilers: bool) {
+    if matches!(
+        (&object.facts, reconcilers),
+        (Facts::Node(_), false) | (Facts::Lease(_), _)
+    ) {
         object.facts = Facts::None;
     }
 }
@@ -342,7 +347,7 @@ impl Resolver<'_> {
             kubeloupe_core::controllers::attach_fields(self.names, &mut object, fields);
         }
         if self.nodes.is_none() {
-            forget_nodes(&mut object);
+            forget_nodes(&mut object, self.reconcilers);
         }
         let namespaced = self.kinds.get(kind).is_namespaced();
         if namespaced && object.meta.namespace == Name::EMPTY {

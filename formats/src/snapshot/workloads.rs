@@ -13,7 +13,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::{Gaps, fields_read};
 use kubeloupe_core::hash::{Fnv1a, safe_decode};
 use kubeloupe_core::object::{
-    Facts, KindId, List, Name, Names, Object, PodDetail, PodTemplate, ReplicaSetFacts,
+    Facts, KindId, List, Name, Names, NodeFacts, Object, PodDetail, PodTemplate, ReplicaSetFacts, Taint,
 };
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::{Map, Set};
@@ -33,7 +33,11 @@ pub(super) fn prepare(cluster: &mut Cluster, objects: &mut [Arc<Object>], listed
         .filter_map(|(kind, _)| cluster.kind_named(kind))
         .filter(|kind| Some(*kind) != deployment)
         .collect();
+    let node = cluster.kind_named(("", "Node"));
     let names = Arc::make_mut(&mut cluster.names);
+    for node in objects.iter_mut().filter(|object| Some(object.kind) == node) {
+        Arc::make_mut(node).facts = node_facts(names, node);
+    }
     let mut gaps = Gaps::default();
 
     let pods = prepare_pods(names, objects);
@@ -143,6 +147,26 @@ fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>]) -> Map<Name, u64
         }
     }
     counts
+}
+
+/// What the scheduler reads of a Node.
+fn node_facts(names: &mut Names, node: &Object) -> Facts {
+    let spec = &fields(names, node)["spec"];
+    let taints = spec["taints"].as_array().into_iter().flatten().map(|taint| {
+        let [key, value, effect] =
+            ["key", "value", "effect"].map(|field| names.intern(taint[field].as_str().unwrap_or_default()));
+        Taint {
+            key,
+            value,
+            effect,
+            time_added: None,
+        }
+    });
+    Facts::Node(Arc::new(NodeFacts {
+        taints: taints.collect(),
+        unschedulable: spec["unschedulable"] == true,
+        ..NodeFacts::default()
+    }))
 }
 
 fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFacts>]) -> Option<Facts> {

@@ -120,3 +120,35 @@ fn a_job_past_its_backoff_limit_deletes_its_other_pods() {
         json!({ "deleted": 2 })
     );
 }
+
+#[test]
+fn a_stateful_set_restores_its_revision_only_when_a_pod_changes() {
+    let revision = "redis-8479cd788c";
+    assert_eq!(
+        forecast(&edited(|_| true), &format!("controllerrevision/{revision}"))["counts"],
+        json!({ "deleted": 1 })
+    );
+    let later = forecast(
+        &edited(|object| object["metadata"]["name"] != revision),
+        "pod/redis-0",
+    );
+    assert_eq!(
+        with_fate(&later["objects"], "created"),
+        ["ControllerRevision db/redis-8479cd788c", "Pod db/redis-0"]
+    );
+}
+
+#[test]
+fn a_stateful_set_does_not_notice_the_loss_of_a_pending_pods_claim() {
+    let dump = edited(|object| {
+        if object["metadata"]["name"] == "redis-0" {
+            object["spec"]["nodeName"].take();
+            object["status"] = json!({ "phase": "Pending" });
+        }
+        true
+    });
+    assert_eq!(
+        forecast(&dump, "pvc/data-redis-0")["counts"],
+        json!({ "deleted": 2 })
+    );
+}

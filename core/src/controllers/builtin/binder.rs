@@ -87,7 +87,11 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let claim = cx
         .active(key)
         .filter(|claim| !bound && !cx.is_from_snapshot(claim))?;
-    provision(cx, claim, !pods.is_empty())
+    provision(
+        cx,
+        claim,
+        pods.iter().any(|pod| super::pods::node(pod) != Name::EMPTY),
+    )
 }
 
 fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {

@@ -44,7 +44,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         Facts::RevisedSet(facts) => Some(cx.related(key).find(
             |one| matches!(&one.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
         )?),
-        _ => pods::newest_revision(cx, set),
+        _ => newest_revision(cx, set),
     };
     let hash = revision
         .and_then(|one| cx.label(one, pods::REVISION_LABEL))
@@ -171,4 +171,20 @@ fn scaled(value: &Value, total: usize, default: usize) -> usize {
     percent.map_or(pods::count(value, default), |percent| {
         (total * usize::from(percent)).div_ceil(100)
     })
+}
+
+/// The newest ControllerRevision of a DaemonSet in a snapshot. It is created again if it was deleted.
+fn newest_revision<'a>(cx: &mut Sync<'a>, set: &Object) -> Option<&'a Object> {
+    let revisions: Vec<&Object> = cx
+        .related_ever(set.key())
+        .filter(|one| cx.is(one.kind, REVISION) && pods::is_controlled(one, set))
+        .collect();
+    let numbered = revisions
+        .into_iter()
+        .filter_map(|one| Some((cx.fields(one)["revision"].as_i64()?, one)));
+    let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
+    if cx.gone(newest.key()).is_some() {
+        cx.restore(Rule("CTL-1"), newest);
+    }
+    Some(newest)
 }

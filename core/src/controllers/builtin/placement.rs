@@ -52,23 +52,16 @@ pub(super) fn tolerations(cx: &mut Sync<'_>, spec: &Value) -> List<Toleration> {
     items(&spec["tolerations"]).iter().map(toleration).collect()
 }
 
-pub(super) fn taints(cx: &mut Sync<'_>, node: &Object) -> List<Taint> {
-    if let Facts::Node(facts) = &node.facts {
-        return facts.taints.clone();
+pub(super) fn taints(node: &Object) -> &[Taint] {
+    match &node.facts {
+        Facts::Node(facts) => &facts.taints,
+        _ => &[],
     }
-    let fields = cx.fields(node);
-    let taint = |one: &Value| Taint {
-        key: cx.name(text(&one["key"])),
-        value: cx.name(text(&one["value"])),
-        effect: cx.name(text(&one["effect"])),
-        time_added: None,
-    };
-    items(&fields["spec"]["taints"]).iter().map(taint).collect()
 }
 
 /// Whether a pod with this spec matches the node and tolerates its taints of the given effects.
 pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Name]) -> bool {
-    let taints: Vec<Taint> = taints(cx, node)
+    let taints: Vec<Taint> = taints(node)
         .iter()
         .copied()
         .filter(|taint| effects.contains(&taint.effect))

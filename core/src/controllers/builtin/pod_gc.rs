@@ -25,7 +25,7 @@ pub(super) const POD_GC: Reconciler = Reconciler {
 fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let node = cx.get(key);
     if let Some(node) = node {
-        let taints = placement::taints(cx, node);
+        let taints = placement::taints(node);
         taints
             .iter()
             .find(|taint| cx.text(taint.key) == "node.kubernetes.io/out-of-service")?;

@@ -214,19 +214,3 @@ pub(super) fn count(value: &Value, default: usize) -> usize {
         .as_i64()
         .map_or(default, |count| count.clamp(0, i32::MAX.into()) as usize)
 }
-
-/// The newest ControllerRevision of a StatefulSet or DaemonSet in a snapshot. It is created again if it was deleted.
-pub(super) fn newest_revision<'a>(cx: &mut Sync<'a>, set: &Object) -> Option<&'a Object> {
-    let revisions: Vec<&Object> = cx
-        .related_ever(set.key())
-        .filter(|one| cx.is(one.kind, REVISION) && is_controlled(one, set))
-        .collect();
-    let numbered = revisions
-        .into_iter()
-        .filter_map(|one| Some((cx.fields(one)["revision"].as_i64()?, one)));
-    let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
-    if cx.gone(newest.key()).is_some() {
-        cx.restore(Rule("CTL-1"), newest);
-    }
-    Some(newest)
-}

@@ -31,10 +31,15 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
                 "status.updateRevision",
             ],
         ),
-        (REVISION, &["revision"]),
     ],
     creates_pods: true,
-    keys: |cx, object| pods::keys(cx, object, STATEFUL_SET),
+    keys: |cx, object| {
+        if cx.is(object.kind, CLAIM) || cx.is(object.kind, REVISION) {
+            Vec::new()
+        } else {
+            pods::keys(cx, object, STATEFUL_SET)
+        }
+    },
     fan_out,
     sync,
     ..Reconciler::DEFAULT
@@ -45,13 +50,17 @@ fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
     if !cx.is(object.kind, CLAIM) || cx.gone(object.key()).is_none() {
         return pods::adopters(cx, object, STATEFUL_SET);
     }
-    let stem = cx.text(object.meta.name).rsplit_once('-').unwrap_or_default().0;
-    let names = stem
-        .match_indices('-')
-        .filter_map(|(at, _)| cx.cluster.names.find(&stem[at + 1..]));
-    names
-        .filter_map(|name| cx.key(STATEFUL_SET, object.meta.namespace, name))
-        .collect()
+    let claim = cx.text(object.meta.name);
+    // A claim is named TEMPLATE-POD, and a pod SET-ORDINAL.
+    let key = |kind, name| cx.key(kind, object.meta.namespace, cx.cluster.names.find(name)?);
+    let pods = claim.match_indices('-').map(|(at, _)| &claim[at + 1..]);
+    pods.filter(|pod| {
+        key(POD, pod)
+            .and_then(|pod| cx.get(pod))
+            .is_none_or(|pod| !cx.is_from_snapshot(pod))
+    })
+    .filter_map(|pod| key(STATEFUL_SET, pod.rsplit_once('-')?.0))
+    .collect()
 }
 
 fn ordinal(cx: &Sync<'_>, set: &Object, pod: &Object) -> Option<usize> {
@@ -76,7 +85,13 @@ fn revisions(cx: &mut Sync<'_>, set: &Object, status: &Value) -> Option<[String;
         .related_ever(set.key())
         .any(|one| cx.is(one.kind, POD) && !cx.is_from_snapshot(one))
     {
-        pods::newest_revision(cx, set);
+        let key = cx.named(REVISION, set.meta.namespace, text(&status["updateRevision"]))?;
+        let dumped = cx.list_ever(REVISION, None).next().is_some();
+        if dumped && status["updateRevision"].is_string() && cx.get(key).is_none() {
+            let mut revision = cx.object(key, &Value::Null);
+            revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();
+            cx.create(Rule("CTL-1"), revision, &Value::Null);
+        }
     }
     Some(["currentRevision", "updateRevision"].map(|field| text(&status[field]).to_string()))
 }
