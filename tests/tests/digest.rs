@@ -3,6 +3,7 @@
 
 use expect_test::expect_file;
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::{Config, Schedule};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
@@ -38,20 +39,28 @@ fn read(path: &Path) -> Vec<u8> {
 #[test]
 fn digests_are_the_expected_ones() {
     let mut lines = String::new();
-    for (dump, target) in FORECASTS {
+    // The library's default, and the configuration that the npm package uses for dumps.
+    let configs = [
+        ("forecast", Config::default()),
+        ("snapshot", Config::for_snapshot(ControllerSet::all())),
+    ];
+    let cases = configs
+        .iter()
+        .flat_map(|config| FORECASTS.iter().map(move |case| (config, case)));
+    for ((label, config), (dump, target)) in cases {
         let bytes = read(&path(dump));
         let source = Source {
             name: dump,
             bytes: &bytes,
         };
-        let forecaster = Forecaster::read(&[source], Config::default(), &Options::default())
+        let forecaster = Forecaster::read(&[source], config.clone(), &Options::default())
             .unwrap_or_else(|error| panic!("{dump}: {error}"));
         let answer = Answer::new(&forecaster, &[(*target).to_owned()], None, &Cascade::ALL)
             .unwrap_or_else(|error| panic!("{dump}: {error:?}"));
         for forecast in answer.report().forecasts {
             writeln!(
                 lines,
-                "forecast {dump} {target} {} {}",
+                "{label} {dump} {target} {} {}",
                 forecast.cascade, forecast.digest
             )
             .expect("memory takes it");

@@ -251,7 +251,8 @@ test("the views are plain data that stay as they are", async () => {
   assert.equal(before.object.metadata.deletionTimestamp !== undefined, true);
   assert.deepEqual(before.queues.map(({ queue }) => queue), ["graphChanges", "attemptToDelete", "attemptToOrphan", "namespace", "replicaset", "deployment"]);
   const pending = before.informers.flatMap((informer) => informer.pending);
-  assert.deepEqual(pending.map(({ ref, change }) => [ref, change]), [["Deployment shop/web", "modified"]]);
+  // The garbage collector and the Deployment controller each have an informer.
+  assert.deepEqual(pending.map(({ ref, change }) => [ref, change]), Array(2).fill(["Deployment shop/web", "modified"]));
   await simulation.run();
   assert.deepEqual(before, copy);
   assert.equal(simulation.object("Deployment shop/web"), undefined);

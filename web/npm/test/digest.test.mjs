@@ -12,7 +12,7 @@ for (const line of expected) {
   const [what, file, ...rest] = line.split(" ");
   if (what === "run") {
     runs.push([file, ...rest]);
-  } else {
+  } else if (what === "snapshot") {
     const [target, cascade, digest] = rest;
     const key = `${file} ${target}`;
     forecasts.set(key, { ...forecasts.get(key), [cascade]: digest });
@@ -22,7 +22,7 @@ for (const line of expected) {
 for (const [key, digests] of forecasts) {
   test(`the forecast of ${key} is the same in WebAssembly`, async () => {
     const [file, target] = key.split(" ");
-    const config = ["--kubernetes", "1.37", "--controllers", "garbagecollector,namespace,kubelet"];
+    const config = ["--kubernetes", "1.37"];
     const { code, stdout, stderr } = await kubeloupe(["forecast", fixture(file), "--delete", target, "--json", ...config]);
     assert.equal(code, 0, stderr);
     const computed = JSON.parse(stdout).forecasts.map(({ cascade, digest }) => [cascade, digest]);

@@ -12,13 +12,16 @@ import { serveSite } from "./helpers/site.mjs";
 const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
 const all = [...readme.matchAll(/^```(\w+)\n(.*?)^```$/gms)].map(([, language, text]) => ({ language, text }));
 
+const dump = fixture("dumps/full-cluster/everything.json.gz");
+
 let folder;
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), "kubeloupe-readme-"));
   // The programs that the README calls: this package, a cluster that was recorded, and an installation that was done.
   const programs = {
     kubeloupe: `exec "${process.execPath}" "${program}" "$@"`,
-    kubectl: `exec gzip -dc "${fixture("dumps/full-cluster/everything.json.gz")}"`,
+    // The plugin's arguments are applied to the recording; plugin.test.mjs covers the connection.
+    kubectl: `if [ "$1" = loupe ]; then shift; exec kubeloupe "$@" "${dump}"; fi; exec gzip -dc "${dump}"`,
     npm: "exit 0",
   };
   for (const [name, body] of Object.entries(programs)) {
