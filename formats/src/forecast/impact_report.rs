@@ -1,6 +1,6 @@
 //! The JSON of a forecast: a [`Report`] with the summary and the second stage added to each policy.
 
-use super::report::{ForecastReport, ObjectReport, Report, object_reports};
+use super::report::{ForecastReport, ObjectReport, Report, forecast_report, object_reports};
 use super::summary::{Summary, assumptions, warnings};
 use crate::json::to_json;
 use crate::result::{LeftOut, in_order};
@@ -40,6 +40,26 @@ struct ImpactReport {
     assumptions: Vec<String>,
 }
 
+impl ImpactReport {
+    fn new(forecast: ForecastReport, impact: &Impact) -> Self {
+        ImpactReport {
+            forecast,
+            summary: Summary::of(impact),
+            if_finalized: object_reports(&impact.cluster, &impact.if_finalized),
+            warnings: warnings(impact, Lang::En),
+            assumptions: assumptions(impact, Lang::En),
+        }
+    }
+}
+
+/// One entry of `forecasts` in [`Answer::json`](super::Answer::json).
+pub fn impact_json(impact: &Impact) -> String {
+    to_json(&ImpactReport::new(
+        forecast_report(&impact.cluster, &impact.forecast),
+        impact,
+    ))
+}
+
 pub(super) fn json(report: Report, impacts: &[Impact]) -> String {
     let Report {
         kubeloupe,
@@ -53,13 +73,7 @@ pub(super) fn json(report: Report, impacts: &[Impact]) -> String {
     let forecasts = forecasts
         .into_iter()
         .zip(impacts)
-        .map(|(forecast, impact)| ImpactReport {
-            forecast,
-            summary: Summary::of(impact),
-            if_finalized: object_reports(&impact.cluster, &impact.if_finalized),
-            warnings: warnings(impact, Lang::En),
-            assumptions: assumptions(impact, Lang::En),
-        });
+        .map(|(forecast, impact)| ImpactReport::new(forecast, impact));
     to_json(&Document {
         kubeloupe,
         kubernetes,

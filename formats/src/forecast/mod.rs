@@ -20,6 +20,7 @@ mod tree;
 pub use answer::{Answer, Asking, forecast_markdown, impact_markdown, parse_cascade};
 pub(crate) use columns::harmless;
 pub use forecaster::{Forecaster, Preparation, built_in};
+pub use impact_report::impact_json;
 pub use report::{ForecastReport, ObjectReport, Report, WhyReport, forecast_report};
 pub(crate) use report::{fate_word, identity_reference, reference, why_report};
 pub use selection::{Selection, SelectionError};
