@@ -168,8 +168,8 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
 }
 
 test("links of newer versions and addresses of nothing are said to be that", async (t) => {
-  const page = await openApp(browser, t, { ...WIDE, hash: "#v2/abc" });
-  await page.getByText("This link was made by a newer kubeloupe (version 2 of links).").waitFor();
+  const page = await openApp(browser, t, { ...WIDE, hash: "#v3/abc" });
+  await page.getByText("This link was made by a newer kubeloupe (version 3 of links).").waitFor();
   await atRest(page);
   assert.equal(await page.locator(".source b").innerText(), "shop-cluster");
   const go = (hash) =>

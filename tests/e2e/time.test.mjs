@@ -20,9 +20,16 @@ const step = (page) => transport(page).evaluate(({ dataset }) => ({ ...dataset, 
 const at = (page, position) => page.locator(`.transport[data-step="${position}"][data-digest]`).waitFor();
 
 /** Opens the sample and watches its deletion, stopped at its first step once the way to its end is known. */
-async function watch(t, options = WIDE) {
+async function watch(t, options = WIDE, disabledController) {
   const page = await openApp(browser, t, options);
   await atRest(page);
+  if (disabledController) {
+    await page.locator(".version-button").click();
+    await page.locator(".controller-picker summary").click();
+    await page.getByLabel(disabledController, { exact: true }).uncheck();
+    await page.keyboard.press("Escape");
+    await atRest(page);
+  }
   await page.keyboard.press("w");
   await page.getByRole("button", { name: "Pause" }).click();
   await page.keyboard.press("Home");
@@ -158,7 +165,8 @@ test("decisions of an object, attempts from outside and from inside, and the nex
 });
 
 test("acting in the past begins a branch with a name; it is renamed, compared, linked to and deleted", async (t) => {
-  const page = await watch(t);
+  // The Deployment controller's status update would make up for the lost event.
+  const page = await watch(t, WIDE, "deployment");
   await forward(page, 1);
   // Past the random order, which leaves nothing behind.
   await page.keyboard.press("r");
@@ -217,7 +225,7 @@ test("acting in the past begins a branch with a name; it is renamed, compared, l
   // The address of the branch opens at the same step.
   await page.keyboard.press("s");
   await page.getByRole("button", { name: "Copy the link" }).click();
-  const { hash } = new URL(await copied(page, /#v1\//));
+  const { hash } = new URL(await copied(page, /#v2\//));
   await page.keyboard.press("Escape");
   const fresh = await openApp(browser, t, { ...WIDE, hash });
   await fresh.locator(`.transport[data-step="${there.step}"][data-digest="${there.digest}"]`).waitFor();

@@ -102,6 +102,7 @@ fn rescued(kept: Option<&Kept>, panic: &str) -> Value {
             kept.lens,
         ));
         let place = SharedPlace {
+            deletes: true,
             cascade: kept.cascade,
             schedule: kept.schedule,
             // Going there again might fail again.

@@ -2,6 +2,7 @@
 import type { ModuleSource } from "./loader.js";
 import type { Rescued } from "./crash.js";
 import type { Place, Player } from "./player.js";
+import type { ForecastSummary } from "./types.js";
 
 export type { ModuleSource };
 
@@ -45,6 +46,12 @@ export interface VerdictDetail {
   /** How many objects have which fate. */
   counts: Record<string, number>;
   objects: ObjectVerdict[];
+  /** The headline. This field and the following ones are always sent; release 0.1.0 did not have them. */
+  summary?: ForecastSummary;
+  /** The objects whose fate is different once operators remove their finalizers. */
+  ifFinalized?: ObjectVerdict[];
+  warnings?: string[];
+  assumptions?: string[];
 }
 
 /** The events of the element, by their names. */
@@ -77,7 +84,7 @@ const Base: typeof HTMLElement = globalThis.HTMLElement ?? (class {} as unknown 
 /**
  * A simulation in a page.
  *
- * What it shows is, in this order: `step` where it holds a link (`#v1/…`), the file at `src`, what `scenario` names (a cluster,
+ * What it shows is, in this order: `step` where it holds a link (`#v2/…` or `#v1/…`), the file at `src`, what `scenario` names (a cluster,
  * `shop` or `stuck`, or a scenario such as `foreground`), or the text of a `<script type="application/yaml">` (or `application/json`) in it. Everything else in
  * it is shown until the simulation begins, on paper, and wherever it cannot begin.
  */
@@ -257,7 +264,7 @@ export class KubeLoupe extends Base {
     }
     this.#fetching?.abort();
     const step = this.#word("step");
-    const link = step.indexOf("#v1/");
+    const link = step.search(/#v\d+\//);
     this.#wanted = /^\d+$/.test(step) ? Number(step) : undefined;
     if (link >= 0) {
       this.#do((player) => player.openLink(step.slice(link)));

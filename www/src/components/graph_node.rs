@@ -107,6 +107,7 @@ fn shape(mark: Mark, x: f64, y: f64) -> Html {
         Mark::Stuck => html! { <rect {class} {transform} x="-4" y="-4" width="8" height="8" rx="1.5" /> },
         Mark::Orphaned => html! { <path {class} {transform} d="M0 -5.500 5.500 0 0 5.500-5.500 0z" /> },
         Mark::Waiting => html! { <path {class} {transform} d="M0 -4.500a4.500 4.500 0 0 1 0 9z" /> },
+        Mark::Created => html! { <path {class} {transform} d="M-1 -5h2v4h4v2h-4v4h-2v-4h-4v-2h4z" /> },
         Mark::Changed => html! { <path {class} {transform} d="M0 -4.500 5 4H-5z" /> },
         Mark::Kept | Mark::Untouched => html! { <circle {class} {transform} r="4" /> },
     }

@@ -25,6 +25,7 @@ pub fn HelpSheet(Props { lens }: &Props) -> Html {
         Mark::Waiting,
         Mark::Stuck,
         Mark::Orphaned,
+        Mark::Created,
         Mark::Changed,
         Mark::Kept,
         Mark::Untouched,

@@ -85,19 +85,14 @@ pub fn Inspector(props: &Props) -> Html {
         let log = player.log();
         (log.of(thing).to_vec(), log.left_out(thing))
     });
-    let verdict = props
-        .answer
-        .as_deref()
-        .and_then(|answer| answer.verdict(thing))
-        .cloned();
     html! {
         <section {class} aria-label={words.inspector} tabindex="0">
             {close}
             <h2 class="title"><ThingName source={props.source.clone()} {thing} /><BreakpointButton on={Touch::Thing(thing)} name={desk.called(thing)} /></h2>
-            <VerdictBox source={props.source.clone()} {thing} verdict={verdict} known={props.answer.is_some()} stopped={props.stopped} />
+            <VerdictBox source={props.source.clone()} {thing} answer={props.answer.clone()} stopped={props.stopped} />
             if !absent {
                 <div class="deeds">
-                    if !asked {
+                    if !asked && !props.source.catalog.is_created(thing) {
                         <button type="button" class="ghost" onclick={ask}>{words.ask_this}</button>
                         if !props.question.is_empty() {
                             <button type="button" class="ghost" onclick={ask_too}>{words.ask_this_too}</button>
@@ -109,7 +104,7 @@ pub fn Inspector(props: &Props) -> Html {
                     }
                 </div>
             }
-            if props.editing {
+            if props.editing && !props.source.catalog.is_implied(thing) {
                 <ObjectEditor key={thing.0} source={props.source.clone()} {thing} watching={props.frame.is_some()} {revision} />
             }
             <ReferenceList source={props.source.clone()} {thing} {revision} edited={props.editing} />

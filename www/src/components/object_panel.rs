@@ -253,9 +253,9 @@ pub fn ObjectPanel(props: &Props) -> Html {
             </div>
             <footer>
                 if !props.filter.is_empty() {
-                    <span>{(words.matches)(outline.matches, props.source.catalog.object_count())}</span>
+                    <span>{(words.matches)(outline.matches, props.source.catalog.objects().count())}</span>
                 } else if props.scripted {
-                    <span>{(words.script_words.objects)(opened, props.source.catalog.object_count() - opened)}</span>
+                    <span>{(words.script_words.objects)(opened, props.source.catalog.created().len())}</span>
                 } else if goes + stuck > 0 {
                     <span class="lint">{(words.anyway)(goes, stuck)}</span>
                     <button type="button" class="link" onclick={show_anyway}>{words.show_them}</button>

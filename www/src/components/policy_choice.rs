@@ -96,6 +96,10 @@ fn in_a_few_words(
     answer: &Answer,
     all: &Policies,
 ) -> String {
+    let destroyed = answer.impact.caused().filter(|one| one.destroys_data()).count();
+    if destroyed > 0 {
+        return (words.impact.volumes_destroyed)(destroyed);
+    }
     if cascade == Cascade::ApiDefault {
         let same = |other: &Cascade| {
             let other = all[*other as usize].as_deref();
@@ -109,7 +113,7 @@ fn in_a_few_words(
             return (words.is_same_as)((words.cascade)(*other));
         }
     }
-    let refused = answer.forecast.verdicts.iter().any(|verdict| {
+    let refused = answer.impact.forecast.verdicts.iter().any(|verdict| {
         verdict
             .why
             .first()
@@ -118,17 +122,26 @@ fn in_a_few_words(
     if refused {
         return words.refused.to_owned();
     }
-    if !answer.forecast.quiescent {
+    if !answer.impact.forecast.quiescent {
         return words.never_ends.to_owned();
     }
     if Mark::COUNTED.iter().all(|&mark| answer.counts.of(mark) == 0) {
         return words.nothing_happens.to_owned();
     }
+    let later = answer
+        .impact
+        .if_finalized
+        .iter()
+        .filter(|one| one.fate == Fate::Deleted)
+        .count();
+    if later > 0 {
+        return (words.impact.deleted_later)(later);
+    }
     let stuck = answer.counts.of(Mark::Stuck);
     if stuck > 0 {
         return (words.stay)(stuck);
     }
-    let end = answer.forecast.end;
+    let end = answer.impact.forecast.end;
     let time = match answer.settled() {
         Some(at) if at.0 > 0 => moment(&words.spans, at),
         // What goes on anyway may be what ends later.
@@ -136,6 +149,7 @@ fn in_a_few_words(
         _ => words.at_once.to_owned(),
     };
     let pods = answer
+        .impact
         .forecast
         .verdicts
         .iter()
@@ -154,12 +168,13 @@ fn in_a_few_words(
 
 fn same_outcome(one: &Answer, other: &Answer) -> bool {
     one.counts == other.counts
-        && one.forecast.verdicts.len() == other.forecast.verdicts.len()
+        && one.impact.forecast.verdicts.len() == other.impact.forecast.verdicts.len()
         && one
+            .impact
             .forecast
             .verdicts
             .iter()
-            .zip(&other.forecast.verdicts)
+            .zip(&other.impact.forecast.verdicts)
             .all(|(one, other)| {
                 one.object.meta.uid == other.object.meta.uid && one.fate == other.fate && one.at == other.at
             })

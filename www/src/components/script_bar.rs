@@ -74,7 +74,7 @@ pub fn ScriptBar(props: &Props) -> Html {
         <section class="question script" aria-label={script.scenario}>
             <div class="plot">
                 <h2 class="lead">{source.name.clone()}</h2>
-                <span class="counts" data-steps={told.answer.forecast.steps.to_string()}>{counts(words, &told.answer)}</span>
+                <span class="counts" data-steps={told.answer.impact.forecast.steps.to_string()}>{counts(words, &told.answer)}</span>
                 if all > 0 {
                     <button type="button" class={classes!("ghost", "outcome", if holds == all { "ok" } else { "bad" })} aria-expanded={(props.sheet == Some(Sheet::Expected)).to_string()} onclick={on_expected}>
                         {(script.as_expected)(holds, all)}

@@ -1,8 +1,10 @@
 use super::fate_mark::FateMark;
+use super::thing_name::verdict_object;
 use super::unanswered::Unanswered;
 use crate::hooks::{use_desk, use_words};
-use crate::state::{Answer, Grouping, Live, Mark, Opened, Outline, RowId, Source, ThingId, list_refs};
-use crate::text::moment;
+use crate::state::{Answer, Grouping, Live, Mark, Opened, Outline, RowId, Source, ThingId, main_reason};
+use crate::text::{explain, moment};
+use kubeloupe_core::analyse::{Fate, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -48,7 +50,42 @@ pub fn StageTree(props: &Props) -> Html {
         return html! { <Unanswered stopped={props.stopped} /> };
     };
     let catalog = &props.source.catalog;
-    let left_out = outline.rows.len().saturating_sub(SHOWN);
+    let created: Vec<_> = answer
+        .impact
+        .forecast
+        .verdicts
+        .iter()
+        .filter(|one| one.fate == Fate::Created && answer.thing(catalog, one).is_none())
+        .collect();
+    let finalized: Vec<_> = answer.impact.if_finalized.iter().collect();
+    let left_out: usize = [outline.rows.len(), created.len(), finalized.len()]
+        .iter()
+        .map(|rows| rows.saturating_sub(SHOWN))
+        .sum();
+    let outcome = |verdict: &Verdict| {
+        html! {
+            <>
+                <span class="said">{(words.fate)(verdict.fate)}{verdict.at.map(|at| format!(", {}", moment(&words.spans, at)))}</span>
+                if let Some(because) = main_reason(verdict) {
+                    <span class="note">{explain(words, &answer.impact.cluster.names, because)}</span>
+                }
+            </>
+        }
+    };
+    let section = |title: &'static str, verdicts: &[&Verdict]| {
+        html! {
+            if !verdicts.is_empty() {
+                <li class="heading">{title}</li>
+                for verdict in verdicts.iter().take(SHOWN) {
+                    <li ~style="--depth:1">
+                        <FateMark mark={Mark::of(verdict.fate)} />
+                        {verdict_object(&desk, &props.source, answer, verdict)}
+                        {outcome(verdict)}
+                    </li>
+                }
+            }
+        }
+    };
     html! {
         <div class="verdicts" tabindex="0" role="region" aria-label={words.stage_tree}>
             if outline.rows.is_empty() {
@@ -66,12 +103,7 @@ pub fn StageTree(props: &Props) -> Html {
                                 <li key={thing.0} data-live={live.map(Live::word)} class={classes!((props.selected == Some(thing)).then_some("chosen"))} ~style={format!("--depth:{}", row.depth)}>
                                     <FateMark mark={answer.mark(thing)} />
                                     <button type="button" class="thing" {onclick}><em class="kind">{catalog.kind_of(thing).to_owned()}</em><b>{catalog.name_of(thing).to_owned()}</b></button>
-                                    if let Some(verdict) = verdict {
-                                        <span class="said">{(words.fate)(verdict.fate)}{verdict.at.map(|at| format!(", {}", moment(&words.spans, at)))}</span>
-                                        if let Some(because) = verdict.why.first() {
-                                            <span class="note">{(words.reason)(because.reason, &list_refs(catalog, &because.refs))}</span>
-                                        }
-                                    }
+                                    {verdict.map(outcome)}
                                 </li>
                             }
                         }
@@ -81,6 +113,8 @@ pub fn StageTree(props: &Props) -> Html {
                         }
                     }}
                 }
+                {section(words.impact.created, &created)}
+                {section(words.impact.if_finalized, &finalized)}
             </ul>
             if left_out > 0 {
                 <p class="nothing">{(words.more)(left_out)}</p>

@@ -100,6 +100,7 @@ fn mark_of(frame: &Frame) -> Mark {
             Effect::Written { change, after, .. } => {
                 mark = match change {
                     kubeloupe_core::apiserver::Change::Deleted => Mark::Deleted,
+                    kubeloupe_core::apiserver::Change::Added => Mark::Created,
                     _ if after.meta.is_deleting() => Mark::Waiting,
                     _ => Mark::Changed,
                 };

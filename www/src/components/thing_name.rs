@@ -1,4 +1,6 @@
-use crate::state::{Source, ThingId};
+use crate::hooks::Desk;
+use crate::state::{Answer, Source, ThingId};
+use kubeloupe_core::analyse::Verdict;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -15,14 +17,37 @@ pub struct Props {
 #[component]
 pub fn ThingName(Props { source, thing }: &Props) -> Html {
     let catalog = &source.catalog;
-    let namespace = catalog.namespace_of(*thing);
+    name(
+        catalog.kind_of(*thing),
+        catalog.namespace_of(*thing),
+        catalog.name_of(*thing),
+    )
+}
+
+/// The object of a verdict: a button that selects it, or plain text if only the forecast knows it.
+pub(super) fn verdict_object(desk: &Desk, source: &Source, answer: &Answer, verdict: &Verdict) -> Html {
+    let (cluster, object) = (&answer.impact.cluster, &verdict.object);
+    let text = |name| cluster.names.text(name);
+    let label = name(
+        text(cluster.kinds.get(object.kind).kind),
+        text(object.meta.namespace),
+        text(object.meta.name),
+    );
+    let Some(thing) = answer.thing(&source.catalog, verdict) else {
+        return label;
+    };
+    let desk = desk.clone();
+    html! { <button type="button" class="thing" onclick={move |_| desk.choose_seen(thing)}>{label}</button> }
+}
+
+fn name(kind: &str, namespace: &str, name: &str) -> Html {
     html! {
         <span class="thing-name">
-            <em class="kind">{catalog.kind_of(*thing).to_owned()}</em>
+            <em class="kind">{kind.to_owned()}</em>
             if !namespace.is_empty() {
                 <span class="namespace">{format!("{namespace}/")}</span>
             }
-            <b>{catalog.name_of(*thing).to_owned()}</b>
+            <b>{name.to_owned()}</b>
         </span>
     }
 }

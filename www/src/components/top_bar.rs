@@ -72,6 +72,9 @@ pub fn TopBar(
             }
             <button type="button" class="version-button" title={words.version_title} aria-expanded={is_open(Sheet::Version)} onclick={toggle(Sheet::Version)}>
                 <span class="long">{"Kubernetes "}</span><b>{format!("1.{minor}")}</b>
+                if source.as_ref().is_some_and(|source| source.inferred_version.is_some()) {
+                    <small>{words.impact.inferred}</small>
+                }
                 <i class="caret" aria-hidden="true"></i>
             </button>
             <nav class="lenses" aria-label={words.lenses}>

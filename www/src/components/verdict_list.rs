@@ -1,10 +1,10 @@
 use super::fate_mark::FateMark;
 use super::rule_link::RuleLink;
-use super::thing_name::ThingName;
+use super::thing_name::verdict_object;
 use super::unanswered::Unanswered;
 use crate::hooks::{use_desk, use_words};
-use crate::state::{Answer, Live, Mark, Source, ThingId, list_refs};
-use crate::text::{Words, moment};
+use crate::state::{Answer, Live, Mark, Source, ThingId, main_reason};
+use crate::text::{Words, explain, moment};
 use kubeloupe_core::analyse::{Fate, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,30 +34,41 @@ pub fn VerdictList(props: &Props) -> Html {
     let Some(answer) = &props.answer else {
         return html! { <Unanswered stopped={props.stopped} /> };
     };
-    let catalog = &props.source.catalog;
-    let mut rows: Vec<(ThingId, &Verdict)> = answer
+    let verdicts = answer
+        .impact
         .forecast
         .verdicts
         .iter()
-        .filter(|verdict| verdict.fate != Fate::Untouched)
-        .filter_map(|verdict| Some((catalog.of_object(&verdict.object)?, verdict)))
-        .collect();
-    rows.sort_by_key(|(_, verdict)| {
-        (
-            Mark::of(verdict.fate) == Mark::Kept,
-            verdict.anyway,
-            Mark::of(verdict.fate),
-            verdict.at,
-        )
-    });
-    let left_out = rows.len().saturating_sub(SHOWN);
-    let choose = |thing: ThingId| {
-        let desk = desk.clone();
-        move |_: MouseEvent| desk.choose_seen(thing)
+        .filter(|verdict| verdict.fate != Fate::Untouched);
+    let (caused, unrelated): (Vec<_>, Vec<_>) =
+        verdicts.partition(|verdict| !verdict.anyway && verdict.fate != Fate::Kept);
+    let finalized: Vec<_> = answer.impact.if_finalized.iter().collect();
+    let is_empty = caused.is_empty() && unrelated.is_empty();
+    let row = |verdict: &Verdict| {
+        let thing = answer.thing(&props.source.catalog, verdict);
+        html! {
+            <tr
+                class={classes!((thing.is_some() && props.selected == thing).then_some("chosen"), verdict.anyway.then_some("anyway"))}
+                data-live={thing.filter(|_| props.revision > 0).map(|thing| Live::word(desk.live(thing)))}
+            >
+                <td class="fate"><FateMark mark={Mark::of(verdict.fate)} />{(words.fate)(verdict.fate)}</td>
+                <td>{verdict_object(&desk, &props.source, answer, verdict)}</td>
+                <td class="number">{when(words, verdict)}</td>
+                <td class="why">{why(words, answer, verdict)}</td>
+            </tr>
+        }
+    };
+    let left_out: usize = [&caused, &finalized, &unrelated]
+        .iter()
+        .map(|rows| rows.len().saturating_sub(SHOWN))
+        .sum();
+    let rows = |mut verdicts: Vec<&Verdict>| -> Html {
+        verdicts.sort_by_key(|one| (!one.destroys_data(), Mark::of(one.fate), one.at));
+        verdicts.into_iter().take(SHOWN).map(row).collect()
     };
     html! {
         <div class="verdicts" tabindex="0" role="region" aria-label={words.stage_list}>
-            if rows.is_empty() {
+            if is_empty {
                 <p class="nothing">{words.nothing_happens}</p>
             } else {
                 <table>
@@ -67,20 +78,14 @@ pub fn VerdictList(props: &Props) -> Html {
                         <th scope="col" class="number">{words.column_when}</th>
                         <th scope="col">{words.column_why}</th>
                     </tr></thead>
-                    <tbody>
-                        for &(thing, verdict) in rows.iter().take(SHOWN) {
-                            <tr
-                                key={thing.0}
-                                class={classes!((props.selected == Some(thing)).then_some("chosen"), verdict.anyway.then_some("anyway"))}
-                                data-live={(props.revision > 0).then(|| Live::word(desk.live(thing)))}
-                            >
-                                <td class="fate"><FateMark mark={Mark::of(verdict.fate)} />{(words.fate)(verdict.fate)}</td>
-                                <td><button type="button" class="thing" onclick={choose(thing)}><ThingName source={props.source.clone()} {thing} /></button></td>
-                                <td class="number">{when(words, verdict)}</td>
-                                <td class="why">{why(words, &props.source, verdict)}</td>
-                            </tr>
-                        }
-                    </tbody>
+                    <tbody>{rows(caused)}</tbody>
+                    if !finalized.is_empty() {
+                        <tbody class="if-finalized">
+                            <tr><th scope="rowgroup" colspan="4">{words.impact.if_finalized}</th></tr>
+                            {rows(finalized)}
+                        </tbody>
+                    }
+                    <tbody>{rows(unrelated)}</tbody>
                 </table>
                 if left_out > 0 {
                     <p class="nothing">{(words.more)(left_out)}</p>
@@ -100,16 +105,15 @@ fn when(words: &Words, verdict: &Verdict) -> String {
     }
 }
 
-fn why(words: &'static Words, source: &Source, verdict: &Verdict) -> Html {
-    let Some(because) = verdict.why.first() else {
+fn why(words: &'static Words, answer: &Answer, verdict: &Verdict) -> Html {
+    let Some(because) = main_reason(verdict) else {
         let alone = verdict.fate == Fate::Uncollectable;
         return html! { {if alone { words.island } else { "" }} };
     };
-    let refs = list_refs(&source.catalog, &because.refs);
     let note = verdict.anyway.then_some(words.anyway_note);
     html! {
         <>
-            {(words.reason)(because.reason, &refs)}{" "}
+            {explain(words, &answer.impact.cluster.names, because)}{" "}
             if let Some(note) = note { <span class="note">{note}{" "}</span> }
             <RuleLink rule={because.rule.0} />
         </>

@@ -16,10 +16,19 @@ pub struct Props {
     pub came_from: u32,
     /// The language.
     pub language: Language,
+    /// Details and settings of the open source.
+    pub children: Html,
 }
 
-/// Whose behaviour can be seen on this page: the other controllers do not run in it.
-const RUNNING: [&str; 4] = ["garbagecollector", "namespace", "apiserver", "informers"];
+/// The parts whose version differences affect a forecast.
+const RUNNING: [&str; 6] = [
+    "garbagecollector",
+    "namespace",
+    "apiserver",
+    "informers",
+    "replicaset",
+    "deployment",
+];
 
 /// Which version of Kubernetes is simulated, and what it does differently from the one before.
 #[component]
@@ -46,6 +55,7 @@ pub fn VersionSheet(props: &Props) -> Html {
             if chosen.is_none() {
                 <p class="note">{(words.version_older)(props.minor)}</p>
             }
+            {props.children.clone()}
             <div aria-live="polite">
                 if props.minor == props.came_from {
                     <p class="note">{words.version_move}</p>

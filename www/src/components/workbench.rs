@@ -3,9 +3,11 @@ use super::breakpoint_button::SharedBreakpoints;
 use super::breakpoints_sheet::BreakpointsSheet;
 use super::busy_strip::BusyStrip;
 use super::collector_sheet::CollectorSheet;
+use super::controller_picker::ControllerPicker;
 use super::deck::Deck;
 use super::expected_sheet::ExpectedSheet;
 use super::help_sheet::HelpSheet;
+use super::impact_summary::ImpactSummary;
 use super::moves_sheet::MovesSheet;
 use super::notes_sheet::NotesSheet;
 use super::open_sheet::OpenSheet;
@@ -91,7 +93,20 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
         }),
         Some(Sheet::Help) => html! { <HelpSheet lens={view.lens} /> },
         Some(Sheet::Version) => {
-            html! { <VersionSheet minor={view.minor} came_from={view.came_from} language={view.language} /> }
+            html! {
+                <VersionSheet minor={view.minor} came_from={view.came_from} language={view.language}>
+                    if let Some(inferred) = view.source.as_ref().and_then(|source| source.inferred_version.as_ref()) {
+                        <p>{inferred.describe(view.language.formats())}</p>
+                    }
+                    if let Some(source) = view.source.as_ref().filter(|_| view.lens == Lens::Deletion) {
+                        if view.told.is_some() {
+                            <p class="note">{words.impact.controllers_of_scenario}</p>
+                        } else {
+                            <ControllerPicker controllers={source.controllers} busy={view.busy.is_some()} />
+                        }
+                    }
+                </VersionSheet>
+            }
         }
         Some(Sheet::Moves) => {
             html! { <MovesSheet frame={view.frame.clone()} selected={view.selected} breakpoints={view.breakpoints.clone()} /> }
@@ -134,6 +149,9 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
                     watching={view.frame.is_some()}
                     has_script={view.told.is_some()}
                 />
+                if let Some(source) = view.source.clone().filter(|_| !view.question.is_empty()) {
+                    <ImpactSummary {source} answer={view.answer().cloned()} />
+                }
                 }
                 <Deck key={view.lineage} view={view.clone()} />
                 <TimePanel view={view.clone()} />

@@ -2,7 +2,7 @@ use crate::hooks::Desk;
 use crate::state::View;
 use js_sys::{Function, JSON, JsString, Object, Reflect};
 use kubeloupe_core::object::Time;
-use kubeloupe_formats::forecast::forecast_report;
+use kubeloupe_formats::forecast::impact_json;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -93,14 +93,13 @@ pub fn use_listener(listener: Option<&Listener>, view: &Rc<View>, desk: &Desk) {
 
 /// Tells the answer for the policy that is chosen, as `forecast` of the engine tells it.
 fn tell_verdicts(listener: &Listener, view: &View) {
-    let (Some(source), Some(answer)) = (&view.source, view.answer()) else {
+    let Some(answer) = view.answer() else {
         return;
     };
     if view.question.is_empty() && view.played().is_none() {
         return;
     }
-    let report = forecast_report(&source.cluster, &answer.forecast);
-    let text = serde_json::to_string(&report).unwrap_or_default();
+    let text = impact_json(&answer.impact);
     if let Ok(detail) = JSON::parse(&text) {
         listener.tell("verdict", detail.as_ref());
     }

@@ -53,7 +53,7 @@ impl Tone {
             (Live::Here, _) if watching => Tone::Plain,
             (Live::Here, Mark::Deleted | Mark::Waiting) => Tone::Doomed,
             (Live::Here, Mark::Orphaned) => Tone::Orphaned,
-            (Live::Here, Mark::Kept | Mark::Changed | Mark::Untouched) => Tone::Plain,
+            (Live::Here, Mark::Kept | Mark::Created | Mark::Changed | Mark::Untouched) => Tone::Plain,
         }
     }
 }

@@ -583,6 +583,15 @@ fn shape(mark: Mark, at: Point, grow: f64, pen: &mut dyn Pen) {
             Some(Ink::Orphaned),
             None,
         ),
+        Mark::Created => {
+            for (x, y) in [(1.0, 5.0), (5.0, 1.0)] {
+                pen.path(
+                    &polygon(&[(-x, -y), (x, -y), (x, y), (-x, y)]),
+                    Some(Ink::Kept),
+                    None,
+                );
+            }
+        }
         Mark::Changed => pen.path(
             &polygon(&[(0.0, -4.5), (5.0, 4.0), (-5.0, 4.0)]),
             Some(Ink::Waiting),

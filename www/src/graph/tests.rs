@@ -188,7 +188,11 @@ fn by_kind_the_picture_is_one_of_kinds() {
         ..wish(&source, all(Grouping::Kind))
     };
     let scene = prepare(wish, None).scene.clone();
-    assert_eq!(scene.picture.nodes.len(), 4);
+    assert_eq!(
+        scene.picture.nodes.len(),
+        5,
+        "four dumped kinds and the implied Namespaces"
+    );
     assert_eq!(scene.picture.edges.len(), 2);
     assert_eq!(
         scene.picture.edges.iter().map(|edge| edge.count).max(),
@@ -316,7 +320,11 @@ fn circles_of_owners_are_drawn() {
             ..wish(session.source(), all(Grouping::Owners))
         };
         let scene = prepare(wish, None).scene.clone();
-        assert_eq!(things(&scene.picture), 4);
+        assert_eq!(
+            things(&scene.picture),
+            5,
+            "three objects, an absent owner and the implied Namespace"
+        );
         assert_eq!(scene.picture.edges.len(), 4);
         assert!(scene.lines.iter().all(|line| line.len() >= 2));
         assert_in_place(&scene);

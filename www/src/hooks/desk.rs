@@ -1,7 +1,7 @@
 use super::breath::{Breath, paint};
 use super::gather::{Gathered, read_file};
 use super::picture::SavedPicture;
-use super::settings::remember_version;
+use super::settings::{preferred_version, remember_version};
 use super::use_view::Viewing;
 use super::yaml::{load_yaml, wants_yaml};
 use crate::draw::{Document, Drawing};
@@ -10,7 +10,8 @@ use crate::state::{
     Act, Busy, Diagnosed, Inputs, Lens, Live, Player, PlayerError, Queues, Read, Reading, Sample, Scope,
     Script, Session, Shared, SharedPlace, Sheet, Source, Stage, ThingId, View, Written,
 };
-use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::{Cascade, ImpactRun};
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::sim::{Action, BranchId, Schedule, World};
 use std::cell::{Cell, RefCell};
@@ -192,17 +193,28 @@ impl Desk {
 
     /// Looks at the world that is shown.
     pub fn with_world<T>(&self, look: impl FnOnce(&World) -> T) -> Option<T> {
-        self.with_session(|session| look(session.world()))
+        self.with_rendered(|session| look(session.world()))
+    }
+
+    /// Like [`Desk::with_session`], but `None` while playback runs ahead with names that the view cannot resolve yet.
+    fn with_rendered<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
+        self.with_session(|session| (!session.is_source_stale()).then(|| look(session)))
+            .flatten()
     }
 
     /// Looks at the history that is watched.
     pub fn with_player<T>(&self, look: impl FnOnce(&Player) -> T) -> Option<T> {
-        self.with_session(|session| session.player().map(look)).flatten()
+        self.with_rendered(|session| session.player().map(look)).flatten()
+    }
+
+    /// Reads the player even if the view lags behind it. The result must not contain names or ids.
+    pub(super) fn read_player<T>(&self, read: impl FnOnce(&Player) -> T) -> Option<T> {
+        self.0.session.borrow().as_ref()?.player().map(read)
     }
 
     /// The queues of the world that is shown, while nothing is watched.
     pub fn queues(&self) -> Queues {
-        self.with_session(Session::queues).unwrap_or_default()
+        self.with_rendered(Session::queues).unwrap_or_default()
     }
 
     /// Chooses a policy. What is watched belongs to another one, so the watching ends. A scenario says its policies itself.
@@ -210,7 +222,7 @@ impl Desk {
         if self.view().played().is_some() {
             return;
         }
-        if self.view().cascade != cascade && self.with_player(|_| ()).is_some() {
+        if self.view().cascade != cascade && self.read_player(|_| ()).is_some() {
             self.leave();
         }
         self.act(Act::Choose(cascade));
@@ -292,8 +304,8 @@ impl Desk {
                 self.act(Act::Stop(true));
             }
         }
-        if self.with_player(|_| ()).is_some() {
-            let shown = self.with_player(Player::position).unwrap_or(0);
+        if self.read_player(|_| ()).is_some() {
+            let shown = self.read_player(Player::position).unwrap_or(0);
             self.seek(shown);
             self.tell_acted();
         }
@@ -408,7 +420,19 @@ impl Desk {
             Next::Follows(shared) => shared.minor(),
             _ => None,
         };
-        let minor = minor.unwrap_or(self.view().minor);
+        let view = self.view();
+        // A version that was inferred from one dump says nothing about the next.
+        let was_inferred = view
+            .source
+            .as_ref()
+            .is_some_and(|source| source.inferred_version.is_some());
+        let minor = minor.unwrap_or_else(|| {
+            if was_inferred {
+                preferred_version(self.host())
+            } else {
+                view.minor
+            }
+        });
         let task = self.begin();
         self.0.preparing.set(task);
         self.0.opening.replace(origin);
@@ -442,6 +466,10 @@ impl Desk {
                     }
                 }
             }
+            // Links state their version, and samples use the one that the user chose.
+            if matches!(next, Next::Asks(None)) {
+                reading.infer_version();
+            }
             let read = match reading.finish() {
                 Ok(read) => read,
                 Err(problem) => return desk.refuse(problem),
@@ -466,7 +494,7 @@ impl Desk {
         if !view.stopped && !view.question.is_empty() && unanswered {
             self.resume();
         }
-        match self.with_player(|player| (player.position(), player.is_complete())) {
+        match self.read_player(|player| (player.position(), player.is_complete())) {
             None => {}
             Some((shown, complete)) if complete || view.schedule == Schedule::Manual => self.seek(shown),
             Some((shown, _)) => self.run_ahead(view.schedule, shown, view.playing),
@@ -583,7 +611,7 @@ impl Desk {
         let wanted = self.view().minor;
         self.ask(question.clone());
         if let Some(place) = place.filter(|place| place.step.is_some()) {
-            self.follow(&question, place);
+            self.follow(if place.deletes { &question } else { &[] }, place);
         }
         // The version may have been changed while this was read.
         if self.0.wants_version.replace(false) {
@@ -621,12 +649,26 @@ impl Desk {
             let minor = Some(minor);
             return self.open_script(Script { minor, ..script }, next);
         }
-        let session = self
-            .0
-            .session
-            .borrow()
-            .as_ref()
-            .map(|session| session.under(minor));
+        self.restart(|session| session.under(minor));
+    }
+
+    /// Answers the same question with other controllers.
+    pub fn select_controllers(&self, controllers: ControllerSet) {
+        let minor = self.view().minor;
+        self.restart(|session| {
+            let session = session.with_controllers(controllers);
+            // This may interrupt a change of version.
+            if session.source().cluster.minor == minor {
+                session
+            } else {
+                session.under(minor)
+            }
+        });
+    }
+
+    /// Replaces the session with one that has the same objects.
+    fn restart(&self, change: impl FnOnce(&Session) -> Session) {
+        let session = self.0.session.borrow().as_ref().map(change);
         let Some(session) = session else { return };
         let task = self.begin();
         self.act(Act::Busy(Some(Busy::WarmingUp)));
@@ -640,10 +682,11 @@ impl Desk {
     }
 
     /// Asks what happens if these objects are deleted, under each policy.
-    pub fn ask(&self, question: Vec<ThingId>) {
+    pub fn ask(&self, mut question: Vec<ThingId>) {
         let task = self.begin();
         if let Some(session) = self.0.session.borrow_mut().as_mut() {
             session.leave();
+            question.retain(|&thing| !session.source().catalog.is_created(thing));
         }
         self.show_source();
         let question = Rc::new(question);
@@ -671,10 +714,9 @@ impl Desk {
                 .session
                 .borrow()
                 .as_ref()
-                .map(|session| session.forecast(question, cascade));
+                .map(|session| ImpactRun::new(session.forecast(question, cascade)));
             let Some(mut run) = begun else { break };
-            breath.take().await;
-            while !run.advance(u64::from(STRIDE)) {
+            let answer = loop {
                 let paused = breath.take().await;
                 if !self.is_current(task) {
                     return;
@@ -682,20 +724,13 @@ impl Desk {
                 if paused && !self.0.chasing.get() {
                     self.act(Act::Busy(Some(Busy::Forecasting(run.steps()))));
                 }
-            }
-            breath.take().await;
-            if !self.is_current(task) {
-                return;
-            }
-            let answer = self
-                .0
-                .session
-                .borrow()
-                .as_ref()
-                .map(|session| session.answer(&run));
-            if let Some(answer) = answer {
-                self.act(Act::Answer(cascade, Rc::new(answer)));
-            }
+                let session = self.0.session.borrow();
+                let Some(session) = session.as_ref() else { return };
+                if let Some(answer) = session.advance(&mut run, u64::from(STRIDE)) {
+                    break answer;
+                }
+            };
+            self.act(Act::Answer(cascade, Rc::new(answer)));
             breath.take().await;
             if !self.is_current(task) {
                 return;
@@ -716,7 +751,7 @@ impl Desk {
     /// Shows the deletion after this many steps, or the scenario that is played.
     pub fn watch_from(&self, step: usize) {
         let view = self.view();
-        if view.played().is_some() && self.with_player(|_| ()).is_some() {
+        if view.played().is_some() && self.read_player(|_| ()).is_some() {
             return self.run_ahead(view.schedule, step, false);
         }
         self.begin_to_watch(step, false);
@@ -903,14 +938,14 @@ impl Desk {
 
     /// Shows the state this many steps later or earlier.
     pub fn step_by(&self, steps: isize) {
-        if let Some(position) = self.with_player(Player::position) {
+        if let Some(position) = self.read_player(Player::position) {
             self.seek(position.saturating_add_signed(steps));
         }
     }
 
     /// Shows the state when the clock moves on.
     pub fn next_due(&self) {
-        if let Some(position) = self.with_player(Player::next_due) {
+        if let Some(position) = self.read_player(Player::next_due) {
             self.seek(position);
         }
     }
@@ -956,6 +991,15 @@ impl Desk {
     }
 
     pub(super) fn show(&self) {
+        let updated = self
+            .0
+            .session
+            .borrow_mut()
+            .as_mut()
+            .and_then(Session::update_source);
+        if let Some(source) = updated {
+            self.act(Act::Grow(source));
+        }
         let revision = self.0.revision.get() + 1;
         self.0.revision.set(revision);
         let frame = self
@@ -968,7 +1012,7 @@ impl Desk {
     }
 
     pub(super) fn fail(&self, error: PlayerError) {
-        let most = self.with_player(Player::most_branches).unwrap_or_default();
+        let most = self.read_player(Player::most_branches).unwrap_or_default();
         let text = (self.view().language.time().failed)(error, most);
         self.act(Act::Problem(Some(text.into())));
         self.act(Act::Play(false));

@@ -184,10 +184,10 @@ impl Desk {
     pub fn request(&self, deed: &Deed) -> Result<(), Refusal> {
         let outcome = match self.0.session.borrow_mut().as_mut() {
             None => return Err(Why::Gone.into()),
-            Some(session) => session.request(deed)?,
+            Some(session) => session.request(deed),
         };
         self.show_source();
-        match outcome {
+        match outcome? {
             Err(error) => self.fail(error),
             Ok(position) => {
                 self.act(Act::Stage(Stage::Graph));

@@ -133,6 +133,8 @@ impl Desk {
     /// What ends differently on the branch that is shown and on another one, and whether both were followed to their
     /// ends.
     pub fn compare_with(&self, branch: BranchId) -> Option<(Rc<Differences>, bool)> {
+        // The differences contain names, which the view must know first.
+        self.with_player(|_| ())?;
         let compared = self.play(|player, source| -> Result<_, PlayerError> {
             let here = player.ending(&source.catalog, player.branch())?;
             let there = player.ending(&source.catalog, branch)?;

@@ -111,7 +111,7 @@ impl Desk {
 
     /// Plays the scenario from its start.
     pub fn play_from_start(&self) {
-        if self.with_player(|_| ()).is_none() {
+        if self.read_player(|_| ()).is_none() {
             return self.play_script();
         }
         self.seek(0);
@@ -123,7 +123,7 @@ impl Desk {
         let Some(told) = self.view().played().cloned() else {
             return;
         };
-        let acted = self.with_player(Player::acted);
+        let acted = self.read_player(Player::acted);
         if let Some(acted) = acted.filter(|acted| **acted != *told.acted) {
             self.act(Act::Tell(Rc::new(told.acting(acted))));
         }

@@ -48,10 +48,7 @@ pub(super) fn remembered(host: &Host) -> View {
     let language = kept(LANGUAGE).map_or_else(browser_language, |tag| Language::of_tag(&tag));
     // The cluster behind the page is what whoever serves it like that came for.
     let sheet = super::behind_proxy().then_some(Sheet::Open);
-    let minor = kept(VERSION)
-        .and_then(|text| text.strip_prefix("1.")?.parse().ok())
-        .filter(|minor| COMPARED.contains(minor))
-        .unwrap_or(*COMPARED.end());
+    let minor = preferred_version(host);
     // In a low window the picture needs the room more than the queues do.
     let low = web_sys::window()
         .and_then(|window| window.inner_height().ok()?.as_f64())
@@ -86,6 +83,14 @@ fn wished(host: &Host, wishes: &Wishes) -> View {
     view.panels[Panel::Queues as usize].folded = height < LOW;
     view.visited[view.lens as usize] = true;
     view
+}
+
+/// The version that the user last chose on the page, otherwise the newest.
+pub(super) fn preferred_version(host: &Host) -> u32 {
+    kept(VERSION)
+        .and_then(|text| text.strip_prefix("1.")?.parse().ok())
+        .filter(|minor| host.is_page() && COMPARED.contains(minor))
+        .unwrap_or(*COMPARED.end())
 }
 
 fn browser_language() -> Language {

@@ -3,7 +3,7 @@ use super::{Desk, download, picture_of};
 use crate::graph::Picture;
 use crate::state::{Act, Lens, LinkError, Shared, Sheet, ThingId, link, mermaid, read_link, scenario};
 use kubeloupe_core::analyse::Cascade;
-use kubeloupe_formats::forecast::forecast_markdown;
+use kubeloupe_formats::forecast::impact_markdown;
 use serde_json::json;
 use wasm_bindgen_futures::spawn_local;
 
@@ -102,8 +102,8 @@ impl Desk {
         let answers = Cascade::ALL
             .into_iter()
             .filter_map(|cascade| view.answers[cascade as usize].as_ref());
-        let forecasts: Vec<_> = answers.map(|answer| answer.forecast.clone()).collect();
-        forecast_markdown(&source.cluster, &objects, &forecasts, view.language.formats())
+        let impacts: Vec<_> = answers.map(|answer| answer.impact.clone()).collect();
+        impact_markdown(&objects, &impacts, view.language.formats())
     }
 
     /// The neighbourhood of the question as a flowchart in Mermaid.

@@ -1,5 +1,6 @@
 use super::{Catalog, ThingId};
-use kubeloupe_core::analyse::{Fate, Forecast, Verdict};
+use kubeloupe_core::Map;
+use kubeloupe_core::analyse::{Fate, Impact, Verdict};
 use kubeloupe_core::object::Time;
 
 /// How a fate is marked: a shape, and a colour second.
@@ -13,7 +14,9 @@ pub enum Mark {
     Stuck,
     /// Its deletion is still under way.
     Waiting,
-    /// It was made meanwhile, or changed.
+    /// It is created.
+    Created,
+    /// It is modified.
     Changed,
     /// It was looked at and stays.
     Kept,
@@ -23,11 +26,12 @@ pub enum Mark {
 
 impl Mark {
     /// The marks that are counted, in the order in which they are shown.
-    pub const COUNTED: [Mark; 5] = [
+    pub const COUNTED: [Mark; 6] = [
         Mark::Deleted,
         Mark::Stuck,
         Mark::Orphaned,
         Mark::Waiting,
+        Mark::Created,
         Mark::Changed,
     ];
 
@@ -38,7 +42,8 @@ impl Mark {
             Fate::Orphaned => Mark::Orphaned,
             Fate::Stuck | Fate::Uncollectable => Mark::Stuck,
             Fate::Deleting => Mark::Waiting,
-            Fate::Created | Fate::Changed => Mark::Changed,
+            Fate::Created => Mark::Created,
+            Fate::Changed => Mark::Changed,
             Fate::Kept => Mark::Kept,
             Fate::Untouched => Mark::Untouched,
         }
@@ -51,6 +56,7 @@ impl Mark {
             Mark::Orphaned => "orphaned",
             Mark::Stuck => "stuck",
             Mark::Waiting => "waiting",
+            Mark::Created => "created",
             Mark::Changed => "changed",
             Mark::Kept => "kept",
             Mark::Untouched => "untouched",
@@ -61,7 +67,7 @@ impl Mark {
 /// How many things have which mark because of the question, and how many have theirs anyway.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Counts {
-    marks: [usize; 7],
+    marks: [usize; 8],
     /// Things that go or change without the question being asked.
     pub anyway: usize,
     /// Things that are stuck or never collected without the question being asked.
@@ -78,21 +84,24 @@ impl Counts {
 /// A forecast, laid over the catalog.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// The forecast.
-    pub forecast: Forecast,
+    /// Both stages of the forecast. Resolve the names in its verdicts with its own cluster: the catalog lacks those of
+    /// created objects.
+    pub impact: Impact,
     /// What is counted in it.
     pub counts: Counts,
     by_thing: Vec<u32>,
+    /// Indexes into [`Impact::if_finalized`].
+    finalized: Map<ThingId, usize>,
 }
 
 const NO_VERDICT: u32 = u32::MAX;
 
 impl Answer {
     /// Lays a forecast over the things that it is about.
-    pub fn new(catalog: &Catalog, forecast: Forecast) -> Self {
+    pub fn new(catalog: &Catalog, impact: Impact) -> Self {
         let mut by_thing = vec![NO_VERDICT; catalog.thing_count()];
         let mut counts = Counts::default();
-        for (number, verdict) in forecast.verdicts.iter().enumerate() {
+        for (number, verdict) in impact.forecast.verdicts.iter().enumerate() {
             let mark = Mark::of(verdict.fate);
             match (verdict.anyway, mark) {
                 (false, _) => counts.marks[mark as usize] += 1,
@@ -104,8 +113,15 @@ impl Answer {
                 by_thing[id.0 as usize] = u32::try_from(number).expect("fewer verdicts than objects");
             }
         }
+        let finalized = impact
+            .if_finalized
+            .iter()
+            .enumerate()
+            .filter_map(|(index, verdict)| Some((catalog.of_object(&verdict.object)?, index)))
+            .collect();
         Answer {
-            forecast,
+            impact,
+            finalized,
             counts,
             by_thing,
         }
@@ -114,7 +130,21 @@ impl Answer {
     /// The verdict on a thing; `None` when nothing happens to it.
     pub fn verdict(&self, id: ThingId) -> Option<&Verdict> {
         let number = *self.by_thing.get(id.0 as usize)?;
-        (number != NO_VERDICT).then(|| &self.forecast.verdicts[number as usize])
+        (number != NO_VERDICT).then(|| &self.impact.forecast.verdicts[number as usize])
+    }
+
+    /// The verdict once operators have removed their finalizers, if it differs.
+    pub fn finalized_verdict(&self, id: ThingId) -> Option<&Verdict> {
+        self.finalized
+            .get(&id)
+            .map(|&index| &self.impact.if_finalized[index])
+    }
+
+    /// The catalog entry of a verdict's object. An object that only the forecast creates has none.
+    pub fn thing(&self, catalog: &Catalog, verdict: &Verdict) -> Option<ThingId> {
+        catalog
+            .of_object(&verdict.object)
+            .filter(|id| (id.0 as usize) < self.by_thing.len())
     }
 
     /// The mark of a thing.
@@ -129,14 +159,15 @@ impl Answer {
         things
             .filter(|(number, _)| **number != NO_VERDICT)
             .map(|(&number, thing)| {
-                let verdict = &self.forecast.verdicts[number as usize];
+                let verdict = &self.impact.forecast.verdicts[number as usize];
                 (ThingId(thing), Mark::of(verdict.fate))
             })
     }
 
     /// When the last change that the question brings about happens.
     pub fn settled(&self) -> Option<Time> {
-        self.forecast
+        self.impact
+            .forecast
             .verdicts
             .iter()
             .filter(|verdict| !verdict.anyway)

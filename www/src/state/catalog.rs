@@ -1,5 +1,6 @@
 use super::natural;
 use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object, ObjectKey, OwnerReference};
 use std::sync::Arc;
@@ -37,6 +38,10 @@ pub struct Catalog {
     objects: usize,
     /// Where the objects begin that came into being after the source was read.
     later: usize,
+    /// How many of the later entries are implied Namespaces. They come first.
+    implied: usize,
+    /// How many of the later entries [`Catalog::object_count`] omits.
+    uncounted: usize,
     /// The first thing with a uid.
     by_uid: Map<Name, ThingId>,
     /// The further ones, where different objects have one uid.
@@ -89,6 +94,8 @@ impl Catalog {
         }
         Catalog {
             later: entries.len(),
+            implied: 0,
+            uncounted: 0,
             entries,
             objects: count,
             by_uid,
@@ -116,33 +123,86 @@ impl Catalog {
         let mut grown = self.clone();
         grown.names = names;
         for object in created {
-            let kind = grown.kinds.get(object.kind);
-            let identity = Identity::of(object, kind.preferred(), kind.kind);
-            let known = grown.by_identity(&identity);
-            // On another branch the same version may have made the same object.
-            if known.is_some_and(|known| grown.get(known).identity == identity && !grown.is_absent(known)) {
-                continue;
-            }
-            let id = ThingId(number(grown.entries.len()));
-            if *grown.by_uid.entry(object.meta.uid).or_insert(id) != id {
-                grown.twins.entry(object.meta.uid).or_default().push(id);
-            }
-            grown.by_key.entry(object.key()).or_insert(id);
-            let mut owners = Vec::new();
-            for &reference in &object.meta.owner_references {
-                if let Some(owner) = grown.owner(&reference, object.meta.namespace) {
-                    owners.push(Link { owner, reference });
-                    grown.entries[owner.0 as usize].dependents.push(id);
-                }
-            }
-            grown.entries.push(Entry {
-                object: Some(object.clone()),
-                identity,
-                owners,
-                dependents: Vec::new(),
-            });
+            grown.push(object);
         }
         grown
+    }
+
+    /// Adopts the names and kinds of a world that started from this catalog.
+    pub fn extend_names(&mut self, cluster: &Cluster) {
+        self.names = cluster.names.clone();
+        if cluster.kinds.len() > self.kinds.len() {
+            self.kinds = cluster.kinds.clone();
+        }
+    }
+
+    /// Adds a Namespace that a dump implies. Call it before adding any created object.
+    pub fn add_implied(&mut self, namespace: &Arc<Object>) {
+        self.add_uncounted(namespace);
+        self.implied = self.entries.len() - self.later;
+    }
+
+    /// Adds an object without changing the number of objects that is shown for the source.
+    pub fn add_uncounted(&mut self, object: &Arc<Object>) {
+        self.uncounted += usize::from(self.push(object));
+    }
+
+    /// Whether this object has an entry. Different branches can give one uid to different objects.
+    pub fn contains(&self, object: &Object) -> bool {
+        let uid = object.meta.uid;
+        let mut ids = self
+            .by_uid
+            .get(&uid)
+            .into_iter()
+            .chain(self.twins.get(&uid).into_iter().flatten());
+        ids.any(|&id| {
+            self.get(id)
+                .object
+                .as_ref()
+                .is_some_and(|known| known.key() == object.key())
+        })
+    }
+
+    /// Whether this is a Namespace that the dump implies but does not contain.
+    pub fn is_implied(&self, id: ThingId) -> bool {
+        (self.later..self.later + self.implied).contains(&(id.0 as usize))
+    }
+
+    /// Whether this object exists only during playback.
+    pub fn is_created(&self, id: ThingId) -> bool {
+        id.0 as usize >= self.later + self.implied
+    }
+
+    /// The objects that exist only during playback.
+    pub fn created(&self) -> impl ExactSizeIterator<Item = ThingId> + use<> {
+        (number(self.later + self.implied)..number(self.entries.len())).map(ThingId)
+    }
+
+    /// Returns whether the object is new.
+    fn push(&mut self, object: &Arc<Object>) -> bool {
+        if self.contains(object) {
+            return false;
+        }
+        let id = ThingId(number(self.entries.len()));
+        let mut owners = Vec::new();
+        for &reference in &object.meta.owner_references {
+            if let Some(owner) = self.owner(&reference, object.meta.namespace) {
+                owners.push(Link { owner, reference });
+                self.entries[owner.0 as usize].dependents.push(id);
+            }
+        }
+        if *self.by_uid.entry(object.meta.uid).or_insert(id) != id {
+            self.twins.entry(object.meta.uid).or_default().push(id);
+        }
+        self.by_key.entry(object.key()).or_insert(id);
+        let kind = self.kinds.get(object.kind);
+        self.entries.push(Entry {
+            object: Some(object.clone()),
+            identity: Identity::of(object, kind.preferred(), kind.kind),
+            owners,
+            dependents: Vec::new(),
+        });
+        true
     }
 
     /// The owners that only references name. They have their numbers between the objects that were read and those that
@@ -158,7 +218,7 @@ impl Catalog {
 
     /// How many objects the source has.
     pub fn object_count(&self) -> usize {
-        self.objects + self.entries.len() - self.later
+        self.objects + self.entries.len() - self.later - self.uncounted
     }
 
     /// How many things there are, missing owners among them.

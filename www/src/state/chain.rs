@@ -1,43 +1,20 @@
 use super::Catalog;
-use kubeloupe_core::analyse::{Because, Reason, Verdict};
+use kubeloupe_core::analyse::{Because, Verdict};
 use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::Names;
 
-/// One link of a verdict's chain of reasons, with the thing that it is about.
-#[derive(Clone, PartialEq, Debug)]
-pub struct ChainLink<'a> {
-    /// About which other thing it is; `None` for the verdict's own object.
-    pub about: Option<Identity>,
-    /// The reason.
-    pub because: &'a Because,
-}
-
-/// The chain of reasons of a verdict: what happened to its object, then to the owner that this came from, and so on.
-/// The part about an owner begins where time jumps back.
-pub fn chain(verdict: &Verdict) -> Vec<ChainLink<'_>> {
-    let mut links = Vec::with_capacity(verdict.why.len());
-    let mut about = None;
-    let mut owner: Option<Identity> = None;
-    let mut last = None;
-    for because in &verdict.why {
-        if last.is_some_and(|last| because.at < last) && owner.is_some() {
-            about = owner.take();
-        }
-        if owner.is_none() && matches!(because.reason, Reason::OwnersAbsent | Reason::OwnerWaits) {
-            owner = because.refs.first().copied();
-        }
-        last = Some(because.at);
-        links.push(ChainLink { about, because });
-    }
-    links
-}
-
-/// `ReplicaSet web-1, Deployment web`.
-pub fn list_refs(catalog: &Catalog, refs: &[Identity]) -> String {
-    let named: Vec<String> = refs.iter().map(|identity| call(catalog, identity)).collect();
-    named.join(", ")
+/// The reason to show where only one fits: the reclaim policy that destroys a volume, otherwise the first.
+pub fn main_reason(verdict: &Verdict) -> Option<&Because> {
+    let reclaims = |one: &&Because| one.of.is_none() && matches!(one.rule.0, "CTL-15" | "CTL-16");
+    verdict.why.iter().find(reclaims).or(verdict.why.first())
 }
 
 /// `ReplicaSet web-1`.
 pub fn call(catalog: &Catalog, identity: &Identity) -> String {
-    format!("{} {}", catalog.text(identity.kind), catalog.text(identity.name))
+    call_in(catalog.names(), identity)
+}
+
+/// Like [`call`], with the names of a forecast.
+pub fn call_in(names: &Names, identity: &Identity) -> String {
+    format!("{} {}", names.text(identity.kind), names.text(identity.name))
 }

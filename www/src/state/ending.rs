@@ -1,5 +1,5 @@
 use super::log::{Happened, ThingLog};
-use super::{Catalog, Live, ThingId, live};
+use super::{Catalog, Live, ThingId, live_on_branch};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Effect, World};
@@ -66,10 +66,17 @@ impl Ending {
             }
         };
         let things = catalog.objects().map(|id| {
-            let live = live(world, catalog, id);
+            let live = live_on_branch(world, catalog, log, id);
             let read = catalog.get(id).object.as_ref();
             let stored = read.and_then(|read| world.api().get(&read.key()));
-            (id, end(Some(id), live, stored.filter(|_| live != Live::Gone)))
+            (
+                id,
+                end(
+                    Some(id),
+                    live,
+                    stored.filter(|_| !matches!(live, Live::Gone | Live::NotYet)),
+                ),
+            )
         });
         let things = things.collect();
         let is_new = |stored: &&Arc<Object>| {

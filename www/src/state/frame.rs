@@ -1,6 +1,7 @@
 use super::{BranchView, Player, Queues, Session, ThingId};
 use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Request, Verb};
-use kubeloupe_core::object::{Name, Names, Time};
+use kubeloupe_core::controllers::reconciler_of;
+use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Call, DueReason, Effect};
 use std::rc::Rc;
 
@@ -19,6 +20,8 @@ pub struct Frame {
     pub time: Time,
     /// What happened in it.
     pub effects: Rc<Vec<Effect>>,
+    /// The reconciler that took this step, and the key that it synced.
+    pub reconciler: Option<(&'static str, ObjectKey)>,
     /// The requests made in it.
     pub calls: Rc<Vec<CallRow>>,
     /// The queues after it.
@@ -84,6 +87,9 @@ impl Frame {
             length: player.map_or(0, Player::length),
             complete: player.is_some_and(Player::is_complete),
             time: player.map_or(Time::START, Player::now),
+            reconciler: player
+                .and_then(Player::last_action)
+                .and_then(|action| reconciler_of(&cluster.names, action)),
             calls: Rc::new(calls.collect()),
             queues: Rc::new(Queues::of(world, catalog, |time| {
                 player.map_or(time, |player| player.since_start(time))

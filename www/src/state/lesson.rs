@@ -111,6 +111,7 @@ impl Lesson {
             text: self.text.replacen(self.titles[0], title, 1).into(),
             files: [].into(),
             minor: None,
+            reconcilers: true,
         }
     }
 }

@@ -1,4 +1,4 @@
-use super::{Catalog, ThingId};
+use super::{Catalog, ThingId, ThingLog};
 use kubeloupe_core::object::{Duration, Name, Object};
 use kubeloupe_core::sim::World;
 
@@ -55,6 +55,14 @@ pub fn live(world: &World, catalog: &Catalog, id: ThingId) -> Live {
         // What was created while the history was watched has the version of its creation.
         Some(_) | None if read.meta.resource_version > world.api().last_version() => Live::NotYet,
         Some(_) | None => Live::Gone,
+    }
+}
+
+/// Like [`live`], on the branch with this log: an object that only other branches create was never there.
+pub fn live_on_branch(world: &World, catalog: &Catalog, log: &ThingLog, id: ThingId) -> Live {
+    match live(world, catalog, id) {
+        Live::Gone if catalog.is_created(id) && log.of(id).is_empty() => Live::NotYet,
+        state => state,
     }
 }
 

@@ -27,6 +27,8 @@ mod script;
 mod script_tests;
 mod session;
 mod share;
+#[cfg(test)]
+mod snapshot_tests;
 mod source;
 mod speed;
 #[cfg(test)]
@@ -41,7 +43,7 @@ pub use answer::{Answer, Mark};
 pub use branch::{BranchView, LONGEST_NAME, Label, descendants, in_order};
 pub use breakpoints::{Breakpoint, BreakpointAct, Breakpoints};
 pub use catalog::{Catalog, ThingId};
-pub use chain::{ChainLink, call, chain, list_refs};
+pub use chain::{call, call_in, main_reason};
 pub use diagnosed::{Diagnosed, mark_of};
 pub use dress::{Dress, current};
 pub use ending::{Difference, Differences, EndOf, Ending, Subject};
@@ -50,7 +52,7 @@ pub use forest::Forest;
 pub use frame::{CallRow, Frame, call_detail, call_path, call_verb};
 pub use lens::Lens;
 pub use lesson::Lesson;
-pub use live::{Live, live};
+pub use live::{Live, live, live_on_branch};
 pub use log::{Happened, KEPT_AT_EACH_END, ThingLog};
 pub use natural::natural;
 pub use outline::{Grouping, Opened, Outline, Row, RowId};
@@ -62,9 +64,7 @@ pub use queues::{ItemList, QueueItem, QueueView, Queues};
 pub use reading::{Input, Inputs, Read, Reading, Written};
 pub use script::{Rehearsed, Script, Told};
 pub use session::Session;
-pub use share::{
-    Chosen, LinkError, Shared, SharedPlace, candidates, link, mermaid, read_deed, read_link, scenario,
-};
+pub use share::{Chosen, LinkError, Shared, SharedPlace, link, mermaid, read_deed, read_link, scenario};
 pub use source::{Sample, Source};
 pub use speed::Speed;
 #[cfg(test)]

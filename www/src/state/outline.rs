@@ -72,7 +72,7 @@ impl Outline {
         opened: &Opened,
         accepts: Option<&dyn Fn(ThingId) -> bool>,
     ) -> Self {
-        let mut matches = catalog.object_count();
+        let mut matches = catalog.objects().count();
         let shown = accepts.map(|accepts| {
             let mut shown = vec![false; catalog.thing_count()];
             for id in catalog.objects() {

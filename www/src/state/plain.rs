@@ -19,6 +19,9 @@ pub fn plain_names(names: &Names) -> Option<Names> {
         }
         let made = plain.intern(&shown);
         debug_assert_eq!(made, name, "every string keeps its number");
+        if let Some(fields) = names.fields_name(name) {
+            plain.set_fields(name, fields);
+        }
     }
     Some(plain)
 }

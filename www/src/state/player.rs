@@ -1,5 +1,6 @@
 use super::touch::{Rules, Touches, code};
 use super::{BranchView, Catalog, Ending, Label, ThingId, ThingLog, Touch};
+use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{
     Action, BranchId, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, WorkerId, World,
@@ -26,6 +27,8 @@ pub struct Player {
     /// How far the schedule was followed.
     ahead: usize,
     effects: Vec<Effect>,
+    /// The catalog with newly created objects, until the session takes it.
+    pub(super) extended: Option<Catalog>,
 }
 
 /// What is known of one branch.
@@ -100,6 +103,7 @@ impl Player {
             requests: 0,
             ahead: 0,
             effects: Vec::new(),
+            extended: None,
         }
     }
 
@@ -146,17 +150,46 @@ impl Player {
         self.effects = since(self.origin, step.effects);
         if self.track().times.len() <= position {
             let time = Time::START + (step.time - self.origin);
-            let effects = std::mem::take(&mut self.effects);
-            let mut rules = std::mem::take(&mut self.rules);
-            let track = self.track_mut();
+            self.add_created(catalog);
+            let catalog = self.extended.as_ref().unwrap_or(catalog);
+            let track = &mut self.tracks[self.history.branch().0];
             track.times.push(time);
             track.courses.extend(course);
-            track.log.record(catalog, position, time, &effects);
-            track.touches.record(catalog, &mut rules, &effects);
-            self.rules = rules;
-            self.effects = effects;
+            track.log.record(catalog, position, time, &self.effects);
+            track.touches.record(catalog, &mut self.rules, &self.effects);
         }
         Ok(())
+    }
+
+    /// Gives ids to the objects that the last step created, so that the log can refer to them.
+    fn add_created(&mut self, catalog: &Catalog) {
+        for effect in &self.effects {
+            if let Effect::Written {
+                change: Change::Added,
+                after,
+                ..
+            } = effect
+                && !catalog.contains(after)
+            {
+                let extended = self.extended.get_or_insert_with(|| catalog.clone());
+                let cluster = self.history.world().cluster();
+                // Sharing the names at every step would make the world copy them for each new one.
+                if cluster.kinds.len() > extended.kinds().len() {
+                    extended.extend_names(cluster);
+                }
+                extended.add_uncounted(after);
+            }
+        }
+    }
+
+    /// Whether the first branch starts with a deletion.
+    pub fn starts_with_requests(&self) -> bool {
+        self.requests > 0
+    }
+
+    /// The action that led to the shown position.
+    pub fn last_action(&self) -> Option<&Action> {
+        self.history.action(self.shown.checked_sub(1)?)
     }
 
     /// How far the scenario has come where the history stands.
@@ -543,11 +576,17 @@ impl Player {
     ) -> Option<Vec<(usize, T)>> {
         let mut walker = self.clone();
         let mut chosen = Vec::new();
-        for position in self.requests..self.shown {
+        // A branch can replace the initial requests.
+        walker.history.switch(BranchId::default(), 0).ok()?;
+        let common = (0..self.requests)
+            .take_while(|&step| walker.history.action(step) == self.history.action(step))
+            .count();
+        walker.history.switch(self.branch(), 0).ok()?;
+        for position in common..self.shown {
             walker.history.seek(position).ok()?;
             walker.shown = position;
             let taken = walker.history.action(position)?.clone();
-            if walker.next(schedule).0.as_ref() != Some(&taken) {
+            if position < self.requests || walker.next(schedule).0.as_ref() != Some(&taken) {
                 chosen.push((position, tell(&walker, &taken)?));
             }
         }

@@ -1,10 +1,12 @@
 use super::plain::plain_names;
 use super::script::is_file;
+use super::share::snapshot_controllers;
 use super::{Catalog, Script, Session, Shared, Source};
 use crate::draw::state_kinds;
 use crate::text::Language;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{KindId, Name, Names, Object, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{Dump, DumpReader, Epoch, Note, Options, PassedOver, Progress};
@@ -13,6 +15,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::live::LiveRead;
 use kubeloupe_formats::scenario::files_needed;
 use kubeloupe_formats::text::{describe_error, describe_note};
+use kubeloupe_formats::versions::InferredVersion;
 use kubeloupe_formats::{LoadError, Problem};
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -20,7 +23,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// What is to be read.
-#[derive(Default)]
 pub struct Inputs {
     /// The files.
     pub files: Vec<Input>,
@@ -30,6 +32,20 @@ pub struct Inputs {
     pub epoch: Option<Epoch>,
     /// The kinds that a scenario states (design 4.1).
     pub kinds: Value,
+    /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
+    pub controllers: Option<ControllerSet>,
+}
+
+impl Default for Inputs {
+    fn default() -> Self {
+        Inputs {
+            files: Vec::new(),
+            passed_over: Vec::new(),
+            epoch: None,
+            kinds: Value::Null,
+            controllers: Some(ControllerSet::all()),
+        }
+    }
 }
 
 /// What a scenario file is for the page.
@@ -44,7 +60,16 @@ pub enum Written {
 /// Whether a scenario is objects and a question about them: deletions of some of them at its start, all with one policy,
 /// as the page writes them.
 fn is_question(scenario: &Value) -> bool {
-    const MEMBERS: [&str; 6] = ["kubeloupe", "title", "kubernetes", "kinds", "objects", "actions"];
+    const MEMBERS: [&str; 8] = [
+        "snapshot",
+        "controllers",
+        "kubeloupe",
+        "title",
+        "kubernetes",
+        "kinds",
+        "objects",
+        "actions",
+    ];
     const DELETION: [&str; 5] = ["apiVersion", "kind", "namespace", "name", "propagationPolicy"];
     const POLICIES: [&str; 3] = ["Background", "Foreground", "Orphan"];
     let known = |members: &[&str], value: &Value| {
@@ -54,13 +79,16 @@ fn is_question(scenario: &Value) -> bool {
     let objects = scenario["objects"].as_array().map_or(&[][..], Vec::as_slice);
     let actions = scenario["actions"].as_array().map_or(&[][..], Vec::as_slice);
     let policy = |action: &Value| action["delete"]["propagationPolicy"].clone();
+    let is_snapshot = snapshot_controllers(scenario).is_some();
     let is_there = |target: &Value| {
         objects.iter().any(|object| {
             let meta = &object["metadata"];
-            object["apiVersion"] == target["apiVersion"]
-                && object["kind"] == target["kind"]
-                && meta["name"] == target["name"]
-                && meta["namespace"] == target["namespace"]
+            let implies = is_snapshot && target["kind"] == "Namespace" && meta["namespace"] == target["name"];
+            implies
+                || object["apiVersion"] == target["apiVersion"]
+                    && object["kind"] == target["kind"]
+                    && meta["name"] == target["name"]
+                    && meta["namespace"] == target["namespace"]
         })
     };
     let is_minor = |version: &str| {
@@ -69,6 +97,7 @@ fn is_question(scenario: &Value) -> bool {
             .is_some_and(|minor| minor.parse::<u32>().is_ok())
     };
     known(&MEMBERS, scenario)
+        && (is_snapshot || scenario["snapshot"].is_null() && scenario["controllers"].is_null())
         && !objects.is_empty()
         && (scenario["kubernetes"].is_null() || scenario["kubernetes"].as_str().is_some_and(is_minor))
         && actions.iter().all(|action| {
@@ -125,9 +154,7 @@ impl Inputs {
                 bytes: bytes.into(),
                 found: false,
             }],
-            passed_over: Vec::new(),
-            epoch: None,
-            kinds: Value::Null,
+            ..Inputs::default()
         }
     }
 
@@ -172,6 +199,7 @@ impl Inputs {
                 .map(|other| (other.name.clone(), other.bytes.to_vec()))
                 .collect(),
             minor: None,
+            reconcilers: true,
         }))
     }
 
@@ -181,6 +209,7 @@ impl Inputs {
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": shared.scenario["objects"] });
         Inputs {
             epoch: shared.epoch,
+            controllers: snapshot_controllers(&shared.scenario),
             kinds: shared.scenario["kinds"].clone(),
             ..Inputs::one(title, list.to_string().into_bytes())
         }
@@ -205,6 +234,8 @@ pub struct Reading {
     language: Language,
     reader: DumpReader<'static>,
     lacks_yaml: bool,
+    inferred_version: Option<InferredVersion>,
+    controllers: Option<ControllerSet>,
 }
 
 /// What was read: objects, and the strings and kinds that they refer to.
@@ -212,6 +243,8 @@ pub struct Read {
     title: String,
     cluster: Cluster,
     dump: Dump,
+    inferred_version: Option<InferredVersion>,
+    controllers: Option<ControllerSet>,
     /// Kinds of which every object was read.
     listed: Set<KindId>,
 }
@@ -249,6 +282,8 @@ impl Reading {
             language,
             reader,
             lacks_yaml: false,
+            inferred_version: None,
+            controllers: inputs.controllers,
         }
     }
 
@@ -266,6 +301,11 @@ impl Reading {
         self.lacks_yaml
     }
 
+    /// Switches to the version that the objects indicate, if any. Call it once everything is read.
+    pub fn infer_version(&mut self) {
+        self.inferred_version = self.reader.infer_version();
+    }
+
     fn refuse(&self, error: &LoadError) -> String {
         let why = describe_error(error, self.language.formats());
         format!("{} {why}", (self.language.words().cannot_open)(&self.title))
@@ -277,6 +317,8 @@ impl Reading {
             title,
             language,
             reader,
+            controllers,
+            inferred_version,
             ..
         } = self;
         let words = language.words();
@@ -298,6 +340,8 @@ impl Reading {
             title,
             cluster,
             dump,
+            controllers,
+            inferred_version,
             listed: Set::default(),
         })
     }
@@ -320,6 +364,8 @@ impl Read {
             title,
             cluster,
             dump,
+            controllers: Some(ControllerSet::all()),
+            inferred_version: None,
             listed: listed.into_iter().collect(),
         })
     }
@@ -362,6 +408,7 @@ pub struct Parts {
     notes: Vec<Note>,
     listed: Set<KindId>,
     config: Config,
+    inferred_version: Option<InferredVersion>,
     epoch: Epoch,
     silent_nodes: Vec<Name>,
 }
@@ -376,11 +423,13 @@ impl Arranging {
                     mut cluster,
                     dump,
                     listed,
+                    controllers,
+                    inferred_version,
                 } = *read;
                 if let Some(plain) = plain_names(&cluster.names) {
                     cluster.names = Arc::new(plain);
                 }
-                let config = dump.config(Config::default());
+                let config = dump.config(controllers.map_or_else(Config::default, Config::for_snapshot));
                 Err(Arranging::Parted(Box::new(Parts {
                     title,
                     cluster,
@@ -388,6 +437,7 @@ impl Arranging {
                     notes: dump.notes,
                     listed,
                     config,
+                    inferred_version,
                     epoch: dump.epoch,
                     silent_nodes: dump.silent_nodes,
                 })))
@@ -404,6 +454,7 @@ impl Arranging {
                 );
                 let source = Source {
                     epoch: shared.epoch,
+                    inferred_version: shared.inferred_version.take(),
                     silent_nodes: std::mem::take(&mut shared.silent_nodes),
                     ..Source::of_catalog(title, *catalog, &shared.cluster, notes)
                 };

@@ -1,7 +1,7 @@
 use super::{Answer, Catalog, Session, Source};
 use crate::text::Language;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::Forecast;
+use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Names, Object};
 use kubeloupe_core::sim::World;
@@ -27,6 +27,8 @@ pub struct Script {
     pub files: Rc<[(String, Vec<u8>)]>,
     /// The minor to simulate, where that is not the file's.
     pub minor: Option<u32>,
+    /// Whether the reconcilers that the file selects run. Links and stored data of release 0.1.0 count steps without them.
+    pub reconcilers: bool,
 }
 
 impl Script {
@@ -62,7 +64,9 @@ impl Script {
         for (name, bytes) in self.files.iter() {
             files.insert(name.clone(), std::str::from_utf8(bytes).ok()?.into());
         }
-        Some(json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor }))
+        Some(
+            json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers }),
+        )
     }
 
     /// What a link carried.
@@ -73,6 +77,7 @@ impl Script {
             name: value["name"].as_str()?.into(),
             text: value["text"].as_str()?.into(),
             files: files.collect::<Option<Vec<_>>>()?.into(),
+            reconcilers: value["reconcilers"] == true,
             minor: value["minor"]
                 .as_u64()
                 .and_then(|minor| minor.try_into().ok())
@@ -97,10 +102,13 @@ impl Script {
             bytes: self.text.as_bytes(),
         };
         let read = read_scenario_as(text, &mut loader, Limits::default(), &choice);
-        let scenario = read.map_err(|error| {
+        let mut scenario = read.map_err(|error| {
             let why = describe_error(&error, language.formats());
             format!("{} {why}", (words.cannot_open)(&self.name))
         })?;
+        if !self.reconcilers {
+            scenario.config.disable_reconcilers();
+        }
         Ok(Rehearsal {
             run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
             scenario: Rc::new(scenario),
@@ -202,7 +210,7 @@ impl Rehearsed {
 
     /// The same things, and those that come into being.
     pub(super) fn grown(&self, catalog: &Catalog) -> Catalog {
-        catalog.grown(&self.created, self.names.clone())
+        catalog.grown(&self.created, catalog.names().clone())
     }
 
     /// A session that begins with the objects, before anything is done.
@@ -216,7 +224,10 @@ impl Rehearsed {
             world: Rc::new(world.clone()),
             script: self.script.clone(),
             scenario: self.scenario.clone(),
-            answer: Rc::new(Answer::new(catalog, self.forecast.clone())),
+            answer: Rc::new(Answer::new(
+                catalog,
+                Impact::new(world.cluster().clone(), self.forecast.clone()),
+            )),
             expectations: self.expectations.clone().into(),
             acted: acted.into(),
         }

@@ -74,7 +74,7 @@ fn staged(inputs: &Inputs) -> Option<(Session, String)> {
     while !session.warm_up(1000) {}
     assert!(session.play_script());
     let told = session.told().expect("it is played");
-    let digest = told.answer.forecast.digest.to_string();
+    let digest = told.answer.impact.forecast.digest.to_string();
     Some((session, digest))
 }
 
@@ -293,7 +293,7 @@ fn pair(rest: &str) -> Session {
 fn a_scenario_takes_no_more_steps_than_it_may() {
     let mut session =
         pair("maxSteps: 12\nactions:\n- { at: 1s, delete: { kind: ConfigMap, namespace: a, name: one } }\n");
-    let steps = session.told().expect("it is played").answer.forecast.steps;
+    let steps = session.told().expect("it is played").answer.impact.forecast.steps;
     assert_eq!(steps, 12);
     played(&mut session);
     let (length, complete) = session
@@ -301,7 +301,7 @@ fn a_scenario_takes_no_more_steps_than_it_may() {
         .expect("played");
     assert!(length <= 12 && complete, "{length}");
     let whole = pair("actions:\n- { at: 1s, delete: { kind: ConfigMap, namespace: a, name: one } }\n");
-    assert!(whole.told().expect("it is played").answer.forecast.steps > 12);
+    assert!(whole.told().expect("it is played").answer.impact.forecast.steps > 12);
 }
 
 #[test]

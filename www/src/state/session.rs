@@ -1,17 +1,19 @@
 use super::{
     Answer, Catalog, Chosen, Diagnosed, Forest, Frame, LinkError, Live, Player, PlayerError, Queues,
-    Rehearsed, Script, Shared, SharedPlace, Source, ThingId, Told, as_minor, candidates, live, read_deed,
+    Rehearsed, Script, Shared, SharedPlace, Source, ThingId, Told, as_minor, live, live_on_branch, read_deed,
     scenario,
 };
 use crate::draw::{Deed, Document, Refusal, Requested, Why, request_of, tried};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Fix};
 use kubeloupe_core::analyse::{
-    Baseline, Cascade, Forecast, ForecastLimits, ForecastRun, Question, delete_request, owners_outside,
+    Baseline, Cascade, ForecastLimits, ForecastRun, ImpactRun, Question, delete_request,
 };
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, KindId, Name, Object, Time};
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
+use kubeloupe_formats::snapshot::Snapshot;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -54,33 +56,60 @@ impl Session {
         listed: Set<KindId>,
         config: Config,
     ) -> Self {
-        let mut absent = owners_outside(&cluster, &objects);
-        absent.retain(|owner| !listed.contains(&owner.kind));
-        let outside: Set<Name> = absent.iter().map(|object| object.meta.uid).collect();
         let config = Config {
             minor: cluster.minor,
             ..config
         };
-        let world = World::new(config, cluster, 1);
-        let loaded = objects.into_iter().chain(absent).collect();
+        let snapshot = Snapshot::new(cluster, objects, &listed, config, 1);
         Session {
             listed,
-            ..Session::in_world(source, world, loaded, outside)
+            ..Session::of_snapshot(source, snapshot)
         }
+    }
+
+    /// Adds the implied Namespaces to the source, so that they can be deleted.
+    fn of_snapshot(mut source: Rc<Source>, snapshot: Snapshot) -> Self {
+        let Snapshot {
+            world,
+            objects,
+            assumed,
+            ..
+        } = snapshot;
+        if world.config().is_snapshot() {
+            let source = Rc::make_mut(&mut source);
+            source.controllers = world.config().selected();
+            source.catalog.extend_names(world.cluster());
+            let before = source.catalog.thing_count();
+            for object in &objects[source.catalog.opened().len()..] {
+                if world.cluster().is_kind(object.kind, ("", "Namespace")) {
+                    source.catalog.add_implied(object);
+                }
+            }
+            if source.catalog.thing_count() > before {
+                source.forest = Forest::new(&source.catalog);
+            }
+        }
+        Session::in_world(source, world, objects, assumed)
     }
 
     /// A scenario says all that there is, and how the cluster is.
     pub(super) fn of_script(script: Rehearsed) -> Self {
         let scenario = &script.scenario;
-        let mut world = World::new(scenario.config.clone(), script.cluster(), scenario.seed);
-        if scenario.namespaces_assumed {
-            world.assume_namespaces();
-        }
         let source = Rc::new(script.source());
-        let objects = scenario.objects.clone();
+        let (config, objects) = (scenario.config.clone(), scenario.objects.clone());
+        let session = if config.is_snapshot() {
+            let snapshot = Snapshot::new(script.cluster(), objects, &Set::default(), config, scenario.seed);
+            Session::of_snapshot(source, snapshot)
+        } else {
+            let mut world = World::new(config, script.cluster(), scenario.seed);
+            if scenario.namespaces_assumed {
+                world.assume_namespaces();
+            }
+            Session::in_world(source, world, objects, Set::default())
+        };
         Session {
             script: Some(Rc::new(script)),
-            ..Session::in_world(source, world, objects, Set::default())
+            ..session
         }
     }
 
@@ -139,6 +168,7 @@ impl Session {
             listed: self.listed.clone(),
             config: self.start.world().config().clone(),
             notes: source.notes.clone(),
+            inferred_version: source.inferred_version.clone(),
             epoch: source.epoch,
             silent_nodes: source.silent_nodes.clone(),
         }
@@ -154,6 +184,7 @@ impl Session {
         &mut self,
         make: impl FnOnce(&mut World) -> Result<Requested, Refusal>,
     ) -> Result<Result<usize, PlayerError>, Refusal> {
+        self.update_source();
         let was_watched = self.player.is_some();
         let mut player = match self.player.take() {
             Some(player) => player,
@@ -212,6 +243,40 @@ impl Session {
         Session::new(Rc::new(source), cluster, objects, self.listed.clone(), config)
     }
 
+    /// The same objects as a snapshot on which these controllers run.
+    pub fn with_controllers(&self, controllers: ControllerSet) -> Self {
+        let mut document = self.document();
+        document.config = Config {
+            silent_nodes: document.config.silent_nodes,
+            unconfirmed_pods: document.config.unconfirmed_pods,
+            guessed_owners: document.config.guessed_owners,
+            ..Config::for_snapshot(controllers)
+        };
+        Session::of_document(document)
+    }
+
+    /// Whether playback has created objects or names that the source lacks.
+    pub fn is_source_stale(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| {
+            player.extended.is_some()
+                || player.world().cluster().names.len() > self.source.catalog.names().len()
+        })
+    }
+
+    /// Adds what playback has created to the source. This copies the catalog, so it is not done after every step.
+    /// Returns the source if it changed.
+    pub fn update_source(&mut self) -> Option<Rc<Source>> {
+        let is_stale = self.is_source_stale();
+        let player = self.player.as_mut().filter(|_| is_stale)?;
+        let mut catalog = player
+            .extended
+            .take()
+            .unwrap_or_else(|| self.source.catalog.clone());
+        catalog.extend_names(player.world().cluster());
+        self.join(catalog);
+        Some(self.source.clone())
+    }
+
     /// What was opened.
     pub fn source(&self) -> &Rc<Source> {
         &self.source
@@ -258,15 +323,26 @@ impl Session {
         self.start.with_question(self.question(delete, cascade))
     }
 
-    /// The answer of a forecast that is over.
-    pub fn answer(&self, run: &ForecastRun) -> Answer {
-        let forecast: Forecast = run.finish(self.baseline.as_ref());
-        Answer::new(&self.source.catalog, forecast)
+    /// Advances a forecast by up to `steps` steps, and returns its answer when it has one.
+    pub fn advance(&self, run: &mut ImpactRun, steps: u64) -> Option<Answer> {
+        let impact = run.advance(steps, self.baseline.as_ref())?;
+        // Playback interns names of its own, which can collide with those of the forecast.
+        let opened = self.opened.as_ref().unwrap_or(&self.source);
+        Some(Answer::new(&opened.catalog, impact))
     }
 
-    /// Keeps what happens when nothing is asked.
+    /// Keeps what happens when nothing is asked. Findings and fixes use the names of that run, so every later run starts
+    /// from them.
     pub fn set_baseline(&mut self, run: &ForecastRun) {
         self.baseline = Some(run.baseline());
+        let found = run.found();
+        if found.names.len() > self.start.world().cluster().names.len() {
+            self.start = self.start.clone().with_names(found.names.clone());
+        }
+        Rc::make_mut(&mut self.source).catalog.extend_names(&found);
+        if let Some(world) = &mut self.opening {
+            world.cluster_mut().names = found.names;
+        }
     }
 
     /// Looks for what is wrong when nothing is asked.
@@ -336,11 +412,7 @@ impl Session {
 
     /// What came into being joins the source until the watching ends.
     fn join(&mut self, catalog: Catalog) {
-        let source = Source {
-            forest: Forest::new(&catalog),
-            catalog,
-            ..Source::clone(&self.source)
-        };
+        let source = self.source.with_catalog(catalog);
         let opened = std::mem::replace(&mut self.source, Rc::new(source));
         self.opened.get_or_insert(opened);
     }
@@ -441,7 +513,7 @@ impl Session {
     /// Takes a step that a link tells.
     pub fn choose(&mut self, chosen: &Chosen) -> Result<(), PlayerError> {
         match chosen {
-            Chosen::Candidate(number) => self.choose_candidate(*number),
+            Chosen::Candidate(_) | Chosen::Action(_) => self.choose_candidate(chosen),
             Chosen::Request(request) => {
                 let epoch = self.source.epoch;
                 let made = self.make(|world| {
@@ -453,13 +525,12 @@ impl Session {
         }
     }
 
-    /// Takes the candidate with this number.
-    fn choose_candidate(&mut self, number: usize) -> Result<(), PlayerError> {
+    fn choose_candidate(&mut self, chosen: &Chosen) -> Result<(), PlayerError> {
         let (source, diagnosed) = (self.source.clone(), self.diagnosed.clone());
         let Some(player) = &mut self.player else {
             return Err(PlayerError::NoSuchStep);
         };
-        let action = candidates(player, diagnosed.as_deref()).into_iter().nth(number);
+        let action = chosen.candidate(player, diagnosed.as_deref());
         player.act(&source.catalog, &action.ok_or(PlayerError::NoSuchStep)?)
     }
 
@@ -489,7 +560,10 @@ impl Session {
 
     /// What a thing is like in the world that is shown.
     pub fn live(&self, id: ThingId) -> Live {
-        live(self.world(), &self.source.catalog, id)
+        match &self.player {
+            Some(player) => live_on_branch(player.world(), &self.source.catalog, player.log(), id),
+            None => live(self.world(), &self.source.catalog, id),
+        }
     }
 
     /// The queues of the world that is shown, while nothing is watched.

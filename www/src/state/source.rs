@@ -1,7 +1,9 @@
 use super::{Catalog, Forest};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_formats::dump::{Epoch, Note};
+use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
 
 /// Something that was opened: its objects, arranged for looking at.
@@ -21,6 +23,10 @@ pub struct Source {
     pub epoch: Epoch,
     /// Nodes whose kubelets had stopped renewing their leases.
     pub silent_nodes: Vec<Name>,
+    /// The controllers that run on it, if it is a snapshot of a cluster.
+    pub controllers: Option<ControllerSet>,
+    /// The evidence for the simulated version, if the user did not choose it.
+    pub inferred_version: Option<InferredVersion>,
 }
 
 /// A cluster that comes with the page.
@@ -67,6 +73,25 @@ impl Source {
         Source::of_catalog(name, catalog, cluster, notes)
     }
 
+    /// The same source with a catalog that extends its own.
+    pub fn with_catalog(&self, catalog: Catalog) -> Self {
+        let has_grown = catalog.thing_count() > self.catalog.thing_count();
+        Source {
+            name: self.name.clone(),
+            forest: if has_grown {
+                Forest::new(&catalog)
+            } else {
+                self.forest.clone()
+            },
+            catalog,
+            notes: self.notes.clone(),
+            cluster: self.cluster.clone(),
+            silent_nodes: self.silent_nodes.clone(),
+            inferred_version: self.inferred_version.clone(),
+            ..*self
+        }
+    }
+
     /// The same once its things are numbered.
     pub fn of_catalog(name: String, catalog: Catalog, cluster: &Cluster, notes: Vec<Note>) -> Self {
         let forest = Forest::new(&catalog);
@@ -78,6 +103,8 @@ impl Source {
             cluster: cluster.clone(),
             epoch: Epoch::default(),
             silent_nodes: Vec::new(),
+            controllers: None,
+            inferred_version: None,
         }
     }
 }

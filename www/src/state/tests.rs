@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::text::Language;
-use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::dump::PassedOver;
 use kubeloupe_formats::text::describe_note;
@@ -15,9 +15,14 @@ fn read(inputs: Inputs) -> Result<Read, String> {
 }
 
 pub(super) fn opened(sample: Sample) -> Session {
-    let mut session = read(Inputs::one(sample.name, sample.json.as_bytes()))
-        .expect("the sample can be read")
-        .into_session();
+    open(Inputs::one(sample.name, sample.json.as_bytes()))
+}
+
+pub(super) fn open(inputs: Inputs) -> Session {
+    prepared(read(inputs).expect("the input is valid").into_session())
+}
+
+pub(super) fn prepared(mut session: Session) -> Session {
     while !session.warm_up(64) {}
     let mut run = session.forecast(&[], Cascade::Background);
     while !run.advance(64) {}
@@ -40,13 +45,16 @@ pub(super) fn asked(session: &Session, sample: Sample) -> ThingId {
         .expect("the sample's question is about one of its objects")
 }
 
-fn answer(session: &Session, thing: ThingId, cascade: Cascade) -> Answer {
-    let mut run = session.forecast(&[thing], cascade);
-    while !run.advance(64) {}
-    session.answer(&run)
+pub(super) fn answer(session: &Session, thing: ThingId, cascade: Cascade) -> Answer {
+    let mut run = ImpactRun::new(session.forecast(&[thing], cascade));
+    loop {
+        if let Some(answer) = session.advance(&mut run, 64) {
+            return answer;
+        }
+    }
 }
 
-fn digest(session: &Session) -> u128 {
+pub(super) fn digest(session: &Session) -> u128 {
     session.player().expect("something is watched").world().digest()
 }
 
@@ -260,8 +268,7 @@ fn of_several_files_the_broken_ones_are_left_out_and_told() {
     let session = read(Inputs {
         files: vec![input("dump/a.json", good), input("dump/b.json", "{")],
         passed_over: vec![("dump/pods.log".to_owned(), PassedOver::Name)],
-        epoch: None,
-        kinds: serde_json::Value::Null,
+        ..Inputs::default()
     })
     .expect("one of them can be read")
     .into_session();
@@ -277,8 +284,7 @@ fn of_several_files_the_broken_ones_are_left_out_and_told() {
     let nothing = read(Inputs {
         files: vec![input("a.json", "{"), input("b.json", "[]")],
         passed_over: Vec::new(),
-        epoch: None,
-        kinds: serde_json::Value::Null,
+        ..Inputs::default()
     });
     let error = nothing.err().expect("nothing is left");
     assert!(error.contains("a.json +1") && error.contains("a.json"), "{error}");
@@ -317,7 +323,7 @@ fn what_is_stuck_is_found_and_a_fix_frees_it() {
 }
 
 /// Goes the way of a link in a session of its own, and returns that.
-fn followed(shared: &Shared) -> Session {
+pub(super) fn followed(shared: &Shared) -> Session {
     let fragment = link(shared).expect("it fits into a link");
     let read_back = read_link(&fragment).expect("it is a link").expect("it is whole");
     assert_eq!(&read_back, shared);
@@ -331,7 +337,9 @@ fn followed(shared: &Shared) -> Session {
     session.diagnose(&run);
     let place = &read_back.place;
     let asked = session.asked_in(&read_back);
-    session.watch(&asked, place.cascade).expect("it can be watched");
+    session
+        .watch(if place.deletes { &asked } else { &[] }, place.cascade)
+        .expect("it can be watched");
     for (at, step) in &place.chosen {
         let at = *at;
         session.play(|player, source| {
@@ -402,7 +410,11 @@ fn a_link_tells_a_fix_of_a_stuck_cluster() {
         player.seek(usize::MAX).expect("it ends");
     });
     let shared = session
-        .shared(&[], Cascade::Background, Schedule::Fair)
+        .shared(
+            &[asked(&session, Sample::STUCK)],
+            Cascade::Background,
+            Schedule::Fair,
+        )
         .expect("it fits into a link");
     assert!(!shared.place.chosen.is_empty());
     assert_eq!(digest(&followed(&shared)), digest(&session));
@@ -451,36 +463,12 @@ fn a_picture_in_mermaid_has_every_thing_and_reference() {
     assert!(text.contains("classDef deleted "), "{text}");
 }
 
-/// What a list of verdicts says, in an order of its own.
-fn said(verdicts: &[kubeloupe_core::analyse::Verdict]) -> Vec<String> {
-    let mut said: Vec<String> = verdicts
-        .iter()
-        .map(|verdict| {
-            let kubeloupe_core::analyse::Verdict {
-                object,
-                fate,
-                at,
-                waits_for,
-                assumes,
-                anyway,
-                ..
-            } = verdict;
-            format!(
-                "{:?} {fate:?} {at:?} {waits_for:?} {assumes:?} {anyway}",
-                object.meta
-            )
-        })
-        .collect();
-    said.sort();
-    said
-}
-
 #[test]
 fn the_page_says_what_the_command_line_says() {
     use kubeloupe_core::sim::Config;
     use kubeloupe_formats::diagnosis::Findings;
     use kubeloupe_formats::dump::{Options, read_dump};
-    use kubeloupe_formats::forecast::{Forecaster, built_in};
+    use kubeloupe_formats::forecast::{Forecaster, built_in, impact_json};
     use kubeloupe_formats::{Source as File, text::Lang};
     let dumps = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/dumps/");
     for (name, questions) in [
@@ -497,7 +485,11 @@ fn the_page_says_what_the_command_line_says() {
         let file = File { name, bytes: &bytes };
         let mut cluster = built_in(37);
         let dump = read_dump(&[file], &mut cluster, &Options::default()).expect("it can be read");
-        let forecaster = Forecaster::of_dump(cluster, dump, Config::default());
+        let forecaster = Forecaster::of_dump(
+            cluster,
+            dump,
+            Config::for_snapshot(kubeloupe_core::controllers::ControllerSet::all()),
+        );
         let mut session = read(Inputs::one(name, bytes.clone()))
             .expect("it can be read")
             .into_session();
@@ -529,13 +521,18 @@ fn the_page_says_what_the_command_line_says() {
                     format!("{namespace}/")
                 }
             );
-            let key = forecaster.object(&target, None).expect(question);
             for cascade in [Cascade::Background, Cascade::Foreground] {
                 let answer = answer(&session, thing, cascade);
-                let forecast = forecaster.forecast(&[key], cascade);
+                let expected = kubeloupe_formats::forecast::Answer::new(
+                    &forecaster,
+                    std::slice::from_ref(&target),
+                    None,
+                    &[cascade],
+                )
+                .expect(question);
                 assert_eq!(
-                    said(&answer.forecast.verdicts),
-                    said(&forecast.verdicts),
+                    impact_json(&answer.impact),
+                    impact_json(&expected.impacts()[0]),
                     "{name}: {question}"
                 );
             }
@@ -556,7 +553,8 @@ fn different_objects_with_one_uid_are_different_things() {
         .expect("it can be read")
         .into_session();
     let catalog = &session.source().catalog;
-    assert_eq!((catalog.object_count(), catalog.thing_count()), (4, 5));
+    // The other entries are one absent owner and two implied Namespaces.
+    assert_eq!((catalog.object_count(), catalog.thing_count()), (4, 7));
     for id in catalog.objects() {
         let entry = catalog.get(id);
         assert_eq!(catalog.by_identity(&entry.identity), Some(id));

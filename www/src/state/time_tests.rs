@@ -1,14 +1,18 @@
 //! Branches, breakpoints and ways through time, on the sample cluster.
 
-use super::tests::{asked, opened};
+use super::tests::{asked, opened, prepared};
 use super::*;
 use crate::text::Language;
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Fault, QueueName, Schedule};
 
 fn watched() -> (Session, ThingId) {
-    let mut session = opened(Sample::SHOP);
+    watch(opened(Sample::SHOP))
+}
+
+fn watch(mut session: Session) -> (Session, ThingId) {
     let web = asked(&session, Sample::SHOP);
     session
         .watch(&[web], Cascade::Foreground)
@@ -356,7 +360,9 @@ fn there_are_only_so_many_branches_and_the_message_says_what_to_do() {
 
 #[test]
 fn two_branches_that_end_differently_are_told_apart_with_reasons() {
-    let (mut session, web) = watched();
+    // The Deployment controller's status update would make up for the lost event.
+    let controllers = ControllerSet::from_names(["garbagecollector", "namespace", "kubelet"]).unwrap();
+    let (mut session, web) = watch(prepared(opened(Sample::SHOP).with_controllers(controllers)));
     let (position, branch) = (player(&session).position(), player(&session).branch());
     // The same branch ends as itself.
     let same = play(&mut session, |player, source| {

@@ -447,6 +447,16 @@ impl View {
     /// Things keep their numbers; those that came into being go with the history that made them.
     fn grow(&mut self, source: Rc<Source>) {
         let is_there = |thing: &ThingId| (thing.0 as usize) < source.catalog.thing_count();
+        let has_shrunk = self.source.as_ref().is_some_and(|before| {
+            before.catalog.thing_count() > source.catalog.thing_count()
+                || before.catalog.names().len() > source.catalog.names().len()
+        });
+        if has_shrunk {
+            // The frame and the breakpoints can refer to objects of the playback that has ended.
+            self.frame = None;
+            self.playing = false;
+            self.breakpoints = Rc::new(self.breakpoints.carried(|thing| Some(thing).filter(is_there)));
+        }
         self.selected = self.selected.filter(is_there);
         if !self.question.iter().all(is_there) {
             self.question = Rc::new(self.question.iter().copied().filter(is_there).collect());
@@ -489,7 +499,7 @@ impl View {
         self.stopped = false;
         self.frame = None;
         self.playing = false;
-        self.source = Some(source);
+        self.grow(source);
         self.lineage += 1;
     }
 
@@ -538,7 +548,15 @@ impl View {
             (Scope::All, _) => return Subject::All(self.arranged),
             (Scope::Selected, Some(thing)) => Rc::new(vec![thing]),
             (Scope::Question, thing) if self.question.is_empty() => Rc::new(thing.into_iter().collect()),
-            _ => self.question.clone(),
+            _ => {
+                // A replacement is neither an owner nor a dependent of the deleted object.
+                let created = self
+                    .source
+                    .iter()
+                    .flat_map(|source| source.catalog.created())
+                    .take(CREATED_IN_GRAPH);
+                Rc::new(self.question.iter().copied().chain(created).collect())
+            }
         };
         if focus.is_empty() {
             return Subject::All(self.arranged);
@@ -561,6 +579,9 @@ impl View {
 
 /// The farthest neighbourhood that can be asked for.
 pub const MOST_HOPS: u8 = 6;
+
+/// How many created objects the graph adds to the deleted ones during playback.
+const CREATED_IN_GRAPH: usize = 24;
 
 /// How many rows a question unfolds at most.
 const UNFOLDED_AT_MOST: usize = 200;

@@ -1,5 +1,6 @@
 use super::Words;
 use crate::state::{Player, call_path, call_verb};
+use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::nodes::{NodeAction, NodeFault};
 use kubeloupe_core::object::{ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
@@ -18,6 +19,9 @@ pub fn describe_in(
     since_start: &dyn Fn(Time) -> Time,
     action: &Action,
 ) -> String {
+    if let Some((controller, key)) = reconciler_of(&world.cluster().names, action) {
+        return (words.impact.syncs)(controller, &object(world, &key));
+    }
     match action {
         Action::Deliver(informer) => {
             (words.act_deliver)(watcher(words, *informer), &next_event(world, *informer))

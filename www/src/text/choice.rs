@@ -1,5 +1,6 @@
 use super::Words;
 use crate::state::Player;
+use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::sim::{Action, Agent, InformerId, QueueName, World};
 
 /// Why a step is possible where the player stands.
@@ -17,6 +18,9 @@ pub fn why_possible(words: &Words, player: &Player, action: &Action) -> String {
             .next_due_with_reason()
             .map_or_else(String::new, |(_, reason)| (time.why_due)((time.due)(reason))),
         Action::Wake(Agent::Kubelet(_)) => time.why_kubelet.to_owned(),
+        Action::Wake(_) if reconciler_of(&world.cluster().names, action).is_some() => {
+            words.impact.why_sync.to_owned()
+        }
         Action::Wake(Agent::Finalizer { .. }) => time.why_finalizer.to_owned(),
         Action::Wake(Agent::CrdCleanup(_)) => time.why_crd.to_owned(),
         Action::Wake(Agent::PodStart(_)) => time.why_pod_start.to_owned(),

@@ -192,6 +192,7 @@ pub(super) static WORDS: Words = Words {
         Mark::Orphaned => "orphaned",
         Mark::Stuck => "stuck or never collected",
         Mark::Waiting => "still being deleted",
+        Mark::Created => "created",
         Mark::Changed => "changed",
         Mark::Kept => "kept",
         Mark::Untouched => "untouched",
@@ -398,7 +399,7 @@ pub(super) static WORDS: Words = Words {
     waits_refusal: |dependent| format!("{dependent}, whose reference cannot be taken off"),
     waits_content: "the rest of its content",
     waits_kind: |kind| format!("{kind}, a kind that is not served"),
-    assumes: "Taken for granted",
+    assumes: "Assumptions",
     assumes_kind_seen: |kind| format!("{kind} is served, with the scope of the objects seen"),
     assumes_kind_not_served: |kind| format!("{kind} is not served: nothing here defines it"),
     assumes_owner_absent: |owner| format!("{owner} does not exist: it is not among the objects"),
@@ -432,7 +433,7 @@ pub(super) static WORDS: Words = Words {
     finalizer_orphan: "removed by the garbage collector once the dependents are let go",
     finalizer_kubernetes: "removed by the namespace controller once the namespace is empty",
     finalizer_crd: "removed by the API server once no instance is left",
-    finalizer_protection: "removed by a protection controller, which is not simulated",
+    finalizer_protection: "removed by a protection controller once the object is no longer in use",
     finalizer_custom: "removed by whoever added it; nobody does here",
     metadata: "Metadata",
     meta_age: "created",
@@ -485,6 +486,7 @@ pub(super) static WORDS: Words = Words {
     absent_of: |count, most| format!("{count} of {most}"),
 
     time_words: &super::time::ENGLISH,
+    impact: &super::impact::ENGLISH,
     script_words: &super::script::ENGLISH,
 
     act_deliver: |whom, what| format!("{whom} hears of {what}"),

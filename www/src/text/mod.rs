@@ -3,6 +3,7 @@
 mod action;
 mod choice;
 mod en;
+mod impact;
 mod kinds;
 mod narrate;
 mod script;
@@ -15,6 +16,7 @@ mod zh;
 
 pub use action::{describe_action, describe_in, queue_name};
 pub use choice::why_possible;
+pub use impact::{ImpactWords, explain};
 pub use kinds::short_kind;
 pub use narrate::{Narration, narrate};
 pub use script::ScriptWords;

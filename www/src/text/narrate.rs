@@ -48,6 +48,15 @@ pub fn narrate(frame: &Frame, language: Language) -> Narration {
     // Told in the order in which it happened.
     told.sort_by_key(|&(_, number, _)| number);
     let mut narration = Narration::default();
+    if let Some((controller, key)) = frame.reconciler {
+        let words = language.words().impact;
+        let object = format!(
+            "{} {}",
+            names.text(kinds.get(key.kind).kind),
+            names.text(key.name)
+        );
+        narration.add(&words.sentence(&(words.syncs)(controller, &object)));
+    }
     for (_, _, effect) in told {
         narration.add(&tell(effect, names, kinds, language));
         let rule = rule_of(effect).filter(|rule| !narration.rules.contains(rule));

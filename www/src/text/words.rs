@@ -1,4 +1,4 @@
-use super::{ScriptWords, Spans, TimeWords};
+use super::{ImpactWords, ScriptWords, Spans, TimeWords};
 use crate::state::{Busy, Lens, Mark};
 use kubeloupe_core::analyse::{Cascade, Fate, Reason};
 use kubeloupe_core::nodes::{NodeAction, NodeFault};
@@ -334,6 +334,7 @@ pub struct Words {
     pub absent_of: fn(usize, u32) -> String,
 
     pub time_words: &'static TimeWords,
+    pub impact: &'static ImpactWords,
     pub script_words: &'static ScriptWords,
 
     // Choices of steps.

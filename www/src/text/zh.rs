@@ -169,6 +169,7 @@ pub(super) static WORDS: Words = Words {
         Mark::Orphaned => "被孤立",
         Mark::Stuck => "卡住或永不回收",
         Mark::Waiting => "仍在删除中",
+        Mark::Created => "新建",
         Mark::Changed => "有变化",
         Mark::Kept => "保留",
         Mark::Untouched => "不受影响",
@@ -383,7 +384,7 @@ pub(super) static WORDS: Words = Words {
     finalizer_orphan: "从属对象被释放后，由垃圾回收器移除",
     finalizer_kubernetes: "命名空间清空后，由命名空间控制器移除",
     finalizer_crd: "没有实例后，由 API 服务器移除",
-    finalizer_protection: "由保护控制器移除，此处不模拟",
+    finalizer_protection: "对象不再被使用后，由保护控制器移除",
     finalizer_custom: "由添加者移除；此处无人移除",
     metadata: "元数据",
     meta_age: "创建于",
@@ -436,6 +437,7 @@ pub(super) static WORDS: Words = Words {
     absent_of: |count, most| format!("{count}/{most}"),
 
     time_words: &super::time::CHINESE,
+    impact: &super::impact::CHINESE,
     script_words: &super::script::CHINESE,
 
     act_deliver: |whom, what| format!("{whom}得知 {what}"),

@@ -4,6 +4,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{Epoch, Note};
+use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
 
 /// A cluster at its start, as it is drawn or was found: everything that a session is made of.
@@ -25,6 +26,8 @@ pub struct Document {
     pub epoch: Epoch,
     /// Nodes whose kubelets had stopped renewing their leases.
     pub silent_nodes: Vec<Name>,
+    /// The evidence for the version, if it was inferred.
+    pub inferred_version: Option<InferredVersion>,
 }
 
 impl Document {
@@ -48,6 +51,7 @@ impl Document {
             notes: Vec::new(),
             epoch: Epoch::default(),
             silent_nodes: Vec::new(),
+            inferred_version: None,
         };
         super::apply::make_namespace(&mut blank, "default").expect("a namespace can be called default");
         blank
@@ -62,6 +66,7 @@ impl Document {
         Document {
             cluster: as_minor(&self.cluster, minor),
             config: Config { minor, ..self.config },
+            inferred_version: None,
             ..self
         }
     }
@@ -70,6 +75,7 @@ impl Document {
     pub fn source(&self) -> Source {
         Source {
             epoch: self.epoch,
+            inferred_version: self.inferred_version.clone(),
             silent_nodes: self.silent_nodes.clone(),
             ..Source::new(
                 self.title.clone(),

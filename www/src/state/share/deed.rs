@@ -1,4 +1,5 @@
 use kubeloupe_core::apiserver::{PatchForm, Request, Verb};
+use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{Action, World};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::input::Source;
@@ -25,7 +26,14 @@ pub fn read_deed(world: &mut World, epoch: Epoch, value: &Value) -> Option<Actio
         name: "link",
         bytes: text.as_bytes(),
     };
-    read_action(source, world, epoch, Limits::default()).ok()
+    let mut action = read_action(source, world, epoch, Limits::default()).ok()?;
+    // The app creates objects without spec fields, so drop the placeholder uid that would attach them.
+    if let Action::Client(request) = &mut action
+        && let Verb::Create(create) = &mut request.verb
+    {
+        create.object.meta.uid = Name::EMPTY;
+    }
+    Some(action)
 }
 
 fn worded(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {

@@ -1,4 +1,4 @@
-use super::SharedPlace;
+use super::{SharedPlace, snapshot_controllers};
 use crate::state::Script;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -18,7 +18,10 @@ pub const MOST_LINK: usize = 32_000;
 const MOST_CONTENT: u64 = 16 << 20;
 
 /// What every link of this version begins with (design 4.4).
-const PREFIX: &str = "#v1/";
+const PREFIX: &str = "#v2/";
+
+/// The prefix of release 0.1.0. Its content has no controller selection, and identifies actions by index.
+const V1_PREFIX: &str = "#v1/";
 
 /// What a link carries.
 #[derive(Clone, PartialEq, Debug)]
@@ -46,6 +49,7 @@ impl Shared {
         Shared {
             epoch: None,
             place: SharedPlace {
+                deletes: true,
                 cascade,
                 schedule: Schedule::Fair,
                 step: None,
@@ -96,7 +100,10 @@ impl Shared {
             place: SharedPlace::of_json(&content["place"])?,
             scenario: content
                 .get("scenario")
-                .filter(|scenario| scenario.is_object())?
+                .filter(|scenario| scenario.is_object())
+                .filter(|scenario| {
+                    scenario["snapshot"].is_null() || snapshot_controllers(scenario).is_some()
+                })?
                 .clone(),
         })
     }
@@ -126,7 +133,7 @@ pub enum LinkError {
     Newer(u32),
 }
 
-/// The end of a link: `#v1/` and the content, compressed, in characters that addresses may have.
+/// The end of a link: `#v2/` and the content, compressed, in characters that addresses may have.
 pub fn link(shared: &Shared) -> Result<String, LinkError> {
     let content = shared.content();
     let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
@@ -142,7 +149,10 @@ pub fn link(shared: &Shared) -> Result<String, LinkError> {
 
 /// What the end of an address carries; `None` if it is no link.
 pub fn read_link(fragment: &str) -> Option<Result<Shared, LinkError>> {
-    let Some(packed) = fragment.strip_prefix(PREFIX) else {
+    let Some(packed) = fragment
+        .strip_prefix(PREFIX)
+        .or_else(|| fragment.strip_prefix(V1_PREFIX))
+    else {
         let version = fragment.strip_prefix("#v")?.split('/').next()?;
         return version.parse().ok().map(|version| Err(LinkError::Newer(version)));
     };
@@ -170,11 +180,12 @@ mod tests {
                 unix_s: 1_800_000_000,
             }),
             place: SharedPlace {
+                deletes: true,
                 cascade: Cascade::Orphan,
                 schedule: Schedule::Random,
                 step: Some(12),
                 chosen: vec![
-                    (3, Chosen::Candidate(1)),
+                    (3, Chosen::Action("restart controllers".to_owned())),
                     (9, Chosen::Request(json!({ "delete": { "kind": "Pod" } }))),
                 ],
             },
@@ -186,7 +197,7 @@ mod tests {
         let shared = shared("a <title> with “quotes” 与中文");
         let link = link(&shared).expect("it is short");
         assert!(
-            link.starts_with("#v1/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
+            link.starts_with("#v2/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
             "{link}"
         );
         assert_eq!(read_link(&link), Some(Ok(shared)));
@@ -200,7 +211,7 @@ mod tests {
         }
         assert_eq!(read_link("#v1/%%%"), Some(Err(LinkError::Broken)));
         assert_eq!(read_link("#/nodes"), None);
-        assert_eq!(read_link("#v2/abc"), Some(Err(LinkError::Newer(2))));
+        assert_eq!(read_link("#v3/abc"), Some(Err(LinkError::Newer(3))));
         assert_eq!(read_link("#v17"), Some(Err(LinkError::Newer(17))));
         assert_eq!(read_link("#version"), None);
         assert_eq!(read_link("#v99999999999/abc"), None);

@@ -77,6 +77,7 @@ fn sign(mark: Mark) -> &'static str {
         Mark::Orphaned => "◆ ",
         Mark::Waiting => "◐ ",
         Mark::Kept => "● ",
+        Mark::Created => "+ ",
         Mark::Changed => "~ ",
         Mark::Untouched => "",
     }

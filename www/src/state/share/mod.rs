@@ -9,5 +9,5 @@ mod scenario;
 pub use deed::{deed, read_deed};
 pub use link::{LinkError, Shared, link, read_link};
 pub use mermaid::mermaid;
-pub use place::{Chosen, SharedPlace, candidates};
-pub use scenario::scenario;
+pub use place::{Chosen, SharedPlace};
+pub use scenario::{scenario, snapshot_controllers};

@@ -1,14 +1,18 @@
 use super::deed;
 use crate::state::{Diagnosed, Player};
+use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::{Action, Schedule};
 use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::result::StepResult;
 use serde_json::{Value, json};
 
 /// Where in a history somebody stands, and how that place is come to: by the schedule, but for the steps that were
 /// chosen.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SharedPlace {
+    /// Whether playback starts with the deletion. It does not if the user started it with a fix or a request.
+    pub deletes: bool,
     /// The policy of the deletion.
     pub cascade: Cascade,
     /// How steps are chosen.
@@ -22,7 +26,9 @@ pub struct SharedPlace {
 /// A step that somebody chose.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Chosen {
-    /// The candidate with this number.
+    /// The candidate with this id: the `action` field of its step in a trace.
+    Action(String),
+    /// The candidate at this index. Only `#v1/` links have these.
     Candidate(usize),
     /// A request, as scenario files write it.
     Request(Value),
@@ -43,13 +49,49 @@ const CASCADES: [(Cascade, &str); 4] = [
 
 /// What may be chosen where the player stands: its choices, then what the fixes of the findings would do, each in its
 /// order.
-pub fn candidates(player: &Player, diagnosed: Option<&Diagnosed>) -> Vec<Action> {
+fn candidates(player: &Player, diagnosed: Option<&Diagnosed>) -> Vec<Action> {
     let mut candidates = player.choices();
     let findings = diagnosed.map_or(&[][..], Diagnosed::list);
     for fix in findings.iter().flat_map(|finding| &finding.fixes) {
         candidates.extend(fix.actions(player.world()));
     }
     candidates
+}
+
+/// The candidates with their ids. Repeats of an id get the suffixes ` #2`, ` #3` and so on.
+fn identified(player: &Player, diagnosed: Option<&Diagnosed>) -> impl Iterator<Item = (String, Action)> {
+    let world = player.world();
+    let mut seen: Map<String, usize> = Map::default();
+    candidates(player, diagnosed).into_iter().map(move |action| {
+        let id = StepResult::of(world.cluster(), 0, world.now(), &action, &[]).action;
+        let count = seen.entry(id.clone()).or_default();
+        *count += 1;
+        (if *count == 1 { id } else { format!("{id} #{count}") }, action)
+    })
+}
+
+impl Chosen {
+    /// A fix is written as its request where possible, so that the link does not depend on the findings.
+    fn of(player: &Player, diagnosed: Option<&Diagnosed>, epoch: Epoch, taken: &Action) -> Option<Self> {
+        let by_id = |diagnosed| {
+            identified(player, diagnosed)
+                .find_map(|(id, action)| (action == *taken).then_some(Chosen::Action(id)))
+        };
+        by_id(None)
+            .or_else(|| deed(player.world(), epoch, taken).map(Chosen::Request))
+            .or_else(|| by_id(diagnosed))
+    }
+
+    /// The candidate that this identifies at the player's position.
+    pub fn candidate(&self, player: &Player, diagnosed: Option<&Diagnosed>) -> Option<Action> {
+        match self {
+            Chosen::Action(wanted) => {
+                identified(player, diagnosed).find_map(|(id, action)| (id == *wanted).then_some(action))
+            }
+            Chosen::Candidate(index) => candidates(player, diagnosed).into_iter().nth(*index),
+            Chosen::Request(_) => None,
+        }
+    }
 }
 
 impl SharedPlace {
@@ -62,6 +104,7 @@ impl SharedPlace {
         diagnosed: Option<&Diagnosed>,
     ) -> Option<Self> {
         let mut place = SharedPlace {
+            deletes: player.is_none_or(Player::starts_with_requests),
             cascade,
             schedule,
             step: player.map(Player::position),
@@ -69,9 +112,7 @@ impl SharedPlace {
         };
         if let Some(player) = player {
             place.chosen = player.chosen(schedule, |player, taken| {
-                let mut among = candidates(player, diagnosed).into_iter();
-                let candidate = among.position(|action| action == *taken).map(Chosen::Candidate);
-                candidate.or_else(|| deed(player.world(), epoch, taken).map(Chosen::Request))
+                Chosen::of(player, diagnosed, epoch, taken)
             })?;
         }
         Some(place)
@@ -83,8 +124,10 @@ impl SharedPlace {
         json!({
             "cascade": cascade.map(|(_, word)| word),
             "schedule": word.map(|(_, word)| word),
+            "deletes": self.deletes,
             "step": self.step,
             "chosen": self.chosen.iter().map(|(at, chosen)| match chosen {
+                Chosen::Action(id) => json!([at, id]),
                 Chosen::Candidate(number) => json!([at, number]),
                 Chosen::Request(request) => json!([at, request]),
             }).collect::<Vec<Value>>(),
@@ -99,6 +142,7 @@ impl SharedPlace {
         for pair in value["chosen"].as_array()? {
             let what = match &pair[1] {
                 request @ Value::Object(_) => Chosen::Request(request.clone()),
+                Value::String(id) => Chosen::Action(id.clone()),
                 candidate => Chosen::Candidate(number(candidate)?),
             };
             chosen.push((number(&pair[0])?, what));
@@ -106,6 +150,7 @@ impl SharedPlace {
         Some(SharedPlace {
             schedule: SCHEDULES.iter().find(|(_, word)| *word == schedule)?.0,
             cascade: CASCADES.iter().find(|(_, word)| *word == cascade)?.0,
+            deletes: value["deletes"] != false,
             step: number(&value["step"]),
             chosen,
         })

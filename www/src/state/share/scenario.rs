@@ -1,5 +1,6 @@
 use crate::state::{Source, ThingId};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::wire::{stated_kind, written};
 use serde_json::{Map, Value, json};
@@ -16,7 +17,7 @@ pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Valu
     let kinds: Vec<Value> = kinds
         .filter_map(|id| stated_kind(cluster, cluster.kinds.get(id)))
         .collect();
-    json!({
+    let mut scenario = json!({
         "kubeloupe": "v1",
         "title": source.name,
         "kubernetes": format!("1.{}", cluster.minor),
@@ -27,7 +28,21 @@ pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Valu
         "actions": deletions
             .map(|object| json!({ "at": "0s", "delete": deletion(source, object, cascade) }))
             .collect::<Vec<Value>>(),
-    })
+    });
+    if let Some(controllers) = source.controllers {
+        scenario["snapshot"] = true.into();
+        // Not "*": a release with more controllers must replay the same steps.
+        scenario["controllers"] = controllers.names().collect();
+    }
+    scenario
+}
+
+/// The controllers of a snapshot that [`scenario`] wrote. `None` if it is no snapshot or the selection is invalid.
+pub fn snapshot_controllers(scenario: &Value) -> Option<ControllerSet> {
+    let names = scenario["controllers"]
+        .as_array()
+        .filter(|_| scenario["snapshot"] == true)?;
+    ControllerSet::from_names(names.iter().map(|name| name.as_str().unwrap_or_default())).ok()
 }
 
 fn deletion(source: &Source, object: &Object, cascade: Cascade) -> Value {
