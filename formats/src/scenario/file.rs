@@ -107,7 +107,7 @@ pub(super) fn read_action(
     limits: Limits,
 ) -> Result<Action, LoadError> {
     let (workloads, keep_nodes) = (
-        world.config().runs_workloads(),
+        world.config().runs_workloads() && !world.config().is_snapshot(),
         world.config().nodes.is_on() || world.config().runs_reconcilers(),
     );
     let cluster = world.cluster_mut();
