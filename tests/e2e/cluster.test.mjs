@@ -123,6 +123,7 @@ test("reading can be cancelled, and what was open stays", async (t) => {
     meddle: (url) => (url.includes("/pods?") ? { hold: true } : undefined),
   });
   const page = await openApp(browser, t, { url: cluster.url, ...WIDE });
+  await atRest(page);
   await readButton(page).click();
   await page.locator(".busy progress").waitFor();
   await page.waitForFunction(() => /2[0-9] of 30 resources/.test(document.querySelector(".busy").innerText));

@@ -44,12 +44,12 @@ test("data loss comes first, and a link keeps the controller selection", async (
   await page.locator(".controller-picker summary").click();
   await assertAccessible(page);
   await page.getByLabel("pvc-protection").uncheck();
-  await shows(page, ".impact:not(.data-loss)", /stuck 2/i);
+  await shows(page, ".impact", /Volumes destroyed 0.*Objects stuck 2/);
   await page.locator(".share-button").click();
   await page.getByRole("button", { name: /Copy.*link/i }).click();
   const { hash } = new URL(await copied(page, /#v2\//));
   const other = await openApp(browser, t, { ...OPTIONS, hash });
-  await shows(other, ".impact:not(.data-loss)", /stuck 2/i);
+  await shows(other, ".impact", /Volumes destroyed 0.*Objects stuck 2/);
 });
 
 test("created objects appear in the answer and in playback, and leave with it", async (t) => {

@@ -97,9 +97,9 @@ test("picture, graph, report, scenario and trace can be saved", async (t) => {
   const mermaid = await saved(page, page.getByRole("button", { name: "Mermaid" }));
   assert.match(mermaid.bytes.toString(), /^flowchart BT\n[\s\S]*"✕ Deployment web"/);
   const report = await saved(page, page.getByRole("button", { name: "Markdown" }));
-  assert.match(report.bytes.toString(), /^## Deletion of Deployment shop\/web in Kubernetes 1\.37\n/);
+  assert.match(report.bytes.toString(), /^## Deleting Deployment shop\/web \(Kubernetes 1\.37, --cascade=foreground\)\n\n- Volumes destroyed: 0\n/);
   await row("Markdown").getByRole("button", { name: "Copy" }).click();
-  assert.equal(await copied(page, /^## Deletion of/), report.bytes.toString());
+  assert.equal(await copied(page, /^## Deleting/), report.bytes.toString());
   const scenario = JSON.parse((await saved(page, row("JSON").first().getByRole("button"))).bytes);
   assert.equal(scenario.kubeloupe, "v1");
   assert.equal(scenario.objects.length, 139);

@@ -74,6 +74,7 @@ test("an element shows a sample with its answer, and its events and methods work
   const verdict = await heard(page, "one", "verdict");
   assert.equal(verdict.cascade, "foreground");
   assert.equal(verdict.counts.deleted, 7);
+  assert.deepEqual([verdict.summary.deleted, verdict.ifFinalized], [6, []]);
   assert.equal(verdict.objects.find(({ ref }) => ref === "Deployment shop/web").fate, "deleted");
   await page.evaluate(() => document.querySelector("#one").play());
   const step = await heard(page, "one", "step");

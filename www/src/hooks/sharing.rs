@@ -102,7 +102,9 @@ impl Desk {
         let answers = Cascade::ALL
             .into_iter()
             .filter_map(|cascade| view.answers[cascade as usize].as_ref());
-        let impacts: Vec<_> = answers.map(|answer| answer.impact.clone()).collect();
+        let mut impacts: Vec<_> = answers.map(|answer| answer.impact.clone()).collect();
+        // The headline describes the first policy.
+        impacts.sort_by_key(|impact| impact.forecast.question.cascade != view.cascade);
         impact_markdown(&objects, &impacts, view.language.formats())
     }
 

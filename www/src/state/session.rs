@@ -1,3 +1,4 @@
+use super::share::as_replayed;
 use super::{
     Answer, Catalog, Chosen, Diagnosed, Forest, Frame, LinkError, Live, Player, PlayerError, Queues,
     Rehearsed, Script, Shared, SharedPlace, Source, ThingId, Told, as_minor, live, live_on_branch, read_deed,
@@ -177,7 +178,16 @@ impl Session {
     /// Makes a request to the world that is shown: where a history is watched, in a branch of it from the step that is
     /// shown; else in a history of its own. Returns the position after it. What it creates joins the source.
     pub fn request(&mut self, deed: &Deed) -> Result<Result<usize, PlayerError>, Refusal> {
-        self.make(|world| request_of(world, deed))
+        let epoch = self.source.epoch;
+        self.make(|world| {
+            let requested = request_of(world, deed)?;
+            let (action, created, _) = &requested;
+            if created.is_empty() || !world.config().is_snapshot() {
+                return Ok(requested);
+            }
+            let action = as_replayed(world, epoch, action).unwrap_or_else(|| action.clone());
+            tried(world, action)
+        })
     }
 
     fn make(

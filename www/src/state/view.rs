@@ -431,13 +431,13 @@ impl View {
         self.scope = Scope::All;
         self.breakpoints = Rc::new(self.breakpoints.after(BreakpointAct::ForgetThings));
         // With a single namespace there is nothing to choose from.
-        if source.forest.namespaces().len() == 1 {
-            let only: Opened = source
-                .forest
-                .namespaces()
-                .map(|(name, _)| RowId::Namespace(name))
-                .collect();
-            self.opened = Rc::new(only);
+        let catalog = &source.catalog;
+        let namespaces: Opened = catalog
+            .opened()
+            .map(|id| RowId::Namespace(catalog.get(id).identity.namespace))
+            .collect();
+        if namespaces.len() == 1 {
+            self.opened = Rc::new(namespaces);
         }
         self.simulate(source.cluster.minor);
         self.source = Some(source);

@@ -36,6 +36,15 @@ pub fn read_deed(world: &mut World, epoch: Epoch, value: &Value) -> Option<Actio
     Some(action)
 }
 
+/// A request as a link replays it. With reconcilers, reading a request keeps more of a pod than reading a dump does.
+pub fn as_replayed(world: &mut World, epoch: Epoch, action: &Action) -> Option<Action> {
+    let Action::Client(request) = action else {
+        return None;
+    };
+    let value = worded(world, epoch, request)?;
+    read_deed(world, epoch, &value)
+}
+
 fn worded(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {
     let cluster = world.cluster();
     let text = |name| cluster.names.text(name);
