@@ -61,6 +61,7 @@ pub(super) fn read(
     loader: Loader<'_>,
     limits: Limits,
     version: &VersionChoice,
+    reconcilers: bool,
 ) -> Result<Scenario, LoadError> {
     let mut names = Names::default();
     let mut context = Context::new(&mut names, limits);
@@ -82,6 +83,9 @@ pub(super) fn read(
             ControllerSet::from_names(names.iter().copied()).unwrap_or_default(),
             file.snapshot,
         );
+    }
+    if !reconcilers {
+        file.config.disable_reconcilers();
     }
     context.workloads = file.config.runs_workloads() && !file.snapshot;
     context.keep_nodes = file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.snapshot;

@@ -107,7 +107,7 @@ pub type Loader<'l> = &'l mut dyn FnMut(&str) -> Result<Vec<u8>, String>;
 
 /// Reads a scenario file, and the files that it names.
 pub fn read_scenario(source: Source<'_>, loader: Loader<'_>, limits: Limits) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, &VersionChoice::default())
+    file::read(source, loader, limits, &VersionChoice::default(), true)
 }
 
 /// The same in another version of Kubernetes than the file names, or with other switches.
@@ -117,7 +117,18 @@ pub fn read_scenario_as(
     limits: Limits,
     version: &VersionChoice,
 ) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, version)
+    file::read(source, loader, limits, version, true)
+}
+
+/// Like [`read_scenario_as`], with [`Config::disable_reconcilers`] applied first. Objects then keep only the fields that
+/// release 0.1.0 kept, so its steps and digests are reproduced.
+pub fn read_scenario_without_reconcilers(
+    source: Source<'_>,
+    loader: Loader<'_>,
+    limits: Limits,
+    version: &VersionChoice,
+) -> Result<Scenario, LoadError> {
+    file::read(source, loader, limits, version, false)
 }
 
 /// Reads one action as scenario files write it, without its time, for a world that is under way: kinds, nodes and zones
