@@ -74,7 +74,8 @@ test("20,000 objects: groups, a canvas, the map, the keyboard, and a jump into a
   await assertAccessible(page);
 
   await page.getByRole("button", { name: "Close all groups" }).click();
-  await page.waitForFunction(() => Number(document.querySelector("#picture .canvas").dataset.boxes) <= 8);
+  // Eight namespaces, and the cluster-scoped group with their implied Namespace objects.
+  await page.waitForFunction(() => Number(document.querySelector("#picture .canvas").dataset.boxes) <= 9);
 });
 
 test("the picture on a canvas is saved as SVG, with what the boxes are like", async (t) => {

@@ -122,6 +122,12 @@ test("the step attribute opens a v1 link from release 0.1.0 in the same state", 
   await page.locator(`.transport[data-step="${state.position.step}"][data-digest="${state.position.digest}"]`).waitFor();
 });
 
+test("the step attribute opens a v2 link", async (t) => {
+  const { hash, state } = frozen("app.json").links.plain;
+  const { page } = await open(t, `<kube-loupe step="${hash.replace("#v1/", "#v2/")}"></kube-loupe>`);
+  await page.locator(`.transport[data-digest="${state.position.digest}"]`).waitFor();
+});
+
 test("a scenario is played, whether it stands inside, is fetched, or comes with the package", async (t) => {
   const inside = `<script type="application/yaml">
     kubeloupe: v1

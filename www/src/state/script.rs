@@ -9,7 +9,9 @@ use kubeloupe_core::versions::COMPARED;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::result::ExpectationResult;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Timed, read_scenario_as};
+use kubeloupe_formats::scenario::{
+    RunOptions, Scenario, ScenarioRun, Timed, read_scenario_as, read_scenario_without_reconcilers,
+};
 use kubeloupe_formats::text::describe_error;
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
@@ -101,14 +103,16 @@ impl Script {
             name: &self.name,
             bytes: self.text.as_bytes(),
         };
-        let read = read_scenario_as(text, &mut loader, Limits::default(), &choice);
-        let mut scenario = read.map_err(|error| {
+        let reader = if self.reconcilers {
+            read_scenario_as
+        } else {
+            read_scenario_without_reconcilers
+        };
+        let read = reader(text, &mut loader, Limits::default(), &choice);
+        let scenario = read.map_err(|error| {
             let why = describe_error(&error, language.formats());
             format!("{} {why}", (words.cannot_open)(&self.name))
         })?;
-        if !self.reconcilers {
-            scenario.config.disable_reconcilers();
-        }
         Ok(Rehearsal {
             run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
             scenario: Rc::new(scenario),

@@ -285,7 +285,7 @@ pub(super) static WORDS: Words = Words {
     share: "Share",
     share_link_lead: "Whoever opens the link sees this cluster, this question and this step.",
     share_link: "Copy the link",
-    share_private: "The link holds the objects themselves, without the contents of Secrets, environment values and annotations. It is sent nowhere.",
+    share_private: "The link holds the objects' metadata, and only those fields and annotations that controllers read. It contains no Secret data or environment values, and is sent nowhere.",
     share_picture: "Picture",
     share_needs_graph: "of the owner graph, which is not shown now",
     share_graph: "Graph as text",

@@ -248,7 +248,7 @@ pub(super) static WORDS: Words = Words {
     share: "分享",
     share_link_lead: "打开链接的人会看到同一集群、同一问题、同一步骤。",
     share_link: "复制链接",
-    share_private: "链接中包含对象本身，但不含 Secret 内容、环境变量值和注解内容。不会发送到任何地方。",
+    share_private: "链接中包含对象的元数据，以及控制器读取的字段和注解，不含 Secret 数据和环境变量值。不会发送到任何地方。",
     share_picture: "图片",
     share_needs_graph: "来自属主图，目前未显示",
     share_graph: "文本形式的图",
