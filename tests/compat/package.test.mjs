@@ -5,11 +5,24 @@ import { frozen } from "./helpers/fixtures.mjs";
 import { probes } from "./helpers/package-probes.mjs";
 import { removed, shape } from "./helpers/shape.mjs";
 
+/** Arrays that are now empty, because the release's result was wrong. Other probes cover their elements. */
+const EMPTIED = [
+  // The release assumed that an owner created during the run was absent.
+  [/^run\(\) of scenario-rollout/, ".objects[].assumes[]: string"],
+  // The release reported orphaning as stuck in a dump without Namespaces.
+  [/no-namespaces.*--cascade orphan/, ".forecasts[].objects[].waitsFor[]: string"],
+];
+
+/** The release created no pods for StatefulSets and DaemonSets. Every other object keeps its fate. */
+const withoutPods = ({ objects }) => objects.filter((line) => !line.startsWith("Pod "));
+
 for (const [name, release] of Object.entries(frozen("probes.json"))) {
   test(`compatible with 0.1.0: ${name}`, async () => {
     const current = await probes[name]();
-    assert.deepEqual(current.exact, release.exact);
-    assert.deepEqual(removed(release.names, current.names), []);
+    const compared = name === "run() of scenario-sets.yaml" ? withoutPods : (exact) => exact;
+    assert.deepEqual(compared(current.exact), compared(release.exact));
+    const emptied = EMPTIED.filter(([probe]) => probe.test(name)).map(([, path]) => path);
+    assert.deepEqual(removed(release.names, current.names), emptied);
   });
 }
 
