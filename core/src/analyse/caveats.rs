@@ -41,7 +41,7 @@ pub enum Concern {
     WorkloadIncomplete,
     /// The claim is assumed to be in use, because pods or their specs are missing.
     ClaimUsersUnknown,
-    /// The claim is deleted, and its volume's reclaim policy is unknown.
+    /// The claim is deleted, and the snapshot lacks it or its volume.
     VolumeUnknown,
     /// The object's GitOps inventory is not completely in the snapshot.
     InventoryIncomplete,
@@ -102,6 +102,17 @@ fn examine(cx: &mut Sync<'_>, verdict: &Verdict, found: &mut Set<(Concern, Objec
     }
     if cx.is(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
         found.insert((Concern::NamespaceAssumed, key));
+    }
+    if cx.is(key.kind, NAMESPACE) {
+        for volume in cx.list(VOLUME, None) {
+            let fields = cx.fields(volume);
+            let destroyed = fields["spec"]["persistentVolumeReclaimPolicy"] != "Retain"
+                && fields["status"]["phase"] == "Bound";
+            let claim = cx
+                .referenced(CLAIM, &fields["spec"]["claimRef"])
+                .filter(|claim| destroyed && claim.namespace == key.name && cx.last_known(*claim).is_none());
+            found.extend(claim.map(|claim| (Concern::VolumeUnknown, claim)));
+        }
     }
     let owner = cx
         .controller(object)

@@ -262,7 +262,7 @@ phrases! {
     Warnings: "Warnings", "警告";
     Assumptions: "Assumptions", "假设";
     LinesOmitted: "The JSON output lists the remaining {0}.", "其余 {0} 项见 JSON 输出。";
-    Unrelated: "Objects with problems or pending deletions of their own: {0}. Run kubeloupe diagnose to see them.", "另有 {0} 个对象本身存在问题或正待删除。运行 kubeloupe diagnose 可查看详情。";
+    Unrelated: "Objects with problems or pending deletions of their own: {0}. The diagnose command lists them.", "另有 {0} 个对象本身存在问题或正待删除。运行 diagnose 命令可查看详情。";
     ForecastCutOff: "The cluster was still changing when the simulation stopped after {0}.", "模拟在 {0} 后停止时，集群仍在变化。";
     DeletionRefused: "The API server refuses to delete {0}.", "API 服务器拒绝删除 {0}。";
     AlreadyTerminating: "{0} is already terminating; deleting it again with --cascade={1} changes nothing.", "{0} 已在终止中；以 --cascade={1} 再次删除不起作用。";
@@ -272,7 +272,7 @@ phrases! {
     NamespaceImplied: "{0} is not in the dump. It is assumed to exist, because the dump has objects in it.", "转储中没有 {0}。由于转储包含其中的对象，假设它存在。";
     WorkloadIncomplete: "The dump lacks the spec or some dependents of {0}, so it is assumed to replace nothing. A real controller would.", "转储缺少 {0} 的规约或部分依赖对象，因此假设它不会重建任何对象；真实的控制器会重建。";
     ClaimUsersUnknown: "{0} is assumed to be in use, because the dump lacks pods or their specs. If it is not, it is deleted and its data may be destroyed.", "转储缺少 Pod 或其规约，因此假设 {0} 正在使用中。否则它会被删除，其数据可能被销毁。";
-    VolumeUnknown: "The dump does not show the volume of {0}. With reclaim policy Delete, its data is destroyed. Add pvc,pv to the dump.", "转储中没有 {0} 的卷。若回收策略为 Delete，其数据会被销毁。请在转储中加入 pvc,pv。";
+    VolumeUnknown: "The dump lacks {0} or its volume. With reclaim policy Delete, its data is destroyed. Add pvc,pv to the dump.", "转储中缺少 {0} 或其卷。若回收策略为 Delete，其数据会被销毁。请在转储中加入 pvc,pv。";
     InventoryIncomplete: "{0} may also delete objects that are not in the dump or are in another cluster.", "{0} 还可能删除不在转储中或位于其他集群的对象。";
     NodeControllersIgnored: "The nodelifecycle and tainteviction controllers run only in scenarios. Nodes are assumed to keep their health.", "nodelifecycle 和 tainteviction 控制器仅在场景中运行。假设节点的健康状况不变。";
     FateDeleted: "deleted", "被删除";

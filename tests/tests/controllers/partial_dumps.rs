@@ -133,3 +133,12 @@ fn fields_of_the_wrong_type_are_ignored() {
         }
     }
 }
+
+#[test]
+fn a_volume_shows_that_its_claim_goes_with_the_namespace() {
+    let dump = edited(|object| object["metadata"]["namespace"] != "db");
+    assert_mentions(
+        &forecast(&dump, "ns/db")["summary"]["claimsAtRisk"],
+        "db/data-redis-0",
+    );
+}
