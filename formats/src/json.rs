@@ -21,7 +21,12 @@ pub(crate) fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
 /// Writes a text with its quotes.
 pub fn write_text(json: &mut String, text: &str) {
     json.push('"');
-    for letter in text.chars() {
+    let plain = text
+        .bytes()
+        .position(|byte| matches!(byte, b'"' | b'\\' | 0..0x20));
+    let (plain, rest) = text.split_at(plain.unwrap_or(text.len()));
+    json.push_str(plain);
+    for letter in rest.chars() {
         match letter {
             '"' => json.push_str("\\\""),
             '\\' => json.push_str("\\\\"),

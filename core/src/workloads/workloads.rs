@@ -129,9 +129,11 @@ impl Workloads {
                 revisions,
             }),
             histories,
-            replica_sets: config
-                .replica_set_controller
-                .then(|| ReplicaSetController::new(replica_set_config, queue)),
+            replica_sets: config.replica_set_controller.then(|| {
+                let mut controller = ReplicaSetController::new(replica_set_config, queue);
+                controller.counts_while_terminating = !config.is_snapshot();
+                controller
+            }),
             deployments: config
                 .deployment_controller
                 .then(|| DeploymentController::new(deployment_config, queue)),

@@ -45,6 +45,10 @@ pub(super) const BINDER: Reconciler = Reconciler {
     annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
     finalizers: FINALIZERS,
     keys: |cx, object| {
+        // Pods matter only for provisioning, which has already happened for those in a snapshot.
+        if cx.is(object.kind, POD) && cx.is_from_snapshot(object) {
+            return Vec::new();
+        }
         if !cx.is(object.kind, VOLUME) {
             return claim_keys(cx, object);
         }

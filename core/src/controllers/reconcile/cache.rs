@@ -21,8 +21,9 @@ pub(super) struct Cache {
     pub(super) entries: Map<ObjectKey, Entry>,
     /// Keys by kind and namespace.
     pub(super) lists: Map<KindId, Map<Name, Vec<ObjectKey>>>,
-    /// For a reconciler's position and a key, the other objects that map to that key.
-    pub(super) related: Map<(usize, ObjectKey), Set<ObjectKey>>,
+    /// For a reconciler's position and a key, the other objects that map to that key: existing ones first, then
+    /// tombstones.
+    pub(super) related: [Map<(usize, ObjectKey), Set<ObjectKey>>; 2],
 }
 
 #[derive(Clone, Debug)]

@@ -118,22 +118,24 @@ impl Reconcilers {
     /// Replaces a cache entry and its place in the index. With `notify`, the keys it affects become dirty.
     fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
-        let previous = self.cache.entries.get(&key).map(|entry| entry.object.clone());
+        let previous = self.cache.entries.get(&key).cloned();
+        let [from, to] =
+            [previous.as_ref().unwrap_or(&entry), &entry].map(|one| usize::from(one.deleted.is_some()));
         let before = previous
-            .map(|previous| self.tasks(&previous, false, cx))
+            .map(|previous| self.tasks(&previous.object, false, cx))
             .unwrap_or_default();
         Arc::make_mut(&mut self.cache).insert(entry);
         let after = self.tasks(&object, false, cx);
         let related = &mut Arc::make_mut(&mut self.cache).related;
-        if before != after {
+        if before != after || from != to {
             for task in &before {
-                if let Some(keys) = related.get_mut(task) {
+                if let Some(keys) = related[from].get_mut(task) {
                     keys.remove(&key);
                 }
             }
         }
         for task in after.iter().filter(|task| task.1 != key) {
-            related.entry(*task).or_default().insert(key);
+            related[to].entry(*task).or_default().insert(key);
         }
         if notify {
             let further = self.tasks(&object, true, cx);

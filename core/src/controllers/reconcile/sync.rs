@@ -192,20 +192,20 @@ impl<'a> Sync<'a> {
 
     /// The existing objects that this reconciler maps to `key`.
     pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        let cache = self.cache;
-        self.related_ever(key)
-            .filter(|object| cache.entries[&object.key()].deleted.is_none())
+        self.indexed(key, false)
     }
 
     /// Like [`Sync::related`], including deleted objects.
     pub(crate) fn related_ever(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
+        self.indexed(key, false).chain(self.indexed(key, true))
+    }
+
+    fn indexed(&self, key: ObjectKey, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        let keys = cache
-            .related
-            .get(&(self.reconciler, key))
-            .into_iter()
-            .flat_map(Set::iter);
-        keys.map(|key| &*cache.entries[key].object)
+        let keys = cache.related[usize::from(deleted)].get(&(self.reconciler, key));
+        keys.into_iter()
+            .flat_map(Set::iter)
+            .map(|key| &*cache.entries[key].object)
     }
 
     /// The object's allow-listed fields; `null` if only its metadata is known.

@@ -78,6 +78,8 @@ pub enum Told {
 pub struct ReplicaSetController {
     /// Its switches.
     pub config: ReplicaSetConfig,
+    /// Whether a terminating ReplicaSet counts its pods. That changes only its status, and takes quadratic time.
+    pub(crate) counts_while_terminating: bool,
     pub(super) queue: WorkQueue<Name>,
     pub(super) expectations: TrackingExpectations,
     pub(super) consistency: ConsistencyStore,
@@ -101,6 +103,7 @@ impl ReplicaSetController {
     pub fn new(config: ReplicaSetConfig, queue: QueueConfig) -> Self {
         ReplicaSetController {
             config,
+            counts_while_terminating: true,
             queue: WorkQueue::new(queue),
             expectations: TrackingExpectations::default(),
             consistency: ConsistencyStore::default(),
@@ -335,7 +338,9 @@ impl ReplicaSetController {
         if self.config.expectations {
             view.verdict = self.expectations.counters().verdict(key, now);
         }
-        view.pods = self.pods_of(cluster, cache, set);
+        if self.counts_while_terminating || !set.meta.is_deleting() {
+            view.pods = self.pods_of(cluster, cache, set);
+        }
         let desired = facts(set).map_or(0, |facts| i64::from(facts.spec.replicas));
         if i64::try_from(view.pods.len()).unwrap_or(i64::MAX) > desired {
             view.related = related(cache, set);
