@@ -13,8 +13,9 @@ const EMPTIED = [
   [/no-namespaces.*--cascade orphan/, ".forecasts[].objects[].waitsFor[]: string"],
 ];
 
-/** The release created no pods for StatefulSets and DaemonSets. Every other object keeps its fate. */
-const withoutPods = ({ objects }) => objects.filter((line) => !line.startsWith("Pod "));
+/** The release created no pods for StatefulSets and DaemonSets. Every other object keeps its fate, but not its time. */
+const withoutPods = ({ objects }) =>
+  new Set(objects.filter((line) => !line.startsWith("Pod ")).map((line) => line.replace(/#\S+| \S+$/g, "")));
 
 for (const [name, release] of Object.entries(frozen("probes.json"))) {
   test(`compatible with 0.1.0: ${name}`, async () => {

@@ -28,7 +28,7 @@ fn asked(sources: Sources, target: &str, cascade: Option<&str>) -> Result<String
 
 fn digests_of(dump: &str, bytes: &[u8], target: &str) {
     for cascade in ["background", "foreground", "orphan", "default"] {
-        let row = format!("forecast dumps/shop-cluster/{dump} {target} {cascade} ");
+        let row = format!("snapshot dumps/shop-cluster/{dump} {target} {cascade} ");
         let digest = EXPECTED
             .lines()
             .find_map(|line| line.strip_prefix(&row))

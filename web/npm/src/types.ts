@@ -824,7 +824,7 @@ export interface ForecastSummary extends ForecastTotals {
   readonly claimsAtRisk: readonly string[];
 }
 
-/** What one stage of a forecast causes. Anything that also happens without the deletion is not counted. */
+/** What one stage of a forecast causes. Unrelated verdicts are not counted. */
 export interface ForecastTotals {
   /** PersistentVolumes whose data is destroyed. */
   readonly volumesDestroyed: readonly string[];
