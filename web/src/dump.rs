@@ -344,6 +344,11 @@ impl DiagnosisHandle {
         Ok(self.provenance.annotate_json(report.to_json()))
     }
 
+    /// Whether the input mentions this name at all. A namespace that it does not mention is a typing mistake.
+    pub fn mentions(&self, name: &str) -> bool {
+        self.run.world().cluster().names.find(name).is_some()
+    }
+
     /// Removes the findings in other namespaces, and returns a sentence that counts them.
     #[wasm_bindgen(js_name = retainNamespace)]
     pub fn retain_namespace(&mut self, namespace: &str, language: &str) -> Option<String> {

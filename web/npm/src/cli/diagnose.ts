@@ -1,5 +1,6 @@
 import type { Command } from "./command.js";
 import { language } from "./dump.js";
+import { Failure } from "./failure.js";
 import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
 import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
@@ -33,12 +34,20 @@ Exit code 1 means that there is a finding other than "cannot verify".`,
     const lang = language(given);
     const { dump, namespace } = await source.open(given.positionals(), given, terminal);
     const all = namespace === undefined || given.has("all-namespaces");
-    const { hidden, report, wrong } = await followed(terminal, (call) =>
+    const { hidden, known, report, wrong } = await followed(terminal, (call) =>
       dump.diagnosed(call, (handle) => {
         const hidden = all ? undefined : handle.retainNamespace(namespace, lang);
-        return { hidden, report: handle[format](lang), wrong: handle.isAnythingWrong() };
+        return {
+          hidden,
+          known: all || handle.mentions(namespace),
+          report: handle[format](lang),
+          wrong: handle.isAnythingWrong(),
+        };
       }),
     );
+    if (!known && given.has("namespace")) {
+      throw new Failure(`the input has no namespace "${namespace}".`, "Check the name, or use --all-namespaces.");
+    }
     printReport(terminal, format, report, dump.remarks.concat(hidden ?? []));
     return wrong ? 1 : 0;
   },
