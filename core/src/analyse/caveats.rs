@@ -1,9 +1,9 @@
-use super::{Fate, Impact, Verdict};
+use super::{Cascade, Fate, Impact, Verdict};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
-use crate::controllers::{ControllerSet, Sync, operators, volumes};
+use crate::controllers::{ControllerSet, Sync, operators, stateful_set, volumes};
 use crate::model::Rule;
-use crate::object::{Name, Object, ObjectKey};
+use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use crate::sim::World;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -45,6 +45,14 @@ pub enum Concern {
     VolumeUnknown,
     /// The object's GitOps inventory is not completely in the snapshot.
     InventoryIncomplete,
+    /// The snapshot may lack objects that are deleted with this workload or CRD.
+    DependentsMissing,
+    /// The Namespace is deleted, and the snapshot has no claims at all.
+    ClaimsNotDumped,
+    /// The claim is deleted, but the run did not apply its volume's reclaim policy.
+    VolumeNotReclaimed,
+    /// The new pod cannot be scheduled.
+    Unschedulable,
 }
 
 impl Caveat {
@@ -53,7 +61,10 @@ impl Caveat {
         matches!(
             self,
             Caveat::OperatorRemoved { .. }
-                | Caveat::About(Concern::DiscoveryBroken | Concern::DataLossDeferred, _)
+                | Caveat::About(
+                    Concern::DiscoveryBroken | Concern::DataLossDeferred | Concern::Unschedulable,
+                    _
+                )
         )
     }
 
@@ -61,7 +72,10 @@ impl Caveat {
     pub fn claim_at_risk(&self) -> Option<ObjectKey> {
         match *self {
             Caveat::About(
-                Concern::DataLossDeferred | Concern::ClaimUsersUnknown | Concern::VolumeUnknown,
+                Concern::DataLossDeferred
+                | Concern::ClaimUsersUnknown
+                | Concern::VolumeUnknown
+                | Concern::VolumeNotReclaimed,
                 claim,
             ) => Some(claim),
             _ => None,
@@ -72,9 +86,18 @@ impl Caveat {
 /// The caveats of a finished run.
 pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
     let mut found = Set::default();
+    let (question, schedules) = (&impact.forecast.question, world.config().pod_start.is_some());
     world.inspect(|cx| {
         for verdict in impact.caused() {
-            examine(cx, verdict, &mut found);
+            let key = verdict.object.key();
+            let unbound = cx
+                .get(key)
+                .is_some_and(|now| matches!(&now.facts, Facts::Pod(pod) if pod.node == Name::EMPTY));
+            if schedules && unbound && verdict.fate == Fate::Created {
+                found.insert((Concern::Unschedulable, key));
+            }
+            let orphans = question.cascade == Cascade::Orphan && question.delete.contains(&key);
+            examine(cx, verdict, orphans, &mut found);
         }
     });
     let selected = world
@@ -89,7 +112,12 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
         .collect()
 }
 
-fn examine(cx: &mut Sync<'_>, verdict: &Verdict, found: &mut Set<(Concern, ObjectKey)>) -> Option<()> {
+fn examine(
+    cx: &mut Sync<'_>,
+    verdict: &Verdict,
+    orphans: bool,
+    found: &mut Set<(Concern, ObjectKey)>,
+) -> Option<()> {
     let (object, key, gaps) = (&*verdict.object, verdict.object.key(), cx.gaps?);
     if verdict.follows(Rule("CTL-23"))
         && cx.get(key).is_some()
@@ -103,7 +131,25 @@ fn examine(cx: &mut Sync<'_>, verdict: &Verdict, found: &mut Set<(Concern, Objec
     if cx.is(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
         found.insert((Concern::NamespaceAssumed, key));
     }
+    if let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts
+        && !cx.has_seen(kind)
+    {
+        found.insert((Concern::DependentsMissing, key));
+    }
+    if !orphans && gaps.incomplete.contains(&object.meta.uid) && cx.fields(object)["spec"].is_object() {
+        found.insert((Concern::DependentsMissing, key));
+    }
+    if !orphans && cx.is(key.kind, STATEFUL_SET) {
+        found.extend(
+            stateful_set::missing_claims(cx, object)
+                .into_iter()
+                .map(|claim| (Concern::VolumeUnknown, claim)),
+        );
+    }
     if cx.is(key.kind, NAMESPACE) {
+        if cx.list_ever(CLAIM, None).next().is_none() {
+            found.insert((Concern::ClaimsNotDumped, key));
+        }
         for volume in cx.list(VOLUME, None) {
             let fields = cx.fields(volume);
             let destroyed = fields["spec"]["persistentVolumeReclaimPolicy"] != "Retain"
@@ -119,23 +165,19 @@ fn examine(cx: &mut Sync<'_>, verdict: &Verdict, found: &mut Set<(Concern, Objec
         .filter(|owner| !owner.meta.is_deleting() && gaps.incomplete.contains(&owner.meta.uid));
     found.extend(owner.map(|owner| (Concern::WorkloadIncomplete, owner.key())));
     if !object.meta.finalizers.is_empty()
-        && operators::inventory(cx, object).is_some_and(|inventory| inventory.incomplete)
+        && let Some(inventory) = operators::inventory(cx, object).filter(|inventory| inventory.incomplete)
     {
         found.insert((Concern::InventoryIncomplete, key));
+        let claims = inventory.missing.into_iter().filter(|one| cx.is(one.kind, CLAIM));
+        found.extend(claims.map(|claim| (Concern::VolumeUnknown, claim)));
     }
     if cx.is(key.kind, CLAIM) {
         found.extend(claim_concern(cx, object).map(|concern| (concern, key)));
     }
     // Claims that are deleted with this pod, but were not dumped.
     for mount in volumes::mounts(cx, object) {
-        let set = cx
-            .self_or_controller(object, STATEFUL_SET)
-            .filter(|set| cx.active(*set).is_none());
-        let with_set = set.and_then(|set| cx.last_known(set)).is_some_and(|set| {
-            cx.fields(set)["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete"
-        });
         if cx.last_known(mount.claim).is_none()
-            && (with_set || mount.template.is_some() || cx.is_terminating(key.namespace))
+            && (mount.template.is_some() || cx.is_terminating(key.namespace))
         {
             found.insert((Concern::VolumeUnknown, mount.claim));
         }
@@ -166,6 +208,8 @@ fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern> {
     match volume["spec"]["persistentVolumeReclaimPolicy"].as_str() {
         None => Some(Concern::VolumeUnknown),
         Some("Retain") => None,
-        Some(_) => remaining.map(|_| Concern::DataLossDeferred),
+        Some(_) if remaining.is_some() => Some(Concern::DataLossDeferred),
+        Some(_) => matches!(volume["status"]["phase"].as_str(), None | Some("Bound"))
+            .then_some(Concern::VolumeNotReclaimed),
     }
 }

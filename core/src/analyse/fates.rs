@@ -124,7 +124,8 @@ impl End<'_> {
             return (Fate::Untouched, None);
         };
         if entry.created.is_some() {
-            return (Fate::Created, entry.written);
+            let at = entry.created_at.filter(|_| self.world.config().is_snapshot());
+            return (Fate::Created, at.or(entry.written));
         }
         if let Some(at) = entry.kept {
             return (Fate::Kept, Some(at));
@@ -294,7 +295,11 @@ impl End<'_> {
             if guessed.contains(&(object.meta.uid, uid)) {
                 assumes.insert(Assumption::OwnerGuessed { kind, name, uid });
             }
-            if kinds.served(reference.api_version, kind).is_none() {
+            let crd_deleted = self.known.contains(&uid)
+                && kinds
+                    .known(reference.api_version, kind)
+                    .is_some_and(|id| !kinds.get(id).is_served());
+            if kinds.served(reference.api_version, kind).is_none() && !crd_deleted {
                 assumes.insert(Assumption::KindNotServed {
                     api_version: reference.api_version,
                     kind,

@@ -2,6 +2,7 @@
 
 use super::caveats::{Caveat, caveats};
 use super::operators::{abandoned, removed_operators};
+use super::subject::Subject;
 use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
 use crate::Map;
 use crate::apiserver::Cluster;
@@ -36,8 +37,8 @@ impl Impact {
         }
     }
 
-    /// Whether the verdict is part of the answer: the deletion causes it, or it is about a target or something that
-    /// blocks a target Namespace.
+    /// Whether the verdict is part of the answer: the deletion causes it, or it is about a target or the content
+    /// of a target Namespace.
     pub fn concerns(&self, verdict: &Verdict) -> bool {
         concerns(&self.cluster, &self.forecast, verdict)
     }
@@ -53,14 +54,18 @@ impl Impact {
 }
 
 pub(super) fn concerns(cluster: &Cluster, forecast: &Forecast, verdict: &Verdict) -> bool {
-    let key = verdict.object.key();
-    !verdict.anyway
-        || forecast.question.delete.iter().any(|target| {
-            *target == key
-                || verdict.fate == Fate::Stuck
-                    && target.name == key.namespace
-                    && cluster.is_kind(target.kind, NAMESPACE)
-        })
+    if !verdict.anyway {
+        return true;
+    }
+    // A volume belongs to the answer if its claim does.
+    let first = verdict.why.iter().find(|because| because.rule == Rule("CTL-14"));
+    let claim = first.and_then(|because| Subject::of_identity(&cluster.kinds, because.refs.first()?));
+    let removed = claim.is_some() || matches!(verdict.fate, Fate::Deleted | Fate::Stuck);
+    let key = claim.map_or(verdict.object.key(), |claim| claim.key);
+    forecast.question.delete.iter().any(|target| {
+        [key, verdict.object.key()].contains(target)
+            || removed && target.name == key.namespace && cluster.is_kind(target.kind, NAMESPACE)
+    })
 }
 
 impl Verdict {

@@ -25,6 +25,8 @@ pub(super) struct Entry {
     pub(super) why: Vec<Because>,
     /// It was created in the run.
     pub(super) created: Option<Arc<Object>>,
+    /// When it was created.
+    pub(super) created_at: Option<Time>,
     /// It was removed.
     pub(super) removed: Option<Time>,
     /// It lost a reference.
@@ -204,6 +206,7 @@ impl Ledger {
         match change {
             Change::Added => {
                 entry.created = Some(after.clone());
+                entry.created_at = Some(at);
             }
             Change::Deleted => {
                 entry.removed = Some(at);

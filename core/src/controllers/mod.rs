@@ -10,7 +10,7 @@ mod reconcile;
 mod set;
 
 pub use builtin::{annotations_read, fields_read, needs_body};
-pub(crate) use builtin::{is_removed_by, operators, volumes};
+pub(crate) use builtin::{is_removed_by, operators, stateful_set, volumes};
 pub(crate) use interface::{Context, Controller, Workers};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, attach_fields, reconciler_of};

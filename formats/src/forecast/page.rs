@@ -27,6 +27,10 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     let Some(first) = impacts.first() else {
         return page.text;
     };
+    if delete.is_empty() {
+        page.paragraph("", Phrase::NoTargets, &[]);
+        return page.text;
+    }
     let targets: Vec<String> = delete
         .iter()
         .map(|object| reference(&first.cluster, object))
@@ -116,7 +120,7 @@ fn request_problems(delete: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<
     };
     let unchanged = delete
         .iter()
-        .filter(|object| forecast.unchanged.contains(&object.key()));
+        .filter(|object| object.meta.is_deleting() && forecast.unchanged.contains(&object.key()));
     let cut_off =
         (!forecast.quiescent).then(|| fill_text(Phrase::ForecastCutOff, lang, &[&rounded(forecast.end)]));
     refused(delete, forecast)

@@ -187,6 +187,8 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
     let mut own = verdict.why.iter().filter(|because| because.of.is_none());
     let because = if verdict.destroys_data() {
         own.find(|one| matches!(one.rule.0, "CTL-15" | "CTL-16"))
+    } else if verdict.fate == Fate::Changed {
+        own.next_back()
     } else {
         own.next()
     }?;

@@ -1,11 +1,13 @@
-//! Kinds and Namespaces that a dump implies without containing them.
+//! Kinds, Namespaces and owners that a dump implies without containing them.
 
 use crate::dump::{CustomKind, group_of, plural_of};
-use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::hash::safe_decode;
 use kubeloupe_core::object::{
     Facts, KnownFrom, List, Name, NamespaceFacts, Object, ObjectMeta, Scope, ServedVersion,
 };
+use kubeloupe_core::workloads::controller_reference;
+use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
 /// A dump without CRDs does not say which custom kinds are served, so those that owner references name are assumed to be.
@@ -101,5 +103,27 @@ pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], add
             meta,
             facts: facts.clone(),
         }));
+    }
+}
+
+/// Gives each assumed ReplicaSet named `DEPLOYMENT-HASH` that Deployment as its owner, so that a cascade reaches its pods.
+pub(super) fn link_replica_sets(cluster: &Cluster, objects: &[Arc<Object>], added: &mut [Arc<Object>]) {
+    let deployments = objects
+        .iter()
+        .filter(|object| cluster.is_kind(object.kind, ("apps", "Deployment")));
+    let deployments: Map<_, _> = deployments
+        .map(|one| ((one.meta.namespace, cluster.names.text(one.meta.name)), one))
+        .collect();
+    for set in added
+        .iter_mut()
+        .filter(|object| cluster.is_kind(object.kind, ("apps", "ReplicaSet")))
+    {
+        if let Some((name, hash)) = cluster.names.text(set.meta.name).rsplit_once('-')
+            && safe_decode(hash).is_some()
+            && let Some(owner) = deployments.get(&(set.meta.namespace, name))
+        {
+            Arc::make_mut(set).meta.owner_references =
+                List::from_iter([controller_reference(cluster, owner)]);
+        }
     }
 }

@@ -39,6 +39,7 @@ impl Snapshot {
         }
         let mut added = owners_outside(&cluster, &objects);
         if is_snapshot {
+            implied::link_replica_sets(&cluster, &objects, &mut added);
             implied::add_namespaces(&mut cluster, &objects, &mut added);
         }
         added.retain(|object| !listed.contains(&object.kind));

@@ -256,7 +256,7 @@ phrases! {
     NamesAndMore: "{0} and {1} more", "{0} 及另外 {1} 个";
     FateAfter: "{0} after {1}", "{0}（{1} 后）";
     RowExplained: "{0}: {1} ({2})", "{0}：{1}（{2}）";
-    RowWaits: "It waits for {0}", "它在等待 {0}";
+    RowWaits: "It waits for {0}", "正在等待：{0}";
     TreeBuiltIn: "What the built-in controllers do ({0})", "内置控制器的行为（{0}）";
     TreeIfFinalized: "Once operators remove their finalizers ({0})", "Operator 移除 finalizer 之后（{0}）";
     Warnings: "Warnings", "警告";
@@ -275,6 +275,11 @@ phrases! {
     VolumeUnknown: "The dump lacks {0} or its volume. With reclaim policy Delete, its data is destroyed. Add pvc,pv to the dump.", "转储中缺少 {0} 或其卷。若回收策略为 Delete，其数据会被销毁。请在转储中加入 pvc,pv。";
     InventoryIncomplete: "{0} may also delete objects that are not in the dump or are in another cluster.", "{0} 还可能删除不在转储中或位于其他集群的对象。";
     NodeControllersIgnored: "The nodelifecycle and tainteviction controllers run only in scenarios. Nodes are assumed to keep their health.", "nodelifecycle 和 tainteviction 控制器仅在场景中运行。假设节点的健康状况不变。";
+    DependentsMissing: "The dump may lack objects that are deleted with {0}. They are not counted.", "转储可能缺少随 {0} 一起删除的对象，这些对象未计入。";
+    ClaimsNotDumped: "The dump has no PersistentVolumeClaims, so {0} is assumed to contain only those that its workloads name.", "转储中没有 PersistentVolumeClaim，因此假设 {0} 只包含其工作负载所引用的申领。";
+    VolumeNotReclaimed: "The reclaim policy of the volume of {0} destroys data. That was not simulated, because persistentvolume-binder is not selected or the volume has no claimRef.", "{0} 的卷的回收策略会销毁数据。由于未选择 persistentvolume-binder 或该卷没有 claimRef，此过程未被模拟。";
+    Unschedulable: "The new {0} stays Pending: one of its claims is gone or terminating, or no node fits.", "新建的 {0} 将保持 Pending：其申领已不存在或正在终止，或者没有合适的节点。";
+    NoTargets: "No object matches, so nothing is deleted.", "没有匹配的对象，因此不会删除任何内容。";
     FateDeleted: "deleted", "被删除";
     FateOrphaned: "orphaned", "被遗弃";
     FateKept: "kept", "保留";

@@ -142,3 +142,46 @@ fn a_volume_shows_that_its_claim_goes_with_the_namespace() {
         "db/data-redis-0",
     );
 }
+
+#[test]
+fn no_omission_hides_data_loss() {
+    let without_claim_refs = edited(|object| {
+        object.pointer_mut("/spec/claimRef").map(Value::take);
+        true
+    });
+    let application = b"apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: a, finalizers: [resources-finalizer.argocd.argoproj.io]}
+status: {resources: [{kind: PersistentVolumeClaim, namespace: db, name: data}]}";
+    for (dump, target) in [
+        (
+            edited(|object| object["metadata"]["name"] != "redis"),
+            "pvc/data-redis-0",
+        ),
+        (edited(|object| object["kind"] == "StatefulSet"), "sts/redis"),
+        (edited(|object| object["kind"] == "StatefulSet"), "ns/db"),
+        (
+            edited(|object| object["kind"] != "ReplicaSet"),
+            "deploy/thumbnails",
+        ),
+        (without_claim_refs, "pvc/old-uploads"),
+        (read(application), "application/a"),
+    ] {
+        assert!(
+            answer(&dump, target, &[Cascade::Background]).loses_data(),
+            "{target}"
+        );
+    }
+}
+
+#[test]
+fn a_crd_without_dumped_instances_is_reported() {
+    let forecast = forecast(
+        &edited(|object| object["kind"] != "Backup"),
+        "crd/backups.ops.example.com",
+    );
+    assert_mentions(
+        &forecast["assumptions"],
+        "deleted with CustomResourceDefinition backups",
+    );
+}

@@ -152,3 +152,18 @@ fn a_stateful_set_does_not_notice_the_loss_of_a_pending_pods_claim() {
         json!({ "deleted": 2 })
     );
 }
+
+#[test]
+fn a_terminating_stateful_set_restores_its_revision() {
+    let dump = edited(|object| {
+        if object["metadata"]["name"] == "redis" {
+            object["metadata"]["finalizers"] = json!(["example.com/hold"]);
+        }
+        true
+    });
+    let forecast = forecast_with(&dump, "sts/redis", Cascade::Foreground);
+    assert_eq!(
+        with_fate(&forecast["objects"], "created"),
+        ["ControllerRevision db/redis-8479cd788c"]
+    );
+}

@@ -27,3 +27,9 @@ fn the_answer_comes_first() {
     ];
     expect_file!["report.txt"].assert_eq(&pages.join("\n========\n"));
 }
+
+#[test]
+fn a_replacement_that_cannot_start_is_a_warning() {
+    let forecast = forecast(&edited(|_| true), "pvc/uploads pod/files-79c54cf85c-hfx7g");
+    assert_mentions(&forecast["warnings"], "stays Pending");
+}

@@ -12,7 +12,7 @@ pub(super) mod placement;
 mod pod_gc;
 mod pods;
 mod replication_controller;
-mod stateful_set;
+pub(crate) mod stateful_set;
 pub(crate) mod volumes;
 
 use super::reconcile::{GroupKind, Reconciler};

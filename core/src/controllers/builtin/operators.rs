@@ -101,6 +101,8 @@ pub(crate) struct Inventory<'a> {
     policy: Policy,
     /// Some of it is in another cluster or missing from the snapshot.
     pub(crate) incomplete: bool,
+    /// The listed objects that the snapshot lacks.
+    pub(crate) missing: Vec<ObjectKey>,
 }
 
 /// The entries of an inventory in `status`; `None` for an entry of an unknown kind.
@@ -169,20 +171,27 @@ pub(crate) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Invent
             objects: Vec::new(),
             policy,
             incomplete: true,
+            missing: Vec::new(),
         });
     }
     let mut keys = listed(cx, object);
-    let incomplete = keys.is_empty()
-        || keys
-            .iter()
-            .any(|key| key.is_none_or(|key| cx.last_known(key).is_none()));
+    let missing: Vec<ObjectKey> = keys
+        .iter()
+        .flatten()
+        .copied()
+        .filter(|key| cx.last_known(*key).is_none())
+        .collect();
+    let incomplete = keys.is_empty() || keys.contains(&None) || !missing.is_empty();
     if keys.is_empty() && cx.is(object.kind, HELM_RELEASE) {
-        // Without an inventory, the labels that helm-controller adds identify the release's objects.
+        // Without an inventory, the labels that helm-controller adds identify the release's objects. Helm does not
+        // manage the CRDs of a chart's `crds` directory.
         let labelled = cx
             .objects()
             .filter(|one| one.meta.owner_references.is_empty() && is_labelled(cx, one, object) == Some(true));
         keys = labelled
-            .filter(|one| !cx.is(one.kind, CRD))
+            .filter(|one| {
+                !cx.is(one.kind, CRD) || cx.label(one, "app.kubernetes.io/managed-by") == Some("Helm")
+            })
             .map(|one| Some(one.key()))
             .collect();
     }
@@ -197,6 +206,7 @@ pub(crate) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Invent
         objects,
         policy,
         incomplete,
+        missing,
     })
 }
 

@@ -5,7 +5,7 @@ use super::{pods, volumes};
 use crate::apiserver::{OwnerPatch, Patch};
 use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
 use crate::model::{Actor, Rule};
-use crate::object::{Facts, Object, ObjectKey, PodPhase, merge_fields};
+use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::sorted::SortedMap;
 use crate::workloads::controller_reference;
 use alloc::format;
@@ -73,30 +73,39 @@ fn ordinal(cx: &Sync<'_>, set: &Object, pod: &Object) -> Option<usize> {
 }
 
 /// The current and the update revision, once they are known.
-fn revisions(cx: &mut Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
+fn revisions(cx: &Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
     if let Facts::RevisedSet(facts) = &set.facts {
         let names = [facts.status.current_revision, facts.status.update_revision]
             .map(|name| cx.text(name).to_string());
         return (facts.status.observed_generation >= set.meta.generation && !names[1].is_empty())
             .then_some(names);
     }
-    // This controller does not watch revisions: only another event makes it restore one.
-    if cx
-        .related_ever(set.key())
-        .any(|one| cx.is(one.kind, POD) && !cx.is_from_snapshot(one))
-    {
-        let key = cx.named(REVISION, set.meta.namespace, text(&status["updateRevision"]))?;
-        let dumped = cx.list_ever(REVISION, None).next().is_some();
-        if dumped && status["updateRevision"].is_string() && cx.get(key).is_none() {
-            let mut revision = cx.object(key, &Value::Null);
-            revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();
-            cx.create(Rule("CTL-1"), revision, &Value::Null);
-        }
-    }
     Some(["currentRevision", "updateRevision"].map(|field| text(&status[field]).to_string()))
 }
 
+/// Re-creates the update revision of a set in a snapshot. Upstream does so in every sync, even of a terminating set, but
+/// does not watch revisions. During a foreground deletion the copy would only be deleted again.
+fn restore_revision(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let set = cx
+        .get(key)
+        .filter(|set| cx.is_from_snapshot(set) && !set.meta.has_finalizer(Name::FOREGROUND_DELETION))?;
+    let fields = cx.fields(set);
+    let key = cx.named(
+        REVISION,
+        key.namespace,
+        fields["status"]["updateRevision"].as_str()?,
+    )?;
+    let missing = !set.meta.is_deleting() && cx.has_seen(key.kind) && cx.get(key).is_none();
+    if missing || cx.gone(key).is_some() {
+        let mut revision = cx.object(key, &Value::Null);
+        revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();
+        cx.create(Rule("CTL-1"), revision, &Value::Null);
+    }
+    Some(())
+}
+
 fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    restore_revision(cx, key);
     let (set, fields) = pods::managed(cx, key)?;
     let spec = &fields["spec"];
     let [current, update] = revisions(cx, set, &fields["status"])?;
@@ -241,4 +250,24 @@ fn own_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, pod
             );
         }
     }
+}
+
+/// The claims that the set's spec implies and the snapshot lacks, if they are deleted with the set.
+pub(crate) fn missing_claims(cx: &mut Sync<'_>, set: &Object) -> Vec<ObjectKey> {
+    let spec = &cx.fields(set)["spec"];
+    if spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] != "Delete"
+        && !cx.is_terminating(set.meta.namespace)
+    {
+        return Vec::new();
+    }
+    // A set that is scaled to zero can still have claims.
+    let least = usize::from(cx.list_ever(CLAIM, None).next().is_none());
+    let ordinals = (pods::count(&spec["ordinals"]["start"], 0)..)
+        .take(pods::count(&spec["replicas"], 1).clamp(least, pods::BURST));
+    let mut keys: Vec<ObjectKey> = ordinals
+        .flat_map(|ordinal| claims(cx, set, spec, ordinal))
+        .map(|(key, _)| key)
+        .collect();
+    keys.retain(|key| cx.last_known(*key).is_none());
+    keys
 }

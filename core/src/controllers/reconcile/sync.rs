@@ -151,6 +151,21 @@ impl<'a> Sync<'a> {
                 .is_some_and(|entry| entry.loaded)
     }
 
+    /// Whether an object of this kind exists or has existed, other than by assumption.
+    pub(crate) fn has_seen(&self, kind: KindId) -> bool {
+        let mut keys = self
+            .cache
+            .lists
+            .get(&kind)
+            .into_iter()
+            .flat_map(Map::values)
+            .flatten();
+        keys.any(|key| {
+            self.gaps
+                .is_none_or(|gaps| !gaps.assumed.contains(&self.cache.entries[key].object.meta.uid))
+        })
+    }
+
     /// Every existing object.
     pub(crate) fn objects(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.cache
