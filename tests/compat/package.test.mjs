@@ -7,6 +7,8 @@ import { removed, shape } from "./helpers/shape.mjs";
 
 /** Arrays that are now empty, because the release's result was wrong. Other probes cover their elements. */
 const EMPTIED = [
+  // The release noted that StatefulSets and DaemonSets create no pods.
+  [/^run\(\) of scenario-sets/, ".notes[]: string"],
   // The release assumed that an owner created during the run was absent.
   [/^run\(\) of scenario-rollout/, ".objects[].assumes[]: string"],
   // The release reported orphaning as stuck in a dump without Namespaces.
