@@ -4,12 +4,6 @@ import { fixture, kubeloupe } from "./helpers/cli.mjs";
 
 const DUMP = fixture("dumps/full-cluster/everything.json.gz");
 
-test("--all selects every object of a kind in the namespace", async () => {
-  const { stdout, stderr } = await kubeloupe(["forecast", DUMP, "sts", "--all", "-n", "db", "-o", "json"]);
-  assert.notEqual(stdout, "", stderr);
-  assert.equal(JSON.parse(stdout).delete.length, 5);
-});
-
 test("diagnose rejects a namespace that the dump does not have", async () => {
   const { code, stderr } = await kubeloupe(["diagnose", DUMP, "-n", "typo"]);
   assert.equal(code, 2);

@@ -44,7 +44,6 @@ Exit code 1 means that a --fail-on condition holds under one of the simulated po
     delete: { value: "KIND/NAME", help: "marks the start of targets; may be repeated" },
     selector: { value: "SELECTOR", short: "l", help: "select by label: =, ==, !=, in, notin, <, >, KEY, !KEY" },
     filename: { value: "FILE", short: "f", help: "a manifest, a folder of manifests, or -; may be repeated" },
-    all: { help: "select every object of the named kinds" },
     "ignore-not-found": { help: "skip targets that do not exist" },
     namespace: { value: "NS", short: "n", help: "the namespace of targets that name none" },
     "all-namespaces": { short: "A", help: "look for targets in all namespaces" },
@@ -76,7 +75,7 @@ Exit code 1 means that a --fail-on condition holds under one of the simulated po
     const { dump, namespace } = await source.open(dumps, given, terminal);
     const question = {
       delete: targets,
-      selector: given.value("selector") ?? (given.has("all") ? "" : undefined),
+      selector: given.value("selector"),
       manifests,
       ignoreNotFound: given.has("ignore-not-found"),
       namespace: given.has("all-namespaces") ? undefined : namespace,
