@@ -4,36 +4,38 @@ use std::sync::OnceLock;
 
 const DATA: &str = include_str!("../../data/finalizers.json");
 
-/// What is known of a finalizer, or of a family of them. Texts are in English and Simplified Chinese.
+/// A description of a finalizer or a family of finalizers.
+///
+/// Each text consists of complete sentences, in English and Simplified Chinese.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub struct KnownFinalizer {
-    /// The finalizer; a `*` at its end or beginning stands for anything.
+    /// The finalizer name. A leading or trailing `*` matches any text.
     #[serde(rename = "match")]
     pub pattern: String,
-    /// Whose it is: Kubernetes, or the project.
+    /// The project that defines the finalizer.
     pub owner: String,
-    /// Who takes it off.
+    /// The component that removes the finalizer.
     by: [String; 2],
-    /// When.
+    /// The condition for removal.
     when: [String; 2],
-    /// What usually stands in the way.
+    /// What can prevent removal. Empty if the source shows nothing beyond `when`.
     obstacle: [String; 2],
-    /// Where that is written: public documentation, source or an issue.
+    /// A URL in the project's repository. Other versions of the project may behave differently.
     pub source: String,
 }
 
 impl KnownFinalizer {
-    /// Who takes it off.
+    /// The component that removes the finalizer.
     pub fn by(&self, lang: Lang) -> &str {
         in_language(&self.by, lang)
     }
 
-    /// When.
+    /// The condition for removal.
     pub fn when(&self, lang: Lang) -> &str {
         in_language(&self.when, lang)
     }
 
-    /// What usually stands in the way.
+    /// What can prevent removal. Empty if the source shows nothing beyond `when`.
     pub fn obstacle(&self, lang: Lang) -> &str {
         in_language(&self.obstacle, lang)
     }
@@ -60,7 +62,7 @@ pub fn known_finalizers() -> &'static [KnownFinalizer] {
     KNOWN.get_or_init(|| serde_json::from_str(DATA).expect("a test reads the data file"))
 }
 
-/// What is known of this finalizer; the first entry that fits it counts.
+/// Returns the first entry that matches `finalizer`.
 pub fn known_finalizer(finalizer: &str) -> Option<&'static KnownFinalizer> {
     known_finalizers().iter().find(|known| known.fits(finalizer))
 }
@@ -71,11 +73,11 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn every_entry_is_whole() {
+    fn every_entry_consists_of_complete_sentences() {
         let known = known_finalizers();
         let patterns: BTreeSet<&str> = known.iter().map(|entry| entry.pattern.as_str()).collect();
         assert_eq!(patterns.len(), known.len());
-        assert!(known.len() >= 60, "{}", known.len());
+        assert!(known.len() >= 76, "{}", known.len());
         for entry in known {
             let KnownFinalizer {
                 pattern,
@@ -90,13 +92,84 @@ mod tests {
                 !owner.is_empty() && pattern.matches('*').count() <= 1,
                 "{pattern}"
             );
-            for [en, zh] in [by, when, obstacle] {
+            let has_obstacle = obstacle.iter().any(|text| !text.is_empty());
+            for [en, zh] in [by, when].into_iter().chain(has_obstacle.then_some(obstacle)) {
                 assert!(
-                    !en.is_empty() && !zh.is_empty() && en.is_ascii(),
+                    en.is_ascii() && en.starts_with(char::is_uppercase),
                     "{pattern}: {en}"
                 );
-                assert!(!en.ends_with('.') && !zh.ends_with('。'), "{pattern}");
+                assert!(en.ends_with('.') && zh.ends_with('。'), "{pattern}");
             }
+        }
+    }
+
+    #[test]
+    fn file_sources_are_pinned_to_a_tag_or_commit() {
+        for entry in known_finalizers() {
+            let Some((_, path)) = entry.source.split_once("/blob/") else {
+                // This entry cites a merged pull request.
+                assert_eq!(entry.pattern, "postgres-operator.acid.zalan.do");
+                continue;
+            };
+            let (revision, _) = path.split_once('/').unwrap();
+            let is_tag = revision.starts_with('v') && revision.split('.').count() == 3;
+            let is_commit = revision.len() >= 12 && revision.chars().all(|c| c.is_ascii_hexdigit());
+            assert!(is_tag || is_commit, "{}", entry.source);
+        }
+    }
+
+    #[test]
+    fn no_entry_is_shadowed_by_an_earlier_pattern() {
+        for entry in known_finalizers() {
+            assert_eq!(
+                known_finalizer(&entry.pattern.replace('*', "example")),
+                Some(entry)
+            );
+        }
+    }
+
+    #[test]
+    fn finished_pods_block_pvc_protection() {
+        let known = known_finalizer("kubernetes.io/pvc-protection").unwrap();
+        assert_eq!(
+            known.when(Lang::En),
+            "It is removed when no scheduled pod uses the claim, including pods that have finished."
+        );
+        assert!(known.when(Lang::Zh).contains("包括已结束的 Pod"));
+    }
+
+    #[test]
+    fn entries_state_their_owner_and_removal_condition() {
+        for (finalizer, owner, condition) in [
+            (
+                "kubernetes.io/pv-controller",
+                "Kubernetes",
+                "in-tree volume plugin",
+            ),
+            (
+                "resource.kubernetes.io/delete-protection",
+                "Kubernetes",
+                "status.reservedFor",
+            ),
+            (
+                "networking.k8s.io/service-cidr-finalizer",
+                "Kubernetes",
+                "Service IP address",
+            ),
+            (
+                "composite.apiextensions.crossplane.io",
+                "Crossplane",
+                "without waiting",
+            ),
+            (
+                "ceph.rook.io/disaster-protection",
+                "Rook",
+                "CephCluster is deleted",
+            ),
+        ] {
+            let known = known_finalizer(finalizer).expect(finalizer);
+            assert_eq!(known.owner, owner, "{finalizer}");
+            assert!(known.when(Lang::En).contains(condition), "{finalizer}");
         }
     }
 
@@ -115,7 +188,7 @@ mod tests {
             ("controller.cattle.io/namespace-auth", "Rancher"),
             ("machine.cluster.x-k8s.io", "Cluster API"),
             ("subscriptions.messaging.knative.dev", "Knative"),
-            ("finalizers.gatekeeper.sh/sync", "OPA Gatekeeper"),
+            ("finalizers.gatekeeper.sh/config", "OPA Gatekeeper"),
             ("kubevirt.io/foregroundDeleteVirtualMachine", "KubeVirt"),
             ("postgres-operator.acid.zalan.do", "Zalando Postgres Operator"),
         ] {
@@ -126,6 +199,9 @@ mod tests {
             "example.com/hold",
             "pvc-protection",
             "kubernetes.io/pvc-protection2",
+            "cnpg.io/cleanupPlugin",
+            "machineset.topology.cluster.x-k8s.io",
+            "resources-finalizer.argocd.argoproj.io/other",
         ] {
             assert_eq!(owner(finalizer), None, "{finalizer}");
         }
