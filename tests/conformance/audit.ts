@@ -20,7 +20,8 @@ interface AuditEvent {
   responseObject?: object;
 }
 
-async function eventsDuring(plane: ControlPlane, action: () => Promise<unknown>): Promise<AuditEvent[]> {
+/** The requests of the user `audited` during `action`. */
+export async function eventsDuring(plane: ControlPlane, action: () => Promise<unknown>): Promise<AuditEvent[]> {
   const lines = () => readFileSync(plane.path("audit.log"), "utf8").split("\n").slice(0, -1);
   const start = lines().length;
   await action();

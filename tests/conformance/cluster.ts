@@ -16,18 +16,35 @@ export const QUIET_SECONDS = 16;
 /** Longer than the 30 s period at which the garbage collector refreshes discovery. */
 export const DISCOVERY_SECONDS = 35;
 
+/** Calls `use` with an empty control plane and its stand-ins, then stops them. */
+export async function withControlPlane<T>(
+  binaries: Binaries,
+  folder: string,
+  use: (plane: ControlPlane) => Promise<T>,
+): Promise<T> {
+  const plane = new ControlPlane(binaries, folder);
+  try {
+    runStandIns(await plane.start(), plane.stoppedNodes).catch((error) => plane.fail(error));
+    return await use(plane);
+  } finally {
+    await plane.stop();
+  }
+}
+
 /** Calls `use` with the cluster at rest, then stops the control plane. */
-export async function withCluster<T>(
+export function withCluster<T>(
   binaries: Binaries,
   folder: string,
   seed: string,
   use: (plane: ControlPlane) => Promise<T>,
 ): Promise<T> {
-  const plane = new ControlPlane(binaries, folder);
-  try {
-    runStandIns(await plane.start()).catch((error) => plane.fail(error));
+  return withControlPlane(binaries, folder, async (plane) => {
     const random = new Random(`cluster/${seed}`);
-    await createInfrastructure(plane);
+    await createInfrastructure(
+      plane,
+      CUSTOM_KINDS.map((kind) => crd(kind)),
+      NAMESPACES,
+    );
     const discovered = sleep(DISCOVERY_SECONDS * 1000);
     await createNodes(plane, random);
     const objects: KubeObject[] = [];
@@ -35,32 +52,30 @@ export async function withCluster<T>(
     await plane.settle(3);
     for (const object of objects) await addHistory(plane, random, object);
     await Promise.all([discovered, plane.settle(QUIET_SECONDS)]);
-    return await use(plane);
-  } finally {
-    await plane.stop();
-  }
+    return use(plane);
+  });
 }
 
 /** Runs until a request or a watch fails, at the latest when the API server stops. */
-async function runStandIns(api: ApiClient): Promise<never> {
-  const standIns = [await kubelets(api), await provisioner(api)];
+async function runStandIns(api: ApiClient, stoppedNodes: ReadonlySet<string>): Promise<never> {
+  const standIns = [await kubelets(api, stoppedNodes), await provisioner(api)];
   for (;;) {
     for (const sync of standIns) await sync();
     await sleep(250);
   }
 }
 
-async function createInfrastructure(plane: ControlPlane): Promise<void> {
+export async function createInfrastructure(plane: ControlPlane, crds: object[], namespaces: string[]): Promise<void> {
   await plane.create([
-    ...CUSTOM_KINDS.map(crd),
-    ...NAMESPACES.map((name) => manifest("v1", "Namespace", { name })),
+    ...crds,
+    ...namespaces.map((name) => manifest("v1", "Namespace", { name })),
     manifest("storage.k8s.io/v1", "CSIDriver", { name: DRIVER }, { spec: { attachRequired: false } }),
     storageClass("standard", "Delete", "Immediate"),
     storageClass("retained", "Retain", "Immediate"),
     storageClass("delayed", "Delete", "WaitForFirstConsumer"),
     ...["static-1", "static-2"].map(staticVolume),
   ]);
-  for (const namespace of NAMESPACES) {
+  for (const namespace of namespaces) {
     await plane.kubectl(["wait", "--for=create", "serviceaccount/default", "-n", namespace, "--timeout=4m"]);
   }
   await plane.kubectl(["wait", "--for=condition=Established", "crd", "--all"]);
@@ -74,6 +89,11 @@ async function createNodes(plane: ControlPlane, random: Random): Promise<void> {
     const taints = tainted ? [{ key: "dedicated", effect: random.pick(["NoSchedule", "NoExecute"]) }] : [];
     return node(`node-${index}`, version, labels, taints);
   });
+  await registerNodes(plane, manifests);
+}
+
+/** Creates the Nodes and their Leases. */
+export async function registerNodes(plane: ControlPlane, manifests: object[]): Promise<void> {
   const leases = (await plane.create(manifests)).map((owner) => {
     const { name } = owner.metadata;
     const metadata = { name, namespace: "kube-node-lease", ownerReferences: [referenceTo(owner, false)] };

@@ -34,6 +34,8 @@ async function freePort(): Promise<number> {
 
 /** etcd, the API server, the scheduler and all default controllers, on 127.0.0.1. */
 export class ControlPlane {
+  /** The nodes whose kubelet stand-in does nothing. */
+  readonly stoppedNodes = new Set<string>();
   readonly #children: ChildProcess[] = [];
   #failure: Error | undefined;
   #lastWrite = 0;
@@ -133,6 +135,12 @@ export class ControlPlane {
     return run(this.binaries.kubectl, args, { ...options, env: this.environment(user) });
   }
 
+  /** Runs a command line as a user would paste it. */
+  shell(command: string, user: User): Promise<string> {
+    const env = this.environment(user);
+    return run("/bin/sh", ["-c", command], { env: { ...env, PATH: `${env.PATH}:/usr/bin:/bin` } });
+  }
+
   /** Creates the objects in order and returns them as stored. */
   async create(manifests: object[]): Promise<KubeObject[]> {
     const output = await this.kubectl(["create", "--validate=false", "-f", "-", "-o", 'jsonpath={@}{"\\n"}'], {
@@ -152,7 +160,9 @@ export class ControlPlane {
 
   /** All objects that can be listed and deleted, except Events and control plane Leases. Tokens are removed. */
   async dump(): Promise<KubeObject[]> {
-    const resources = (await this.kubectl(["api-resources", "--verbs=list,delete", "-o", "name"])).trim().split("\n");
+    // With an unavailable APIService, kubectl lists the other resources and exits with code 1.
+    const names = await this.kubectl(["api-resources", "--verbs=list,delete", "-o", "name"], { exitCodes: [1] });
+    const resources = names.trim().split("\n");
     const wanted = resources.filter((name) => !name.startsWith("events")).join(",");
     const items: KubeObject[] = JSON.parse(await this.kubectl(["get", wanted, "-A", "-o", "json"])).items;
     for (const { kind, data } of items) {

@@ -32,9 +32,10 @@ function podStatus(pod: KubeObject, podIP: string, exitCode?: number): object {
   };
 }
 
-/** Returns the sync function of the kubelets. */
-export async function kubelets(api: ApiClient): Promise<() => Promise<void>> {
-  const nodes = await api.watch("/api/v1/nodes");
+/** Returns the sync function of the kubelets. It skips the nodes that are in `stopped` at the time. */
+export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Promise<() => Promise<void>> {
+  const allNodes = await api.watch("/api/v1/nodes");
+  const nodes = () => allNodes().filter((node) => !stopped.has(node.metadata.name));
   const pods = await api.watch("/api/v1/pods");
   const shutdownDeadlines = new Map<string, number>();
   let lastHeartbeat = 0;
@@ -48,6 +49,7 @@ export async function kubelets(api: ApiClient): Promise<() => Promise<void>> {
   async function syncPod(pod: KubeObject): Promise<void> {
     const { namespace, name, uid, resourceVersion, deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+    const command = pod.spec?.containers?.[0]?.command?.[0] ?? "";
     const phase = pod.status?.phase;
     const report = (exitCode?: number) =>
       api.write("PATCH", `${path}/status`, {
@@ -55,7 +57,9 @@ export async function kubelets(api: ApiClient): Promise<() => Promise<void>> {
         status: podStatus(pod, pod.status?.podIP ?? allocateAddress(), exitCode),
       });
     if (deletionTimestamp) {
-      const deadline = shutdownDeadlines.get(uid) ?? Date.now() + SHUTDOWN_MS;
+      // As PID 1, `sleep` ignores SIGTERM and runs until the grace period ends.
+      const shutdownMs = command === "sleep" ? (deletionGracePeriodSeconds ?? 0) * 1000 : SHUTDOWN_MS;
+      const deadline = shutdownDeadlines.get(uid) ?? Date.now() + shutdownMs;
       shutdownDeadlines.set(uid, deadline);
       if (Date.now() < deadline) return;
       if (phase === "Pending" || phase === "Running") {
@@ -66,7 +70,7 @@ export async function kubelets(api: ApiClient): Promise<() => Promise<void>> {
     } else if (phase === "Pending") {
       await report();
     } else if (phase === "Running") {
-      const exitCode = EXIT_CODES[pod.spec?.containers?.[0]?.command?.[0] ?? ""];
+      const exitCode = EXIT_CODES[command];
       if (exitCode !== undefined) await report(exitCode);
     }
   }

@@ -6,17 +6,18 @@ import { parseArgs } from "node:util";
 import { launch } from "../e2e/helpers/browser.mjs";
 import { appChecks } from "./app.ts";
 import { findBinaries } from "./binaries.ts";
-import { withCluster } from "./cluster.ts";
+import { withCluster, withControlPlane } from "./cluster.ts";
 import { compare } from "./compare.ts";
+import { checkDiagnosis } from "./diagnosis.ts";
 import { prepareLive, runChecks } from "./live.ts";
 import { pluginChecks } from "./plugin.ts";
 import { record } from "./record.ts";
 import { ROUND } from "./targets.ts";
 
-const SUITES = ["deletions", "plugin", "app"];
-const USAGE = `cargo xtask conformance [deletions] [plugin] [app] [option…]
+const SUITES = ["deletions", "diagnosis", "plugin", "app"];
+const USAGE = `cargo xtask conformance [deletions] [diagnosis] [plugin] [app] [option…]
 
-Runs all three suites unless some are named.
+Runs all suites unless some are named.
 
   --seeds A,B,…      one cluster for each seed, in parallel (default: 1,2,3)
   --deletions N      deletions in each cluster (default and maximum: ${ROUND.length})
@@ -88,7 +89,14 @@ async function main(): Promise<boolean> {
     }
     results.push(await compare(npmPackage, seeds.map(recordings)));
   }
-  if (binaries && suites.some((suite) => suite !== "deletions")) {
+  if (binaries && suites.includes("diagnosis")) {
+    console.log("Building a cluster for the diagnosis");
+    const folder = resolve(options.recordings, "diagnosis");
+    results.push(
+      await withControlPlane(binaries, scratch("diagnosis"), (plane) => checkDiagnosis(plane, npmPackage, folder)),
+    );
+  }
+  if (binaries && (suites.includes("plugin") || suites.includes("app"))) {
     console.log("Building a cluster for the live readers");
     await withCluster(binaries, scratch("live"), seeds.join(), async (plane) => {
       const live = await prepareLive(plane, npmPackage);

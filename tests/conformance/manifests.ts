@@ -21,8 +21,7 @@ export function manifest(apiVersion: string, kind: string, metadata: NewMetadata
   return { apiVersion, kind, metadata, ...fields };
 }
 
-export function crd({ kind, group, scope }: (typeof CUSTOM_KINDS)[number]): object {
-  const plural = `${kind.toLowerCase()}s`;
+export function crd({ kind, group, scope }: (typeof CUSTOM_KINDS)[number], plural = `${kind.toLowerCase()}s`): object {
   const versions = [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object" } } }];
   const spec = { group, scope, names: { kind, plural }, versions };
   return manifest("apiextensions.k8s.io/v1", "CustomResourceDefinition", { name: `${plural}.${group}` }, { spec });

@@ -6,7 +6,7 @@ use crate::{Outcome, npm, process, setup, workspace::Workspace};
 
 const SUITE: &str = "tests/conformance";
 
-/// Compares forecasts with a real control plane.
+/// Compares forecasts and diagnoses with a real control plane.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     setup::packages(workspace)?;
     let bundle = workspace.target().join("conformance/suite.cjs");
