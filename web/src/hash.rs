@@ -67,7 +67,7 @@ impl HashAnswer {
 
 /// The template hash of every object in `sources` that has a pod template: in the version `kubernetes` (`1.37`, or
 /// `all`), with `collision_count` or that of the object's status. ReplicaSets are told which version made their label.
-/// `explained` adds what each field contributes, and what tells two templates or two versions apart.
+/// `explained` adds what each field contributes, and the differences between revisions, two templates or two versions.
 #[wasm_bindgen(js_name = hashTemplates)]
 pub fn hash_templates(
     sources: &Sources,

@@ -40,7 +40,7 @@ impl Prepared {
 }
 
 /// Writes a decoded value so that equal ones, and only those, are written alike; what is the same as nothing is nothing.
-fn normal_form(of: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
+pub(super) fn normal_form(of: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
     match leaf(of) {
         Some(Leaf::Quantity) => return out.push_str(&quantity(value).plain()),
         Some(Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields) => return scalar(value, out),

@@ -1,19 +1,19 @@
 //! The pod templates of an input, with the evidence for its Kubernetes version.
 
 use super::TemplateObject;
+use super::lineage::{Lineage, owner_groups};
+use super::revisions::same_template;
 use crate::versions::{InferredVersion, kubelet_minor};
+use kubeloupe_core::hash::Value;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{Value, prepare};
 use kubeloupe_core::sorted::sort_by_key;
 
 /// What [`TemplateReader::finish_into`](super::TemplateReader::finish_into) collects.
 #[derive(Debug, Default)]
 pub struct Templates {
     objects: Vec<TemplateObject>,
-    /// The creationTimestamp of each object. The API server writes UTC, so these sort as text.
-    created: Vec<String>,
-    /// The uid of each object's controller; empty if it has none.
-    controllers: Vec<String>,
+    /// One for each object.
+    lineages: Vec<Lineage>,
     newest_kubelet: Option<u32>,
 }
 
@@ -23,10 +23,15 @@ impl Templates {
         &self.objects
     }
 
+    /// The objects, each with its position in a revision history.
+    pub fn with_lineages(&self) -> Vec<(&TemplateObject, &Lineage)> {
+        self.objects.iter().zip(&self.lineages).collect()
+    }
+
     /// The version that the Nodes and ReplicaSets of the input indicate.
     pub fn infer_version(&self) -> Option<InferredVersion> {
         let mut order: Vec<usize> = (0..self.objects.len()).collect();
-        sort_by_key(&mut order, |&index| self.created[index].as_str());
+        sort_by_key(&mut order, |&index| self.lineages[index].created.as_str());
         let replica_sets = order.into_iter().rev().filter_map(|index| {
             let object = &self.objects[index];
             let label = object.hash_label.as_deref()?;
@@ -37,31 +42,20 @@ impl Templates {
 
     /// For each object that is a Deployment, the oldest of its ReplicaSets with an equal template, which is the one that
     /// the Deployment controller treats as new.
-    pub(super) fn current_replica_sets(&self) -> impl Iterator<Item = Option<&str>> {
-        let mut sets: Vec<usize> = (0..self.objects.len()).collect();
-        sets.retain(|&index| self.objects[index].kind == "ReplicaSet" && !self.controllers[index].is_empty());
-        sort_by_key(&mut sets, |&index| {
-            (
-                &self.controllers[index],
-                &self.created[index],
-                &self.objects[index].name,
-            )
-        });
-        let prepared =
-            |object: &TemplateObject| prepare(object.template.as_ref().ok()?, object.form, NEWEST_MINOR).ok();
-        self.objects.iter().map(move |object| {
-            if object.kind != "Deployment" {
-                return None;
+    pub(super) fn current_replica_sets(&self) -> Vec<Option<&str>> {
+        let mut current = vec![None; self.objects.len()];
+        for mut group in owner_groups(&self.with_lineages()) {
+            sort_by_key(&mut group.replica_sets, |&index| {
+                (&self.lineages[index].created, &self.objects[index].name)
+            });
+            for deployment in group.deployments {
+                let mut sets = group.replica_sets.iter().map(|&index| &self.objects[index]);
+                if let Some(set) = sets.find(|set| same_template(set, &self.objects[deployment])) {
+                    current[deployment] = Some(set.name.as_str());
+                }
             }
-            let wanted = prepared(object)?;
-            let first = sets.partition_point(|&index| self.controllers[index] < object.uid);
-            sets[first..]
-                .iter()
-                .take_while(|&&index| self.controllers[index] == object.uid)
-                .map(|&index| &self.objects[index])
-                .find(|set| prepared(set).is_some_and(|template| template.equals_ignoring_hash(&wanted)))
-                .map(|set| set.name.as_str())
-        })
+        }
+        current
     }
 
     pub(super) fn into_objects(self) -> Vec<TemplateObject> {
@@ -74,26 +68,14 @@ impl Templates {
             let minor = kubelet_minor(text(&["status", "nodeInfo", "kubeletVersion"]));
             self.newest_kubelet = self.newest_kubelet.max(minor);
         } else if let Some(found) = TemplateObject::of(object, source) {
+            self.lineages.push(Lineage::of(object, &found));
             self.objects.push(found);
-            self.controllers
-                .push(controller_uid(object).unwrap_or_default().to_owned());
-            self.created
-                .push(text(&["metadata", "creationTimestamp"]).to_owned());
         }
     }
 
     pub(super) fn append(&mut self, other: Templates) {
         self.objects.extend(other.objects);
-        self.controllers.extend(other.controllers);
-        self.created.extend(other.created);
+        self.lineages.extend(other.lineages);
         self.newest_kubelet = self.newest_kubelet.max(other.newest_kubelet);
     }
-}
-
-fn controller_uid(object: &Value) -> Option<&str> {
-    let Value::List(references) = object.at(&["metadata", "ownerReferences"])? else {
-        return None;
-    };
-    let is_controller = |reference: &&Value| matches!(reference.get("controller"), Some(Value::Bool(true)));
-    references.iter().find(is_controller)?.get("uid")?.as_text()
 }

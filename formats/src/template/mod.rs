@@ -2,16 +2,21 @@
 
 mod collection;
 mod collision;
+mod lineage;
 mod number;
 mod object;
 mod reader;
 mod report;
+mod revision_words;
+mod revisions;
 mod words;
 
 pub use collection::Templates;
 pub use collision::{CollisionReport, with_image};
+pub use lineage::Lineage;
 pub use number::go_float;
 pub use object::TemplateObject;
 pub use reader::{TemplateReader, read_templates};
 pub use report::{HashQuestion, HashReport, minors_of};
+pub use revisions::{RevisionComparison, TemplateChange, TemplateRevision};
 pub use words::describe_hash_error;

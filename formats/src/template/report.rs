@@ -1,5 +1,6 @@
 use super::collection::Templates;
 use super::object::TemplateObject;
+use super::revisions::{RevisionHistory, histories};
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{
     Difference, Explained, Maker, Origin, Sides, compare, explain, makers_of,
@@ -32,6 +33,9 @@ pub struct HashReport {
     pub(super) templates: Vec<TemplateReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) comparison: Option<Comparison>,
+    /// With `explain`, the changes between the revisions of each controller that has a ReplicaSet in the input.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) histories: Vec<RevisionHistory>,
 }
 
 /// About one object.
@@ -172,10 +176,11 @@ impl HashReport {
             kubeloupe: "v1",
             templates,
             comparison,
+            histories: Vec::new(),
         }
     }
 
-    /// Like [`Self::new`], and names each Deployment's current ReplicaSet.
+    /// Like [`Self::new`], and names each Deployment's current ReplicaSet. With `explain`, it also compares revisions.
     pub fn of_templates(
         templates: &Templates,
         question: &HashQuestion,
@@ -184,6 +189,9 @@ impl HashReport {
         let mut report = Self::new(templates.objects(), question, describe);
         for (template, current) in report.templates.iter_mut().zip(templates.current_replica_sets()) {
             template.current_replica_set = current.map(str::to_owned);
+        }
+        if question.explain {
+            report.histories = histories(&templates.with_lineages());
         }
         report
     }

@@ -2,6 +2,7 @@
 
 use super::collision::CollisionReport;
 use super::report::{Comparison, HashReport, HashRow, LabelReport, MakerRow, TemplateReport, version};
+use super::revision_words::history_lines;
 use crate::text::{Lang, Phrase, fill_text};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
@@ -11,21 +12,30 @@ use kubeloupe_core::hash::{
 use kubeloupe_core::sorted::sort;
 
 /// Characters of a dumped text that are shown of a field.
-const SHOWN: usize = 100;
+pub(super) const SHOWN: usize = 100;
 
 impl HashReport {
     /// For people, in `lang`.
     pub fn text(&self, lang: Lang) -> String {
         let mut lines = Vec::new();
+        let is_dump = self.templates.len() > 1 && !self.histories.is_empty();
         for template in &self.templates {
             if !lines.is_empty() {
                 lines.push(String::new());
             }
-            template.lines(lang, &mut lines);
+            template.lines(lang, !is_dump, &mut lines);
         }
-        if let Some(comparison) = &self.comparison {
+        if let Some(comparison) = &self.comparison
+            && self
+                .histories
+                .iter()
+                .all(|history| history.comparisons.is_empty())
+        {
             lines.push(String::new());
             comparison.lines(lang, &mut lines);
+        }
+        if is_dump {
+            history_lines(&self.histories, lang, &mut lines);
         }
         lines.join("\n")
     }
@@ -124,7 +134,7 @@ impl CollisionReport {
 }
 
 impl TemplateReport {
-    fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
+    fn lines(&self, lang: Lang, list_fields: bool, lines: &mut Vec<String>) {
         lines.push(self.heading(lang));
         if let Some(error) = &self.error {
             lines.push(format!("  {}", describe_hash_error(error, lang)));
@@ -154,6 +164,7 @@ impl TemplateReport {
             comparison.lines(lang, lines);
         }
         if let Some(dump) = &self.dump
+            && list_fields
             && self.versions_differ.is_empty()
         {
             lines.push(match lang {
@@ -304,7 +315,7 @@ fn minors(minors: impl Iterator<Item = u32>) -> String {
     texts.collect::<Vec<_>>().join(", ")
 }
 
-fn cut(text: &str) -> String {
+pub(super) fn cut(text: &str) -> String {
     match text.char_indices().nth(SHOWN) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),

@@ -1248,6 +1248,8 @@ export interface HashReport extends Provenance {
   readonly templates: readonly TemplateHashes[];
   /**  */
   readonly comparison?: TemplateComparison;
+  /** With `explain`, the changes between the revisions of each controller that has a ReplicaSet in the input. */
+  readonly histories?: readonly RevisionHistory[];
 }
 
 /** About one object. */
@@ -1362,6 +1364,48 @@ export interface TemplateDifference {
   readonly first?: string;
   /**  */
   readonly second?: string;
+}
+
+/** The revisions of one Deployment, or of another controller of ReplicaSets. */
+export interface RevisionHistory {
+  /** The controller, which need not be in the input. */
+  readonly ref: string;
+  /** Newest first. Empty if the input has only one revision. */
+  readonly comparisons: readonly RevisionComparison[];
+}
+
+/** What changed from one revision to the next. */
+export interface RevisionComparison {
+  /** The older revision. */
+  readonly from: TemplateRevision;
+  /** The newer revision. */
+  readonly to: TemplateRevision;
+  /** Empty if the templates are equal. Absent if one of them has invalid or unknown fields. */
+  readonly changes?: readonly TemplateChange[];
+}
+
+/** One side of a comparison of revisions. */
+export interface TemplateRevision {
+  /** `ReplicaSet`, or `Deployment` for a template that matches no ReplicaSet. */
+  readonly kind: string;
+  /** The name of the object. */
+  readonly name: string;
+  /** The `deployment.kubernetes.io/revision` annotation of a ReplicaSet. */
+  readonly revision?: number;
+}
+
+/** A changed field of a pod template. */
+export interface TemplateChange {
+  /** The JSON path. Indexes refer to the newer template, except the index of a removed element. */
+  readonly field: string;
+  /** The name of the innermost named list element on the path, such as a container or an environment variable. */
+  readonly name?: string;
+  /** `added`, `removed`, `changed` or `reordered`. */
+  readonly change: "added" | "removed" | "changed" | "reordered";
+  /** The older value as JSON text. A reordered list of named elements is given by their names. */
+  readonly before?: string;
+  /** The newer value, in the same format. */
+  readonly after?: string;
 }
 
 /** A diagnosis for programs. Keys never change their meaning; new ones may come. */

@@ -98,6 +98,15 @@ const SERIALIZED: &[(&str, &[(&str, &str)])] = &[
         ],
     ),
     (
+        "template/revisions.rs",
+        &[
+            ("RevisionHistory", "RevisionHistory"),
+            ("RevisionComparison", "RevisionComparison"),
+            ("TemplateRevision", "TemplateRevision"),
+            ("TemplateChange", "TemplateChange"),
+        ],
+    ),
+    (
         "diagnosis/report.rs",
         &[
             ("Report", "Diagnosis"),
@@ -129,6 +138,11 @@ const WORDS: &[(&str, &str, &str)] = &[
     ("ObjectForecast", "fate", "Fate"),
     ("ForecastReport", "forecasts", "readonly ImpactForecast[]"),
     ("Forecast", "cascade", "Cascade"),
+    (
+        "TemplateChange",
+        "change",
+        "\"added\" | \"removed\" | \"changed\" | \"reordered\"",
+    ),
     ("TraceEffect", "by", "Actor"),
     ("EventResult", "type", "\"Normal\" | \"Warning\""),
     ("NodeResult", "change", "\"ready\" | \"taint\" | \"untaint\""),

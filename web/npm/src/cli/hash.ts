@@ -19,15 +19,16 @@ export const hash: Command = {
 standard input. A manifest is given the defaults that the API server would set; what was stored is taken as it is.
 With --kubernetes all it shows the hash of every version from 1.8 to 1.37; versions that agree share a line.
 For a ReplicaSet it tells which versions and collisionCounts make its label out of its template.
-With --explain it shows what each field adds to the text that is hashed; for two templates, which fields make their
-hashes differ, and whether the API calls them equal; with --kubernetes all, what changed from version to version.
+With --explain on a dump it compares each Deployment's consecutive ReplicaSets and names the changed fields. For other
+input it shows what each field adds to the hashed text; for two templates, which fields make their hashes differ; with
+--kubernetes all, what changed from version to version. Text and JSON show env values; Markdown hides them.
 With --find-collision it looks for a template with another image that has the same hash, and tells what the ReplicaSets
 of the two are called. --encode and --decode need no file: they turn a sum into the characters of a hash, and back.
 The exit code is 1 when a ReplicaSet's label is explained by no version, 2 when a template cannot be hashed.`,
   options: {
     kubernetes: { value: "1.NN|all", help: "the version of the controller-manager (default: inferred, or 1.37)" },
     "collision-count": { value: "N", help: "the collisionCount, instead of that in the object's status" },
-    explain: { help: "show what each field contributes, and what makes hashes differ" },
+    explain: { help: "show what changed between revisions, or what each field contributes" },
     "find-collision": { value: "IMAGE", help: "find a template with this image that has the hash of the first one" },
     encode: { value: "SUM", help: "how a 32-bit sum is written as a hash" },
     decode: { value: "HASH", help: "the 32-bit sum that a hash is written of" },

@@ -1,5 +1,6 @@
 import type { Language } from "../question.js";
-import type { HashReport, ScenarioResult } from "../types.js";
+import type { HashReport, RevisionComparison, ScenarioResult, TemplateRevision } from "../types.js";
+import { hideEnvInHashedText, hideEnvInJson } from "./env-values.js";
 import { fateCounts } from "./summary.js";
 
 /** The words of the two reports, in both languages. */
@@ -22,6 +23,15 @@ const WORDS = {
     count: (count: number) => ` with collisionCount ${count}`,
     compared: (first: string, second: string) => `${first} and ${second}`,
     difference: ["field", "first", "second"],
+    hidden: "(hidden)",
+    revisions: (ref: string) => `Revisions of ${ref}`,
+    revision: (name: string, revision: number) => `${name} (revision ${revision})`,
+    unmatched: (name: string) => `Deployment ${name} (no matching ReplicaSet)`,
+    change: ["field", "change", "before", "after"],
+    changes: { added: "added", removed: "removed", changed: "changed", reordered: "reordered" },
+    equal: "The templates are equal.",
+    notCompared: "The templates cannot be compared: one has invalid or unknown fields.",
+    noEarlier: (refs: string[]) => `The input has no earlier ReplicaSet to compare with for ${refs.join(", ")}.`,
   },
   zh: {
     rest: (time: string, steps: number) => `${time} 后静止，共 ${steps} 步`,
@@ -40,6 +50,15 @@ const WORDS = {
     count: (count: number) => `（collisionCount ${count}）`,
     compared: (first: string, second: string) => `${first} 与 ${second}`,
     difference: ["字段", "前者", "后者"],
+    hidden: "（已隐藏）",
+    revisions: (ref: string) => `${ref} 的修订版本`,
+    revision: (name: string, revision: number) => `${name}（修订版本 ${revision}）`,
+    unmatched: (name: string) => `Deployment ${name}（没有匹配的 ReplicaSet）`,
+    change: ["字段", "变更", "变更前", "变更后"],
+    changes: { added: "新增", removed: "移除", changed: "修改", reordered: "重排" },
+    equal: "两个模板相同。",
+    notCompared: "无法对比：模板含有无效或未知的字段。",
+    noEarlier: (refs: string[]) => `${refs.join("、")} 在输入中没有更早的 ReplicaSet 可供对比。`,
   },
 };
 
@@ -96,15 +115,44 @@ export function hashMarkdown(report: HashReport, lang: Language): string[] {
       lines.push("", `- ${plain(ref)}: ${plain(said)}`);
     }
   }
-  const comparisons = [report.comparison, ...report.templates.flatMap(({ versionsDiffer }) => versionsDiffer ?? [])];
+  const { histories = [] } = report;
+  const single = histories.filter(({ comparisons }) => comparisons.length === 0);
+  if (single.length > 0) {
+    lines.push("", plain(words.noEarlier(single.map(({ ref }) => ref))));
+  }
+  const revised = histories.filter(({ comparisons }) => comparisons.length > 0);
+  for (const { ref, comparisons } of revised) {
+    lines.push("", `## ${plain(words.revisions(ref))}`, ...comparisons.flatMap((comparison) => revisionSection(comparison, lang)));
+  }
+  const pair = revised.length === 0 ? report.comparison : undefined;
+  const comparisons = [pair, ...report.templates.flatMap(({ versionsDiffer }) => versionsDiffer ?? [])];
   for (const comparison of comparisons) {
     if (comparison !== undefined) {
-      const rows = comparison.differences.map(({ field, first, second }) => [field, first ?? "", second ?? ""]);
+      const rows = comparison.differences.map(({ field, first, second }) => [
+        field,
+        ...[first, second].map((text) => (text === undefined ? "" : hideEnvInHashedText(field, text, words.hidden))),
+      ]);
       const title = words.compared(comparison.first, comparison.second);
       lines.push("", `## ${plain(title)}`, "", ...table(words.difference, rows));
     }
   }
   return [...lines, ""];
+}
+
+function revisionSection({ from, to, changes }: RevisionComparison, lang: Language): string[] {
+  const words = WORDS[lang];
+  const title = ({ kind, name, revision }: TemplateRevision) =>
+    plain(kind === "Deployment" ? words.unmatched(name) : revision === undefined ? name : words.revision(name, revision));
+  const heading = ["", `### ${title(from)} → ${title(to)}`, ""];
+  if (changes === undefined) {
+    return [...heading, words.notCompared];
+  }
+  const rows = changes.map(({ field, name, change, before, after }) => [
+    name === undefined ? field : `${field} (${name})`,
+    words.changes[change],
+    ...[before, after].map((json) => (json === undefined ? "" : hideEnvInJson(field, json, words.hidden))),
+  ]);
+  return [...heading, ...(rows.length === 0 ? [words.equal] : table(words.change, rows))];
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {

@@ -1,0 +1,204 @@
+//! The field changes between two templates, under the equality that the Deployment controller uses.
+
+use crate::Map;
+use crate::hash::decode::member_type;
+use crate::hash::equal::{equal, normal_form};
+use crate::hash::leaf::leaf;
+use crate::hash::normalise::drop_hash_label;
+use crate::hash::schema::{self, Kind, Type, type_at};
+use crate::hash::way::{Step, Way};
+use crate::hash::{Prepared, Value};
+use crate::sorted::{dedup, sort};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A field that was added, removed, changed or reordered.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct FieldChange {
+    /// The JSON path. Indexes refer to the newer template, except the index of a removed element.
+    pub field: String,
+    /// The name of the innermost named list element on the path, such as a container or an environment variable.
+    pub name: Option<String>,
+    /// The older value, if the field was set.
+    pub before: Option<Value>,
+    /// The newer value, if the field is set.
+    pub after: Option<Value>,
+    /// The field is a list whose order changed. The values list its elements, by name if the names show the order.
+    pub reordered: bool,
+}
+
+/// Compares two templates that were prepared for the same version. The result is empty exactly if
+/// [`Prepared::equals_ignoring_hash`] holds.
+pub fn field_changes(before: &Prepared, after: &Prepared) -> Vec<FieldChange> {
+    let (mut old, mut new) = (before.value().clone(), after.value().clone());
+    drop_hash_label(&mut old);
+    drop_hash_label(&mut new);
+    let mut differ = Differ {
+        minor: before.minor,
+        path: Way::default(),
+        name: None,
+        changes: Vec::new(),
+    };
+    differ.value(type_at(schema::ROOT), Some(&old), Some(&new));
+    differ.changes
+}
+
+struct Differ<'v> {
+    minor: u32,
+    path: Way<'v>,
+    name: Option<&'v str>,
+    changes: Vec<FieldChange>,
+}
+
+impl<'v> Differ<'v> {
+    fn value(&mut self, of: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
+        if equal(of, before, after, self.minor) {
+            return;
+        }
+        let child = |value: Option<&'v Value>, key: &str| value?.get(key);
+        match of.kind {
+            Kind::Pointer(target) => self.optional(type_at(target), before, after),
+            Kind::Struct(..) if leaf(of).is_none() => {
+                for key in keys(before, after) {
+                    if let Some(of) = member_type(of, key, self.minor) {
+                        self.path.push(Step::Field(key));
+                        self.value(of, child(before, key), child(after, key));
+                        self.path.pop();
+                    }
+                }
+            }
+            Kind::Map(_, element) => {
+                for key in keys(before, after) {
+                    self.path.push(Step::Key(key));
+                    self.optional(type_at(element), child(before, key), child(after, key));
+                    self.path.pop();
+                }
+            }
+            Kind::Slice(element) => self.list(
+                type_at(element),
+                before.map_or(&[], Value::elements),
+                after.map_or(&[], Value::elements),
+            ),
+            _ => self.report(before.cloned(), after.cloned(), false),
+        }
+    }
+
+    /// Compares values for which absent and zero differ: pointers, map entries and list elements.
+    fn optional(&mut self, of: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
+        if before.is_some() && after.is_some() {
+            self.value(of, before, after);
+        } else {
+            self.report(before.cloned(), after.cloned(), false);
+        }
+    }
+
+    fn list(&mut self, of: &Type, before: &'v [Value], after: &'v [Value]) {
+        let Pairing { sources, kept } = Pairing::new(of, before, after, self.minor);
+        if !sources.iter().flatten().is_sorted() {
+            let by_name = !before.iter().map(name_of).eq(after.iter().map(name_of));
+            let label = |value: &Value| value.get("name").filter(|_| by_name).unwrap_or(value).clone();
+            let order = |list: &[Value]| Some(Value::List(list.iter().map(label).collect()));
+            self.report(order(before), order(after), true);
+        }
+        for index in (0..before.len()).filter(|&index| !kept[index]) {
+            self.element(of, index, before.get(index), None);
+        }
+        for (index, source) in sources.into_iter().enumerate() {
+            self.element(of, index, source.map(|source| &before[source]), after.get(index));
+        }
+    }
+
+    fn element(&mut self, of: &Type, index: usize, before: Option<&'v Value>, after: Option<&'v Value>) {
+        let outer = self.name;
+        self.name = after.or(before).and_then(name_of).or(outer);
+        self.path.push(Step::Index(index));
+        self.optional(of, before, after);
+        self.path.pop();
+        self.name = outer;
+    }
+
+    fn report(&mut self, before: Option<Value>, after: Option<Value>, reordered: bool) {
+        self.changes.push(FieldChange {
+            field: self.path.text(),
+            name: self.name.map(String::from),
+            before,
+            after,
+            reordered,
+        });
+    }
+}
+
+/// Which elements of two lists correspond, so that an insertion does not show as a change of every later element.
+struct Pairing {
+    /// For each newer element, the index of the older one.
+    sources: Vec<Option<usize>>,
+    /// For each older element, whether it is paired.
+    kept: Vec<bool>,
+}
+
+impl Pairing {
+    fn new(of: &Type, before: &[Value], after: &[Value], minor: u32) -> Self {
+        let mut pairing = Pairing {
+            sources: alloc::vec![None; after.len()],
+            kept: alloc::vec![false; before.len()],
+        };
+        // The common ends come first, so that a repeated element, such as a flag, does not appear to move.
+        let same = |&(old, new): &(usize, usize)| equal(of, before.get(old), after.get(new), minor);
+        let start = (0..before.len()).zip(0..after.len()).take_while(same).count();
+        let end = (start..before.len()).rev().zip((start..after.len()).rev());
+        for (old, new) in (0..start).zip(0..start).chain(end.take_while(same)) {
+            pairing.pair(old, new);
+        }
+        pairing.pair_by(before, after, &|value| {
+            let mut content = String::new();
+            normal_form(of, Some(value), minor, &mut content);
+            Some(content)
+        });
+        pairing.pair_by(before, after, &|value| name_of(value).map(String::from));
+        // An unnamed element that took the position of another one is a change of it.
+        let mut next = 0;
+        for (new, value) in after.iter().enumerate() {
+            let unpaired = pairing.sources[new].is_none() && pairing.kept.get(next) == Some(&false);
+            if unpaired && name_of(value).and(name_of(&before[next])).is_none() {
+                pairing.pair(next, new);
+            }
+            next = pairing.sources[new].map_or(next, |old| old + 1);
+        }
+        pairing
+    }
+
+    fn pair(&mut self, old: usize, new: usize) {
+        self.sources[new] = Some(old);
+        self.kept[old] = true;
+    }
+
+    /// Pairs the remaining elements that have the same key, in order.
+    fn pair_by(&mut self, before: &[Value], after: &[Value], key: &dyn Fn(&Value) -> Option<String>) {
+        let mut unpaired: Map<String, Vec<usize>> = Map::default();
+        for old in (0..before.len()).rev().filter(|&old| !self.kept[old]) {
+            if let Some(key) = key(&before[old]) {
+                unpaired.entry(key).or_default().push(old);
+            }
+        }
+        for (new, value) in after.iter().enumerate() {
+            if self.sources[new].is_none()
+                && let Some(old) = key(value).and_then(|key| unpaired.get_mut(&key)?.pop())
+            {
+                self.pair(old, new);
+            }
+        }
+    }
+}
+
+fn name_of(element: &Value) -> Option<&str> {
+    element.get("name")?.as_text()
+}
+
+fn keys<'v>(before: Option<&'v Value>, after: Option<&'v Value>) -> Vec<&'v str> {
+    let fields = before.into_iter().chain(after).flat_map(Value::members);
+    let mut keys: Vec<&str> = fields.map(|(key, _)| &**key).collect();
+    sort(&mut keys);
+    dedup(&mut keys);
+    keys
+}

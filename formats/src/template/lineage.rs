@@ -1,0 +1,125 @@
+//! Groups ReplicaSets by their controller and orders them by revision.
+
+use super::TemplateObject;
+use kubeloupe_core::hash::Value;
+use kubeloupe_core::sorted::sort_by;
+
+const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
+
+/// The metadata that places an object in a revision history. The default belongs to no history.
+#[derive(Clone, Debug, Default)]
+pub struct Lineage {
+    /// The controller of a ReplicaSet, or a Deployment itself.
+    pub(super) owner: Option<Owner>,
+    pub(super) revision: Option<i64>,
+    /// The creationTimestamp. The API server writes UTC, so these sort as text.
+    pub(super) created: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Owner {
+    /// For example, `Deployment shop/web`.
+    pub(super) reference: String,
+    /// Empty in a manifest.
+    uid: String,
+}
+
+impl Lineage {
+    pub(super) fn of(value: &Value, object: &TemplateObject) -> Self {
+        let mut lineage = Lineage {
+            created: text(value, &["metadata", "creationTimestamp"]).to_owned(),
+            ..Lineage::default()
+        };
+        let owner = |kind: &str, name: &str, uid: &str| Owner {
+            reference: match object.namespace.as_str() {
+                "" => format!("{kind} {name}"),
+                namespace => format!("{kind} {namespace}/{name}"),
+            },
+            uid: uid.to_owned(),
+        };
+        if object.kind == "Deployment" {
+            lineage.owner = Some(owner(&object.kind, &object.name, &object.uid));
+        } else if object.kind == "ReplicaSet" {
+            lineage.owner = controller(value).map(|found| {
+                owner(
+                    text(found, &["kind"]),
+                    text(found, &["name"]),
+                    text(found, &["uid"]),
+                )
+            });
+            lineage.revision = text(value, &["metadata", "annotations", REVISION_ANNOTATION])
+                .parse()
+                .ok();
+        }
+        lineage
+    }
+}
+
+fn text<'v>(value: &'v Value, path: &[&str]) -> &'v str {
+    value.at(path).and_then(Value::as_text).unwrap_or_default()
+}
+
+fn controller(object: &Value) -> Option<&Value> {
+    let references = object.at(&["metadata", "ownerReferences"])?.elements();
+    references
+        .iter()
+        .find(|reference| reference.get("controller") == Some(&Value::Bool(true)))
+}
+
+/// The objects of one controller, as indexes into the input.
+pub(super) struct OwnerGroup<'a> {
+    pub(super) owner: &'a Owner,
+    /// The stored Deployment and manifests of it, as far as the input has them.
+    pub(super) deployments: Vec<usize>,
+    /// Newest first; never empty.
+    pub(super) replica_sets: Vec<usize>,
+}
+
+/// One group for each controller that has a ReplicaSet in `objects`, sorted by reference.
+pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Vec<OwnerGroup<'a>> {
+    let owners = objects.iter().enumerate();
+    let mut owned: Vec<(&Owner, &str, usize)> = owners
+        .filter_map(|(index, (object, lineage))| Some((lineage.owner.as_ref()?, object.name.as_str(), index)))
+        .collect();
+    sort_by(&mut owned, Ord::cmp);
+    let mut groups = Vec::new();
+    for same_name in owned.chunk_by(|a, b| a.0.reference == b.0.reference) {
+        let (deployments, sets): (Vec<_>, Vec<(&Owner, &str, usize)>) = same_name
+            .iter()
+            .partition(|(.., index)| objects[*index].0.kind == "Deployment");
+        for sets in sets.chunk_by(|a, b| a.0 == b.0) {
+            let owner = sets[0].0;
+            // Overlapping files list a ReplicaSet more than once. A rollback raises its revision in the later file.
+            let mut replica_sets: Vec<usize> = sets
+                .chunk_by(|a, b| a.1 == b.1)
+                .filter_map(|copies| {
+                    copies
+                        .iter()
+                        .map(|copy| copy.2)
+                        .max_by_key(|&index| objects[index].1.revision)
+                })
+                .collect();
+            let numbered = replica_sets
+                .iter()
+                .all(|&index| objects[index].1.revision.is_some());
+            let order = |index: usize| {
+                let lineage = objects[index].1;
+                (
+                    lineage.revision.filter(|_| numbered),
+                    &lineage.created,
+                    lineage.revision,
+                )
+            };
+            sort_by(&mut replica_sets, |&a, &b| order(b).cmp(&order(a)));
+            let deployments = deployments
+                .iter()
+                .filter(|(own, ..)| own.uid.is_empty() || own.uid == owner.uid);
+            groups.push(OwnerGroup {
+                owner,
+                deployments: deployments.map(|&(.., index)| index).collect(),
+                replica_sets,
+            });
+        }
+    }
+    groups
+}

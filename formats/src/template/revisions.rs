@@ -1,0 +1,158 @@
+//! Compares the consecutive revisions of each Deployment.
+
+use super::TemplateObject;
+use super::lineage::{Lineage, owner_groups};
+use kubeloupe_core::hash::analyse::{FieldChange, field_changes};
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_core::hash::{Integers, Value, go_json, prepare};
+use serde::Serialize;
+
+/// The revisions of one Deployment, or of another controller of ReplicaSets.
+#[derive(Clone, Debug, Serialize)]
+pub(super) struct RevisionHistory {
+    /// The controller, which need not be in the input.
+    #[serde(rename = "ref")]
+    pub(super) reference: String,
+    /// Newest first. Empty if the input has only one revision.
+    pub(super) comparisons: Vec<RevisionComparison>,
+}
+
+/// What changed from one revision to the next.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RevisionComparison {
+    /// The older revision.
+    pub from: TemplateRevision,
+    /// The newer revision.
+    pub to: TemplateRevision,
+    /// Empty if the templates are equal. Absent if one of them has invalid or unknown fields.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub changes: Option<Vec<TemplateChange>>,
+}
+
+/// One side of a comparison of revisions.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TemplateRevision {
+    /// `ReplicaSet`, or `Deployment` for a template that matches no ReplicaSet.
+    pub kind: String,
+    /// The name of the object.
+    pub name: String,
+    /// The `deployment.kubernetes.io/revision` annotation of a ReplicaSet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub revision: Option<i64>,
+}
+
+/// A changed field of a pod template.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TemplateChange {
+    /// The JSON path. Indexes refer to the newer template, except the index of a removed element.
+    pub field: String,
+    /// The name of the innermost named list element on the path, such as a container or an environment variable.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// `added`, `removed`, `changed` or `reordered`.
+    pub change: &'static str,
+    /// The older value as JSON text. A reordered list of named elements is given by their names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub before: Option<String>,
+    /// The newer value, in the same format.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after: Option<String>,
+}
+
+pub(super) fn histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<RevisionHistory> {
+    let mut histories = Vec::new();
+    for group in owner_groups(objects) {
+        let sets = &group.replica_sets;
+        let compare = |from: usize, to: usize| RevisionComparison::new(objects[from], objects[to]);
+        let mut comparisons = Vec::new();
+        for &deployment in &group.deployments {
+            if !sets
+                .iter()
+                .any(|&set| same_template(objects[set].0, objects[deployment].0))
+            {
+                comparisons.push(compare(sets[0], deployment));
+            }
+        }
+        comparisons.dedup();
+        comparisons.extend(sets.windows(2).map(|pair| compare(pair[1], pair[0])));
+        histories.push(RevisionHistory {
+            reference: group.owner.reference.clone(),
+            comparisons,
+        });
+    }
+    histories
+}
+
+impl RevisionComparison {
+    /// The comparison that ends at the template of `objects[index]`, if the input has an earlier revision.
+    pub fn with_previous(objects: &[(&TemplateObject, &Lineage)], index: usize) -> Option<Self> {
+        let &(object, lineage) = objects.get(index)?;
+        let owner = lineage.owner.as_ref()?;
+        let mut groups = owner_groups(objects).into_iter();
+        let sets = groups
+            .find(|group| group.owner == owner || group.deployments.contains(&index))?
+            .replica_sets;
+        let position = sets.iter().position(|&set| match object.kind.as_str() {
+            "Deployment" => same_template(objects[set].0, object),
+            _ => objects[set].0.name == object.name,
+        });
+        let (from, to) = match position {
+            Some(position) => (*sets.get(position + 1)?, sets[position]),
+            None => (sets[0], index),
+        };
+        Some(Self::new(objects[from], objects[to]))
+    }
+
+    fn new(from: (&TemplateObject, &Lineage), to: (&TemplateObject, &Lineage)) -> Self {
+        let side = |(object, lineage): (&TemplateObject, &Lineage)| TemplateRevision {
+            kind: object.kind.clone(),
+            name: object.name.clone(),
+            revision: lineage.revision,
+        };
+        RevisionComparison {
+            from: side(from),
+            to: side(to),
+            changes: changes(from.0, to.0).map(|changes| changes.into_iter().map(template_change).collect()),
+        }
+    }
+}
+
+pub(super) fn same_template(first: &TemplateObject, second: &TemplateObject) -> bool {
+    changes(first, second).is_some_and(|changes| changes.is_empty())
+}
+
+/// Compares in the newest version that has every field of both templates, because decoding drops all other fields.
+fn changes(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<FieldChange>> {
+    for minor in (OLDEST_MINOR..=NEWEST_MINOR).rev() {
+        let prepared =
+            |object: &TemplateObject| prepare(object.template.as_ref().ok()?, object.form, minor).ok();
+        let (before, after) = (prepared(from)?, prepared(to)?);
+        if before.unknown.is_empty() && after.unknown.is_empty() {
+            return Some(field_changes(&before, &after));
+        }
+    }
+    None
+}
+
+fn template_change(change: FieldChange) -> TemplateChange {
+    // The second encoding removes Go's escapes for `&`, `<` and `>`, which are common in commands.
+    let json = |value: Value| {
+        let text = go_json(&value, Integers::Exact);
+        serde_json::from_str::<serde_json::Value>(&text).map_or(text, |value| crate::json::to_json(&value))
+    };
+    TemplateChange {
+        field: change.field,
+        name: change.name,
+        change: match (&change.before, &change.after) {
+            (None, _) => "added",
+            (_, None) => "removed",
+            _ if change.reordered => "reordered",
+            _ => "changed",
+        },
+        before: change.before.map(json),
+        after: change.after.map(json),
+    }
+}
