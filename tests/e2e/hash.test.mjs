@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
@@ -286,4 +287,30 @@ test("a collisionCount that is none is refused, and the hash stays that of the l
   await count.fill("1.5");
   await page.getByText("A collisionCount is a whole number").waitFor();
   await page.getByText("with collisionCount 3").first().waitFor();
+});
+
+test("Compare defaults to the previous revision", async (t) => {
+  const page = await openLens(t);
+  const dump = await readFile(new URL("../cases/84-why-a-new-replicaset-from-a-dump.yaml", import.meta.url), "utf8");
+  const answered = (hasText) => answer(page).filter({ hasText }).waitFor();
+  const reordered = /\(revision 2\) differs from .* only in the order of spec\.containers\[0\]\.env/;
+  await paste(page, dump);
+  await answered("mesh/control");
+  await stage(page, "Compare");
+  await answered(reordered);
+  assert.match(await page.locator(".hash-differences tbody tr").innerText(), /reordered\s+\["TAGS",.*\s+\["LEGACY",/);
+  await assertAccessible(page);
+  // The first revision has no predecessor, so two Kubernetes versions are compared.
+  await choose(page, "control-75457544f");
+  await answered("1.37");
+  await choose(page, "control-574f874d5f");
+  await answered(reordered);
+  await page.getByLabel("Compare with").selectOption({ label: "Deployment mesh/control" });
+  await answered("have the same hash");
+  await paste(page, dump.replace("control:4.2", "control:4.3"));
+  await answered("Deployment control (no matching ReplicaSet) differs from control-574f874d5f (revision 2) in 1 field.");
+  await page.getByRole("button", { name: /cluster/i }).and(page.locator(".hash-sources button")).click();
+  await subject(page).locator("option", { hasText: "Deployment shop/web" }).waitFor({ state: "attached" });
+  await choose(page, "Deployment shop/web");
+  await answered(/\(revision 2\) differs from web-/);
 });

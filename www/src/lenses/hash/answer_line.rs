@@ -2,6 +2,7 @@ use super::lab::use_hash_words;
 use super::sentence::Sentence;
 use super::state::{Busy, Comparison, HashView, Search, Stage, Subject, by_revision, minors_text, version};
 use crate::components::RuleLink;
+use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -14,6 +15,8 @@ pub struct Props {
     pub subject: Option<Rc<Subject>>,
     /// What it is compared with.
     pub comparison: Option<Rc<Comparison>>,
+    /// The comparison with the previous revision, which replaces `comparison`.
+    pub revisions: Option<Rc<RevisionComparison>>,
     /// The hashes of all versions are those of something else: these are being computed.
     pub stale: bool,
 }
@@ -23,6 +26,7 @@ impl PartialEq for Props {
         Rc::ptr_eq(&self.view, &other.view)
             && self.subject == other.subject
             && self.comparison == other.comparison
+            && self.revisions == other.revisions
             && self.stale == other.stale
     }
 }
@@ -34,6 +38,7 @@ pub fn AnswerLine(
         view,
         subject,
         comparison,
+        revisions,
         stale,
     }: &Props,
 ) -> Html {
@@ -76,8 +81,9 @@ pub fn AnswerLine(
             };
             (text, rules)
         }
-        Stage::Compare => match comparison {
-            Some(compared) => {
+        Stage::Compare => match (revisions, comparison) {
+            (Some(revisions), _) => (revisions.summary(words.lang), vec!["HS-6"]),
+            (None, Some(compared)) => {
                 let (first, second) = if compared.first.minor == compared.second.minor {
                     (compared.first.entry.title(), compared.second.entry.title())
                 } else {
@@ -91,7 +97,7 @@ pub fn AnswerLine(
                 );
                 (text, vec!["HS-5", "HS-6"])
             }
-            None => (words.computing.to_owned(), Vec::new()),
+            (None, None) => (words.computing.to_owned(), Vec::new()),
         },
         Stage::Makers => {
             let text = match &view.makers {

@@ -12,7 +12,7 @@ pub struct Props {
 }
 
 /// More differences than these are counted.
-const SHOWN: usize = 200;
+pub(super) const SHOWN: usize = 200;
 
 /// The fields that make what is hashed differ, side by side.
 #[component]

@@ -9,6 +9,7 @@ use super::version_list::VersionList;
 use crate::hooks::{use_desk, use_lens_keys, use_main_tag, use_words};
 use crate::lenses::LensProps;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -56,7 +57,8 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
         });
     }
     let subject = use_subject(&view);
-    let comparison = use_comparison(&view, subject.as_ref());
+    let revisions = use_revisions(&view);
+    let comparison = use_comparison(&view, subject.as_ref().filter(|_| revisions.is_none()));
     {
         let lab = lab.clone();
         use_lens_keys(
@@ -74,7 +76,7 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
             <ContextProvider<Lab> context={lab.clone()}>
                 <@{main} data-main="" class="lens hash-lens" hidden={*hidden}>
                     <SubjectBar view={view.clone()} />
-                    <AnswerLine view={view.clone()} subject={subject.clone()} comparison={comparison.clone()} stale={!is_current} />
+                    <AnswerLine view={view.clone()} subject={subject.clone()} comparison={comparison.clone()} revisions={revisions.clone()} stale={!is_current} />
                     if let Some(problem) = &view.problem {
                         <div class="hash-problem" role="alert">
                             <i class="mark stuck" aria-hidden="true"></i>
@@ -101,7 +103,7 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
                     <div class="hash-deck">
                         <TemplatePanel entry={view.entry().cloned()} problem={view.edit_problem.clone()} />
                         if let Some(subject) = subject {
-                            <StagePanel view={view.clone()} {subject} {comparison} />
+                            <StagePanel view={view.clone()} {subject} {comparison} {revisions} />
                         } else {
                             <section class="hash-stage" aria-busy="true"></section>
                         }
@@ -135,6 +137,21 @@ fn use_subject(view: &HashView) -> Option<Rc<Subject>> {
         former.replace(Some(subject.clone()));
     }
     former.borrow().clone()
+}
+
+/// The comparison with the previous revision, which Compare shows unless the user selected another one.
+#[hook]
+fn use_revisions(view: &HashView) -> Option<Rc<RevisionComparison>> {
+    let wanted = view.stage == Stage::Compare && view.other.is_none();
+    let computed = use_memo(wanted.then(|| (view.entries.clone(), view.chosen)), |selection| {
+        let (entries, chosen) = selection.as_ref()?;
+        let objects: Vec<_> = entries
+            .iter()
+            .map(|entry| (&entry.object, &entry.lineage))
+            .collect();
+        RevisionComparison::with_previous(&objects, *chosen).map(Rc::new)
+    });
+    (*computed).clone()
 }
 
 /// The comparison that was chosen; without one, that with the nearest older version that comes to another hash.

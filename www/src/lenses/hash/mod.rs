@@ -12,6 +12,7 @@ mod lens;
 mod makers_stage;
 mod picker;
 mod reveal;
+mod revision_stage;
 mod sentence;
 mod stage_panel;
 mod state;

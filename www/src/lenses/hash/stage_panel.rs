@@ -4,8 +4,10 @@ use super::compare_stage::CompareStage;
 use super::dump_stage::DumpStage;
 use super::lab::{use_hash_words, use_lab};
 use super::makers_stage::MakersStage;
+use super::revision_stage::RevisionStage;
 use super::state::{Comparison, HashAct, HashView, Stage, Subject};
 use crate::components::{Segment, Segments};
+use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -18,6 +20,8 @@ pub struct Props {
     pub subject: Rc<Subject>,
     /// What it is compared with.
     pub comparison: Option<Rc<Comparison>>,
+    /// The comparison with the previous revision, which replaces `comparison`.
+    pub revisions: Option<Rc<RevisionComparison>>,
 }
 
 impl PartialEq for Props {
@@ -25,6 +29,7 @@ impl PartialEq for Props {
         Rc::ptr_eq(&self.view, &other.view)
             && self.subject == other.subject
             && self.comparison == other.comparison
+            && self.revisions == other.revisions
     }
 }
 
@@ -35,6 +40,7 @@ pub fn StagePanel(
         view,
         subject,
         comparison,
+        revisions,
     }: &Props,
 ) -> Html {
     let (words, lab) = (use_hash_words(), use_lab());
@@ -53,7 +59,10 @@ pub fn StagePanel(
                 broken={view.broken}
             />
         },
-        Stage::Compare => html! { <CompareStage comparison={comparison.clone()} /> },
+        Stage::Compare => match revisions {
+            Some(revisions) => html! { <RevisionStage revisions={revisions.clone()} /> },
+            None => html! { <CompareStage comparison={comparison.clone()} /> },
+        },
         Stage::Makers => html! {
             <MakersStage makers={view.makers.clone()} subject={subject.clone()} label={view.label.clone()} made={view.made.clone()} entries={view.entries.clone()} chosen={view.chosen} />
         },

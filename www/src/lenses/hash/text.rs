@@ -3,6 +3,7 @@
 use super::state::{Stage, Verdict};
 use crate::text::Language;
 use kubeloupe_core::hash::analyse::Origin;
+use kubeloupe_formats::text::Lang;
 
 /// What stands between two of these is stressed.
 const STRESS: char = '\u{2}';
@@ -109,6 +110,8 @@ pub struct HashWords {
 
     // Comparing.
     pub field: &'static str,
+    /// The language of the text that comes from the formats crate.
+    pub lang: Lang,
     pub only_here: &'static str,
     pub no_difference: &'static str,
     pub show_in_text: fn(&str) -> String,
@@ -352,7 +355,7 @@ const EN: HashWords = HashWords {
     },
     stage_about: |stage| match stage {
         Stage::Dump => "The text that is hashed, and the part that each field contributes",
-        Stage::Compare => "Which fields make two hashes differ",
+        Stage::Compare => "What changed since the previous revision, or which fields make two hashes differ",
         Stage::Makers => "Which versions and collisionCounts explain the labels of ReplicaSets",
         Stage::Collide => "Two templates with one hash, and how collisionCount gets around it",
         Stage::Code => "How sums become hashes, and back",
@@ -388,6 +391,7 @@ const EN: HashWords = HashWords {
     too_many_parts: |bytes| format!("… {bytes} more bytes. Copy the text to see all of it."),
 
     field: "Field",
+    lang: Lang::En,
     only_here: "not there",
     no_difference: "What is hashed is the same, byte by byte.",
     show_in_text: |field| format!("Show {field} in the text"),
@@ -596,7 +600,7 @@ const ZH: HashWords = HashWords {
     },
     stage_about: |stage| match stage {
         Stage::Dump => "参与哈希的文本，以及每个字段贡献的部分",
-        Stage::Compare => "哪些字段使两个哈希不同",
+        Stage::Compare => "与上一个修订版本相比有何变化，或哪些字段使两个哈希不同",
         Stage::Makers => "哪些版本和 collisionCount 能解释 ReplicaSet 的标签",
         Stage::Collide => "哈希相同的两个模板，以及 collisionCount 如何化解",
         Stage::Code => "校验和与哈希文本的互相转换",
@@ -632,6 +636,7 @@ const ZH: HashWords = HashWords {
     too_many_parts: |bytes| format!("……还有 {bytes} 字节。复制文本可查看全部。"),
 
     field: "字段",
+    lang: Lang::Zh,
     only_here: "没有",
     no_difference: "参与哈希的内容逐字节相同。",
     show_in_text: |field| format!("在文本中显示 {field}"),

@@ -4,7 +4,9 @@ use crate::text::Language;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, prepare, unknown_fields};
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::template::{TemplateObject, TemplateReader, describe_hash_error, read_templates};
+use kubeloupe_formats::template::{
+    Lineage, TemplateObject, TemplateReader, Templates, describe_hash_error, read_templates,
+};
 use kubeloupe_formats::text::describe_error;
 use kubeloupe_formats::{LoadError, Source};
 use std::borrow::Cow;
@@ -38,6 +40,8 @@ pub struct Entry {
     pub text: Option<Rc<str>>,
     /// It is a changed copy of another one.
     pub changed: bool,
+    /// Its position in a revision history. A changed copy has none.
+    pub lineage: Lineage,
 }
 
 impl PartialEq for Entry {
@@ -63,6 +67,7 @@ impl Entry {
             template,
             text,
             changed: false,
+            lineage: Lineage::default(),
         })
     }
 
@@ -82,6 +87,7 @@ impl Entry {
             template: self.template.clone(),
             text: self.text.clone(),
             changed: self.changed,
+            lineage: self.lineage.clone(),
         }
     }
 
@@ -97,6 +103,7 @@ impl Entry {
             object,
             template,
             changed: true,
+            lineage: Lineage::default(),
         }
     }
 }
@@ -154,7 +161,7 @@ pub struct TemplateReading {
     waiting: VecDeque<(String, Cow<'static, [u8]>, bool)>,
     open: Option<(TemplateReader<'static>, Option<Rc<str>>, bool)>,
     /// Objects that were read, on their way to entries; the text is that of the only one.
-    objects: VecDeque<(TemplateObject, Option<Rc<str>>)>,
+    objects: VecDeque<(TemplateObject, Lineage, Option<Rc<str>>)>,
     /// What is open on the page, where that is what is read again.
     now: Option<OpenNow>,
     entries: Vec<Rc<Entry>>,
@@ -199,8 +206,8 @@ impl TemplateReading {
 
     /// Reads about `bytes` more. Returns whether that was all.
     pub fn advance(&mut self, bytes: usize) -> Result<bool, String> {
-        if let Some((object, text)) = self.objects.pop_front() {
-            self.take(object, text);
+        if let Some((object, lineage, text)) = self.objects.pop_front() {
+            self.take(object, lineage, text);
             return Ok(false);
         }
         let Some((mut reader, text, found)) = self.open.take() else {
@@ -222,10 +229,14 @@ impl TemplateReading {
             Ok(false) => self.open = Some((reader, text, found)),
             Ok(true) => {
                 self.bytes_done += reader.progress().1;
-                match reader.finish() {
-                    Ok(objects) => {
+                let mut templates = Templates::default();
+                match reader.finish_into(&mut templates) {
+                    Ok(()) => {
+                        let objects = templates.with_lineages();
                         let text = text.filter(|_| objects.len() == 1);
-                        let objects = objects.into_iter().map(|object| (object, text.clone()));
+                        let objects = objects
+                            .into_iter()
+                            .map(|(object, lineage)| (object.clone(), lineage.clone(), text.clone()));
                         self.objects.extend(objects);
                     }
                     Err(error) => self.leave_out(&error, found)?,
@@ -254,7 +265,7 @@ impl TemplateReading {
     }
 
     /// An object whose template cannot be hashed is left out.
-    fn take(&mut self, object: TemplateObject, text: Option<Rc<str>>) {
+    fn take(&mut self, object: TemplateObject, lineage: Lineage, text: Option<Rc<str>>) {
         let (object, text) = match &mut self.now {
             None => (object, text),
             Some(now) => match now.of(object) {
@@ -264,7 +275,7 @@ impl TemplateReading {
             },
         };
         match Entry::new(object, text, self.language) {
-            Ok(entry) => self.entries.push(Rc::new(entry)),
+            Ok(entry) => self.entries.push(Rc::new(Entry { lineage, ..entry })),
             Err(why) => drop(self.left_out.get_or_insert(why)),
         }
     }
