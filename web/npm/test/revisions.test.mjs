@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { podTemplateHash } from "../dist/inline.js";
+import { podTemplateHash } from "kubeloupe";
 import { fixture, kubeloupe } from "./helpers/cli.mjs";
 
 const REORDERED = fixture("cases/84-why-a-new-replicaset-from-a-dump.yaml");

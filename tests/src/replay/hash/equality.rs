@@ -1,4 +1,5 @@
 use super::{same, template_of};
+use kubeloupe_core::hash::analyse::field_changes;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, Zone, prepare};
 use serde_json::Value;
@@ -26,6 +27,11 @@ pub fn replay_equality(recording: &Value) -> Result<usize, String> {
             &format!("{member} equal the other way"),
             Some(b.equals_ignoring_hash(&a)),
             flag("equalSwapped"),
+        )?;
+        same(
+            &format!("{member} has no changed field"),
+            Some(field_changes(&a, &b).is_empty()),
+            flag("equal"),
         )?;
     }
     Ok(8)
