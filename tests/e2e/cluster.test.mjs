@@ -176,3 +176,13 @@ test("whoever may read one namespace reads that one, and is told what is not kno
   await page.locator(".source").click();
   assert.equal(await page.getByLabel("Namespace", { exact: true }).inputValue(), "shop");
 });
+
+test("reading one namespace does not doom a pod that a Node owns", async (t) => {
+  const cluster = await startCluster(t, { dump: "../diagnosis/inputs/static-pod.json" });
+  const page = await openApp(browser, t, { url: cluster.url, ...WIDE });
+  await atRest(page);
+  await page.getByLabel("Namespace", { exact: true }).fill("kube-system");
+  await read(page, cluster.host);
+  await page.getByRole("radio", { name: /^Findings/ }).click();
+  await page.getByText("No problems were found, but some objects could not be checked.").waitFor();
+});

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
@@ -21,31 +22,43 @@ async function openStuck(page) {
   await atRest(page);
 }
 
-test("what is stuck is the first thing to see, with its cause and the least that frees it", async (t) => {
+const expand = (page, cause) => page.locator(".finding", { hasText: cause }).click();
+
+test("root causes are the first thing to see, with their evidence and steps", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await openStuck(page);
-  assert.match(await page.locator(".stage-tools [aria-checked=true]").first().innerText(), /^Findings/);
-  assert.match(await page.locator(".findings h3").first().innerText(), /stuck/i);
-  const finding = page.locator(".finding", { hasText: /Database\s*data\/\s*orders/ }).first();
-  if ((await finding.getAttribute("aria-expanded")) === "false") {
-    await finding.click();
-  }
-  const details = page.locator(".finding-details");
-  // Down the chain to what has to be dealt with.
-  await details.locator(".hold.cause", { hasText: "locks.example.com/held" }).waitFor();
-  assert.match(await details.locator(".fix pre").first().innerText(), /kubectl /);
-  assert.match(await page.locator(".inspector .title").innerText(), /orders/);
+  assert.equal(await page.locator(".finding").count(), 11);
+  await expand(page, "node-2");
+  const details = await page.locator(".finding-details").innerText();
+  assert.match(details, /Lease was last renewed 17m ago.*Pod data\/pg-0, which uses it.*Confirm.*Fix.*Last resort.*Risk:.*--force/s);
+  assert.match(await page.locator(".inspector .title").innerText(), /pg-0/);
   await assertAccessible(page);
 });
 
-test("a fix is applied to the simulation and watched", async (t) => {
+test("after a fix, outcomes and findings are recomputed, and exports include it", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await openStuck(page);
-  await page.locator(".finding", { hasText: /ConfigMap\s*team-x\/\s*held/ }).first().click();
-  await page.locator(".finding-details").getByRole("button", { name: "Apply and watch" }).first().click();
-  await page.waitForFunction(() => Number(document.querySelector(".transport").dataset.steps) > 1);
+  for (const [cause, count, summary] of [
+    ["example.com/backup", 22, "1 resolved, 21 remain"],
+    ["broken.example.com", 21, "3 resolved, 19 remain"],
+  ]) {
+    await page.getByRole("radio", { name: new RegExp(`^Findings.*${count}`) }).click();
+    await expand(page, cause);
+    await page.getByRole("button", { name: "Apply and watch" }).first().click();
+    await page.locator(".aftermath", { hasText: summary }).waitFor();
+  }
   await page.getByRole("button", { name: "To the end" }).click();
-  await page.locator('.node[data-live="gone"]', { hasText: "held" }).waitFor();
+  await page.locator('.node[data-live="gone"]', { hasText: "legacy" }).waitFor();
+  assert.doesNotMatch(await page.locator(".inspector").innerText(), /Stuck/);
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  const saved = async (name) => {
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name, exact: true }).first().click();
+    return readFile(await (await download).path(), "utf8");
+  };
+  const { actions } = JSON.parse(await saved("JSON"));
+  assert.deepEqual([actions[0].patch.name, actions[1].fault], ["held", { discoveryRecovers: {} }]);
+  assert.match(await saved("Markdown"), /3 resolved, 19 remain.*discoveryRecovers.*Findings: 19/s);
 });
 
 test("command and report can be copied, and other things are reached by their names", async (t) => {
@@ -53,7 +66,7 @@ test("command and report can be copied, and other things are reached by their na
   await openStuck(page);
   await page.getByRole("button", { name: "Copy the report (Markdown)" }).click();
   await copied(page, /^# /);
-  await page.locator(".finding", { hasText: /ConfigMap\s*team-x\/\s*held/ }).first().click();
+  await expand(page, "example.com/backup");
   await page.locator(".finding-details").getByRole("button", { name: "Copy the command" }).first().click();
   await copied(page, /^kubectl /);
   // From an object back to what is found about it.
@@ -79,6 +92,7 @@ for (const [what, options] of [
   test(`the rules of accessibility hold for findings: ${what}`, async (t) => {
     const page = await openApp(browser, t, options);
     await openStuck(page);
+    await expand(page, "node-2");
     await page.locator(".finding-details").waitFor();
     await assertAccessible(page);
     // Nothing is wider than the page.

@@ -1,11 +1,10 @@
 use crate::Sources;
-use crate::failure::{no_option, no_target, refused, stopped};
+use crate::failure::{failure, no_option, no_target, refused, stopped};
 use crate::scenario::Question;
-use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings};
 use kubeloupe_formats::dump::{DumpReader, Note};
 use kubeloupe_formats::forecast::{
     Answer, Asking, Forecaster, Preparation, Selection, built_in, parse_cascade,
@@ -45,7 +44,9 @@ impl DumpHandle {
             config(question, minor)?;
         }
         Ok(DumpHandle {
-            stage: Stage::Reading(Box::new(dumps.into_reader(built_in(question.version.minor())))),
+            stage: Stage::Reading(Box::new(
+                dumps.into_reader(built_in(question.version.minor()), question.now),
+            )),
             question: question.clone(),
             provenance: Provenance::default(),
             progress: (0, 0, 0),
@@ -192,9 +193,33 @@ impl DumpHandle {
 
     /// Looks for what is stuck, what will be deleted, and which owner references are wrong.
     pub fn diagnose(&self) -> Result<DiagnosisHandle, JsValue> {
-        let run = self.ready()?.settled();
+        self.diagnose_in(None)
+    }
+
+    /// Like `diagnose`, limited to one namespace. It is an error if there is nothing to check.
+    #[wasm_bindgen(js_name = diagnoseIn)]
+    pub fn diagnose_in(&self, namespace: Option<String>) -> Result<DiagnosisHandle, JsValue> {
+        let (forecaster, lang) = (self.ready()?, self.question.lang);
+        // Discovery reports which kinds a live cluster serves.
+        let coverage = if self.provenance.access.is_some() {
+            Coverage::Cluster
+        } else {
+            Coverage::Dump
+        };
+        let mut options = DiagnosisOptions::new(coverage, Some(forecaster.epoch()));
+        options.time_is_known |= self.question.now.is_some();
+        options.namespace = namespace;
+        if let Some(problem) = options.check(forecaster, lang) {
+            let remarks = self.remarks(if lang == Lang::Zh { "zh" } else { "en" })?;
+            let details = remarks.lines().take(if self.objects() == 0 { 3 } else { 0 });
+            return Err(failure(
+                &details.fold(problem, |all, one| format!("{all} {one}")),
+                "input",
+            ));
+        }
         Ok(DiagnosisHandle {
-            run,
+            run: DiagnosisRun::new(forecaster.settled(), options),
+            left_out: LeftOut::of_notes(forecaster.notes(), forecaster.cluster()),
             findings: None,
             provenance: self.provenance.clone(),
         })
@@ -312,7 +337,8 @@ impl ForecastHandle {
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct DiagnosisHandle {
-    run: ForecastRun,
+    run: DiagnosisRun,
+    left_out: Vec<LeftOut>,
     findings: Option<Findings>,
     provenance: Provenance,
 }
@@ -321,14 +347,8 @@ pub struct DiagnosisHandle {
 impl DiagnosisHandle {
     /// Takes up to `steps` steps. Returns whether the findings are there.
     pub fn advance(&mut self, steps: u32) -> bool {
-        if self.findings.is_none() && self.run.advance(u64::from(steps)) {
-            // Discovery reports which kinds a live cluster serves.
-            let coverage = if self.provenance.access.is_some() {
-                Coverage::Cluster
-            } else {
-                Coverage::Dump
-            };
-            self.findings = Some(Findings::of_run(&self.run, coverage));
+        if self.findings.is_none() {
+            self.findings = self.run.advance(u64::from(steps));
         }
         self.findings.is_some()
     }
@@ -340,21 +360,9 @@ impl DiagnosisHandle {
 
     /// For programs: one JSON document in one line, its sentences in the language `en` or `zh`.
     pub fn json(&self, language: &str) -> Result<String, JsValue> {
-        let report = self.findings()?.report(Lang::of_tag(language));
+        let mut report = self.findings()?.full_report(Lang::of_tag(language));
+        report.left_out.clone_from(&self.left_out);
         Ok(self.provenance.annotate_json(report.to_json()))
-    }
-
-    /// Whether the input mentions this name at all. A namespace that it does not mention is a typing mistake.
-    pub fn mentions(&self, name: &str) -> bool {
-        self.run.world().cluster().names.find(name).is_some()
-    }
-
-    /// Removes the findings in other namespaces, and returns a sentence that counts them.
-    #[wasm_bindgen(js_name = retainNamespace)]
-    pub fn retain_namespace(&mut self, namespace: &str, language: &str) -> Option<String> {
-        self.findings
-            .as_mut()?
-            .retain_namespace(namespace, Lang::of_tag(language))
     }
 
     /// For people.

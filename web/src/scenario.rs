@@ -1,9 +1,10 @@
 use crate::Sources;
-use crate::failure::{no_option, refused};
+use crate::failure::{failure, no_option, refused};
 use crate::versions::choice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::Source;
+use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{self, RunOptions, Scenario, ScenarioRun, read_scenario_as};
 use kubeloupe_formats::text::Lang;
@@ -16,6 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Clone, Debug)]
 pub struct Question {
     pub(crate) controllers: ControllerSet,
+    pub(crate) now: Option<Epoch>,
     pub(crate) lang: Lang,
     pub(crate) version: VersionChoice,
     pub(crate) schedule: Option<Schedule>,
@@ -38,6 +40,7 @@ impl Question {
             lang,
             version: choice(kubernetes.as_deref(), switches, gates, lang)?,
             controllers: ControllerSet::all(),
+            now: None,
             schedule: None,
             seed: None,
         })
@@ -47,6 +50,18 @@ impl Question {
     pub fn controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
         self.controllers = ControllerSet::from_names(names.iter().map(String::as_str))
             .map_err(|unknown| no_option("controllers", unknown, ControllerSet::known_names()))?;
+        Ok(())
+    }
+
+    /// The time at which a dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp.
+    pub fn now(&mut self, time: &str) -> Result<(), JsValue> {
+        let invalid = || {
+            failure(
+                &format!("now cannot be `{time}`; use an RFC 3339 time such as 2026-03-09T14:00:00Z"),
+                "option",
+            )
+        };
+        self.now = Some(Epoch::parse(time).ok_or_else(invalid)?);
         Ok(())
     }
 

@@ -60,8 +60,18 @@ impl Sources {
     }
 
     /// A reader that takes all of them.
-    pub(crate) fn into_reader(self, cluster: Cluster) -> DumpReader<'static> {
-        let mut reader = DumpReader::new(cluster, Options::default());
+    pub(crate) fn into_reader(
+        self,
+        cluster: Cluster,
+        epoch: Option<kubeloupe_formats::dump::Epoch>,
+    ) -> DumpReader<'static> {
+        let mut reader = DumpReader::new(
+            cluster,
+            Options {
+                epoch,
+                ..Options::default()
+            },
+        );
         for File { name, bytes, found } in self.files {
             if found {
                 reader.add_found(name, bytes);

@@ -254,6 +254,8 @@ impl Ledger {
     fn asked_by(&mut self, subject: Subject, by: Actor, after: &Object, at: Time) {
         let (rule, reason) = match by {
             Actor::Client => (Rule("API-13"), Reason::Requested),
+            // The controller finalizes the Namespace itself; it did not start that deletion.
+            Actor::NamespaceController if after.meta.namespace == Name::EMPTY => return,
             Actor::NamespaceController => (Rule("NS-12"), Reason::NamespaceDeleted),
             Actor::CrdCleanup => (Rule("GC-72"), Reason::DefinitionDeleted),
             Actor::ApiServer => (Rule("API-13"), Reason::ServiceRemoved),

@@ -6,7 +6,7 @@ use super::subject::Subject;
 use super::{Fate, Forecast, Question};
 use crate::apiserver::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
-use crate::sim::{Action, Effects, Fault, Schedule, World};
+use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
 use crate::{Map, Set};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -113,6 +113,18 @@ impl ForecastRun {
         }
     }
 
+    /// A run without a question whose times count from now, whether or not the controllers are idle.
+    pub fn from_now(world: World, outside: Set<Name>) -> Self {
+        let question = Question {
+            delete: Vec::new(),
+            cascade: super::Cascade::Background,
+        };
+        ForecastRun {
+            asked: Some(world.now()),
+            ..Self::in_world(world, question, outside, ForecastLimits::default())
+        }
+    }
+
     /// Works off the start, and stops before the question is asked. Several questions can go on from there
     /// ([`ForecastRun::with_question`]).
     pub fn settle(&mut self) {
@@ -149,7 +161,7 @@ impl ForecastRun {
         let refill = self.world.throttle().fills_in(self.world.now());
         if refill > Duration::ZERO && !self.question.delete.is_empty() {
             let full = self.world.now() + refill;
-            self.step(&Action::Fault(Fault::Sleep(full)));
+            self.apply(&Action::Fault(Fault::Sleep(full)));
         }
         self.asked = Some(self.world.now());
         for key in self.question.delete.clone() {
@@ -160,22 +172,36 @@ impl ForecastRun {
                 .get(&key)
                 .is_some_and(|object| object.meta.is_deleting());
             let written = self.world.api().last_version();
-            self.step(&Action::Client(Box::new(request)));
+            self.apply(&Action::Client(Box::new(request)));
             if was_deleting && self.world.api().last_version() == written {
                 self.unchanged.push(key);
             }
         }
     }
 
-    fn step(&mut self, action: &Action) -> bool {
+    /// Takes a step that the caller chose, and lets a finished run continue. Returns `None` if the step is rejected.
+    pub fn apply(&mut self, action: &Action) -> Option<Vec<Effect>> {
         let mut fx = Effects::default();
-        if self.world.apply_with(action, &mut fx).is_err() {
-            return false;
-        }
+        self.world.apply_with(action, &mut fx).ok()?;
         let kinds = &self.world.cluster().kinds;
         self.ledger.record(kinds, fx.as_slice(), self.world.now());
         self.steps += 1;
-        true
+        self.done = None;
+        Some(fx.take())
+    }
+
+    /// The objects at the start of the run, without the assumed ones.
+    pub fn objects(&self) -> impl Iterator<Item = &Arc<Object>> {
+        self.start
+            .iter()
+            .filter(|object| !self.outside.contains(&object.meta.uid))
+    }
+
+    /// A run from the same initial objects, before the controllers have seen them.
+    pub(super) fn restarted(&self) -> Self {
+        let mut world = self.world.emptied(self.found());
+        world.load(self.start.iter().cloned());
+        Self::in_world(world, self.question.clone(), self.outside.clone(), self.limits)
     }
 
     fn next_step(&mut self) {
@@ -187,7 +213,11 @@ impl ForecastRun {
         match self.world.next(Schedule::Fair) {
             None => self.done = Some(true),
             Some(action) => {
-                if !self.step(&action) {
+                let idle = (action == Action::Advance)
+                    .then(|| self.world.idle_until())
+                    .flatten();
+                let action = idle.map_or(action, |until| Action::Fault(Fault::Sleep(until)));
+                if self.apply(&action).is_none() {
                     self.done = Some(false);
                 }
             }
@@ -260,6 +290,9 @@ impl ForecastRun {
 
     /// What is wrong with the cluster, for a run in which nothing was asked and that is over. Times are counted from its
     /// beginning.
+    ///
+    /// The fixes are candidates: they are neither simulated nor checked for safety, and `#v1/` links depend on their
+    /// order. For advice to users, use `Findings` in `kubeloupe-formats`.
     pub fn diagnosis(&self, coverage: Coverage) -> Diagnosis {
         debug_assert!(self.question.delete.is_empty(), "a diagnosis asks nothing");
         diagnose(self, coverage)

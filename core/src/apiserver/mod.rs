@@ -6,6 +6,7 @@ mod create;
 mod definition;
 mod delete;
 mod heartbeat;
+mod hold;
 mod labels;
 mod namespace;
 mod node_facts;
@@ -26,6 +27,8 @@ use alloc::sync::Arc;
 
 pub use cluster::Cluster;
 pub use heartbeat::Heartbeat;
+pub use hold::Held;
+pub(crate) use hold::Hold;
 pub use request::{
     Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch, Patch, PatchForm, Policy,
     Request, Target, Verb,

@@ -137,7 +137,8 @@ impl ApiServer {
                 Reason::Conflict
             }));
         };
-        if stored.meta.resource_version != version {
+        // An update without a resourceVersion is unconditional.
+        if version != 0 && stored.meta.resource_version != version {
             return Err(Response::refused(Reason::Conflict));
         }
         Ok(stored.clone())

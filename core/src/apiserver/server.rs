@@ -15,6 +15,7 @@ pub struct ApiServer {
     pub tolerations_defaulted: bool,
     /// How many unfinished pods a namespace may hold, where that is limited.
     pub(super) quotas: SortedMap<Name, u32>,
+    pub(crate) holds: Arc<crate::Map<ObjectKey, Vec<super::Hold>>>,
     pub(super) store: Store,
     /// The newest resourceVersion given out.
     pub(super) last_version: u64,
@@ -43,6 +44,9 @@ impl ApiServer {
         request: &Request,
         fx: &mut Effects,
     ) -> Response {
+        if self.is_held(cluster, by, request) {
+            return Response::refused(Reason::InternalError);
+        }
         let mut cx = Context { cluster, now, by, fx };
         let answer = route(cx.cluster, request).and_then(|()| self.answer(&mut cx, request));
         answer.unwrap_or_else(|refusal| refusal)

@@ -9,10 +9,11 @@ mod manager;
 mod reconcile;
 mod set;
 
+pub use builtin::operators::is_operator_finalizer;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_removed_by, operators, stateful_set, volumes};
 pub(crate) use interface::{Context, Controller, Workers};
 pub(crate) use manager::Manager;
-pub use reconcile::{Gaps, GroupKind, attach_fields, reconciler_of};
-pub(crate) use reconcile::{Reconcilers, Sync, detach_fields, kinds};
+pub use reconcile::{Gaps, GroupKind, attach_fields, kinds, reconciler_of};
+pub(crate) use reconcile::{Reconcilers, Sync, detach_fields};
 pub use set::ControllerSet;

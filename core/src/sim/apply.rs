@@ -192,7 +192,7 @@ impl World {
         }
         let (item, tried, changes) = began;
         if self.changes == changes && !self.controllers.serving(worker.queue).is_time_dependent(&item) {
-            self.fruitless.insert(tried);
+            self.futile_retries += u64::from(!self.fruitless.insert(tried));
         }
     }
 

@@ -3,6 +3,7 @@
 mod apply;
 mod discovering;
 mod history;
+mod holds;
 mod metrics;
 mod nodes;
 mod reconcile;

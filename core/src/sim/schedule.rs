@@ -24,6 +24,13 @@ const SERVED: [QueueName; 7] = [
     QueueName::DaemonSet,
 ];
 
+/// After this many futile retries, a namespace queue that has not drained is assumed never to drain. Until then a run
+/// takes every step, which saved links depend on.
+const SATURATED: u64 = 256;
+
+/// After this many futile retries, an analysis skips to the next timer.
+const SPINNING: u64 = 4_096;
+
 impl World {
     /// Every step that is possible now, in a fixed order. Faults and requests of users are always possible and are not
     /// listed. A worker may stop before each of its calls ([`Action::Take`], [`Action::Call`]) or run to its end. What the
@@ -209,8 +216,33 @@ impl World {
     pub fn is_settled(&self) -> bool {
         self.informers.next().is_none()
             && self.controllers.gc.graph_changes_len() == 0
-            && SERVED.iter().all(|&queue| !self.can_take(queue))
+            && SERVED
+                .iter()
+                .all(|&queue| !self.can_take(queue) || self.is_saturated(queue))
             && !self.is_at_work()
+    }
+
+    /// Whether the queue holds nothing but futile retries. A few hundred stuck namespaces are requeued faster than the
+    /// workers can process them, so their queue is never empty.
+    fn is_saturated(&self, queue: QueueName) -> bool {
+        let mut queued = self.controllers.namespaces.queue().listed();
+        queue == QueueName::Namespace
+            && self.futile_retries >= SATURATED
+            && queued.all(|name| self.fruitless.contains(&super::world::Tried::Namespace(name)))
+    }
+
+    /// The time of the next timer, if many futile retries have run and only more of them would run until then.
+    pub(crate) fn idle_until(&self) -> Option<Time> {
+        if self.futile_retries < SPINNING || !self.is_settled() || self.awaits_discovery() {
+            return None;
+        }
+        let futile = |item: &Item| self.fruitless.contains(&self.tried(item));
+        let active = self
+            .controllers
+            .all()
+            .into_iter()
+            .filter(|one| !one.is_quiescent(self.now, &futile));
+        Some(active.filter_map(|one| one.deadline(self.now)).min()?.0)
     }
 
     /// Whether a worker has a call to make.

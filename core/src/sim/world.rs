@@ -36,6 +36,10 @@ pub struct World {
     pub(super) busy: SortedMap<WorkerId, Time>,
     /// What was attempted since anything last changed: repeating such an attempt cannot change anything either.
     pub(super) fruitless: Set<Tried>,
+    /// How many attempts since the last change repeated one in `fruitless`.
+    pub(super) futile_retries: u64,
+    /// The objects whose deletion ends a hold.
+    pub(super) hold_sources: Set<crate::object::ObjectKey>,
     /// How often anything changed.
     pub(super) changes: u64,
     /// The attempts that wait for a call to be made: about what, and how often anything had changed when they began.
@@ -78,12 +82,29 @@ impl World {
             steps: 0,
             busy: SortedMap::new(),
             fruitless: Set::default(),
+            futile_retries: 0,
+            hold_sources: Set::default(),
             changes: 0,
             under_way: SortedMap::new(),
             last_write: Time::START,
         };
         world.api.tolerations_defaulted = world.controllers.nodes.is_some();
         world.start_controllers(&mut Effects::off());
+        world
+    }
+
+    /// An empty world with this world's settings and time.
+    pub(crate) fn emptied(&self, cluster: Cluster) -> Self {
+        let mut world = World::new(Config::clone(&self.config), cluster, self.seed);
+        world.now = self.now;
+        world.api.namespaces_assumed = self.api.namespaces_assumed;
+        world.api.holds = self.api.holds.clone();
+        world.hold_sources.clone_from(&self.hold_sources);
+        world
+            .controllers
+            .reconcilers
+            .gaps
+            .clone_from(&self.controllers.reconcilers.gaps);
         world
     }
 
@@ -156,7 +177,7 @@ impl World {
         }
     }
 
-    fn announce(&mut self, event: &WatchEvent, loaded: bool) {
+    pub(super) fn announce(&mut self, event: &WatchEvent, loaded: bool) {
         self.each(&mut Effects::off(), |one, cx| one.on_write(event, loaded, cx));
     }
 
@@ -292,6 +313,7 @@ impl World {
     pub(super) fn news(&mut self) {
         self.changes += 1;
         self.fruitless.clear();
+        self.futile_retries = 0;
     }
 
     pub(super) fn tried(&self, item: &Item) -> Tried {
@@ -330,6 +352,7 @@ impl World {
         for event in log {
             self.informers.send(event, arrives);
             self.announce(event, false);
+            self.retry_released(event);
         }
     }
 

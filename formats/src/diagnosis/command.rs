@@ -1,12 +1,12 @@
 use crate::forecast::harmless;
 use crate::json::to_json;
-use kubeloupe_core::analyse::diagnosis::{Edit, ReferenceChange};
+use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};
 use kubeloupe_core::apiserver::{Cluster, Policy};
-use kubeloupe_core::object::{Name, Object, OwnerReference};
+use kubeloupe_core::object::{Facts, KindId, KnownFrom, Name, Object, ObjectKey, OwnerReference};
 use serde_json::{Value, json};
 
-/// The command that makes an edit; `None` where none does. What it changes it tests before, so that it does nothing to
-/// an object that has changed since the dump was made.
+/// The command that makes an edit; `None` if there is none. A patch tests the object's uid and what it changes, so it
+/// fails if the object was replaced or modified. `kubectl delete` has no such precondition.
 pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
     Some(match edit {
         Edit::RemoveFinalizers { object, finalizers } => {
@@ -16,13 +16,22 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
             patch(cluster, object, &changed_references(cluster, object, changes))
         }
         Edit::Finalize { namespace, token } => {
-            let name = word(cluster, namespace.meta.name);
-            let filter = quoted(&format!(
-                ".spec.finalizers -= [{}]",
-                Value::from(text(cluster, *token))
-            ));
+            let Facts::Namespace(facts) = &namespace.facts else {
+                return None;
+            };
+            let path = format!(
+                "/spec/finalizers/{}",
+                facts.spec_finalizers.iter().position(|one| one == token)?
+            );
+            let removal = [
+                json!({"op": "test", "path": path, "value": text(cluster, *token)}),
+                json!({"op": "remove", "path": path}),
+            ];
+            // The finalize subresource accepts only PUT.
             format!(
-                "kubectl get namespace {name} -o json | jq {filter} | kubectl replace --raw {} -f -",
+                "kubectl get {} -o json | kubectl patch --local -f - {} -o json | kubectl replace --raw {} -f -",
+                place(cluster, namespace.key()),
+                patch_flags(cluster, namespace, &removal),
                 quoted(&format!(
                     "/api/v1/namespaces/{}/finalize",
                     text(cluster, namespace.meta.name)
@@ -42,44 +51,99 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
             let force = if *force { " --grace-period=0 --force" } else { "" };
             format!(
                 "kubectl delete {} --cascade={cascade}{force} --wait=false",
-                place(cluster, object)
+                place(cluster, object.key())
             )
-        }
-        Edit::Recreate(object) => {
-            let place = place(cluster, object);
-            format!("kubectl get {place} -o json | kubectl replace --force -f -")
         }
         Edit::RepairDiscovery(failure) => {
-            let group_version = text(cluster, failure.group_version);
-            let (group, version) = group_version.split_once('/')?;
             format!(
-                "kubectl delete apiservice {}",
-                quoted(&format!("{version}.{group}"))
+                "kubectl delete {}",
+                word(&format!(
+                    "apiservice/{}",
+                    api_service(cluster.names.text(failure.group_version))
+                ))
             )
         }
-        Edit::RepairWholeDiscovery => return None,
+        // Re-creating an object deletes everything that depends on it.
+        Edit::Recreate(_) | Edit::RepairWholeDiscovery => return None,
     })
 }
 
+/// The read-only command that gets what a finding lacks.
+pub(super) fn missing_command(cluster: &Cluster, finding: &Finding) -> Option<String> {
+    let arguments = match finding.missing.as_ref()? {
+        Missing::Kind(kind) => format!("{} -A", word(&resource(cluster, *kind))),
+        Missing::Definitions => "crd,apiservice".to_owned(),
+        Missing::GroupVersion(version) => word(&format!(
+            "apiservice/{}",
+            api_service(cluster.names.text(*version))
+        )),
+        Missing::Content(resources) => {
+            let resources: Vec<String> = resources
+                .iter()
+                .map(|&(group, name)| qualified(cluster, name, group))
+                .collect();
+            format!(
+                "{} -n {}",
+                word(&resources.join(",")),
+                word(cluster.names.text(finding.object.meta.name))
+            )
+        }
+        Missing::Later => place(cluster, finding.object.key()),
+    };
+    Some(format!("kubectl get {arguments}"))
+}
+
 fn patch(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
-    let operations = quoted(&to_json(operations));
     format!(
-        "kubectl patch {} --type=json -p {operations}",
-        place(cluster, object)
+        "kubectl patch {} {}",
+        place(cluster, object.key()),
+        patch_flags(cluster, object, operations)
+    )
+}
+
+fn patch_flags(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
+    let test = json!({"op": "test", "path": "/metadata/uid", "value": text(cluster, object.meta.uid)});
+    format!(
+        "--type=json -p {}",
+        quoted(&to_json(&[&[test], operations].concat()))
+    )
+}
+
+/// The name of the APIService of a group version.
+pub(super) fn api_service(group_version: &str) -> String {
+    let (group, version) = group_version.split_once('/').unwrap_or(("", group_version));
+    format!("{version}.{group}")
+}
+
+/// `NAME.GROUP`, or `NAME` in the core group.
+pub(super) fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
+    match group {
+        Name::EMPTY => text(cluster, name),
+        _ => format!("{}.{}", text(cluster, name), text(cluster, group)),
+    }
+}
+
+/// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind.
+pub(crate) fn resource(cluster: &Cluster, kind: KindId) -> String {
+    let kind = cluster.kinds.get(kind);
+    let is_defined = matches!(kind.known_from, KnownFrom::BuiltIn | KnownFrom::Crd);
+    qualified(
+        cluster,
+        if is_defined { kind.resource } else { kind.kind },
+        kind.group,
     )
 }
 
 /// `RESOURCE.GROUP/NAME -n NAMESPACE`.
-fn place(cluster: &Cluster, object: &Object) -> String {
-    let kind = cluster.kinds.get(object.kind);
-    let mut resource = text(cluster, kind.resource);
-    if kind.group != Name::EMPTY {
-        resource = format!("{resource}.{}", text(cluster, kind.group));
-    }
-    let what = quoted(&format!("{resource}/{}", text(cluster, object.meta.name)));
-    match object.meta.namespace {
+pub(super) fn place(cluster: &Cluster, key: ObjectKey) -> String {
+    let what = word(&format!(
+        "{}/{}",
+        resource(cluster, key.kind),
+        text(cluster, key.name)
+    ));
+    match key.namespace {
         Name::EMPTY => what,
-        namespace => format!("{what} -n {}", word(cluster, namespace)),
+        namespace => format!("{what} -n {}", word(cluster.names.text(namespace))),
     }
 }
 
@@ -151,8 +215,13 @@ fn text(cluster: &Cluster, name: Name) -> String {
     harmless(cluster.names.text(name))
 }
 
-fn word(cluster: &Cluster, name: Name) -> String {
-    quoted(&text(cluster, name))
+/// Text from the input as one argument. No valid name starts with a hyphen, which kubectl would read as a flag.
+pub(super) fn word(text: &str) -> String {
+    quoted(&harmless(
+        &text
+            .strip_prefix('-')
+            .map_or_else(|| text.to_owned(), |rest| format!("\u{fffd}{rest}")),
+    ))
 }
 
 /// A text as one word of a shell: names in a dump may hold anything.

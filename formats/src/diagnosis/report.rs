@@ -1,11 +1,11 @@
-use super::command::command;
+use super::command::{command, missing_command, qualified};
 use super::finalizer::{KnownFinalizer, known_finalizer};
-use super::said::monitors;
 use super::words::{aim_word, blocker_word, edit_word, outcome_word, problem_word};
+use super::{CauseReport, Findings};
 use crate::forecast::{WhyReport, identity_reference, reference, why_report};
 use crate::json::to_json;
-use crate::result::in_order;
-use crate::text::{Lang, assumption, blocker, edit_without_command, missing, problem};
+use crate::result::{LeftOut, in_order};
+use crate::text::{Lang, Phrase, assumption, edit_without_command, fill_text, link_text};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Diagnosis, Edit, Finding, Fix, Link, Problem};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, OwnerReference};
@@ -14,7 +14,7 @@ use serde::Serialize;
 
 /// A diagnosis for programs. Keys never change their meaning; new ones may come.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct Report {
+pub struct Report<F = FixReport> {
     /// Version of the format.
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour is simulated, such as `1.37`.
@@ -36,7 +36,7 @@ pub struct Report {
     #[serde(serialize_with = "in_order")]
     pub counts: SortedMap<&'static str, usize>,
     /// The findings, the gravest first.
-    pub findings: Vec<FindingReport>,
+    pub findings: Vec<FindingReport<F>>,
     /// What is known of the finalizers that the findings name.
     #[serde(serialize_with = "in_order")]
     pub finalizers: SortedMap<String, FinalizerReport>,
@@ -45,7 +45,7 @@ pub struct Report {
 /// One thing that is wrong with one object.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct FindingReport {
+pub struct FindingReport<F = FixReport> {
     /// What is wrong, as a word: `terminating`, `owner-absent`, …
     pub id: &'static str,
     /// What comes of it: `stuck`, `will be deleted`, `slow`, `uncollectable`, `loses reference`, `stays`, `cannot verify`.
@@ -74,8 +74,8 @@ pub struct FindingReport {
     pub waits_for_more: usize,
     /// What happens to it, then why its owner goes, and so on.
     pub why: Vec<WhyReport>,
-    /// Ways to put it right, the least first.
-    pub fixes: Vec<FixReport>,
+    /// The commands of its causes that concern this object. The causes also have the manual repairs, which come first.
+    pub fixes: Vec<F>,
     /// What is taken for granted.
     pub assumes: Vec<String>,
     /// What the dump would have to hold, where nothing can be said without it.
@@ -155,6 +155,93 @@ pub struct FinalizerReport {
     pub source: String,
 }
 
+/// A fix with what to check before running it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct AdvisedFix {
+    /// Read-only commands to run first.
+    pub confirm: Vec<String>,
+    /// The risks of the edits, and the data that their steps destroy.
+    pub risks: Vec<String>,
+    /// Indexes into `causes`, whose steps list what else is deleted.
+    pub causes: Vec<usize>,
+    /// The edits.
+    #[serde(flatten)]
+    pub fix: FixReport,
+}
+
+/// A diagnosis with its root causes.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct FullReport {
+    /// The findings.
+    #[serde(flatten)]
+    pub report: Report<AdvisedFix>,
+    /// The time of the snapshot, in RFC 3339 format.
+    pub now: Option<String>,
+    /// The overall result, and the warnings that apply to all findings.
+    pub summary: Vec<String>,
+    /// The root causes, the most urgent first.
+    pub causes: Vec<CauseReport>,
+    /// The parts of the input that were skipped.
+    #[serde(rename = "leftOut")]
+    pub left_out: Vec<LeftOut>,
+}
+
+impl FullReport {
+    /// One JSON document in one line.
+    pub fn to_json(&self) -> String {
+        to_json(self)
+    }
+}
+
+impl Findings {
+    /// The findings alone, with sentences in `lang`.
+    pub fn report(&self, lang: Lang) -> Report {
+        report(self, lang, |fix, _| fix)
+    }
+
+    /// The findings and their root causes. The caller adds what the reader skipped.
+    pub fn full_report(&self, lang: Lang) -> FullReport {
+        let causes: Vec<CauseReport> = self.causes(lang).collect();
+        let report = report(self, lang, |fix, origins| {
+            let steps = origins
+                .iter()
+                .map(|&(cause, remedy)| &causes[cause].steps[remedy + 1]);
+            let risks: kubeloupe_core::Set<_> = steps
+                .flat_map(|step| step.risk.iter().chain(&step.warnings))
+                .collect();
+            AdvisedFix {
+                confirm: origins
+                    .iter()
+                    .map(|&(cause, _)| causes[cause].steps[0].commands[0].clone())
+                    .collect(),
+                risks: risks.into_iter().cloned().collect(),
+                causes: origins.iter().map(|origin| origin.0).collect(),
+                fix,
+            }
+        });
+        FullReport {
+            report,
+            now: self.now(),
+            summary: self.summary(lang),
+            causes,
+            left_out: Vec::new(),
+        }
+    }
+}
+
+/// The resources whose lists the garbage collector waits for.
+pub(super) fn monitors(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> {
+    let kinds = diagnosis
+        .waits_for_monitors
+        .iter()
+        .map(|kind| cluster.kinds.get(*kind));
+    kinds
+        .map(|kind| qualified(cluster, kind.resource, kind.group))
+        .collect()
+}
+
 impl Report {
     /// One JSON document in one line.
     pub fn to_json(&self) -> String {
@@ -163,12 +250,28 @@ impl Report {
 }
 
 /// The report of a diagnosis; its sentences are in `lang`.
-pub(super) fn report(cluster: &Cluster, diagnosis: &Diagnosis, lang: Lang) -> Report {
+fn report<F>(
+    findings: &Findings,
+    lang: Lang,
+    extend: impl Fn(FixReport, &[(usize, usize)]) -> F,
+) -> Report<F> {
+    let (cluster, diagnosis) = (&findings.cluster, &findings.diagnosis);
     let mut counts = SortedMap::new();
     for finding in &diagnosis.findings {
         *counts.entry(outcome_word(finding.outcome)).or_default() += 1;
     }
-    let finding = |finding| finding_report(cluster, finding, lang);
+    let reports = diagnosis
+        .findings
+        .iter()
+        .zip(&findings.origins)
+        .map(|(finding, origins)| {
+            let fixes = finding
+                .fixes
+                .iter()
+                .zip(origins)
+                .map(|(fix, origins)| extend(fix_report(cluster, fix, lang), origins));
+            finding_report(findings, finding, fixes.collect(), lang)
+        });
     Report {
         kubeloupe: "v1",
         kubernetes: format!("1.{}", cluster.minor),
@@ -179,28 +282,37 @@ pub(super) fn report(cluster: &Cluster, diagnosis: &Diagnosis, lang: Lang) -> Re
         time: diagnosis.end.to_string(),
         collector_waits_for: monitors(cluster, diagnosis),
         counts,
-        findings: diagnosis.findings.iter().map(finding).collect(),
-        finalizers: finalizers(cluster, &diagnosis.findings)
+        findings: reports.collect(),
+        finalizers: finalizers(findings)
             .map(|(finalizer, known)| (finalizer.to_owned(), finalizer_report(known, lang)))
             .collect(),
     }
 }
 
 /// The finalizers that findings name and that are known.
-pub(super) fn finalizers<'a>(
-    cluster: &'a Cluster,
-    findings: &'a [Finding],
-) -> impl Iterator<Item = (&'a str, &'static KnownFinalizer)> {
-    let named: SortedMap<&str, &'static KnownFinalizer> = findings
+fn finalizers(findings: &Findings) -> impl Iterator<Item = (&str, &'static KnownFinalizer)> {
+    let links = findings
+        .diagnosis
+        .findings
         .iter()
-        .flat_map(Finding::causes)
-        .filter_map(|link| match link.blocker {
-            Blocker::Finalizer(finalizer) => Some(cluster.names.text(finalizer)),
-            _ => None,
-        })
-        .filter_map(|finalizer| Some((finalizer, known_finalizer(finalizer)?)))
+        .flat_map(|finding| &finding.chain);
+    let linked = links.filter_map(|link| match &link.blocker {
+        Blocker::Finalizer(finalizer) => Some(finalizer),
+        _ => None,
+    });
+    let named: kubeloupe_core::Set<_> = linked
+        .chain(
+            findings
+                .grouping
+                .causes
+                .iter()
+                .flat_map(|cause| &cause.finalizers),
+        )
         .collect();
-    named.into_iter()
+    let named = named
+        .into_iter()
+        .map(|finalizer| findings.cluster.names.text(*finalizer));
+    named.filter_map(|finalizer| Some((finalizer, known_finalizer(finalizer)?)))
 }
 
 fn finalizer_report(known: &KnownFinalizer, lang: Lang) -> FinalizerReport {
@@ -213,7 +325,8 @@ fn finalizer_report(known: &KnownFinalizer, lang: Lang) -> FinalizerReport {
     }
 }
 
-fn finding_report(cluster: &Cluster, finding: &Finding, lang: Lang) -> FindingReport {
+fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang: Lang) -> FindingReport<F> {
+    let cluster = &findings.cluster;
     let names = &cluster.names;
     FindingReport {
         id: problem_word(&finding.problem),
@@ -221,7 +334,7 @@ fn finding_report(cluster: &Cluster, finding: &Finding, lang: Lang) -> FindingRe
         reference: reference(cluster, &finding.object),
         uid: names.text(finding.object.meta.uid).to_owned(),
         rule: finding.rule.0,
-        what: problem(finding, cluster, lang),
+        what: findings.describe(finding, lang),
         deleted_for: deleted_for_s(&finding.object).map(|seconds| format!("{seconds}s")),
         at: finding.at.map(|at| at.to_string()),
         others: finding
@@ -246,17 +359,14 @@ fn finding_report(cluster: &Cluster, finding: &Finding, lang: Lang) -> FindingRe
             .iter()
             .map(|because| why_report(cluster, because, lang))
             .collect(),
-        fixes: finding
-            .fixes
-            .iter()
-            .map(|fix| fix_report(cluster, fix, lang))
-            .collect(),
+        fixes,
         assumes: finding
             .assumes
             .iter()
             .map(|one| assumption(one, names, &cluster.kinds, lang))
             .collect(),
-        missing: finding.missing.as_ref().map(|one| missing(one, cluster, lang)),
+        missing: missing_command(cluster, finding)
+            .map(|command| fill_text(Phrase::MissingCommand, lang, &[&command])),
     }
 }
 
@@ -279,19 +389,7 @@ fn owner_report(cluster: &Cluster, reference: &OwnerReference) -> OwnerReport {
 }
 
 fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
-    let object = match &link.blocker {
-        Blocker::Dependent(object)
-        | Blocker::UnmappedKind {
-            dependent: object, ..
-        }
-        | Blocker::ScopeMismatch(object)
-        | Blocker::Refusal {
-            dependent: object, ..
-        }
-        | Blocker::Instance(object)
-        | Blocker::Content { object, .. } => Some(object),
-        _ => None,
-    };
+    let object = link.blocker.target();
     let finalizer = match &link.blocker {
         Blocker::Finalizer(finalizer)
         | Blocker::Controller(finalizer)
@@ -304,7 +402,7 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
         blocker: blocker_word(&link.blocker),
         reference: object.map(|object| identity_reference(cluster, object)),
         finalizer,
-        what: blocker(&link.blocker, cluster, lang),
+        what: link_text(link, cluster, lang),
         cause: link.is_cause,
         at: link.at.map(|at| at.to_string()),
     }

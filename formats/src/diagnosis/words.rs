@@ -8,6 +8,7 @@ pub(super) fn problem_word(problem: &Problem) -> &'static str {
         Problem::Follows(Reason::NamespaceDeleted) => "follows-namespace",
         Problem::Follows(Reason::DefinitionDeleted) => "follows-definition",
         Problem::Follows(Reason::ServiceRemoved) => "follows-service",
+        Problem::Follows(Reason::Evicted) => "pod-on-failed-node",
         Problem::Follows(_) => "follows-owner",
         Problem::Reference { fault, .. } => fault_word(*fault),
         Problem::TwoControllers => "two-controllers",

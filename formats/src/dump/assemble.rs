@@ -63,6 +63,18 @@ pub(crate) fn assemble(
             assembly.add(draft, kind, defined);
         }
     }
+    if assembly.collector.repairs_uids {
+        let notes = super::shared_uids::repair(
+            assembly.names,
+            assembly.kinds,
+            &mut assembly.objects,
+            &mut assembly.fields,
+        );
+        if !notes.is_empty() {
+            assembly.places = assembly.objects.iter().map(Object::key).zip(0..).collect();
+            assembly.collector.notes.extend(notes);
+        }
+    }
     assembly.take_uids_from_references();
     assembly.make_up_uids();
     assembly.complete_references();

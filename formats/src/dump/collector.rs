@@ -13,6 +13,8 @@ use kubeloupe_core::sorted::SortedSet;
 pub(crate) struct Collector {
     pub(crate) drafts: Vec<Draft>,
     pub(crate) notes: Vec<Note>,
+    /// Whether objects that share a uid are merged or separated. A scenario can share uids on purpose.
+    pub(crate) repairs_uids: bool,
     pub(super) graphs: Vec<Graph>,
     /// The document that is being read, where that goes member by member.
     pub(super) open: Option<Open>,

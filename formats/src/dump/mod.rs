@@ -13,10 +13,11 @@ mod feed;
 mod leases;
 mod metadata;
 mod node_parts;
+mod node_status;
 mod note;
 mod parts;
 mod reader;
-mod version;
+mod shared_uids;
 
 pub use collector::Graph;
 pub use epoch::Epoch;
@@ -30,6 +31,7 @@ pub(crate) use definition::{CustomKind, define, group_of, plural_of};
 pub(crate) use document::Document;
 pub(crate) use draft::{Draft, DraftFacts};
 pub(crate) use feed::Feed;
+pub(crate) use shared_uids::is_redacted;
 
 use crate::error::LoadError;
 use crate::input::{Context, Source};

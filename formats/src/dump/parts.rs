@@ -334,7 +334,8 @@ impl Fields for Section<'_> {
         let wanted = self.parts.wanted;
         // Facts keep more of a condition than the allow-list does.
         let for_facts = key == "conditions"
-            && !(wanted == Wanted::Template || wanted == Wanted::Pod && !context.keep_nodes);
+            && !(wanted == Wanted::Template
+                || matches!(wanted, Wanted::Pod | Wanted::Node) && !context.keep_nodes);
         let Some(filter) = self
             .filter
             .and_then(|filter| filter.get(key))
@@ -343,7 +344,8 @@ impl Fields for Section<'_> {
             return self.read_facts(context, key, map);
         };
         let json = self.parts.section.read(key, filter, map)?;
-        if !(matches!(key, "phase" | "taints" | "unschedulable")
+        if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
+            || key == "tolerations" && context.keep_nodes
             || key == "template" && wanted.is(Wanted::Template))
         {
             return Ok(());

@@ -33,13 +33,21 @@ pub struct Progress {
 impl<'a> DumpReader<'a> {
     /// A reader into `cluster`, which has to know the kinds built into its version.
     pub fn new(cluster: Cluster, options: Options) -> Self {
+        let mut collector = Collector::default();
+        collector.repairs_uids = true;
         DumpReader {
             cluster,
             options,
             feed: Feed::default(),
-            collector: Collector::default(),
+            collector,
             failed: None,
         }
+    }
+
+    /// Reads objects that share a uid unchanged, as a scenario does. By default, one object that several API groups serve
+    /// is kept once, and uids that were overwritten are replaced.
+    pub fn keep_shared_uids(&mut self) {
+        self.collector.repairs_uids = false;
     }
 
     /// Adds a source: text, perhaps compressed, or an archive. It is an error if it is broken or holds no Kubernetes
@@ -91,7 +99,7 @@ impl<'a> DumpReader<'a> {
     /// Infers the version from the Nodes read so far. If there is one, the cluster's minor and kinds are replaced with
     /// those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
-        let version = super::version::infer(&self.cluster.names, &self.collector.drafts)?;
+        let version = super::node_status::infer_version(&self.cluster.names, &self.collector.drafts)?;
         self.cluster.minor = version.minor;
         self.cluster.kinds = Arc::new(builtin_kinds(
             Arc::make_mut(&mut self.cluster.names),
@@ -112,6 +120,10 @@ impl<'a> DumpReader<'a> {
         };
         let names = Arc::make_mut(&mut self.cluster.names);
         let read = read.and_then(|()| self.collector.take_from_graphs(names, &self.options.limits));
+        self.collector.newest = self
+            .collector
+            .newest
+            .max(super::node_status::newest(names, &self.collector.drafts));
         let dump = read.map(|()| {
             self.collector.note_uncounted();
             let Assembled {

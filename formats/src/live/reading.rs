@@ -559,6 +559,7 @@ impl LiveReading {
             }
             collector.drafts.extend(listing.drafts);
         }
+        collector.repairs_uids = true;
         collector.newest = self.newest;
         collector.notes = self.notes;
         let newest = self.newest.map(Epoch::not_before);

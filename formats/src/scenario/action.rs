@@ -2,8 +2,8 @@ use super::fields::{Span, Word, unknown_field};
 use super::file::Monitor;
 use super::node_fault::{self, DraftNodeFault};
 use super::words::{
-    ACTION, DELETE, DISCOVERY, FAULTS, LAG, LOSE, NODE_FAULTS, PATCH, PATCH_TYPES, POLICIES, PRECONDITIONS,
-    QUOTA, RELIST, SUBRESOURCES,
+    ACTION, DELETE, DISCOVERY, FAULTS, FINALIZE, LAG, LOSE, NODE_FAULTS, PATCH, PATCH_TYPES, POLICIES,
+    PRECONDITIONS, QUOTA, RELIST, SUBRESOURCES,
 };
 use crate::dump::{Collector, Document, Draft};
 use crate::error::{Expected, Problem, Vocabulary};
@@ -32,6 +32,7 @@ pub(super) enum DraftVerb {
     Update(Box<Draft>),
     Delete(DraftTarget, DeleteOptions),
     Patch(DraftTarget, DraftPatch),
+    Finalize(DraftTarget, Vec<Name>),
     Fault(DraftFault),
 }
 
@@ -128,6 +129,17 @@ impl Fields for OpenAction {
                 map.read(Members::strict(context, &mut patch))?;
                 DraftVerb::Patch(patch.target.complete(context)?, patch.patch)
             }
+            "finalize" => {
+                let mut finalize = Finalize::default();
+                map.read(Members::strict(context, &mut finalize))?;
+                let target = DraftTarget {
+                    api_version: Name::V1,
+                    kind: Name::NAMESPACE,
+                    namespace: Name::EMPTY,
+                    name: finalize.name,
+                };
+                DraftVerb::Finalize(target.complete(context)?, finalize.finalizers.0)
+            }
             "fault" => {
                 let mut fault = Fault::default();
                 map.read(Members::strict(context, &mut fault))?;
@@ -215,6 +227,28 @@ impl Fields for Delete {
                 options.malformed = map.read(Bool { context })? == Some(true);
             }
             _ => return Err(unknown_field(context, key, DELETE)),
+        }
+        Ok(())
+    }
+}
+
+#[derive(Default)]
+struct Finalize {
+    name: Name,
+    finalizers: Texts,
+}
+
+impl Fields for Finalize {
+    fn field(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut ErasedMapping<'_, '_>,
+    ) -> Result<(), Failed> {
+        match key {
+            "name" => self.name = map.read(Text::new(context))?,
+            "finalizers" => map.read(Elements::strict(context, &mut self.finalizers, Limit::Finalizers))?,
+            _ => return Err(unknown_field(context, key, FINALIZE)),
         }
         Ok(())
     }

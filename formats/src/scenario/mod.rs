@@ -1,6 +1,7 @@
 //! Scenario files (design 4.1), version `kubeloupe/v1`: a cluster, what is done to it and when, and what is expected.
 
 mod action;
+mod amend;
 mod duration;
 mod expectation;
 mod fields;
@@ -11,6 +12,7 @@ mod resolve;
 mod run;
 mod words;
 
+pub use amend::with_actions;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, Operator, WaitsExpected};
 pub use run::{Course, NextStep, RunOptions, ScenarioRun, next_step, run_scenario};

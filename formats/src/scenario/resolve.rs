@@ -8,7 +8,7 @@ use crate::dump::{
 };
 use crate::error::{LoadError, Place, Problem};
 use crate::wire::{MINOR, read_patch};
-use kubeloupe_core::apiserver::{Cluster, Create, Patch, Reason, Request, Target, Verb};
+use kubeloupe_core::apiserver::{Cluster, Create, Finalize, Patch, Reason, Request, Target, Verb};
 use kubeloupe_core::nodes::{NodeFault, NodeFlags, RefusedCalls, RefusedVerb, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, KnownFrom, List, Name,
@@ -319,6 +319,16 @@ impl Resolver<'_> {
                 let field = format!("{of}patch");
                 let target = self.target(&field, target)?;
                 (target, Verb::Patch(Box::new(self.patch(&field, patch)?)))
+            }
+            DraftVerb::Finalize(target, finalizers) => {
+                let finalize = Finalize {
+                    resource_version: 0,
+                    spec_finalizers: finalizers.into(),
+                };
+                (
+                    self.target(&format!("{of}finalize"), target)?,
+                    Verb::Finalize(Box::new(finalize)),
+                )
             }
             DraftVerb::Fault(fault) => return self.fault(&format!("{of}fault"), fault),
         };

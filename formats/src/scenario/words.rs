@@ -32,7 +32,8 @@ pub(super) const LAG: &[&str] = &["kind", "by"];
 pub(super) const LOSE: &[&str] = &["kind", "count"];
 pub(super) const RELIST: &[&str] = &["kind"];
 pub(super) const QUOTA: &[&str] = &["namespace", "pods"];
-pub(super) const ACTION: &[&str] = &["at", "create", "update", "delete", "patch", "fault"];
+pub(super) const ACTION: &[&str] = &["at", "create", "update", "delete", "patch", "finalize", "fault"];
+pub(super) const FINALIZE: &[&str] = &["name", "finalizers"];
 pub(super) const DELETE: &[&str] = &[
     "apiVersion",
     "kind",

@@ -2,6 +2,7 @@
 
 use crate::dump::{CustomKind, group_of, plural_of};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::hash::safe_decode;
 use kubeloupe_core::object::{
     Facts, KnownFrom, List, Name, NamespaceFacts, Object, ObjectMeta, Scope, ServedVersion,
@@ -10,11 +11,24 @@ use kubeloupe_core::workloads::controller_reference;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// A dump without CRDs does not say which custom kinds are served, so those that owner references name are assumed to be.
+/// Assumes that the custom kinds in owner references are served, unless the dump shows otherwise. Every served group
+/// version has an APIService, so only a dump with CRDs and APIServices can show that.
 pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) {
-    if objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))) {
-        return;
-    }
+    let defined = objects.iter().filter_map(|object| match object.facts {
+        Facts::Crd(facts) => Some(cluster.kinds.get(facts.defines?).group),
+        _ => None,
+    });
+    let defined: Set<Name> = defined.collect();
+    let api_services = objects
+        .iter()
+        .filter(|object| cluster.is_kind(object.kind, API_SERVICE));
+    let api_services: Set<String> = api_services
+        .map(|one| cluster.names.text(one.meta.name).to_owned())
+        .collect();
+    let shows_served = |api_version: &str, group: Name| {
+        let name = api_version.rsplit('/').collect::<Vec<_>>().join(".");
+        api_services.contains("v1.") && (defined.contains(&group) || !api_services.contains(&name))
+    };
     let kinds = cluster.kinds.ids().map(|id| cluster.kinds.get(id));
     let built_in: Set<Name> = kinds
         .filter(|kind| kind.known_from == KnownFrom::BuiltIn)
@@ -36,7 +50,10 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
             }
             let names = Arc::make_mut(&mut cluster.names);
             let group = group_of(names, api_version);
-            if built_in.contains(&group) || !names.text(group).contains('.') {
+            if built_in.contains(&group)
+                || !names.text(group).contains('.')
+                || shows_served(names.text(api_version), group)
+            {
                 continue;
             }
             let mut served = match cluster

@@ -1,12 +1,16 @@
 //! Prepares the objects of a dump for simulation: adds what they imply, and finds what they leave unknown.
 
 mod implied;
+pub(crate) mod obstacles;
+pub(crate) mod view;
+mod webhooks;
 mod workloads;
 
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::owners_outside;
-use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::apiserver::{Cluster, Held};
 use kubeloupe_core::controllers::Gaps;
+use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
 use std::sync::Arc;
@@ -30,12 +34,29 @@ impl Snapshot {
         mut cluster: Cluster,
         mut objects: Vec<Arc<Object>>,
         listed: &Set<KindId>,
-        config: Config,
+        mut config: Config,
         seed: u64,
     ) -> Self {
         let is_snapshot = config.is_snapshot();
         if is_snapshot && listed.is_empty() {
             implied::serve_owner_kinds(&mut cluster, &objects);
+        }
+        let mut obstacles = Vec::new();
+        if is_snapshot {
+            let view = view::View::new(&cluster, objects.iter(), listed);
+            obstacles = obstacles::find(&view);
+            let lost = view
+                .list(NODE)
+                .filter(|node| view.ready(node)["status"] == "Unknown");
+            config.silent_nodes.extend(lost.map(|node| node.meta.name));
+            // The kubelet is not at fault if its request to remove the pod is refused.
+            for (pod, _) in obstacles
+                .iter()
+                .flat_map(|one| &one.holds)
+                .filter(|(_, held)| *held == Held::Delete)
+            {
+                config.unconfirmed_pods.remove(&pod.meta.uid);
+            }
         }
         let mut added = owners_outside(&cluster, &objects);
         if is_snapshot {
@@ -52,7 +73,17 @@ impl Snapshot {
         let mut world = World::new(config, cluster, seed);
         if is_snapshot {
             gaps.assumed.clone_from(&assumed);
+            gaps.listed.clone_from(listed);
             world.set_gaps(gaps);
+        }
+        for obstacle in &obstacles {
+            for (object, requests) in &obstacle.holds {
+                world.hold(
+                    object.key(),
+                    *requests,
+                    obstacle.source().map(|source| source.key()),
+                );
+            }
         }
         Snapshot {
             world,

@@ -4,6 +4,7 @@
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
 //! current ReplicaSet, and the hash state is recovered from that ReplicaSet's `pod-template-hash`.
 
+use super::view::fields;
 use crate::dump::Epoch;
 use crate::wire::{
     Hashed, TemplateHasher, WorkloadReader, is_read_annotation, read_deployment, read_pod, read_replica_set,
@@ -103,13 +104,6 @@ pub(super) fn prepare(cluster: &mut Cluster, objects: &mut [Arc<Object>], listed
         Arc::make_mut(object).facts = facts.unwrap_or_default();
     }
     gaps
-}
-
-fn fields(names: &Names, object: &Object) -> Value {
-    names
-        .fields(object.meta.uid)
-        .and_then(|json| serde_json::from_str(json).ok())
-        .unwrap_or_default()
 }
 
 /// A reader that gives the template of each uid a content digest of its own.

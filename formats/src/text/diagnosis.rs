@@ -4,7 +4,7 @@ use super::phrase::Phrase;
 use crate::condition;
 use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{
-    Aim, Blocker, Edit, Finding, Missing, Outcome, Problem, ReferenceFault,
+    Aim, Blocker, Edit, Finding, Link, Missing, Outcome, Problem, ReferenceFault,
 };
 use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
 use kubeloupe_core::gc::Identity;
@@ -34,7 +34,7 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
                 .chain
                 .iter()
                 .filter(|link| link.depth == 0)
-                .map(|link| blocker(&link.blocker, cluster, lang))
+                .map(|link| link_text(link, cluster, lang))
                 .collect();
             let waits = shortened(&waits, lang.semicolon(), lang);
             if finding.others.is_empty() {
@@ -45,15 +45,24 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
         }
         Problem::Follows(Reason::NamespaceDeleted) => say(Phrase::ProblemFollowsNamespace),
         Problem::Follows(Reason::DefinitionDeleted) => say(Phrase::ProblemFollowsDefinition),
+        Problem::Follows(Reason::ServiceRemoved) if finding.rule.is_of_reconciler() => {
+            say(Phrase::ProblemFollowsController)
+        }
         Problem::Follows(Reason::ServiceRemoved) => say(Phrase::ProblemFollowsService),
         Problem::Follows(Reason::OwnerWaits) => say(Phrase::ProblemFollowsWaiting),
+        Problem::Follows(Reason::Evicted) => say(Phrase::ProblemStranded),
         Problem::Follows(_) => say(Phrase::ProblemFollowsOwner),
         Problem::Reference { reference, fault } => {
             let names = &cluster.names;
             let claimed = format!("{} {}", names.text(reference.kind), names.text(reference.name));
             let kind = kind_text(cluster, reference.api_version, reference.kind);
             let arguments: [&str; 3] = [&claimed, &others, &kind];
-            fill_text(fault_phrase(*fault, !finding.others.is_empty()), lang, &arguments)
+            let fault = if finding.outcome == Outcome::CannotVerify {
+                ReferenceFault::NotInDump
+            } else {
+                *fault
+            };
+            fill_text(fault_phrase(fault, !finding.others.is_empty()), lang, &arguments)
         }
         Problem::TwoControllers => Phrase::ProblemTwoControllers.text(lang).to_owned(),
         Problem::UidNamedTwice(reference) => {
@@ -87,6 +96,22 @@ fn fault_phrase(fault: ReferenceFault, found: bool) -> Phrase {
         (ReferenceFault::UnknownKind, _) => Phrase::FaultUnknownKind,
         (ReferenceFault::Absent, _) => Phrase::FaultAbsent,
         (ReferenceFault::NotInDump, _) => Phrase::FaultNotInDump,
+    }
+}
+
+/// What the object of a link waits for.
+pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
+    let names = &cluster.names;
+    match &link.blocker {
+        Blocker::Dependent(user)
+            if matches!(
+                (names.text(link.of.kind), names.text(user.kind)),
+                ("PersistentVolumeClaim", "Pod") | ("PersistentVolume", "PersistentVolumeClaim")
+            ) =>
+        {
+            fill_text(Phrase::BlockerUser, lang, &[object(names, *user).text()])
+        }
+        other => blocker(other, cluster, lang),
     }
 }
 
@@ -172,10 +197,11 @@ pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
         group => format!("{}.{}", names.text(resource), names.text(group)),
     };
     match missing {
-        Missing::Kind(kind) => {
-            let kind = cluster.kinds.get(*kind);
-            fill_text(Phrase::MissingKind, lang, &[&resource(kind.group, kind.resource)])
-        }
+        Missing::Kind(kind) => fill_text(
+            Phrase::MissingKind,
+            lang,
+            &[&crate::diagnosis::resource(cluster, *kind)],
+        ),
         Missing::Definitions => Phrase::MissingDefinitions.text(lang).to_owned(),
         Missing::GroupVersion(group_version) => {
             fill_text(Phrase::MissingGroupVersion, lang, &[names.text(*group_version)])
@@ -205,6 +231,7 @@ pub fn aim(aim: Aim, lang: Lang) -> &'static str {
 pub fn edit_without_command(edit: &Edit, lang: Lang) -> Option<&'static str> {
     match edit {
         Edit::RepairWholeDiscovery => Some(Phrase::EditRepairDiscovery.text(lang)),
+        Edit::Recreate(_) => Some(Phrase::CauseUids.text(lang)),
         _ => None,
     }
 }

@@ -20,7 +20,7 @@ mod workload_effect;
 
 pub use api_message::{event_message, status_message};
 pub use changes::taint_text;
-pub use diagnosis::{aim, blocker, edit_without_command, missing, outcome, problem};
+pub use diagnosis::{aim, blocker, edit_without_command, link_text, missing, outcome, problem};
 pub use effect::{sentence, sentence_parts};
 pub use error::describe_error;
 pub use lang::Lang;

@@ -25,7 +25,7 @@ pub use request::{read_delete_options, read_request, resolve};
 pub use status::status;
 pub use template::{Hashed, TemplateHasher, hash_template, hash_value, read_template};
 pub use words::{cause_reason, field, policy, reason, verb};
-pub(crate) use workload::{MINOR, with_defaults};
+pub(crate) use workload::{MINOR, selects, with_defaults};
 pub use workload::{
     WorkloadReader, check_workload, conditions, is_read_annotation, read_deployment, read_pod,
     read_replica_set, selector, workload_facts,

@@ -9,7 +9,7 @@ use crate::text::condition_message;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{
     ConditionStatus, DeploymentFacts, DeploymentSpec, DeploymentStatus, Expression, IntOrPercent,
-    LabelSelector, List, Message, Names, Operator, PodCondition, PodDetail, PodFacts, ReplicaSetFacts,
+    LabelSelector, List, Message, Name, Names, Operator, PodCondition, PodDetail, PodFacts, ReplicaSetFacts,
     ReplicaSetSpec, ReplicaSetStatus, Strategy, StrategyKind, Time, WorkloadCondition,
 };
 use kubeloupe_core::object::{Facts, KindId, Kinds};
@@ -378,4 +378,14 @@ pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) 
     spec.revision_history_limit.get_or_insert(10);
     spec.progress_deadline_seconds.get_or_insert(600);
     deployment
+}
+
+/// Whether a JSON label selector matches. A missing selector matches everything, and an invalid one nothing.
+pub(crate) fn selects(names: &Names, selector: &Value, labels: &[(Name, Name)]) -> bool {
+    let scratch = &mut Names::default();
+    let labels = labels
+        .iter()
+        .map(|&(key, value)| (scratch.intern(names.text(key)), scratch.intern(names.text(value))));
+    let labels: Vec<_> = labels.collect();
+    read_selector(scratch, &Member::new(selector, "selector")).is_ok_and(|selector| selector.matches(&labels))
 }

@@ -1,3 +1,4 @@
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
@@ -164,7 +165,7 @@ pub fn cost(tenth: usize) -> DiagnosisCost {
     let findings = Findings::new(&forecaster);
     let diagnose_seconds = begin.elapsed().as_secs_f64();
     let begin = Instant::now();
-    let words = findings.text(Lang::En).len() + findings.report(Lang::En).to_json().len();
+    let words = findings.text(Lang::En).len() + findings.full_report(Lang::En).to_json().len();
     let told_seconds = begin.elapsed().as_secs_f64();
     assert!(words > 0);
     DiagnosisCost {
@@ -174,4 +175,41 @@ pub fn cost(tenth: usize) -> DiagnosisCost {
         diagnose_seconds,
         told_seconds,
     }
+}
+
+/// Seconds from the JSON of `count` stuck namespaces, each with one stuck ConfigMap, to both reports. The best of three.
+pub fn stuck_namespaces(count: usize) -> f64 {
+    let object = |kind: &str, namespace: &str, name: &str, finalizers: &[&str]| {
+        let metadata = serde_json::json!({"name": name, "namespace": namespace, "uid": format!("{namespace}-{name}"),
+            "deletionTimestamp": "2026-01-02T00:00:00Z", "finalizers": finalizers});
+        serde_json::json!({"apiVersion": "v1", "kind": kind, "metadata": metadata})
+    };
+    let names = (0..count).map(|index| format!("n{index}"));
+    let items: Vec<_> = names
+        .flat_map(|name| {
+            [
+                object("Namespace", "", &name, &[]),
+                object("ConfigMap", &name, "c", &["example.com/hold"]),
+            ]
+        })
+        .collect();
+    let text = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
+    let once = |_| {
+        let begin = Instant::now();
+        let source = Source {
+            name: "generated.json",
+            bytes: text.as_bytes(),
+        };
+        let dump = Forecaster::read(
+            &[source],
+            Config::for_snapshot(ControllerSet::all()),
+            &Options::default(),
+        );
+        let findings = Findings::new(&dump.expect("the dump is valid"));
+        let report = findings.full_report(Lang::En);
+        assert_eq!(report.report.counts[&"stuck"], 2 * count);
+        std::hint::black_box((findings.text(Lang::En), report.to_json()));
+        begin.elapsed().as_secs_f64()
+    };
+    (0..3).map(once).fold(f64::MAX, f64::min)
 }

@@ -111,6 +111,11 @@ fn forecasts() {
 }
 
 fn diagnoses() {
+    let [small, large] = [300, 3_000].map(diagnosis::stuck_namespaces);
+    println!(
+        "\ndiagnosis: 300 stuck namespaces {small:.3} s, 3,000 {large:.3} s: {:.1}x (target: 13x)",
+        large / small
+    );
     println!("\ndiagnosis: clusters in which nearly everything is wrong");
     let mut first = None;
     for tenth in [1_000, 10_000] {

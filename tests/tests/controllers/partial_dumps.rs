@@ -89,7 +89,9 @@ fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
     assert_eq!(forecast(&dump, "deploy/web")["counts"], json!({ "deleted": 3 }));
     let diagnosis = Findings::of_run(&dump.undisturbed(), Coverage::Dump).text(Lang::En);
     assert!(
-        diagnosis.contains("helmcharts") && !diagnosis.contains("patch") && !diagnosis.contains("not served"),
+        diagnosis.contains("kubectl get HelmChart.helm.cattle.io")
+            && !diagnosis.contains("patch")
+            && !diagnosis.contains("not served"),
         "{diagnosis}"
     );
 }

@@ -1,4 +1,4 @@
-import { Dump, type Deletion, type Parts, type TextForm } from "./dump.js";
+import { Dump, type Deletion, type DiagnosisScope, type Parts, type TextForm } from "./dump.js";
 import { InputError } from "./errors.js";
 import { type Bindings, type Host, using, withEngine } from "./host.js";
 import {
@@ -18,7 +18,10 @@ import { type LongCall, inSlices } from "./slices.js";
 import type { Diagnosis, ForecastReport, HashReport, ScenarioResult } from "./types.js";
 
 /** How a dump is read. */
-export interface LoadOptions extends SimulationOptions, LongCall {}
+export interface LoadOptions extends SimulationOptions, LongCall {
+  /** The time at which the dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp. */
+  readonly now?: string | undefined;
+}
 
 /** The files that a scenario names, under the names by which it calls them. */
 export interface ScenarioFiles {
@@ -37,7 +40,7 @@ export interface HashOptions {
   readonly kubernetes?: string | undefined;
   /** The collisionCount, instead of that in the object's status. */
   readonly collisionCount?: number | undefined;
-  /** What each field contributes, and what tells two templates or two versions apart. */
+  /** Adds what each field contributes, and the differences between revisions, two templates or two versions. */
   readonly explain?: boolean | undefined;
   /** The language of sentences. */
   readonly lang?: Language | undefined;
@@ -48,8 +51,8 @@ export interface Api {
   load(input: DumpInput, options?: LoadOptions): Promise<Dump>;
   forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
   forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport>;
-  diagnose(input: DumpInput | Dump, options: LoadOptions & TextForm): Promise<string>;
-  diagnose(input: DumpInput | Dump, options?: LoadOptions): Promise<Diagnosis>;
+  diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope & TextForm): Promise<string>;
+  diagnose(input: DumpInput | Dump, options?: LoadOptions & DiagnosisScope): Promise<Diagnosis>;
   podTemplateHash(input: DumpInput, options?: HashOptions): Promise<HashReport>;
   run(scenario: ScenarioInput, options?: ScenarioOptions): Promise<ScenarioResult>;
   simulate(scenario: ScenarioInput, options?: Version & Order & ScenarioFiles): Promise<Simulation>;
@@ -71,9 +74,9 @@ export function api(host: Host): Api {
     return once(input, question, (dump) => dump.forecast(question));
   }
 
-  function diagnose(input: DumpInput | Dump, options: LoadOptions & TextForm): Promise<string>;
-  function diagnose(input: DumpInput | Dump, options?: LoadOptions): Promise<Diagnosis>;
-  function diagnose(input: DumpInput | Dump, options: LoadOptions = {}): Promise<Diagnosis | string> {
+  function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope & TextForm): Promise<string>;
+  function diagnose(input: DumpInput | Dump, options?: LoadOptions & DiagnosisScope): Promise<Diagnosis>;
+  function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope = {}): Promise<Diagnosis | string> {
     return once(input, options, (dump) => dump.diagnose(options));
   }
 

@@ -33,6 +33,12 @@ export interface ManifestQuestion extends Partial<ForecastQuestion> {
 /** The objects to delete: by name, by label or by manifest. */
 export type Deletion = ForecastQuestion | ManifestQuestion;
 
+/** What is diagnosed. */
+export interface DiagnosisScope {
+  /** Limits the findings to this namespace and what its objects wait for. */
+  readonly namespace?: string | undefined;
+}
+
 /** The form in which people get a report. */
 export interface TextForm {
   /** A table for terminals, or Markdown for tickets. */
@@ -122,9 +128,9 @@ export class Dump {
   }
 
   /** What is stuck, what will be deleted though nobody asks for it now, and which owner references are wrong. */
-  diagnose(question: LongCall & TextForm): Promise<string>;
-  diagnose(question?: LongCall & { readonly lang?: Language | undefined }): Promise<Diagnosis>;
-  async diagnose(question: LongCall & Partial<TextForm> = {}): Promise<Diagnosis | string> {
+  diagnose(question: LongCall & DiagnosisScope & TextForm): Promise<string>;
+  diagnose(question?: LongCall & DiagnosisScope & { readonly lang?: Language | undefined }): Promise<Diagnosis>;
+  async diagnose(question: LongCall & DiagnosisScope & Partial<TextForm> = {}): Promise<Diagnosis | string> {
     const lang = question.lang ?? this.#parts.options.lang ?? "en";
     return this.diagnosed(question, (handle) => {
       switch (question.format) {
@@ -142,8 +148,8 @@ export class Dump {
    * The same for whoever wants more than one form of it.
    * @internal
    */
-  async diagnosed<T>(call: LongCall, read: (handle: DiagnosisHandle) => T): Promise<T> {
-    const handle = this.#with((dump) => dump.diagnose());
+  async diagnosed<T>(call: LongCall & DiagnosisScope, read: (handle: DiagnosisHandle) => T): Promise<T> {
+    const handle = this.#with((dump) => dump.diagnoseIn(call.namespace));
     try {
       await this.#run(handle, call);
       return this.#with(() => read(handle));

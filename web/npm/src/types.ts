@@ -710,6 +710,7 @@ export interface TimedRequest {
   readonly update?: object | undefined;
   readonly delete?: DeleteRequest | undefined;
   readonly patch?: PatchRequest | undefined;
+  readonly finalize?: { readonly name: string; readonly finalizers?: readonly string[] } | undefined;
   readonly fault?: FaultRequest | undefined;
 }
 
@@ -1408,8 +1409,54 @@ export interface TemplateChange {
   readonly after?: string;
 }
 
+/** The root cause of one or more findings. */
+export interface RootCause {
+  /** The kind of cause, such as `finalizer`, `node-down` or `claim-in-use`. */
+  readonly id: string;
+  /** The outcome for the objects that it affects. */
+  readonly outcome: string;
+  /** The cause in one sentence. */
+  readonly what: string;
+  /** What the input shows. */
+  readonly evidence: readonly string[];
+  /** Indexes into `findings`, those nearest to the cause first. */
+  readonly findings: readonly number[];
+  /** What to do, in order. Stop after the first step that solves the problem. */
+  readonly steps: readonly AdviceStep[];
+}
+
+/** One step towards removing a cause. */
+export interface AdviceStep {
+  /** `confirm` only reads, `fix` removes the cause, and `force` bypasses it. */
+  readonly step: "confirm" | "fix" | "force";
+  /** The instruction. */
+  readonly what: string;
+  /** Commands for a POSIX shell; none for a manual repair. */
+  readonly commands: readonly string[];
+  /** What can go wrong. */
+  readonly risk: string | null;
+  /** The simulated result; `null` if the step changes no object of the input. */
+  readonly effects: AdviceEffects | null;
+  /** The data that the step destroys or may destroy, as sentences. */
+  readonly warnings: readonly string[];
+  /** The other effects, as sentences. */
+  readonly notes: readonly string[];
+}
+
+/** What a step does in the simulation, beyond what happens without it. */
+export interface AdviceEffects {
+  /** The stuck objects that this step alone removes. */
+  readonly frees: readonly string[];
+  /** The other objects that it deletes. */
+  readonly deletes: readonly string[];
+  /** The objects that are deleted once the related causes are fixed too and operators have finished. */
+  readonly deletesLater: readonly string[];
+  /** The volumes whose data is destroyed in either case, and the deleted claims whose volumes are not in the input. */
+  readonly dataLoss: readonly string[];
+}
+
 /** A diagnosis for programs. Keys never change their meaning; new ones may come. */
-export interface Diagnosis extends Provenance {
+export interface DiagnosisFindings {
   /** Version of the format. */
   readonly kubeloupe: string;
   /** Minor version whose behaviour is simulated, such as `1.37`. */
@@ -1432,6 +1479,28 @@ export interface Diagnosis extends Provenance {
   readonly findings: readonly Finding[];
   /** What is known of the finalizers that the findings name. */
   readonly finalizers: Readonly<Record<string, KnownFinalizer>>;
+}
+
+/** A diagnosis with its root causes. */
+export interface Diagnosis extends DiagnosisFindings, Provenance {
+  /** The time of the snapshot, in RFC 3339 format. */
+  readonly now: string | null;
+  /** The overall result, and the warnings that apply to all findings. */
+  readonly summary: readonly string[];
+  /** The root causes, the most urgent first. */
+  readonly causes: readonly RootCause[];
+  /** The parts of the input that were skipped. */
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** A fix with what to check before running it. */
+export interface AdvisedFix extends Fix {
+  /** Read-only commands to run first. */
+  readonly confirm: readonly string[];
+  /** The risks of the edits, and the data that their steps destroy. */
+  readonly risks: readonly string[];
+  /** Indexes into `causes`, whose steps list what else is deleted. */
+  readonly causes: readonly number[];
 }
 
 /** One thing that is wrong with one object. */
@@ -1462,8 +1531,8 @@ export interface Finding {
   readonly waitsForMore: number;
   /** What happens to it, then why its owner goes, and so on. */
   readonly why: readonly ReasonGiven[];
-  /** Ways to put it right, the least first. */
-  readonly fixes: readonly Fix[];
+  /** The commands of its causes that concern this object. The causes also have the manual repairs, which come first. */
+  readonly fixes: readonly AdvisedFix[];
   /** What is taken for granted. */
   readonly assumes: readonly string[];
   /** What the dump would have to hold, where nothing can be said without it. */

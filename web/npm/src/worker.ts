@@ -1,5 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { Dump as LocalDump, Deletion, TextForm } from "./dump.js";
+import type { Dump as LocalDump, Deletion, DiagnosisScope, TextForm } from "./dump.js";
 import type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
 import { disposable } from "./disposable.js";
 import { made } from "./errors.js";
@@ -11,7 +11,7 @@ import type { LongCall } from "./slices.js";
 import type * as types from "./types.js";
 
 export type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
-export type { Deletion, ForecastQuestion, ManifestQuestion, TextForm } from "./dump.js";
+export type { Deletion, DiagnosisScope, ForecastQuestion, ManifestQuestion, TextForm } from "./dump.js";
 export {
   type ErrorCode,
   InputError,
@@ -84,9 +84,9 @@ export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptio
 }
 
 /** Looks once for what is wrong. */
-export function diagnose(input: DumpInput | Dump, options: LoadOptions & TextForm): Promise<string>;
-export function diagnose(input: DumpInput | Dump, options?: LoadOptions): Promise<types.Diagnosis>;
-export function diagnose(input: DumpInput | Dump, options: LoadOptions = {}): Promise<types.Diagnosis | string> {
+export function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope & TextForm): Promise<string>;
+export function diagnose(input: DumpInput | Dump, options?: LoadOptions & DiagnosisScope): Promise<types.Diagnosis>;
+export function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope = {}): Promise<types.Diagnosis | string> {
   return call(undefined, "diagnose", [input, options]);
 }
 
@@ -153,9 +153,9 @@ export class Dump extends Remote implements Asynchronous<LocalDump> {
   forecast(question: Deletion): Promise<types.ForecastReport | string> {
     return this.call("forecast", question);
   }
-  diagnose(question: LongCall & TextForm): Promise<string>;
-  diagnose(question?: LongCall & { readonly lang?: Language | undefined }): Promise<types.Diagnosis>;
-  diagnose(question: LongCall = {}): Promise<types.Diagnosis | string> {
+  diagnose(question: LongCall & DiagnosisScope & TextForm): Promise<string>;
+  diagnose(question?: LongCall & DiagnosisScope & { readonly lang?: Language | undefined }): Promise<types.Diagnosis>;
+  diagnose(question: LongCall & DiagnosisScope = {}): Promise<types.Diagnosis | string> {
     return this.call("diagnose", question);
   }
   async simulate(options: SimulationOptions = {}): Promise<Simulation> {

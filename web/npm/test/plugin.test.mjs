@@ -97,7 +97,7 @@ test("diagnose reports the context's namespace and counts other findings", async
   assert.match(all.stdout, /ConfigMap monitoring\/web-dashboard/);
   const one = await loupe("diagnose", "-o", "json");
   assert.ok(JSON.parse(one.stdout).findings.every(({ ref }) => !ref.includes("monitoring/")));
-  assert.match(one.stderr, /Findings outside the namespace default are not shown \(\d+\)/);
+  assert.match(one.stdout, /Findings outside the namespace default are not shown \(\d+\)/);
 });
 
 test("a signal stops the proxy and removes its socket", async (t) => {
@@ -127,4 +127,17 @@ test("failures have exit code 2 and a remedy", async (t) => {
   await fails(["dump.json"], /kubeloupe diagnose DUMP/);
   await rm(kubectl);
   await fails([], /Install kubectl/);
+});
+
+test("reading one namespace does not doom a pod that a Node owns", async (t) => {
+  const { loupe } = await setUp(t, { dump: "../diagnosis/inputs/static-pod.json", role: "kube-system" });
+  const { code, stdout } = await loupe("diagnose", "-n", "kube-system", "-o", "json");
+  assert.deepEqual([code, JSON.parse(stdout).counts], [0, { "cannot verify": 1 }]);
+});
+
+test("diagnose fails if every list is forbidden", async (t) => {
+  const { loupe } = await setUp(t, { role: "elsewhere" });
+  const { code, stdout, stderr } = await loupe("diagnose", "-A");
+  assert.deepEqual([code, stdout], [2, ""]);
+  assert.match(stderr, /forbidden/);
 });

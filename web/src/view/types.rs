@@ -107,9 +107,19 @@ const SERIALIZED: &[(&str, &[(&str, &str)])] = &[
         ],
     ),
     (
+        "diagnosis/cause_report.rs",
+        &[
+            ("CauseReport", "RootCause"),
+            ("StepReport", "AdviceStep"),
+            ("EffectsReport", "AdviceEffects"),
+        ],
+    ),
+    (
         "diagnosis/report.rs",
         &[
-            ("Report", "Diagnosis"),
+            ("Report", "DiagnosisFindings"),
+            ("FullReport", "Diagnosis"),
+            ("AdvisedFix", "AdvisedFix"),
             ("FindingReport", "Finding"),
             ("OwnerReport", "OwnerCoordinates"),
             ("LinkReport", "Waiting"),
@@ -125,12 +135,14 @@ const EXTENDS: &[(&str, &str)] = &[
     ("ForecastReport", "Provenance"),
     ("ImpactForecast", "Forecast"),
     ("ForecastSummary", "ForecastTotals"),
-    ("Diagnosis", "Provenance"),
+    ("Diagnosis", "DiagnosisFindings, Provenance"),
+    ("AdvisedFix", "Fix"),
     ("HashReport", "Provenance"),
 ];
 
 /// Members whose words are told by a type of their own.
 const WORDS: &[(&str, &str, &str)] = &[
+    ("AdviceStep", "step", "\"confirm\" | \"fix\" | \"force\""),
     ("CallResult", "by", "Actor"),
     ("CallResult", "reason", "Reason"),
     ("RefusalResult", "reason", "Reason"),
@@ -295,6 +307,10 @@ const WRITTEN: &[Written] = &[
             ("update", "?object"),
             ("delete", "?DeleteRequest"),
             ("patch", "?PatchRequest"),
+            (
+                "finalize",
+                "?{ readonly name: string; readonly finalizers?: readonly string[] }",
+            ),
             ("fault", "?FaultRequest"),
         ],
     ),
@@ -566,7 +582,11 @@ fn words(file: &str, function: &str) -> Vec<String> {
 /// The interface of a struct as serde writes it. The formatter has put every member and every attribute on a line of its
 /// own; whatever is not known stops the test.
 fn serialized(text: &mut String, file: &str, name: &str, shown: &str) {
-    let source = source(file);
+    // The package always reports fixes with their advice.
+    let source = source(file)
+        .replace("<F = FixReport>", "")
+        .replace("Vec<F>", "Vec<AdvisedFix>")
+        .replace("<F>", "");
     let heads = ["pub ", "pub(super) ", ""].map(|visibility| format!("{visibility}struct {name} {{\n"));
     let (before, body) = heads
         .iter()

@@ -47,7 +47,7 @@ pub fn Deck(Props { view }: &Props) -> Html {
         <div class="deck" data-sheet={sheet} ~style={style}>
             <ObjectPanel
                 source={source.clone()}
-                answer={view.answer().cloned()}
+                answer={view.outcomes().cloned()}
                 grouping={view.grouping}
                 filter={view.filter.clone()}
                 opened={view.opened.clone()}
@@ -63,9 +63,9 @@ pub fn Deck(Props { view }: &Props) -> Html {
             <Inspector
                 source={source.clone()}
                 thing={view.selected}
-                answer={view.answer().cloned()}
+                answer={view.outcomes().cloned()}
                 stopped={view.stopped}
-                diagnosed={view.diagnosed.clone()}
+                diagnosed={view.findings().cloned()}
                 question={view.question.clone()}
                 frame={view.frame.clone()}
                 folded={right.folded}

@@ -76,8 +76,13 @@ pub fn Inspector(props: &Props) -> Html {
         .map_or(&[][..], |diagnosed| diagnosed.of(thing));
     let to_finding = |number: usize| {
         let desk = desk.clone();
+        let diagnosed = props.diagnosed.clone();
         move |_: MouseEvent| {
-            desk.act(Act::Finding(Some(number)));
+            desk.act(Act::Cause(
+                diagnosed
+                    .as_ref()
+                    .and_then(|diagnosed| diagnosed.findings.cause_of(number)),
+            ));
             desk.act(Act::Stage(Stage::Findings));
         }
     };

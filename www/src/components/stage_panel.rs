@@ -54,9 +54,7 @@ pub fn StagePanel(
         Segment::word(words.stage_tree),
         Segment::word(words.stage_list),
         Segment::word((words.stage_findings)(
-            view.diagnosed
-                .as_ref()
-                .map_or(0, |diagnosed| diagnosed.list().len()),
+            view.findings().map_or(0, |diagnosed| diagnosed.list().len()),
         )),
     ];
     let on_stage = {
@@ -120,7 +118,7 @@ pub fn StagePanel(
                 <OwnerGraph
                     source={source.clone()}
                     {subject}
-                    answer={view.answer().cloned()}
+                    answer={view.outcomes().cloned()}
                     selected={view.selected}
                     question={view.question.clone()}
                     frame={view.frame.clone()}
@@ -134,13 +132,13 @@ pub fn StagePanel(
             </>
         },
         Stage::Tree => {
-            html! { <StageTree source={source.clone()} stopped={view.stopped} answer={view.answer().cloned()} selected={view.selected} revision={*revision} /> }
+            html! { <StageTree source={source.clone()} stopped={view.stopped} answer={view.outcomes().cloned()} selected={view.selected} revision={*revision} /> }
         }
         Stage::Findings => html! {
-            <FindingsPanel source={source.clone()} diagnosed={view.diagnosed.clone()} finding={view.finding} language={view.language} />
+            <FindingsPanel source={source.clone()} diagnosed={view.findings().cloned()} cause={view.cause} language={view.language} />
         },
         Stage::List => {
-            html! { <VerdictList source={source.clone()} stopped={view.stopped} answer={view.answer().cloned()} selected={view.selected} revision={*revision} /> }
+            html! { <VerdictList source={source.clone()} stopped={view.stopped} answer={view.outcomes().cloned()} selected={view.selected} revision={*revision} /> }
         }
     };
     html! {
@@ -167,6 +165,9 @@ pub fn StagePanel(
             }
             if view.editing && view.stage == Stage::Graph && source.catalog.object_count() <= 1 {
                 <Invite />
+            }
+            if let Some(aftermath) = &view.aftermath {
+                <p class="aftermath" role="status">{(words.after_changes)(aftermath.resolved, aftermath.diagnosed.list().len())}</p>
             }
             {picture}
             if let Some(frame) = view.frame.clone().filter(|_| view.schedule == Schedule::Manual) {

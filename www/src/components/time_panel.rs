@@ -2,7 +2,7 @@ use super::queue_cards::QueueCards;
 use super::step_sentence::StepSentence;
 use super::transport::Transport;
 use crate::hooks::use_words;
-use crate::state::{Panel, Sheet, View};
+use crate::state::{Panel, Sheet, Stage, View};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,6 +25,10 @@ pub fn TimePanel(Props { view }: &Props) -> Html {
     let words = use_words();
     let folded = view.panels[Panel::Queues as usize].folded;
     let sheet = view.sheet == Some(Sheet::Panel(Panel::Queues));
+    // The findings need the space while nothing is played.
+    if view.stage == Stage::Findings && view.frame.is_none() && !sheet {
+        return Html::default();
+    }
     html! {
         <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={words.time}>
             <Transport

@@ -7,8 +7,8 @@ use super::yaml::{load_yaml, wants_yaml};
 use crate::draw::{Document, Drawing};
 use crate::host::Host;
 use crate::state::{
-    Act, Busy, Diagnosed, Inputs, Lens, Live, Player, PlayerError, Queues, Read, Reading, Sample, Scope,
-    Script, Session, Shared, SharedPlace, Sheet, Source, Stage, ThingId, View, Written,
+    Act, Busy, Inputs, Lens, Live, Player, PlayerError, Queues, Read, Reading, Sample, Scope, Script,
+    Session, Shared, SharedPlace, Sheet, Source, Stage, ThingId, View, Written,
 };
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::controllers::ControllerSet;
@@ -35,7 +35,7 @@ pub(super) struct Inner {
     /// The reading or forecasting under way; any other number means that it has been ended.
     task: Cell<u64>,
     /// The following of a history to its end, in the same way. It goes on beside the forecasts.
-    chase: Cell<u64>,
+    pub(super) chase: Cell<u64>,
     forecasting: Cell<bool>,
     chasing: Cell<bool>,
     /// Another version was chosen while a source was being read.
@@ -99,7 +99,7 @@ pub(super) enum Next {
 /// Bytes read between two looks at the clock.
 const SLICE_BYTES: usize = 16 << 10;
 /// Steps between two looks at the clock.
-const STRIDE: u32 = 64;
+pub(super) const STRIDE: u32 = 64;
 
 impl PartialEq for Desk {
     fn eq(&self, other: &Self) -> bool {
@@ -307,7 +307,7 @@ impl Desk {
         if self.read_player(|_| ()).is_some() {
             let shown = self.read_player(Player::position).unwrap_or(0);
             self.seek(shown);
-            self.tell_acted();
+            self.branch_changed();
         }
     }
 
@@ -536,13 +536,16 @@ impl Desk {
                 self.act(Act::Busy(Some(Busy::Forecasting(run.steps()))));
             }
         }
-        // Neither can be divided, but the page gets its turn between the two.
         session.set_baseline(&run);
-        breath.take().await;
-        session.diagnose(&run);
-        breath.take().await;
-        if !self.is_current(task) {
-            return;
+        let mut diagnosis = session.diagnose(run);
+        while session.diagnosed().is_none() {
+            if let Some(findings) = diagnosis.advance(u64::from(STRIDE)) {
+                session.set_findings(findings);
+            }
+            breath.take().await;
+            if !self.is_current(task) {
+                return;
+            }
         }
         self.0.preparing.set(u64::MAX);
         let source = session.source().clone();
@@ -838,34 +841,6 @@ impl Desk {
         }
     }
 
-    /// Applies a way to put something right, and watches what comes of it.
-    pub fn apply_fix(&self, diagnosed: &Diagnosed, finding: usize, fix: usize) {
-        let Some(finding) = diagnosed.list().get(finding) else {
-            return;
-        };
-        let Some(fix) = finding.fixes.get(fix) else { return };
-        let begun = match self.0.session.borrow_mut().as_mut() {
-            None => return,
-            Some(session) => session.apply(fix),
-        };
-        match begun {
-            Err(error) => self.fail(error),
-            Ok(position) => {
-                let view = self.view();
-                if let Some(thing) = view
-                    .source
-                    .as_ref()
-                    .and_then(|source| source.catalog.by_key(&finding.object.key()))
-                {
-                    self.choose_seen(thing);
-                    self.act(Act::Scope(Scope::Selected));
-                }
-                self.act(Act::Stage(Stage::Graph));
-                self.run_ahead(view.schedule, position, true);
-            }
-        }
-    }
-
     /// Ends the watching.
     pub fn leave(&self) {
         self.end_chase();
@@ -912,7 +887,7 @@ impl Desk {
             desk.0.chasing.set(false);
             desk.rest();
             desk.seek(show);
-            desk.tell_acted();
+            desk.branch_changed();
             if play && schedule != Schedule::Manual {
                 desk.act(Act::Play(true));
             }
@@ -958,7 +933,7 @@ impl Desk {
             Some(Err(error)) => self.fail(error),
             Some(Ok(_)) if schedule == Schedule::Manual => {
                 self.show();
-                self.tell_acted();
+                self.branch_changed();
             }
             Some(Ok(position)) => self.run_ahead(schedule, position, false),
         }
@@ -984,7 +959,7 @@ impl Desk {
             None => {}
             Some(Ok(())) => {
                 self.show();
-                self.tell_acted();
+                self.branch_changed();
             }
             Some(Err(error)) => self.fail(error),
         }

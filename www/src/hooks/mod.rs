@@ -9,6 +9,7 @@ mod desk;
 mod download;
 mod drawing;
 mod files;
+mod fixes;
 mod gather;
 mod moving;
 mod palette;

@@ -125,7 +125,10 @@ impl Desk {
         self.rest();
         match self.play(|player, _| player.remove(branch)) {
             None => {}
-            Some(Ok(())) => self.show(),
+            Some(Ok(())) => {
+                self.show();
+                self.branch_changed();
+            }
             Some(Err(error)) => self.fail(error),
         }
     }

@@ -1,7 +1,9 @@
 use super::settings::taken;
 use super::{Desk, download, picture_of};
 use crate::graph::Picture;
-use crate::state::{Act, Lens, LinkError, Shared, Sheet, ThingId, link, mermaid, read_link, scenario};
+use crate::state::{
+    Act, Lens, LinkError, Session, Shared, Sheet, ThingId, link, mermaid, read_link, scenario,
+};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_formats::forecast::impact_markdown;
 use serde_json::json;
@@ -82,10 +84,14 @@ impl Desk {
         let Some(source) = &view.source else {
             return String::new();
         };
+        let applied = self.with_session(Session::applied).unwrap_or_default();
         if let Some(told) = view.played() {
-            return told.script.written();
+            return told.script.with_actions(applied);
         }
-        let scenario = scenario(source, &view.question, view.cascade);
+        let mut scenario = scenario(source, &view.question, view.cascade);
+        if !applied.is_empty() {
+            scenario["actions"] = applied.into();
+        }
         serde_json::to_string_pretty(&scenario).unwrap_or_default()
     }
 
@@ -95,6 +101,9 @@ impl Desk {
         let Some(source) = &view.source else {
             return String::new();
         };
+        if view.aftermath.is_some() {
+            return self.findings_text();
+        }
         let objects = view.question.iter();
         let objects: Vec<_> = objects
             .filter_map(|&id| source.catalog.get(id).object.clone())
@@ -124,7 +133,7 @@ impl Desk {
             focus
         };
         let picture = Picture::around(source, &focus, view.hops);
-        let answer = view.answer().map(|answer| &**answer);
+        let answer = view.outcomes().map(|answer| &**answer);
         mermaid(&source.catalog, &picture, answer, view.language.words().many)
     }
 

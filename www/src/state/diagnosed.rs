@@ -1,7 +1,6 @@
 use super::{Catalog, Mark, ThingId};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::ForecastRun;
-use kubeloupe_core::analyse::diagnosis::{Coverage, Finding, Outcome};
+use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
 use kubeloupe_formats::diagnosis::Findings;
 
 /// What is wrong with what was opened, laid over the catalog.
@@ -13,9 +12,8 @@ pub struct Diagnosed {
 }
 
 impl Diagnosed {
-    /// The findings of a run in which nothing was asked and that is over.
-    pub fn new(catalog: &Catalog, run: &ForecastRun, coverage: Coverage) -> Self {
-        let findings = Findings::of_run(run, coverage);
+    /// Indexes the findings by object.
+    pub fn new(catalog: &Catalog, findings: Findings) -> Self {
         let mut by_thing: Map<ThingId, Vec<usize>> = Map::default();
         for (number, finding) in findings.diagnosis().findings.iter().enumerate() {
             if let Some(thing) = catalog.by_key(&finding.object.key()) {

@@ -1,5 +1,8 @@
 //! What the visualizer knows, apart from how it looks. Nothing here knows Yew.
 
+mod aftermath;
+#[cfg(test)]
+mod aftermath_tests;
 mod answer;
 mod branch;
 mod breakpoints;
@@ -39,6 +42,7 @@ mod touch;
 mod version;
 mod view;
 
+pub use aftermath::Aftermath;
 pub use answer::{Answer, Mark};
 pub use branch::{BranchView, LONGEST_NAME, Label, descendants, in_order};
 pub use breakpoints::{Breakpoint, BreakpointAct, Breakpoints};

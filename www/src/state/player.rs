@@ -187,6 +187,36 @@ impl Player {
         self.requests > 0
     }
 
+    /// The requests and repairs that the user made in the shown branch, with their times. `initial` includes the
+    /// deletions that playback started with.
+    pub fn interventions(&self, initial: bool) -> impl Iterator<Item = (Time, &Action)> {
+        let acted = |position: usize| self.track().courses.get(position).map(|course| course.acted);
+        let first = if initial {
+            0
+        } else {
+            self.requests.min(if self.branch() == BranchId::default() {
+                usize::MAX
+            } else {
+                self.base_of(self.branch())
+            })
+        };
+        (first..self.length())
+            .filter(move |&position| acted(position) == acted(position + 1))
+            .filter_map(|position| {
+                let action = self.history.action(position)?;
+                matches!(action, Action::Client(_) | Action::Fault(Fault::Discovery(_)))
+                    .then(|| (self.times()[position], action))
+            })
+    }
+
+    /// The initial world and every action of the shown branch.
+    pub fn recording(&self) -> Option<(World, Vec<Action>)> {
+        let mut history = self.history.clone();
+        history.seek(0).ok()?;
+        let actions = (0..history.len()).filter_map(|position| history.action(position).cloned());
+        Some((history.world().clone(), actions.collect()))
+    }
+
     /// The action that led to the shown position.
     pub fn last_action(&self) -> Option<&Action> {
         self.history.action(self.shown.checked_sub(1)?)

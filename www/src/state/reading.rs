@@ -267,6 +267,9 @@ impl Reading {
             ..Options::default()
         };
         let mut reader = DumpReader::new(cluster, options);
+        if inputs.controllers.is_none() {
+            reader.keep_shared_uids();
+        }
         for Input { name, bytes, found } in inputs.files {
             if found {
                 reader.add_found(name, bytes);

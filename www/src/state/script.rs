@@ -60,6 +60,20 @@ impl Script {
         written.join("\n") + "\n"
     }
 
+    /// Like [`Script::written`], with further actions. If there are any, the result is JSON, which is also YAML.
+    pub fn with_actions(&self, actions: Vec<Value>) -> String {
+        let written = self.written();
+        let text = Text {
+            name: &self.name,
+            bytes: written.as_bytes(),
+        };
+        let amended = (!actions.is_empty()).then(|| kubeloupe_formats::scenario::with_actions(text, actions));
+        amended
+            .flatten()
+            .and_then(|scenario| serde_json::to_string_pretty(&scenario).ok())
+            .unwrap_or(written)
+    }
+
     /// As a link carries it; none where a file that it names is no text.
     pub fn to_json(&self) -> Option<Value> {
         let mut files = Map::new();

@@ -14,6 +14,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, KindId, Name, Object, Time};
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
+use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings};
 use kubeloupe_formats::snapshot::Snapshot;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -34,9 +35,11 @@ pub struct Session {
     /// What is still to be loaded, the last first.
     unloaded: Vec<Arc<Object>>,
     /// uids of objects that stand for owners outside the source.
-    outside: Set<Name>,
-    baseline: Option<Baseline>,
+    pub(super) outside: Set<Name>,
+    pub(super) baseline: Option<Baseline>,
     diagnosed: Option<Rc<Diagnosed>>,
+    /// The candidate fixes that `#v1/` links refer to by index.
+    v1_fixes: Vec<Fix>,
     /// Kinds of which the source has every object there is.
     listed: Set<KindId>,
     player: Option<Player>,
@@ -131,6 +134,7 @@ impl Session {
             outside,
             baseline: None,
             diagnosed: None,
+            v1_fixes: Vec::new(),
             listed: Set::default(),
             player: None,
             script: None,
@@ -355,14 +359,27 @@ impl Session {
         }
     }
 
-    /// Looks for what is wrong when nothing is asked.
-    pub fn diagnose(&mut self, run: &ForecastRun) {
+    /// Starts the diagnosis of a finished run without a question.
+    pub fn diagnose(&mut self, run: ForecastRun) -> DiagnosisRun {
         let coverage = if self.listed.is_empty() {
             Coverage::Dump
         } else {
             Coverage::Cluster
         };
-        self.diagnosed = Some(Rc::new(Diagnosed::new(&self.source.catalog, run, coverage)));
+        if run.world().config().selected().is_none() {
+            self.v1_fixes = run
+                .diagnosis(coverage)
+                .findings
+                .into_iter()
+                .flat_map(|finding| finding.fixes)
+                .collect();
+        }
+        DiagnosisRun::new(run, DiagnosisOptions::new(coverage, Some(self.source.epoch)))
+    }
+
+    /// Stores the result of [`Session::diagnose`].
+    pub fn set_findings(&mut self, findings: Findings) {
+        self.diagnosed = Some(Rc::new(Diagnosed::new(&self.source.catalog, findings)));
     }
 
     /// What is wrong, once it is known what happens when nothing is asked.
@@ -484,13 +501,7 @@ impl Session {
             return Err(LinkError::TooLong);
         }
         let player = self.player.as_ref();
-        let place = SharedPlace::of(
-            cascade,
-            schedule,
-            self.source.epoch,
-            player,
-            self.diagnosed.as_deref(),
-        );
+        let place = SharedPlace::of(cascade, schedule, self.source.epoch, player, &self.v1_fixes);
         if let Some(script) = self.script().filter(|_| player.is_some_and(Player::is_scripted)) {
             script.to_json().ok_or(LinkError::Untold)?;
             return Ok(Shared::of_script(script.clone(), place.ok_or(LinkError::Untold)?));
@@ -536,11 +547,11 @@ impl Session {
     }
 
     fn choose_candidate(&mut self, chosen: &Chosen) -> Result<(), PlayerError> {
-        let (source, diagnosed) = (self.source.clone(), self.diagnosed.clone());
+        let source = self.source.clone();
         let Some(player) = &mut self.player else {
             return Err(PlayerError::NoSuchStep);
         };
-        let action = chosen.candidate(player, diagnosed.as_deref());
+        let action = chosen.candidate(player, &self.v1_fixes);
         player.act(&source.catalog, &action.ok_or(PlayerError::NoSuchStep)?)
     }
 

@@ -27,7 +27,8 @@ pub(super) fn prepared(mut session: Session) -> Session {
     let mut run = session.forecast(&[], Cascade::Background);
     while !run.advance(64) {}
     session.set_baseline(&run);
-    session.diagnose(&run);
+    let findings = session.diagnose(run.clone()).finish();
+    session.set_findings(findings);
     session
 }
 
@@ -334,7 +335,8 @@ pub(super) fn followed(shared: &Shared) -> Session {
     let mut run = session.forecast(&[], Cascade::Background);
     while !run.advance(64) {}
     session.set_baseline(&run);
-    session.diagnose(&run);
+    let findings = session.diagnose(run.clone()).finish();
+    session.set_findings(findings);
     let place = &read_back.place;
     let asked = session.asked_in(&read_back);
     session
@@ -497,7 +499,8 @@ fn the_page_says_what_the_command_line_says() {
         let mut run = session.forecast(&[], Cascade::Background);
         while !run.advance(64) {}
         session.set_baseline(&run);
-        session.diagnose(&run);
+        let findings = session.diagnose(run.clone()).finish();
+        session.set_findings(findings);
         let config = session.world().config();
         assert_eq!(config, forecaster.world().config(), "{name}");
         let told = Findings::new(&forecaster).text(Lang::En);

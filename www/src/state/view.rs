@@ -42,8 +42,10 @@ pub struct View {
     pub stopped: bool,
     /// What is wrong with what is open.
     pub diagnosed: Option<Rc<Diagnosed>>,
-    /// The finding that is unfolded.
-    pub finding: Option<usize>,
+    /// The index of the expanded root cause.
+    pub cause: Option<usize>,
+    /// Outcomes and findings after the changes that the user made in the shown branch.
+    pub aftermath: Option<Rc<super::Aftermath>>,
     /// The chosen thing.
     pub selected: Option<ThingId>,
     /// How the list of objects is arranged.
@@ -220,8 +222,10 @@ pub enum Act {
     Version(u32),
     /// What is wrong was found out.
     Diagnose(Rc<Diagnosed>),
-    /// A finding is unfolded, or folded.
-    Finding(Option<usize>),
+    /// Expands a root cause.
+    Cause(Option<usize>),
+    /// Shows the state after the user's changes, or the original one.
+    Recomputed(Option<Rc<super::Aftermath>>),
     /// Long work began, went on, or ended.
     Busy(Option<Busy>),
     /// Something could not be done, or that was put away.
@@ -305,7 +309,8 @@ impl Default for View {
             answers: Policies::default(),
             stopped: false,
             diagnosed: None,
-            finding: None,
+            cause: None,
+            aftermath: None,
             selected: None,
             grouping: Grouping::default(),
             filter: Rc::from(""),
@@ -348,7 +353,13 @@ impl View {
             Act::Traces(traces) => view.traces = traces,
             Act::Version(minor) => view.simulate(minor),
             Act::Diagnose(diagnosed) => view.diagnose(diagnosed),
-            Act::Finding(finding) => view.finding = finding,
+            Act::Cause(cause) => view.cause = cause,
+            Act::Recomputed(aftermath) => {
+                view.cause = view
+                    .cause
+                    .filter(|_| aftermath.is_none() && self.aftermath.is_none());
+                view.aftermath = aftermath;
+            }
             Act::Busy(busy) => view.busy = busy,
             Act::Problem(problem) => view.problem = problem,
             Act::Ask(question) => view.ask(question),
@@ -389,7 +400,24 @@ impl View {
             Act::Schedule(schedule) => view.schedule = schedule,
             Act::Breakpoint(act) => view.breakpoints = Rc::new(view.breakpoints.after(act)),
         }
+        view.aftermath.take_if(|_| view.frame.is_none());
         view
+    }
+
+    /// The current findings.
+    pub fn findings(&self) -> Option<&Rc<Diagnosed>> {
+        self.aftermath
+            .as_ref()
+            .map(|after| &after.diagnosed)
+            .or(self.diagnosed.as_ref())
+    }
+
+    /// The current outcome for every object.
+    pub fn outcomes(&self) -> Option<&Rc<Answer>> {
+        self.aftermath
+            .as_ref()
+            .map(|after| &after.answer)
+            .or(self.answer())
     }
 
     /// Nothing goes on unseen.
@@ -421,7 +449,7 @@ impl View {
         self.answers = Policies::default();
         self.stopped = false;
         self.diagnosed = None;
-        self.finding = None;
+        self.cause = None;
         self.selected = None;
         self.filter = Rc::from("");
         self.opened = Rc::default();
@@ -508,11 +536,10 @@ impl View {
         let first = self.diagnosed.is_none();
         if first && diagnosed.is_anything_stuck() {
             self.stage = Stage::Findings;
-            self.finding = Some(0);
+            self.cause = (diagnosed.findings.causes(self.language.formats()).len() == 1).then_some(0);
         } else if first && self.stage == Stage::Findings {
             self.stage = Stage::Graph;
         }
-        self.finding = self.finding.filter(|&number| number < diagnosed.list().len());
         self.diagnosed = Some(diagnosed);
     }
 

@@ -270,15 +270,13 @@ pub(super) static WORDS: Words = Words {
         _ => format!("Findings {}", grouped(count)),
     },
     findings: "Findings",
-    findings_of: |count, objects, references| {
+    finding_count: |count| counted(count, "finding", "findings"),
+    after_changes: |resolved, remaining| {
         format!(
-            "{} in {} and {}, whatever you ask.",
-            counted(count, "finding", "findings"),
-            counted(objects, "object", "objects"),
-            counted(references, "owner reference", "owner references")
+            "Findings after the simulated changes: {resolved} resolved, {}.",
+            counted(remaining, "remains", "remain")
         )
     },
-    findings_none: "Nothing is wrong: every deletion ends, and every owner reference leads to its owner.",
     findings_about: |count| counted(count, "finding about it", "findings about it"),
     copy_report: "Copy the report (Markdown)",
     copy_command: "Copy the command",
@@ -291,7 +289,7 @@ pub(super) static WORDS: Words = Words {
     share_graph: "Graph as text",
     share_report: "Report for a ticket",
     share_scenario: "Scenario",
-    share_scenario_about: "what is open and asked, for kubeloupe run; branches stay here",
+    share_scenario_about: "the objects and the requests of this branch, for kubeloupe run",
     share_trace: "Trace, every step with its effects",
     share_needs_watching: "once something is watched",
     share_no_picture: "There is no picture to save: show the owner graph first.",
@@ -303,18 +301,8 @@ pub(super) static WORDS: Words = Words {
     link_broken: "This link is cut off or damaged. Ask for it again, whole.",
     copied: "Copied",
     copy_failed: "The browser did not let this page copy it.",
-    waits_chain: "What it waits for",
-    root_cause: "root cause",
-    others: "It is about these as well",
-    missing: "To know more, the dump would have to hold:",
-    fixes: "What can be done",
-    least_fix: "The least:",
-    other_fix: "Or:",
     commands: "Commands",
     apply_fix: "Apply and watch",
-    finalizer_by: "taken off by",
-    finalizer_when: "when",
-    finalizer_obstacle: "stands in the way",
 
     inspector: "Inspector",
     choose_something: "Choose an object in the list or in the picture to see what becomes of it, and why.",

@@ -233,15 +233,10 @@ pub(super) static WORDS: Words = Words {
         _ => format!("发现 {}", grouped(count)),
     },
     findings: "发现",
-    findings_of: |count, objects, references| {
-        format!(
-            "在 {} 个对象和 {} 个属主引用中有 {} 项发现，与提问无关。",
-            grouped(objects),
-            grouped(references),
-            grouped(count)
-        )
+    finding_count: |count| format!("{count} 项发现"),
+    after_changes: |resolved, remaining| {
+        format!("模拟更改之后：已解决 {resolved} 项发现，仍有 {remaining} 项。")
     },
-    findings_none: "没有问题：每个删除都会结束，每个属主引用都指向其属主。",
     findings_about: |count| format!("与它有关的 {count} 项发现"),
     copy_report: "复制报告（Markdown）",
     copy_command: "复制命令",
@@ -254,7 +249,7 @@ pub(super) static WORDS: Words = Words {
     share_graph: "文本形式的图",
     share_report: "用于工单的报告",
     share_scenario: "场景",
-    share_scenario_about: "已打开的内容和问题，用于 kubeloupe run；不含分支",
+    share_scenario_about: "对象以及此分支中的请求，可用于 kubeloupe run",
     share_trace: "轨迹，每一步及其效果",
     share_needs_watching: "需先开始观看",
     share_no_picture: "没有可保存的图片：请先显示属主图。",
@@ -266,18 +261,8 @@ pub(super) static WORDS: Words = Words {
     link_broken: "此链接不完整或已损坏。请重新索取完整链接。",
     copied: "已复制",
     copy_failed: "浏览器不允许此页面复制。",
-    waits_chain: "它在等什么",
-    root_cause: "根本原因",
-    others: "还涉及",
-    missing: "要知道更多，转储中还需要有：",
-    fixes: "可以怎么做",
-    least_fix: "最小的改动：",
-    other_fix: "或者：",
     commands: "命令",
     apply_fix: "应用并观看",
-    finalizer_by: "由谁移除",
-    finalizer_when: "何时",
-    finalizer_obstacle: "常见阻碍",
 
     inspector: "检查器",
     choose_something: "在列表或图中选择一个对象，查看它的结局和原因。",

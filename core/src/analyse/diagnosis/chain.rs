@@ -56,6 +56,7 @@ impl Chain {
 pub(super) struct Surroundings<'a> {
     /// The objects as they are while the waiting lasts.
     pub(super) index: Index<'a>,
+    pub(super) users: &'a super::storage::Users,
     pub(super) ledger: &'a Ledger,
     pub(super) config: &'a Config,
     /// The moment that times are counted from.
@@ -66,8 +67,18 @@ pub(super) struct Surroundings<'a> {
 
 /// What one object waits for.
 pub(super) fn chain(around: &Surroundings<'_>, object: &Arc<Object>) -> Chain {
+    walk(around, object, false)
+}
+
+/// Every link of depth 0.
+pub(super) fn direct_links(around: &Surroundings<'_>, object: &Arc<Object>) -> Vec<Link> {
+    walk(around, object, true).links
+}
+
+fn walk(around: &Surroundings<'_>, object: &Arc<Object>, direct: bool) -> Chain {
     let mut walk = Walk {
         around,
+        direct,
         chain: Chain::default(),
         path: Vec::new(),
         seen: Set::default(),
@@ -80,6 +91,7 @@ pub(super) fn chain(around: &Surroundings<'_>, object: &Arc<Object>) -> Chain {
 
 struct Walk<'w, 'a> {
     around: &'w Surroundings<'a>,
+    direct: bool,
     chain: Chain,
     /// From the object of the finding to the one that is looked at.
     path: Vec<u32>,
@@ -88,7 +100,7 @@ struct Walk<'w, 'a> {
 
 impl Walk<'_, '_> {
     fn add(&mut self, blocker: Blocker, at: Option<Time>, is_cause: bool) {
-        if self.chain.links.len() >= MAX_LINKS {
+        if !self.direct && self.chain.links.len() >= MAX_LINKS {
             self.chain.more += 1;
             return;
         }
@@ -113,7 +125,7 @@ impl Walk<'_, '_> {
     /// Says that the object looked at waits for the one at `place`, and then what that waits for.
     fn behind(&mut self, blocker: Blocker, place: u32) {
         self.add(blocker, None, false);
-        if self.seen.contains(&place) {
+        if self.direct || self.seen.contains(&place) {
             return;
         }
         // Only ever as deep as there is room for links, however long a chain of owners is.
@@ -153,7 +165,24 @@ impl Walk<'_, '_> {
             Name::CUSTOM_RESOURCE_CLEANUP if matches!(object.facts, Facts::Crd(_)) => {
                 self.definition(object);
             }
-            _ => self.cause(Blocker::Finalizer(finalizer)),
+            _ => {
+                let users = self
+                    .around
+                    .users
+                    .get(&(object.key(), finalizer))
+                    .into_iter()
+                    .flatten();
+                let users: Vec<u32> = users.filter_map(|user| self.around.index.place(user)).collect();
+                self.add(Blocker::Finalizer(finalizer), None, users.is_empty());
+                for place in users {
+                    let user = Blocker::Dependent(self.identity(place));
+                    if self.around.index.at(place).meta.is_deleting() {
+                        self.behind(user, place);
+                    } else {
+                        self.cause(user);
+                    }
+                }
+            }
         }
     }
 

@@ -94,6 +94,13 @@ impl Fix {
 }
 
 impl Edit {
+    /// The edit as actions on `world`; none if its object is gone.
+    pub fn actions(&self, world: &World) -> Vec<Action> {
+        let mut actions = Vec::new();
+        self.add_to(&mut actions, world, &mut Vec::new());
+        actions
+    }
+
     /// The object that it changes; discovery is none.
     pub fn object(&self) -> Option<&Arc<Object>> {
         match self {

@@ -23,7 +23,8 @@ pub struct Link {
 pub enum Blocker {
     /// A finalizer of its own.
     Finalizer(Name),
-    /// A blocking dependent, since it is deleted in the foreground (GC-50).
+    /// A blocking dependent, since it is deleted in the foreground (GC-50). Also a pod that uses this claim, or the claim
+    /// that is bound to this volume.
     Dependent(Identity),
     /// A blocking dependent that the collector cannot decide about: the kind of one of its owners is not served (GC-38).
     UnmappedKind {

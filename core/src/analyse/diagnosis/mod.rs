@@ -9,11 +9,16 @@ mod link;
 mod lint;
 mod reference;
 mod remedy;
+mod storage;
+mod trial;
+mod waits;
 
 pub use chain::MAX_LINKS;
 pub use finding::{Coverage, Diagnosis, Finding, Missing, Outcome, Problem, ReferenceFault};
 pub use fix::{Aim, Edit, Fix, ReferenceChange};
 pub use link::{Blocker, Link};
+pub use trial::{Trial, TrialResult};
+pub use waits::Wait;
 
 use super::fates::verdicts;
 use super::run::{ForecastRun, since};
@@ -54,8 +59,10 @@ pub(super) fn diagnose(run: &ForecastRun, coverage: Coverage) -> Diagnosis {
         .iter()
         .map(|verdict| (Subject::of(&verdict.object), verdict))
         .collect();
+    let users = &storage::users(world);
     let before = Surroundings {
         index: found,
+        users,
         ledger,
         config: world.config(),
         now: parts.began,
@@ -63,6 +70,7 @@ pub(super) fn diagnose(run: &ForecastRun, coverage: Coverage) -> Diagnosis {
     };
     let after = Surroundings {
         index: Index::new(world.cluster(), world.api().objects(), outside, coverage),
+        users,
         ledger,
         config: world.config(),
         now: parts.began,
@@ -142,8 +150,10 @@ impl Examination<'_> {
                     ..self.terminating(object, verdict)
                 });
             } else if let Some(verdict) = verdict {
+                // In a snapshot, an owner that cannot be checked is assumed to exist, so it explains no deletion.
                 let explained = suspicions
                     .iter()
+                    .filter(|one| one.missing.is_none() || !self.before.config.is_snapshot())
                     .any(|one| matches!(one.problem, Problem::Reference { .. } | Problem::UidNamedTwice(_)));
                 findings.extend(self.follows(object, verdict, explained));
             }

@@ -76,7 +76,7 @@ fn join(edits: &mut Vec<Edit>, edit: Edit) {
     edits.push(edit);
 }
 
-fn for_cause(index: &Index<'_>, link: &Link) -> Option<Edit> {
+pub(super) fn for_cause(index: &Index<'_>, link: &Link) -> Option<Edit> {
     let of = find(index, &link.of)?;
     let again = |force| Edit::Delete {
         object: of.clone(),
@@ -187,7 +187,7 @@ pub(super) fn second_controllers(object: &Object) -> impl Iterator<Item = OwnerR
         .skip(1)
 }
 
-fn find(index: &Index<'_>, identity: &Identity) -> Option<Arc<Object>> {
+pub(super) fn find(index: &Index<'_>, identity: &Identity) -> Option<Arc<Object>> {
     let kind = index.cluster.kinds.known(identity.api_version, identity.kind)?;
     let key = ObjectKey {
         kind,

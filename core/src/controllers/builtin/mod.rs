@@ -5,6 +5,7 @@ mod api_services;
 mod binder;
 mod daemon_set;
 mod endpoints;
+mod evidence;
 mod job;
 mod namespace_defaults;
 pub(crate) mod operators;
@@ -46,7 +47,10 @@ fn declarations() -> impl Iterator<Item = &'static Reconciler> {
 /// A path passes through arrays and selects the whole value at its end. The suffix `!` selects only the presence of a
 /// value. The suffix `?` selects a field only if the array element has another selected field.
 pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
-    let reads = declarations().flat_map(|one| one.reads).chain(pods::READS);
+    let reads = declarations()
+        .flat_map(|one| one.reads)
+        .chain(pods::READS)
+        .chain(evidence::READS);
     reads.flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
 }
 

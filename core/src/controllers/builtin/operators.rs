@@ -64,7 +64,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
 };
 
 /// Whether no built-in controller removes this finalizer.
-pub(crate) fn is_operator_finalizer(finalizer: &str) -> bool {
+pub fn is_operator_finalizer(finalizer: &str) -> bool {
     !matches!(
         finalizer,
         "orphan" | "foregroundDeletion" | "customresourcecleanup.apiextensions.k8s.io"
@@ -97,8 +97,8 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 
 /// What a GitOps tool deletes when it finalizes an object.
 pub(crate) struct Inventory<'a> {
-    objects: Vec<&'a Object>,
-    policy: Policy,
+    pub(crate) objects: Vec<&'a Object>,
+    pub(crate) policy: Policy,
     /// Some of it is in another cluster or missing from the snapshot.
     pub(crate) incomplete: bool,
     /// The listed objects that the snapshot lacks.

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 pub(crate) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
-pub(super) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
+pub(crate) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
 pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
     name: "pvc-protection",

@@ -13,6 +13,8 @@ pub struct Gaps {
     pub incomplete: Set<Name>,
     /// Namespaces in which a missing pod may use a claim.
     pub missing_pods: Set<Name>,
+    /// The kinds of which the snapshot is known to hold every object.
+    pub listed: Set<KindId>,
 }
 
 /// The last known state of every object, shared by all reconcilers. Deleted objects stay as tombstones.

@@ -6,7 +6,7 @@
 
 mod body;
 mod cache;
-pub(crate) mod kinds;
+pub mod kinds;
 mod runtime;
 mod sync;
 

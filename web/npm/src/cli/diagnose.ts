@@ -1,6 +1,5 @@
 import type { Command } from "./command.js";
 import { language } from "./dump.js";
-import { Failure } from "./failure.js";
 import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
 import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
@@ -9,21 +8,22 @@ import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
 export const diagnose = (source: SnapshotSource): Command => ({
   name: "diagnose",
   synopsis: `${source.takesFiles ? "DUMP… " : ""}[-n NS | -A] [options]`,
-  summary: "Finds stuck objects, pending deletions and invalid owner references.",
-  details: `Each finding has a cause, the smallest fix, and an outcome:
+  summary: "Finds the root causes of stuck deletions, pods on failed nodes and invalid owner references.",
+  details: `Findings are grouped by root cause. Each cause has read-only commands that confirm it, then a fix, and forcing last.
+Fixes are simulated, and list what else they delete. No command is run for you. Outcomes:
   ■ stuck            the object is or will be Terminating, and no controller removes it
   ✕ will be deleted  a controller is about to delete it
   ◐ slow             its deletion is in progress
   ▲ uncollectable    none of its owners can be resolved, but it is never collected
   ◆ loses reference  it remains, without one of its owners
-  ● stays            it remains; the problem has no effect yet
+  ● stays            it remains, on a failed node or with an invalid reference
   ? cannot verify    the input lacks objects, which the finding names
 
 ${source.details}
 
-Exit code 1 means that there is a finding other than "cannot verify".`,
+Exit code 1 means that there is a finding other than "cannot verify". Exit code 2 includes input without objects.`,
   options: {
-    namespace: { value: "NS", short: "n", help: "report only this namespace and cluster-scoped objects" },
+    namespace: { value: "NS", short: "n", help: "report only this namespace and what its objects wait for" },
     "all-namespaces": { short: "A", help: "report all namespaces" },
     ...SIMULATION_OPTIONS,
     ...OUTPUT_OPTIONS,
@@ -33,22 +33,14 @@ Exit code 1 means that there is a finding other than "cannot verify".`,
     const format = outputFormat(given);
     const lang = language(given);
     const { dump, namespace } = await source.open(given.positionals(), given, terminal);
-    const all = namespace === undefined || given.has("all-namespaces");
-    const { hidden, known, report, wrong } = await followed(terminal, (call) =>
-      dump.diagnosed(call, (handle) => {
-        const hidden = all ? undefined : handle.retainNamespace(namespace, lang);
-        return {
-          hidden,
-          known: all || handle.mentions(namespace),
-          report: handle[format](lang),
-          wrong: handle.isAnythingWrong(),
-        };
-      }),
+    const scope = { namespace: given.has("all-namespaces") ? undefined : namespace };
+    const { report, wrong } = await followed(terminal, (call) =>
+      dump.diagnosed({ ...call, ...scope }, (handle) => ({
+        report: handle[format](lang),
+        wrong: handle.isAnythingWrong(),
+      })),
     );
-    if (!known && given.has("namespace")) {
-      throw new Failure(`the input has no namespace "${namespace}".`, "Check the name, or use --all-namespaces.");
-    }
-    printReport(terminal, format, report, dump.remarks.concat(hidden ?? []));
+    printReport(terminal, format, report, dump.remarks);
     return wrong ? 1 : 0;
   },
 });

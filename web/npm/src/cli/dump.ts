@@ -9,7 +9,7 @@ import { loadOptions, type SnapshotSource } from "./snapshot.js";
 import { DUMP_EXTENSIONS, readSources } from "./sources.js";
 
 export const DUMP_COMMAND =
-  "kubectl get all,cm,secret,sa,ep,endpointslice,controllerrevision,pvc,pv,sc,ns,node,lease,crd,apiservice -A -o json";
+  "kubectl get all,cm,secret,sa,ep,endpointslice,controllerrevision,pvc,pv,sc,ns,node,lease,crd,apiservice,mutatingwebhookconfiguration,validatingwebhookconfiguration -A -o json";
 
 /** Dumps that are named on the command line. */
 export const DUMP_FILES: SnapshotSource = {
@@ -21,7 +21,7 @@ supported. Skipped files are reported. This command covers the built-in controll
 
 Without -n, all namespaces are included. Without --kubernetes, the version is inferred from the dump.
 To read a cluster without a dump, use kubectl loupe.`,
-  options: {},
+  options: { now: { value: "TIME", help: "when the dump was taken, as RFC 3339 (default: its newest timestamp)" } },
   async open(paths, given, terminal) {
     if (paths.length === 0) {
       throw new Failure(

@@ -34,6 +34,7 @@ export function loadOptions(given: Arguments): LoadOptions {
     kubernetes,
     switches,
     featureGates: gates,
+    now: given.value("now"),
     lang: given.value("lang") as Language | undefined,
     // The engine validates the names.
     controllers: given.has("controllers") ? (given.items("controllers") as Controller[]) : undefined,

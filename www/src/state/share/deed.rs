@@ -1,6 +1,6 @@
 use kubeloupe_core::apiserver::{PatchForm, Request, Verb};
-use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::{Action, World};
+use kubeloupe_core::object::{DiscoveryFailure, Name};
+use kubeloupe_core::sim::{Action, Fault, World};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
@@ -10,10 +10,11 @@ use serde_json::{Value, json};
 
 /// A request that somebody made, as scenario files write it; `None` where reading it would not give the same.
 pub fn deed(world: &World, epoch: Epoch, action: &Action) -> Option<Value> {
-    let Action::Client(request) = action else {
-        return None;
-    };
-    let value = worded(world, epoch, request)?;
+    let value = worded_action(world, epoch, action)?;
+    // These are read back without a resourceVersion or an error text, and have the same effect.
+    if value.get("finalize").or(value.get("fault")).is_some() {
+        return Some(value);
+    }
     // The words of a request that is already there are no new ones, but reading may need some.
     let mut copy = world.clone();
     (read_deed(&mut copy, epoch, &value).as_ref() == Some(action)).then_some(value)
@@ -45,6 +46,22 @@ pub fn as_replayed(world: &mut World, epoch: Epoch, action: &Action) -> Option<A
     read_deed(world, epoch, &value)
 }
 
+/// A request or a change of discovery, as an action of a scenario.
+pub fn worded_action(world: &World, epoch: Epoch, action: &Action) -> Option<Value> {
+    match action {
+        Action::Client(request) => worded(world, epoch, request),
+        Action::Fault(Fault::Discovery(None)) => Some(json!({ "fault": { "discoveryRecovers": {} } })),
+        Action::Fault(Fault::Discovery(Some(DiscoveryFailure::Groups(groups)))) => {
+            let versions: Vec<&str> = groups
+                .iter()
+                .map(|one| world.cluster().names.text(one.group_version))
+                .collect();
+            Some(json!({ "fault": { "discoveryFails": { "groupVersions": versions } } }))
+        }
+        _ => None,
+    }
+}
+
 fn worded(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {
     let cluster = world.cluster();
     let text = |name| cluster.names.text(name);
@@ -71,6 +88,10 @@ fn worded(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {
                 said["type"] = "strategic".into();
             }
             Some(json!({ "patch": said }))
+        }
+        Verb::Finalize(finalize) => {
+            let finalizers: Vec<&str> = finalize.spec_finalizers.iter().map(|one| text(*one)).collect();
+            Some(json!({ "finalize": { "name": said["name"], "finalizers": finalizers } }))
         }
         Verb::Create(create) => Some(json!({ "create": written(cluster, epoch, &[], &create.object) })),
         _ => None,

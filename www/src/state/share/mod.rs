@@ -6,7 +6,7 @@ mod mermaid;
 mod place;
 mod scenario;
 
-pub use deed::{as_replayed, deed, read_deed};
+pub use deed::{as_replayed, deed, read_deed, worded_action};
 pub use link::{LinkError, Shared, link, read_link};
 pub use mermaid::mermaid;
 pub use place::{Chosen, SharedPlace};

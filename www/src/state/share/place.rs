@@ -1,7 +1,8 @@
 use super::deed;
-use crate::state::{Diagnosed, Player};
+use crate::state::Player;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::sim::{Action, Schedule};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::result::StepResult;
@@ -49,20 +50,19 @@ const CASCADES: [(Cascade, &str); 4] = [
 
 /// What may be chosen where the player stands: its choices, then what the fixes of the findings would do, each in its
 /// order.
-fn candidates(player: &Player, diagnosed: Option<&Diagnosed>) -> Vec<Action> {
+fn candidates(player: &Player, fixes: &[Fix]) -> Vec<Action> {
     let mut candidates = player.choices();
-    let findings = diagnosed.map_or(&[][..], Diagnosed::list);
-    for fix in findings.iter().flat_map(|finding| &finding.fixes) {
+    for fix in fixes {
         candidates.extend(fix.actions(player.world()));
     }
     candidates
 }
 
 /// The candidates with their ids. Repeats of an id get the suffixes ` #2`, ` #3` and so on.
-fn identified(player: &Player, diagnosed: Option<&Diagnosed>) -> impl Iterator<Item = (String, Action)> {
+fn identified(player: &Player, fixes: &[Fix]) -> impl Iterator<Item = (String, Action)> {
     let world = player.world();
     let mut seen: Map<String, usize> = Map::default();
-    candidates(player, diagnosed).into_iter().map(move |action| {
+    candidates(player, fixes).into_iter().map(move |action| {
         let id = StepResult::of(world.cluster(), 0, world.now(), &action, &[]).action;
         let count = seen.entry(id.clone()).or_default();
         *count += 1;
@@ -72,23 +72,23 @@ fn identified(player: &Player, diagnosed: Option<&Diagnosed>) -> impl Iterator<I
 
 impl Chosen {
     /// A fix is written as its request where possible, so that the link does not depend on the findings.
-    fn of(player: &Player, diagnosed: Option<&Diagnosed>, epoch: Epoch, taken: &Action) -> Option<Self> {
-        let by_id = |diagnosed| {
-            identified(player, diagnosed)
+    fn of(player: &Player, fixes: &[Fix], epoch: Epoch, taken: &Action) -> Option<Self> {
+        let by_id = |fixes: &[Fix]| {
+            identified(player, fixes)
                 .find_map(|(id, action)| (action == *taken).then_some(Chosen::Action(id)))
         };
-        by_id(None)
+        by_id(&[])
             .or_else(|| deed(player.world(), epoch, taken).map(Chosen::Request))
-            .or_else(|| by_id(diagnosed))
+            .or_else(|| by_id(fixes))
     }
 
     /// The candidate that this identifies at the player's position.
-    pub fn candidate(&self, player: &Player, diagnosed: Option<&Diagnosed>) -> Option<Action> {
+    pub fn candidate(&self, player: &Player, fixes: &[Fix]) -> Option<Action> {
         match self {
             Chosen::Action(wanted) => {
-                identified(player, diagnosed).find_map(|(id, action)| (id == *wanted).then_some(action))
+                identified(player, fixes).find_map(|(id, action)| (id == *wanted).then_some(action))
             }
-            Chosen::Candidate(index) => candidates(player, diagnosed).into_iter().nth(*index),
+            Chosen::Candidate(index) => candidates(player, fixes).into_iter().nth(*index),
             Chosen::Request(_) => None,
         }
     }
@@ -101,7 +101,7 @@ impl SharedPlace {
         schedule: Schedule,
         epoch: Epoch,
         player: Option<&Player>,
-        diagnosed: Option<&Diagnosed>,
+        fixes: &[Fix],
     ) -> Option<Self> {
         let mut place = SharedPlace {
             deletes: player.is_none_or(Player::starts_with_requests),
@@ -111,9 +111,8 @@ impl SharedPlace {
             chosen: Vec::new(),
         };
         if let Some(player) = player {
-            place.chosen = player.chosen(schedule, |player, taken| {
-                Chosen::of(player, diagnosed, epoch, taken)
-            })?;
+            place.chosen =
+                player.chosen(schedule, |player, taken| Chosen::of(player, fixes, epoch, taken))?;
         }
         Some(place)
     }

@@ -1,0 +1,49 @@
+//! What the protection finalizers of claims and volumes wait for.
+
+use crate::Map;
+use crate::controllers::kinds::{CLAIM, POD, VOLUME};
+use crate::controllers::volumes::{CLAIM_FINALIZER, VOLUME_FINALIZER, mounts, uses};
+use crate::object::{Name, Object, ObjectKey};
+use crate::sim::World;
+use alloc::vec::Vec;
+
+/// For a claim or volume and its protection finalizer, the pods or the claim that use it.
+pub(super) type Users = Map<(ObjectKey, Name), Vec<ObjectKey>>;
+
+/// The users of the terminating claims and volumes. There are none in a world without reconcilers.
+pub(super) fn users(world: &World) -> Users {
+    let mut users = Users::default();
+    let kinds = [CLAIM, VOLUME]
+        .into_iter()
+        .filter_map(|kind| world.cluster().kind_named(kind));
+    if !kinds
+        .flat_map(|kind| world.api().of_kind(kind))
+        .any(|one| one.meta.is_deleting())
+    {
+        return users;
+    }
+    world.clone().inspect(|cx| {
+        let terminating = |object: &&Object| object.meta.is_deleting();
+        for pod in cx.list(POD, None) {
+            for mount in mounts(cx, pod) {
+                if cx
+                    .get(mount.claim)
+                    .filter(terminating)
+                    .is_some_and(|claim| uses(cx, pod, claim))
+                {
+                    let pods = users.entry((mount.claim, cx.name(CLAIM_FINALIZER))).or_default();
+                    pods.extend((pods.last() != Some(&pod.key())).then(|| pod.key()));
+                }
+            }
+        }
+        for volume in cx.list(VOLUME, None).filter(terminating) {
+            let fields = cx.fields(volume);
+            let bound = matches!(fields["status"]["phase"].as_str(), None | Some("Bound"));
+            let claim = cx
+                .referenced(CLAIM, &fields["spec"]["claimRef"])
+                .filter(|_| bound);
+            users.insert((volume.key(), cx.name(VOLUME_FINALIZER)), Vec::from_iter(claim));
+        }
+    });
+    users
+}

@@ -1,0 +1,66 @@
+//! Requests that are known to fail in the cluster that a snapshot shows, for a reason that is not simulated.
+
+use super::{ApiServer, Cluster, Request, Verb};
+use crate::model::Actor;
+use crate::object::{Name, ObjectKey};
+
+/// The requests about an object that fail.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Held {
+    /// Every update of its metadata.
+    Update,
+    /// Updates by the controllers that own its finalizers.
+    ControllerUpdate,
+    /// Its deletion.
+    Delete,
+    /// The namespace controller's deletion of this namespace's content.
+    ContentDeletion,
+    /// The namespace controller's removal of its own finalizer.
+    Finalize,
+}
+
+/// Makes the API server refuse some requests about one object.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Hold {
+    pub(crate) requests: Held,
+    /// The hold ends when this object, such as a webhook configuration, is deleted.
+    pub(crate) source: Option<ObjectKey>,
+}
+
+impl ApiServer {
+    pub(super) fn is_held(&self, cluster: &Cluster, by: Actor, request: &Request) -> bool {
+        if self.holds.is_empty() {
+            return false;
+        }
+        let held = |key: ObjectKey, requests| {
+            let mut holds = self.holds.get(&key).into_iter().flatten();
+            holds.any(|hold| {
+                hold.requests == requests && hold.source.is_none_or(|source| self.get(&source).is_some())
+            })
+        };
+        let key = request.target.key();
+        match (&request.verb, by) {
+            (Verb::DeleteCollection(_), Actor::NamespaceController) => {
+                let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE);
+                kind.is_some_and(|kind| {
+                    held(
+                        ObjectKey {
+                            kind,
+                            namespace: Name::EMPTY,
+                            name: key.namespace,
+                        },
+                        Held::ContentDeletion,
+                    )
+                })
+            }
+            (Verb::Finalize(_), Actor::NamespaceController) => held(key, Held::Finalize),
+            (Verb::Delete(_), _) => held(key, Held::Delete),
+            (Verb::Patch(patch), _) if !patch.status => {
+                held(key, Held::Update)
+                    || by == Actor::FinalizerController && held(key, Held::ControllerUpdate)
+            }
+            _ => false,
+        }
+    }
+}

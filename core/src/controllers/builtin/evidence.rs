@@ -1,0 +1,37 @@
+//! The fields that a diagnosis reads as evidence.
+
+use crate::controllers::reconcile::kinds::{GroupKind, NODE, POD};
+
+/// A webhook's URL can contain credentials, so it is not kept.
+const WEBHOOKS: &[&str] = &[
+    "webhooks.name",
+    "webhooks.failurePolicy",
+    "webhooks.clientConfig.service.name",
+    "webhooks.clientConfig.service.namespace",
+    "webhooks.rules",
+    "webhooks.namespaceSelector",
+    "webhooks.objectSelector",
+    "webhooks.matchConditions.name",
+];
+
+pub(super) const READS: &[(GroupKind, &[&str])] = &[
+    (POD, &["spec.tolerations"]),
+    (
+        NODE,
+        &[
+            "status.conditions.type",
+            "status.conditions.status",
+            "status.conditions.lastHeartbeatTime",
+            "status.conditions.lastTransitionTime",
+        ],
+    ),
+    (("coordination.k8s.io", "Lease"), &["spec.renewTime"]),
+    (
+        ("admissionregistration.k8s.io", "MutatingWebhookConfiguration"),
+        WEBHOOKS,
+    ),
+    (
+        ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration"),
+        WEBHOOKS,
+    ),
+];

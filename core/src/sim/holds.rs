@@ -1,0 +1,37 @@
+//! Starts and ends the holds of the API server.
+
+use super::World;
+use crate::apiserver::{Change, Held, Hold, WatchEvent};
+use crate::object::ObjectKey;
+use alloc::sync::Arc;
+
+impl World {
+    /// Makes `requests` about `object` fail with an internal error, until `source` is deleted if there is one.
+    pub fn hold(&mut self, object: ObjectKey, requests: Held, source: Option<ObjectKey>) {
+        let holds = Arc::make_mut(&mut self.api.holds);
+        holds.entry(object).or_default().push(Hold { requests, source });
+        self.hold_sources.extend(source);
+    }
+
+    /// Kubelets and reconcilers do not retry failed requests, so they are notified again when a hold ends.
+    pub(super) fn retry_released(&mut self, event: &WatchEvent) {
+        let source = event.object.key();
+        if event.change != Change::Deleted || !self.hold_sources.contains(&source) {
+            return;
+        }
+        for (key, holds) in self.api.holds.clone().iter() {
+            if holds.iter().any(|hold| hold.source == Some(source))
+                && let Some(object) = self.api.get(key).cloned()
+            {
+                self.announce(
+                    &WatchEvent {
+                        change: Change::Modified,
+                        object,
+                        at: self.now,
+                    },
+                    false,
+                );
+            }
+        }
+    }
+}

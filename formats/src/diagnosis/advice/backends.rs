@@ -1,0 +1,165 @@
+//! Admission webhooks and aggregated APIs whose backends do not answer.
+
+use super::{Context, delete};
+use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
+use crate::diagnosis::command::{api_service, word};
+use crate::snapshot::obstacles::{Backend, Obstacle, Webhook};
+use crate::text::Phrase;
+use kubeloupe_core::analyse::diagnosis::Edit;
+use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::controllers::is_operator_finalizer;
+use kubeloupe_core::controllers::kinds::API_SERVICE;
+use kubeloupe_core::object::{GroupFailure, Name, Object};
+use std::sync::Arc;
+
+pub(in crate::diagnosis) fn webhook(
+    cx: &Context<'_>,
+    obstacle: &Obstacle,
+    webhook: &Webhook,
+    roots: &[Arc<Object>],
+) -> RootCause {
+    let keys: kubeloupe_core::Set<_> = roots.iter().map(|root| root.key()).collect();
+    let namespaces: kubeloupe_core::Set<_> = roots
+        .iter()
+        .filter(|root| root.meta.namespace == Name::EMPTY)
+        .map(|root| root.meta.name)
+        .collect();
+    let holds = obstacle
+        .holds
+        .iter()
+        .filter(|(object, _)| keys.contains(&object.key()) || namespaces.contains(&object.meta.namespace));
+    let conditions = holds
+        .clone()
+        .map(|(object, _)| cx.conditions(object))
+        .find(|one| !one.is_empty());
+    let title = message(Phrase::CauseWebhook, &[&webhook.name]);
+    let list = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'custom-columns=KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name'";
+    let mut cause = RootCause::stuck("webhook", title, Phrase::ConfirmBackend, Vec::new())
+        .because(conditions.unwrap_or_default());
+    let Some(configuration) = &webhook.configuration else {
+        (cause.confirm, cause.checks) = (message(Phrase::ConfirmFindWebhook, &[]), vec![list.to_owned()]);
+        return cause.then(Remedy::manual(Phrase::FixWebhook, Vec::new()));
+    };
+    cause.checks = cx.check("get", [configuration], "");
+    cause
+        .evidence
+        .push(message(Phrase::EvidenceWebhook, &[&cx.name(configuration)]));
+    if let Some((namespace, name)) = &webhook.service {
+        cause.checks.push(endpoints(namespace, name));
+        cause.evidence.extend(backend(webhook.backend, namespace, name));
+    }
+    let removals = holds
+        .filter(|(_, held)| *held == Held::Update)
+        .filter_map(|(object, _)| {
+            let finalizers = object
+                .meta
+                .finalizers
+                .iter()
+                .copied()
+                .filter(|one| is_operator_finalizer(cx.view.text(*one)));
+            let finalizers: Vec<Name> = finalizers.collect();
+            cause.finalizers.extend(&finalizers);
+            (!finalizers.is_empty()).then(|| Edit::RemoveFinalizers {
+                object: object.clone(),
+                finalizers,
+            })
+        });
+    let removals = Remedy::force(
+        Phrase::ForceAfterWebhook,
+        Phrase::RiskFinalizer,
+        removals.collect(),
+    );
+    let repaired = |remedy| Remedy {
+        assumed: vec![delete(configuration, false)],
+        stand_in: Some(configuration.key()),
+        ..remedy
+    };
+    cause
+        .then(repaired(Remedy::manual(Phrase::FixWebhook, Vec::new())))
+        .then(Remedy::force(
+            Phrase::ForceWebhook,
+            Phrase::RiskWebhook,
+            vec![delete(configuration, false)],
+        ))
+        .then(removals.map(repaired))
+}
+
+pub(in crate::diagnosis) fn api(
+    cx: &Context<'_>,
+    failure: GroupFailure,
+    namespaces: &[Arc<Object>],
+) -> RootCause {
+    let group_version = cx.view.text(failure.group_version);
+    let name = api_service(group_version);
+    let checks = vec![format!("kubectl get {}", word(&format!("apiservice/{name}")))];
+    let mut cause = RootCause::stuck(
+        "api-unavailable",
+        message(Phrase::CauseApi, &[group_version]),
+        Phrase::ConfirmBackend,
+        checks,
+    );
+    let repair = vec![Edit::RepairDiscovery(failure)];
+    let mut force = Remedy::force(Phrase::ForceApi, Phrase::RiskApi, repair.clone());
+    if let Some(object) = cx.view.named(API_SERVICE, "", &name) {
+        let service = &cx.view.fields(object)["spec"]["service"];
+        let failed = cx
+            .view
+            .cluster
+            .discovery_failure
+            .as_ref()
+            .is_some_and(|one| one.concerns(failure.group_version));
+        cause.evidence.push(message(
+            if failed {
+                Phrase::EvidenceApi
+            } else {
+                Phrase::EvidenceApiLoses
+            },
+            &[&name],
+        ));
+        if let Some((namespace, name)) = service["namespace"].as_str().zip(service["name"].as_str()) {
+            cause.checks.push(endpoints(namespace, name));
+            cause
+                .evidence
+                .extend(backend(Backend::of(&cx.view, namespace, name), namespace, name));
+        }
+        force = force.filter(|_| failed).map(|force| Remedy {
+            assumed: vec![delete(object, false)],
+            ..force
+        });
+    } else if let Some(namespace) = cx.view.get(namespaces[0].key()) {
+        cause.evidence.extend(cx.conditions(namespace));
+    }
+    cause
+        .then(Remedy::manual(Phrase::FixApi, repair))
+        .then(force.filter(|_| group_version.contains('/')))
+}
+
+pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCause {
+    let title = message(Phrase::CauseDiscovery, &[cx.view.text(error)]);
+    RootCause::stuck(
+        "api-unavailable",
+        title,
+        Phrase::ConfirmState,
+        vec!["kubectl get apiservices".to_owned()],
+    )
+    .then(Remedy::manual(
+        Phrase::EditRepairDiscovery,
+        vec![Edit::RepairWholeDiscovery],
+    ))
+}
+
+fn endpoints(namespace: &str, service: &str) -> String {
+    format!(
+        "kubectl get endpointslices -n {} -l {}",
+        word(namespace),
+        word(&format!("kubernetes.io/service-name={service}"))
+    )
+}
+
+fn backend(state: Option<Backend>, namespace: &str, name: &str) -> Option<Message> {
+    let phrase = match state? {
+        Backend::NoService => Phrase::EvidenceNoService,
+        Backend::NoReadyPod => Phrase::EvidenceNoReadyPod,
+    };
+    Some(message(phrase, &[namespace, name]))
+}

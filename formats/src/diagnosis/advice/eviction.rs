@@ -1,0 +1,136 @@
+//! Explains why pods have not been evicted from a node that is not ready. The controller manager's flags are not in a
+//! dump, so their defaults are assumed.
+
+use super::Context;
+use crate::diagnosis::cause::{Message, message, short};
+use crate::snapshot::view::{items, string};
+use crate::text::Phrase;
+use kubeloupe_core::Map;
+use kubeloupe_core::controllers::kinds::{NODE, POD};
+use kubeloupe_core::nodes::{NodeFlags, ZoneKey, ZoneState, comparing, tolerated_for};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, Taint, Time};
+use kubeloupe_core::workloads::controller_of;
+use std::sync::Arc;
+
+/// A pod that remains on a failed node.
+pub(in crate::diagnosis) struct Stranded {
+    pub(in crate::diagnosis) pod: Arc<Object>,
+    pub(in crate::diagnosis) node: Arc<Object>,
+    pub(in crate::diagnosis) rule: &'static str,
+    pub(in crate::diagnosis) why: Message,
+    /// Whether it tolerates the node's taints without a time limit.
+    pub(super) tolerates: bool,
+}
+
+/// The numbers of nodes that are ready and not ready.
+type Zones = Map<ZoneKey, [u32; 2]>;
+
+/// The stranded pods by node. DaemonSet pods and mirror pods are meant to stay on their node.
+pub(in crate::diagnosis) fn stranded(cx: &Context<'_>) -> Map<Name, Vec<Stranded>> {
+    let (mut zones, mut failed) = (Zones::default(), Map::default());
+    for node in cx.view.list(NODE) {
+        let is_failed = matches!(cx.view.ready(node)["status"].as_str(), Some("False" | "Unknown"));
+        if !node
+            .meta
+            .labels
+            .iter()
+            .any(|label| label.0 == Name::EXCLUDE_DISRUPTION)
+        {
+            zones.entry(ZoneKey::of(node)).or_default()[usize::from(is_failed)] += 1;
+        }
+        if is_failed {
+            failed.insert(node.meta.name, node);
+        }
+    }
+    let mut found: Map<Name, Vec<Stranded>> = Map::default();
+    for pod in cx.view.list(POD) {
+        if let Facts::Pod(facts) = &pod.facts
+            && let Some(&node) = failed.get(&facts.node)
+            && !facts.phase.is_finished()
+            && !controller_of(pod)
+                .is_some_and(|owner| ["DaemonSet", "Node"].contains(&cx.view.text(owner.kind)))
+            && cx
+                .run
+                .world()
+                .api()
+                .get(&pod.key())
+                .is_some_and(|now| now.meta.uid == pod.meta.uid && !now.meta.is_deleting())
+        {
+            let (rule, (phrase, [first, second])) = match tainted(cx, pod, node) {
+                Some(reason) => ("TE-5", reason),
+                None => ("ZN-3", untainted(&zones, node)),
+            };
+            found.entry(facts.node).or_default().push(Stranded {
+                pod: pod.clone(),
+                node: node.clone(),
+                rule,
+                why: message(phrase, &[cx.view.text(facts.node), &first, &second]),
+                tolerates: phrase == Phrase::StaysTolerates,
+            });
+        }
+    }
+    found
+}
+
+/// `None` if the node lifecycle controller has not added its NoExecute taint.
+fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Phrase, [String; 2])> {
+    let fields = cx.view.fields(node);
+    let is_failure = |key: &str| {
+        [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE]
+            .map(|one| cx.view.text(one))
+            .contains(&key)
+    };
+    let taint = items(&fields["spec"]["taints"])
+        .iter()
+        .find(|one| one["effect"] == "NoExecute" && is_failure(string(&one["key"])))?;
+    let reason = |phrase, time: Duration| Some((phrase, [string(&taint["key"]).to_owned(), short(time)]));
+    let (Facts::Pod(facts), Facts::Node(node)) = (&pod.facts, &node.facts) else {
+        return reason(Phrase::StaysUnknown, Duration::ZERO);
+    };
+    let Some(detail) = facts
+        .detail
+        .as_ref()
+        .filter(|detail| !detail.tolerations.is_empty())
+    else {
+        return reason(Phrase::StaysUnknown, Duration::ZERO);
+    };
+    let taints: Vec<Taint> = node
+        .taints
+        .iter()
+        .filter(|one| one.effect == Name::NO_EXECUTE)
+        .copied()
+        .collect();
+    let limit = tolerated_for(&detail.tolerations, &taints, comparing(cx.view.cluster)).unwrap_or_default();
+    let pod_age = pod
+        .meta
+        .creation_timestamp
+        .map_or(Duration(i64::MAX), |created| Time::START - created);
+    let elapsed = cx
+        .options
+        .since(&taint["timeAdded"])
+        .unwrap_or_default()
+        .min(pod_age);
+    match limit.0.saturating_sub(elapsed.0) {
+        _ if limit < Duration::ZERO => reason(Phrase::StaysTolerates, Duration::ZERO),
+        left @ 0.. => reason(Phrase::StaysTimer, Duration(left)),
+        left => reason(Phrase::StaysOverdue, Duration(left.saturating_neg())),
+    }
+}
+
+fn untainted(zones: &Zones, node: &Object) -> (Phrase, [String; 2]) {
+    let flags = NodeFlags::DEFAULT;
+    let state = |&[ready, failed]: &[u32; 2]| ZoneState::of(ready, failed, &flags);
+    let zone @ [ready, failed] = zones.get(&ZoneKey::of(node)).copied().unwrap_or_default();
+    let phrase = match state(&zone) {
+        _ if zones
+            .values()
+            .all(|zone| state(zone) == ZoneState::FullDisruption) =>
+        {
+            Phrase::StaysAllZonesDown
+        }
+        ZoneState::PartialDisruption if flags.reduced_rate(ready + failed) == 0.0 => Phrase::StaysZoneStopped,
+        ZoneState::PartialDisruption => Phrase::StaysZoneSlowed,
+        _ => Phrase::StaysQueued,
+    };
+    (phrase, [failed, ready + failed].map(|count| count.to_string()))
+}

@@ -1,0 +1,117 @@
+//! Finalizers that no controller removes, and deletions that are still in progress.
+
+use super::{Context, delete};
+use crate::diagnosis::cause::{Remedy, RootCause, message};
+use crate::text::Phrase;
+use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
+use kubeloupe_core::object::{Name, Object};
+use std::sync::Arc;
+
+/// Prints metadata only, because the object may be a Secret.
+pub(super) const COLUMNS: &str =
+    "-o custom-columns=UID:.metadata.uid,DELETED:.metadata.deletionTimestamp,FINALIZERS:.metadata.finalizers";
+
+pub(in crate::diagnosis) fn abandoned(
+    cx: &Context<'_>,
+    finalizer: Name,
+    objects: &[Arc<Object>],
+) -> RootCause {
+    let removals = objects.iter().map(|object| Edit::RemoveFinalizers {
+        object: object.clone(),
+        finalizers: vec![finalizer],
+    });
+    let removals: Vec<Edit> = removals.collect();
+    let inventories = cx.inventories.get_or_init(|| cx.run.inventories());
+    let inventories = || objects.iter().filter_map(|object| inventories.get(&object.key()));
+    let cleanup = inventories()
+        .flat_map(|(deletions, _)| deletions)
+        .chain(&removals)
+        .cloned()
+        .collect();
+    let risk = if inventories().all(|(_, complete)| *complete) {
+        Phrase::RiskCleanup
+    } else {
+        Phrase::RiskInventory
+    };
+    let title = message(Phrase::CauseFinalizer, &[cx.view.text(finalizer)]);
+    let cause = RootCause::stuck(
+        "finalizer",
+        title,
+        Phrase::ConfirmFinalizer,
+        cx.check("get", objects, COLUMNS),
+    );
+    RootCause {
+        finalizers: vec![finalizer],
+        ..cause
+    }
+    .because(cx.duration(objects))
+    .then(Remedy {
+        risk: Some(risk),
+        ..Remedy::manual(Phrase::FixOperator, cleanup)
+    })
+    .then(Remedy::force(
+        Phrase::ForceFinalizer,
+        Phrase::RiskFinalizer,
+        removals,
+    ))
+}
+
+pub(in crate::diagnosis) fn finalizing(
+    cx: &Context<'_>,
+    finalizer: Name,
+    objects: &[Arc<Object>],
+) -> RootCause {
+    RootCause {
+        id: "finalizing",
+        title: message(Phrase::CauseFinalizing, &[cx.view.text(finalizer)]),
+        finalizers: vec![finalizer],
+        resolution: abandoned(cx, finalizer, objects).resolution,
+        ..in_progress(cx, objects)
+    }
+}
+
+pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+    let checks = cx.check("get", objects, "--ignore-not-found");
+    let cause = RootCause::stuck(
+        "in-progress",
+        message(Phrase::CauseInProgress, &[]),
+        Phrase::ConfirmLater,
+        checks,
+    );
+    RootCause {
+        outcome: Outcome::Slow,
+        ..cause
+    }
+}
+
+/// Objects that are terminating although nothing in the input holds them.
+pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+    let checks = cx.check("get", objects, &format!("--ignore-not-found {COLUMNS}"));
+    RootCause::stuck(
+        "unexplained",
+        message(Phrase::CauseUnexplained, &[]),
+        Phrase::ConfirmUnexplained,
+        checks,
+    )
+    .because(cx.duration(objects))
+}
+
+/// Objects that only another DELETE request removes.
+pub(in crate::diagnosis) fn interrupted(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+    let deletions = objects
+        .iter()
+        .map(|object| delete(object, !object.meta.grace_is_over()))
+        .collect();
+    RootCause::stuck(
+        "interrupted",
+        message(Phrase::CauseInterrupted, &[]),
+        Phrase::ConfirmState,
+        cx.check("get", objects, COLUMNS),
+    )
+    .because(cx.duration(objects))
+    .then(Remedy::force(
+        Phrase::ForceDeleteAgain,
+        Phrase::RiskDeleteAgain,
+        deletions,
+    ))
+}

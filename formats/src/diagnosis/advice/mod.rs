@@ -1,0 +1,147 @@
+//! The evidence and the steps for each kind of root cause.
+
+pub(super) mod backends;
+pub(super) mod eviction;
+pub(super) mod finalizers;
+pub(super) mod namespaces;
+pub(super) mod nodes;
+pub(super) mod references;
+pub(super) mod storage;
+
+use super::DiagnosisOptions;
+use super::cause::{Message, message, short};
+use super::command::place;
+use crate::forecast::reference;
+use crate::snapshot::obstacles::{Obstacle, age, conditions};
+use crate::snapshot::view::View;
+use crate::text::Phrase;
+use kubeloupe_core::analyse::ForecastRun;
+use kubeloupe_core::analyse::diagnosis::Edit;
+use kubeloupe_core::apiserver::Policy;
+use kubeloupe_core::object::{Duration, Name, Object, ObjectKey};
+use kubeloupe_core::{Map, Set};
+use std::cell::OnceCell;
+use std::sync::Arc;
+
+/// How long an operator may take to remove its finalizer before the deletion counts as stuck.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// How many objects of a group the evidence and the read-only commands name.
+const EXAMPLES: usize = 3;
+
+/// The input of a diagnosis.
+pub(super) struct Context<'a> {
+    pub(super) view: View<'a>,
+    /// The finished run in which nothing is done.
+    pub(super) run: &'a ForecastRun,
+    pub(super) options: &'a DiagnosisOptions,
+    pub(super) obstacles: &'a [Obstacle],
+    pub(super) inventories: OnceCell<Map<ObjectKey, (Vec<Edit>, bool)>>,
+}
+
+impl Context<'_> {
+    pub(super) fn is_snapshot(&self) -> bool {
+        self.run.world().config().is_snapshot()
+    }
+
+    /// The obstacles that remain at the end of the run, with their indexes.
+    pub(super) fn active_obstacles(&self) -> impl Iterator<Item = (usize, &Obstacle)> {
+        let exists = |source: &Arc<Object>| self.run.world().api().get(&source.key()).is_some();
+        self.obstacles
+            .iter()
+            .enumerate()
+            .filter(move |(_, one)| one.source().is_none_or(exists))
+    }
+
+    /// Whether an operator is probably still working on a deletion of this age. Without a clock, the age of a deletion
+    /// in the input is only a lower bound, and does not count.
+    fn is_recent(&self, age: Duration) -> bool {
+        self.is_snapshot() && self.options.time_is_known && age < PATIENCE
+    }
+
+    /// Like `is_recent`, and also true for a deletion that had not started or was in its grace period.
+    pub(super) fn is_finalizing(&self, object: &Object) -> bool {
+        let found = self
+            .view
+            .get(object.key())
+            .filter(|found| found.meta.is_deleting() && age(found) >= Duration::ZERO);
+        found.map_or(self.is_snapshot(), |found| self.is_recent(age(found)))
+    }
+
+    fn name(&self, object: &Object) -> String {
+        reference(self.view.cluster, object)
+    }
+
+    /// `kubectl VERB OBJECT FLAGS` for the first few objects.
+    pub(super) fn check<'o>(
+        &self,
+        verb: &str,
+        objects: impl IntoIterator<Item = &'o Arc<Object>>,
+        flags: &str,
+    ) -> Vec<String> {
+        let mut seen = Set::default();
+        let distinct = objects
+            .into_iter()
+            .filter(|object| seen.insert(object.key()))
+            .take(EXAMPLES);
+        let commands = distinct.map(|object| {
+            format!(
+                "kubectl {verb} {} {flags}",
+                place(self.view.cluster, object.key())
+            )
+        });
+        commands.map(|command| command.trim_end().to_owned()).collect()
+    }
+
+    /// How long the oldest of the objects has been terminating.
+    fn duration<'o>(&self, objects: impl IntoIterator<Item = &'o Arc<Object>>) -> Option<Message> {
+        let found = objects
+            .into_iter()
+            .filter_map(|object| self.view.get(object.key()));
+        let oldest = found
+            .filter(|object| object.meta.is_deleting())
+            .min_by_key(|object| object.meta.deletion_timestamp)?;
+        Some(
+            if self.is_snapshot() && !self.options.time_is_known && age(oldest) < PATIENCE {
+                message(Phrase::EvidenceNoClock, &[])
+            } else {
+                message(
+                    Phrase::EvidenceTerminating,
+                    &[&self.name(oldest), &short(age(oldest))],
+                )
+            },
+        )
+    }
+
+    /// What a Namespace's conditions report.
+    fn conditions(&self, namespace: &Object) -> Vec<Message> {
+        let quoted = conditions(namespace).map(|condition| {
+            let text = crate::condition::message(
+                &self.view.cluster.names,
+                self.view.text(namespace.meta.name),
+                condition,
+            );
+            message(
+                Phrase::EvidenceCondition,
+                &[&self.name(namespace), self.view.text(condition.kind), &text],
+            )
+        });
+        quoted.collect()
+    }
+}
+
+/// A second deletion replaces the propagation policy, so this repeats the one in effect.
+fn delete(object: &Arc<Object>, force: bool) -> Edit {
+    let policies = [
+        (Name::ORPHAN, Policy::Orphan),
+        (Name::FOREGROUND_DELETION, Policy::Foreground),
+    ];
+    let policy = policies
+        .into_iter()
+        .find(|(finalizer, _)| object.meta.has_finalizer(*finalizer));
+    Edit::Delete {
+        object: object.clone(),
+        policy: policy.map_or(Policy::Background, |(_, policy)| policy),
+        force,
+    }
+}

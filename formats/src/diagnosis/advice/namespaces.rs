@@ -1,0 +1,109 @@
+//! What the conditions and `spec.finalizers` of a Namespace report. Removing the namespace controller's own finalizer
+//! is never offered: it leaves the content in storage.
+
+use super::Context;
+use crate::diagnosis::cause::{Remedy, RootCause, message};
+use crate::diagnosis::command::{qualified, word};
+use crate::snapshot::obstacles::{OVERDUE, age, conditions, remaining_finalizers};
+use crate::text::Phrase;
+use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
+use kubeloupe_core::controllers::is_operator_finalizer;
+use kubeloupe_core::object::{Name, Object, ResourceCount, Time};
+use std::sync::Arc;
+
+pub(in crate::diagnosis) fn unseen_content(
+    cx: &Context<'_>,
+    namespace: &Arc<Object>,
+    resources: &[ResourceCount],
+) -> RootCause {
+    let name = cx.view.text(namespace.meta.name);
+    let resources: Vec<String> = resources
+        .iter()
+        .map(|one| qualified(cx.view.cluster, one.resource, one.group))
+        .collect();
+    let finalizers: Vec<Name> = remaining_finalizers(namespace).collect();
+    let names: Vec<&str> = finalizers.iter().map(|one| cx.view.text(*one)).collect();
+    let reported = conditions(namespace).find(|one| one.kind == Name::NAMESPACE_FINALIZERS_REMAINING);
+    let waited = reported
+        .and_then(|one| one.last_transition)
+        .map_or(age(namespace), |since| Time::START - since);
+    let needs_operator = names.iter().any(|one| is_operator_finalizer(one));
+    let outcome = match needs_operator {
+        true if cx.is_recent(waited) => Outcome::Slow,
+        false if waited < OVERDUE => Outcome::CannotVerify,
+        _ => Outcome::Stuck,
+    };
+    let title = if names.is_empty() {
+        Phrase::CauseContent
+    } else {
+        Phrase::CauseContentFinalizers
+    };
+    let title = message(title, &[name, &resources.join(", "), &names.join(", ")]);
+    let checks = vec![format!(
+        "kubectl get {} -n {}",
+        word(&resources.join(",")),
+        word(name)
+    )];
+    RootCause {
+        outcome,
+        finalizers,
+        ..RootCause::stuck("namespace-content", title, Phrase::ConfirmMissing, checks)
+    }
+    .because(cx.duration([namespace]).filter(|_| outcome == Outcome::Stuck))
+    .because(cx.conditions(namespace))
+    .then(
+        (needs_operator && outcome == Outcome::Stuck)
+            .then(|| Remedy::manual(Phrase::FixOperator, Vec::new())),
+    )
+}
+
+pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
+    let title = message(Phrase::CauseContentError, &[cx.view.text(namespace.meta.name)]);
+    let cause = RootCause::stuck(
+        "namespace-error",
+        title,
+        Phrase::ConfirmState,
+        cx.check("describe", [namespace], ""),
+    );
+    RootCause {
+        outcome: if cx.is_finalizing(namespace) {
+            Outcome::Slow
+        } else {
+            Outcome::Stuck
+        },
+        ..cause
+    }
+    .because(cx.conditions(namespace))
+    .then(Remedy::manual(Phrase::FixContentError, Vec::new()))
+}
+
+pub(in crate::diagnosis) fn spec_finalizer(
+    cx: &Context<'_>,
+    token: Name,
+    namespaces: &[Arc<Object>],
+) -> RootCause {
+    let removals: Vec<Edit> = namespaces
+        .iter()
+        .map(|one| Edit::Finalize {
+            namespace: one.clone(),
+            token,
+        })
+        .collect();
+    let checks = cx.check(
+        "get",
+        namespaces,
+        "-o custom-columns=UID:.metadata.uid,FINALIZERS:.spec.finalizers",
+    );
+    let title = message(Phrase::CauseSpecFinalizer, &[cx.view.text(token)]);
+    RootCause {
+        finalizers: vec![token],
+        ..RootCause::stuck("namespace-finalizer", title, Phrase::ConfirmFinalizer, checks)
+    }
+    .because(cx.duration(namespaces))
+    .then(Remedy::manual(Phrase::FixOperator, removals.clone()))
+    .then(Remedy::force(
+        Phrase::ForceFinalizer,
+        Phrase::RiskFinalizer,
+        removals,
+    ))
+}

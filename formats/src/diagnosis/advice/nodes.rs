@@ -1,0 +1,87 @@
+//! Nodes that have failed, and kubelets that do not finish pods.
+
+use super::eviction::Stranded;
+use super::{Context, delete};
+use crate::diagnosis::cause::{Remedy, RootCause, message, short};
+use crate::diagnosis::command::word;
+use crate::snapshot::obstacles::age;
+use crate::text::Phrase;
+use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
+use kubeloupe_core::controllers::GroupKind;
+use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::object::{Name, Object};
+use std::sync::Arc;
+
+pub(in crate::diagnosis) const LEASE: GroupKind = ("coordination.k8s.io", "Lease");
+
+/// `pods` are terminating and wait for the node's kubelet.
+pub(in crate::diagnosis) fn failed(
+    cx: &Context<'_>,
+    node: Name,
+    pods: &[Arc<Object>],
+    stranded: &[Stranded],
+) -> RootCause {
+    let name = cx.view.text(node);
+    let ready = cx
+        .view
+        .named(NODE, "", name)
+        .map(|node| cx.view.ready(node))
+        .unwrap_or_default();
+    let lease = cx.view.named(LEASE, "kube-node-lease", name);
+    let renewed = lease.and_then(|lease| cx.options.since(&cx.view.fields(lease)["spec"]["renewTime"]));
+    let is_silent = cx.run.world().is_silent(node);
+    let (id, title) = match ready["status"].as_str() {
+        _ if is_silent => ("node-down", Phrase::CauseNodeUnreachable),
+        Some("False" | "Unknown") => ("node-down", Phrase::CauseNodeNotReady),
+        _ => ("kubelet", Phrase::CauseKubelet),
+    };
+    let status = match (
+        ready["status"].as_str(),
+        cx.options.since(&ready["lastTransitionTime"]),
+    ) {
+        (None, _) => message(Phrase::EvidenceNoNode, &[]),
+        (Some("True"), _) if is_silent => message(Phrase::EvidenceStaleReady, &[]),
+        (Some(status), Some(since)) => message(Phrase::EvidenceReadySince, &[status, &short(since)]),
+        (Some(status), None) => message(Phrase::EvidenceReady, &[status]),
+    };
+    let overdue = pods
+        .iter()
+        .max_by_key(|pod| age(pod))
+        .filter(|pod| age(pod).0 > 0);
+    let mut checks = vec![format!("kubectl describe {}", word(&format!("nodes/{name}")))];
+    checks.extend(cx.check(
+        "get",
+        pods.iter().chain(stranded.iter().map(|one| &one.pod)),
+        "-o wide",
+    ));
+
+    // A kubelet finishes a pod with the same request as a forced deletion.
+    let stops: Vec<Edit> = pods.iter().map(|pod| delete(pod, true)).collect();
+    let evictions = stranded
+        .iter()
+        .filter(|one| one.tolerates)
+        .map(|one| delete(&one.pod, false))
+        .collect();
+    let cause = RootCause::stuck(id, message(title, &[name]), Phrase::ConfirmNode, checks);
+    RootCause {
+        outcome: if pods.is_empty() {
+            Outcome::Stays
+        } else {
+            Outcome::Stuck
+        },
+        ..cause
+    }
+    .because(renewed.map(|since| message(Phrase::EvidenceLease, &[&short(since)])))
+    .because([status])
+    .because(overdue.map(|pod| message(Phrase::EvidenceGraceEnded, &[&cx.name(pod), &short(age(pod))])))
+    .then(Remedy::manual(
+        if id == "kubelet" {
+            Phrase::FixKubelet
+        } else {
+            Phrase::FixNode
+        },
+        stops.clone(),
+    ))
+    .then(Remedy::commands(Phrase::FixEvict, Phrase::RiskEvict, evictions))
+    .then(Remedy::force(Phrase::ForcePod, Phrase::RiskForcePod, stops))
+}

@@ -1,0 +1,114 @@
+//! Claims and volumes that are still in use. Removing their protection finalizers is never offered: it can delete the
+//! storage under a running pod.
+
+use super::{Context, EXAMPLES, delete};
+use crate::diagnosis::cause::{Remedy, RootCause, message};
+use crate::snapshot::obstacles::{OVERDUE, age};
+use crate::snapshot::view::string;
+use crate::text::Phrase;
+use kubeloupe_core::Map;
+use kubeloupe_core::analyse::diagnosis::{Outcome, Wait};
+use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::workloads::controller_of;
+use std::sync::Arc;
+
+pub(in crate::diagnosis) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
+pub(in crate::diagnosis) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
+
+/// Each wait leads from a claim to a pod that is not being deleted.
+pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: &[&Wait]) -> RootCause {
+    let uses = || {
+        waits
+            .iter()
+            .filter_map(|wait| Some((&wait.object, wait.target.as_ref()?)))
+    };
+    let mounts = uses().take(EXAMPLES).filter_map(|(claim, pod)| {
+        let Facts::Pod(facts) = &pod.facts else {
+            return None;
+        };
+        Some(message(
+            Phrase::EvidenceMount,
+            &[
+                &cx.name(pod),
+                &cx.name(claim),
+                cx.view.text(facts.node),
+                &format!("{:?}", facts.phase),
+            ],
+        ))
+    });
+    let owner = controller_of(pod).map(|owner| {
+        message(
+            Phrase::EvidenceController,
+            &[cx.view.text(owner.kind), cx.view.text(owner.name)],
+        )
+    });
+    let deletions: Map<_, _> = uses().map(|(_, pod)| (pod.key(), delete(pod, false))).collect();
+    let stop = Remedy::commands(
+        Phrase::FixStopPod,
+        Phrase::RiskStopPod,
+        deletions.into_values().collect(),
+    );
+    let title = message(
+        Phrase::CauseClaimInUse,
+        &[&cx.name(pod), &cx.name(&waits[0].object)],
+    );
+    let cause = RootCause::stuck(
+        "claim-in-use",
+        title,
+        Phrase::ConfirmClaim,
+        cx.check("describe", uses().map(|(claim, _)| claim), ""),
+    );
+    RootCause {
+        finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
+        ..cause
+    }
+    .because(mounts)
+    .because(owner)
+    .then(stop.map(|stop| Remedy {
+        must_free: Some(waits[0].object.key()),
+        ..stop
+    }))
+}
+
+pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
+    let title = message(Phrase::CauseClaimUsersUnknown, &[]);
+    let cause = RootCause::stuck(
+        "claim-users-unknown",
+        title,
+        Phrase::ConfirmClaim,
+        cx.check("describe", claims, ""),
+    );
+    let is_stuck = !cx.is_snapshot() || age(&claims[0]) >= OVERDUE;
+    RootCause {
+        outcome: if is_stuck {
+            Outcome::Stuck
+        } else {
+            Outcome::CannotVerify
+        },
+        finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
+        ..cause
+    }
+}
+
+pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object>]) -> RootCause {
+    let evidence = volumes.iter().take(EXAMPLES).filter_map(|volume| {
+        let spec = &cx.view.fields(volume)["spec"];
+        let claim = format!(
+            "{}/{}",
+            string(&spec["claimRef"]["namespace"]),
+            spec["claimRef"]["name"].as_str()?
+        );
+        let policy = spec["persistentVolumeReclaimPolicy"].as_str()?;
+        Some(message(
+            Phrase::EvidenceBound,
+            &[&cx.name(volume), &claim, policy],
+        ))
+    });
+    RootCause::stuck(
+        "volume-bound",
+        message(Phrase::CauseVolumeBound, &[]),
+        Phrase::ConfirmVolume,
+        cx.check("get", volumes, ""),
+    )
+    .because(evidence)
+}

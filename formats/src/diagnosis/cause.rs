@@ -1,0 +1,141 @@
+//! Root causes and their steps, independent of language.
+
+use crate::text::{Lang, Phrase, fill_text};
+use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Fix, Outcome, TrialResult};
+use kubeloupe_core::object::{Duration, Name, ObjectKey};
+
+/// A catalogue entry with its arguments.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Message(Phrase, Vec<String>);
+
+impl Message {
+    pub(super) fn text(&self, lang: Lang) -> String {
+        fill_text(
+            self.0,
+            lang,
+            &self.1.iter().map(String::as_str).collect::<Vec<_>>(),
+        )
+    }
+}
+
+pub(super) fn message(phrase: Phrase, arguments: &[&str]) -> Message {
+    Message(phrase, arguments.iter().map(|&one| one.to_owned()).collect())
+}
+
+/// A duration in the largest unit that fits twice, such as `90s` or `4h`.
+pub(super) fn short(duration: Duration) -> String {
+    match duration.0.max(0) / 1_000_000_000 {
+        seconds @ ..120 => format!("{seconds}s"),
+        seconds @ 120..7_200 => format!("{}m", seconds / 60),
+        seconds @ 7_200..172_800 => format!("{}h", seconds / 3_600),
+        seconds => format!("{}d", seconds / 86_400),
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct RootCause {
+    pub(super) id: &'static str,
+    pub(super) outcome: Outcome,
+    pub(super) title: Message,
+    pub(super) evidence: Vec<Message>,
+    /// Finalizers to look up in the table.
+    pub(super) finalizers: Vec<Name>,
+    /// Indexes of findings, those nearest to the cause first.
+    pub(super) findings: Vec<usize>,
+    pub(super) confirm: Message,
+    /// The read-only commands that confirm the cause.
+    pub(super) checks: Vec<String>,
+    /// In the order in which to try them.
+    pub(super) remedies: Vec<Remedy>,
+    /// Edits that end the cause, for simulating the remedies of related causes. They are never printed.
+    pub(super) resolution: Vec<Edit>,
+}
+
+impl RootCause {
+    pub(super) fn stuck(id: &'static str, title: Message, confirm: Phrase, checks: Vec<String>) -> Self {
+        RootCause {
+            id,
+            outcome: Outcome::Stuck,
+            title,
+            evidence: Vec::new(),
+            finalizers: Vec::new(),
+            findings: Vec::new(),
+            confirm: message(confirm, &[]),
+            checks,
+            remedies: Vec::new(),
+            resolution: Vec::new(),
+        }
+    }
+
+    pub(super) fn because(mut self, evidence: impl IntoIterator<Item = Message>) -> Self {
+        self.evidence.extend(evidence);
+        self
+    }
+
+    pub(super) fn then(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
+        if let Some(remedy) = remedy.into() {
+            if remedy.aim == Aim::Frees && (self.remedies.is_empty() || remedy.stand_in.is_some()) {
+                self.resolution = remedy.fix().edits;
+            }
+            self.remedies.push(remedy);
+        }
+        self
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Remedy {
+    pub(super) what: Phrase,
+    pub(super) forces: bool,
+    pub(super) risk: Option<Phrase>,
+    pub(super) aim: Aim,
+    /// Edits that stand for a manual repair or an earlier step. They are simulated, and not printed.
+    pub(super) assumed: Vec<Edit>,
+    /// Edits that are printed as commands.
+    pub(super) edits: Vec<Edit>,
+    /// The remedy is withheld unless the simulation removes this object.
+    pub(super) must_free: Option<ObjectKey>,
+    /// An object that `assumed` deletes only to end a hold. The real repair keeps it.
+    pub(super) stand_in: Option<ObjectKey>,
+    pub(super) trial: Option<TrialResult>,
+}
+
+impl Remedy {
+    /// A repair that no kubectl command performs.
+    pub(super) fn manual(what: Phrase, assumed: Vec<Edit>) -> Self {
+        Remedy {
+            what,
+            forces: false,
+            risk: None,
+            aim: Aim::Frees,
+            assumed,
+            edits: Vec::new(),
+            must_free: None,
+            stand_in: None,
+            trial: None,
+        }
+    }
+
+    /// `None` if there are no edits.
+    pub(super) fn commands(what: Phrase, risk: Phrase, edits: Vec<Edit>) -> Option<Self> {
+        (!edits.is_empty()).then(|| Remedy {
+            risk: Some(risk),
+            edits,
+            ..Remedy::manual(what, Vec::new())
+        })
+    }
+
+    pub(super) fn force(what: Phrase, risk: Phrase, edits: Vec<Edit>) -> Option<Self> {
+        Some(Remedy {
+            forces: true,
+            ..Remedy::commands(what, risk, edits)?
+        })
+    }
+
+    pub(super) fn fix(&self) -> Fix {
+        Fix {
+            aim: self.aim,
+            edits: [&self.assumed[..], &self.edits].concat(),
+        }
+    }
+}

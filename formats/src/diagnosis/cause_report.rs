@@ -1,0 +1,225 @@
+//! Root causes and their steps, as sentences and commands.
+
+use super::cause::{Remedy, RootCause};
+use super::command::command;
+use super::words::outcome_word;
+use super::{Findings, known_finalizer};
+use crate::forecast::reference;
+use crate::text::{Lang, Phrase, fill_text};
+use kubeloupe_core::Set;
+use kubeloupe_core::analyse::diagnosis::{Edit, Outcome, Problem, TrialResult};
+use kubeloupe_core::object::Object;
+use serde::Serialize;
+use std::sync::Arc;
+
+/// How many objects a sentence names.
+const NAMED: usize = 12;
+
+/// The root cause of one or more findings.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct CauseReport {
+    /// The kind of cause, such as `finalizer`, `node-down` or `claim-in-use`.
+    pub id: &'static str,
+    /// The outcome for the objects that it affects.
+    pub outcome: &'static str,
+    /// The cause in one sentence.
+    pub what: String,
+    /// What the input shows.
+    pub evidence: Vec<String>,
+    /// Indexes into `findings`, those nearest to the cause first.
+    pub findings: Vec<usize>,
+    /// What to do, in order. Stop after the first step that solves the problem.
+    pub steps: Vec<StepReport>,
+}
+
+/// One step towards removing a cause.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct StepReport {
+    /// `confirm` only reads, `fix` removes the cause, and `force` bypasses it.
+    pub step: &'static str,
+    /// The instruction.
+    pub what: String,
+    /// Commands for a POSIX shell; none for a manual repair.
+    pub commands: Vec<String>,
+    /// What can go wrong.
+    pub risk: Option<String>,
+    /// The simulated result; `null` if the step changes no object of the input.
+    pub effects: Option<EffectsReport>,
+    /// The data that the step destroys or may destroy, as sentences.
+    pub warnings: Vec<String>,
+    /// The other effects, as sentences.
+    pub notes: Vec<String>,
+}
+
+/// What a step does in the simulation, beyond what happens without it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct EffectsReport {
+    /// The stuck objects that this step alone removes.
+    pub frees: Vec<String>,
+    /// The other objects that it deletes.
+    pub deletes: Vec<String>,
+    /// The objects that are deleted once the related causes are fixed too and operators have finished.
+    pub deletes_later: Vec<String>,
+    /// The volumes whose data is destroyed in either case, and the deleted claims whose volumes are not in the input.
+    pub data_loss: Vec<String>,
+}
+
+impl StepReport {
+    /// The heading of the step.
+    pub fn label(&self, lang: Lang) -> &'static str {
+        let phrase = match self.step {
+            "confirm" => Phrase::StepConfirm,
+            "fix" => Phrase::StepFix,
+            _ => Phrase::StepForce,
+        };
+        phrase.text(lang)
+    }
+
+    /// The risk with its label, followed by the warnings.
+    pub fn cautions(&self, lang: Lang) -> impl Iterator<Item = String> {
+        let risk = self
+            .risk
+            .iter()
+            .map(move |risk| fill_text(Phrase::StepRisk, lang, &[risk]));
+        risk.chain(self.warnings.iter().cloned())
+    }
+}
+
+impl Findings {
+    /// The root causes: first those that block deletions, ordered by the number of findings.
+    pub fn causes(&self, lang: Lang) -> impl ExactSizeIterator<Item = CauseReport> {
+        self.grouping
+            .causes
+            .iter()
+            .map(move |cause| self.cause_report(cause, lang))
+    }
+
+    fn cause_report(&self, cause: &RootCause, lang: Lang) -> CauseReport {
+        let finalizers: Set<&str> = cause
+            .finalizers
+            .iter()
+            .map(|one| self.cluster.names.text(*one))
+            .collect();
+        let known = finalizers.into_iter().filter_map(|name| {
+            let known = known_finalizer(name)?;
+            let sentences = [known.by(lang), known.when(lang), known.obstacle(lang)].join(" ");
+            Some(fill_text(
+                Phrase::EvidenceKnownFinalizer,
+                lang,
+                &[name, &known.owner, sentences.trim_end(), &known.source],
+            ))
+        });
+        let confirm = StepReport {
+            step: "confirm",
+            what: cause.confirm.text(lang),
+            commands: cause.checks.clone(),
+            risk: None,
+            effects: None,
+            warnings: Vec::new(),
+            notes: Vec::new(),
+        };
+        CauseReport {
+            id: cause.id,
+            outcome: outcome_word(cause.outcome),
+            what: cause.title.text(lang),
+            evidence: cause
+                .evidence
+                .iter()
+                .map(|one| one.text(lang))
+                .chain(known)
+                .collect(),
+            findings: cause.findings.clone(),
+            steps: [confirm]
+                .into_iter()
+                .chain(cause.remedies.iter().map(|one| self.step_report(one, lang)))
+                .collect(),
+        }
+    }
+
+    fn step_report(&self, remedy: &Remedy, lang: Lang) -> StepReport {
+        let mut step = StepReport {
+            step: if remedy.forces { "force" } else { "fix" },
+            what: remedy.what.text(lang).to_owned(),
+            commands: remedy
+                .edits
+                .iter()
+                .filter_map(|edit| command(&self.cluster, edit))
+                .collect(),
+            risk: remedy.risk.map(|risk| risk.text(lang).to_owned()),
+            effects: None,
+            warnings: Vec::new(),
+            notes: Vec::new(),
+        };
+        if let Some(trial) = &remedy.trial {
+            self.add_effects(&mut step, remedy, trial, lang);
+        }
+        if remedy
+            .edits
+            .iter()
+            .any(|edit| matches!(edit, Edit::Delete { .. } | Edit::RepairDiscovery(_)))
+        {
+            step.notes.push(Phrase::EffectNoUidCheck.text(lang).to_owned());
+        }
+        step
+    }
+
+    fn add_effects(&self, step: &mut StepReport, remedy: &Remedy, trial: &TrialResult, lang: Lang) {
+        let names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
+            objects
+                .filter(|one| Some(one.key()) != remedy.stand_in)
+                .map(|one| reference(&self.cluster, one))
+                .collect()
+        };
+        let stuck = self
+            .diagnosis
+            .findings
+            .iter()
+            .filter(|one| one.outcome == Outcome::Stuck || one.problem == Problem::Terminating);
+        let stuck: Set<_> = stuck.map(|finding| finding.object.key()).collect();
+        let now = || trial.removed.values().chain(trial.terminating.values());
+        let destroyed = names(&mut trial.destroyed.iter());
+        let at_risk = names(
+            &mut now()
+                .chain(trial.later.values())
+                .filter(|one| self.unknown_volumes.contains(&one.key())),
+        );
+        let effects = EffectsReport {
+            frees: names(&mut now().filter(|one| stuck.contains(&one.key()))),
+            deletes: names(&mut now().filter(|one| !stuck.contains(&one.key()))),
+            deletes_later: names(&mut trial.later.values()),
+            data_loss: [&destroyed[..], &at_risk].concat(),
+        };
+        let sentence = |phrase, objects: &[String]| {
+            let mut list = objects[..objects.len().min(NAMED)].join(lang.comma());
+            if objects.len() > NAMED {
+                list = fill_text(
+                    Phrase::AndMore,
+                    lang,
+                    &[&list, &(objects.len() - NAMED).to_string()],
+                );
+            }
+            (!objects.is_empty()).then(|| fill_text(phrase, lang, &[&list]))
+        };
+        step.warnings.extend(sentence(Phrase::EffectDestroys, &destroyed));
+        step.warnings.extend(sentence(Phrase::EffectMayDestroy, &at_risk));
+        step.notes.extend(sentence(Phrase::EffectFrees, &effects.frees));
+        let nothing = if effects.frees.is_empty() {
+            Phrase::EffectNothing
+        } else {
+            Phrase::EffectNothingElse
+        };
+        step.notes.push(
+            sentence(Phrase::EffectDeletes, &effects.deletes)
+                .unwrap_or_else(|| nothing.text(lang).to_owned()),
+        );
+        step.notes.extend(sentence(
+            Phrase::EffectDeletesLater,
+            &names(&mut trial.later.values().filter(|one| !stuck.contains(&one.key()))),
+        ));
+        step.effects = Some(effects);
+    }
+}

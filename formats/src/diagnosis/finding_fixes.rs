@@ -1,0 +1,124 @@
+//! Derives the `fixes` of each finding from the vetted remedies of its causes.
+
+use super::cause::RootCause;
+use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Finding, Fix};
+use kubeloupe_core::object::Name;
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_core::{Map, Set};
+
+/// The indexes of the causes and remedies that one fix is made of.
+pub(super) type Origins = Vec<(usize, usize)>;
+
+/// Replaces the fixes of every finding, and returns their origins.
+pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
+    // Edits of something that is in no chain, such as an APIService, are under the empty uid.
+    let mut edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
+    let mut causes_of = vec![Vec::new(); findings.len()];
+    for (number, cause) in causes.iter().enumerate() {
+        for (step, remedy) in cause.remedies.iter().enumerate() {
+            for edit in &remedy.edits {
+                let uid = edit
+                    .object()
+                    .filter(|_| cause.id != "webhook")
+                    .map(|object| object.meta.uid);
+                edits
+                    .entry(((number, step), uid.unwrap_or_default()))
+                    .or_default()
+                    .push(edit);
+            }
+        }
+        for &index in &cause.findings {
+            causes_of[index].push(number);
+        }
+    }
+    let origins = findings.iter_mut().zip(causes_of).map(|(finding, own)| {
+        let (key, uid) = (finding.object.key(), finding.object.meta.uid);
+        let targets = finding
+            .chain
+            .iter()
+            .filter_map(|link| Some(link.blocker.target()?.uid));
+        let involved: Set<Name> = [Name::EMPTY, uid].into_iter().chain(targets).collect();
+        let mut fixes: Vec<(Fix, Origins)> = Vec::new();
+        let mut freeing = (
+            Fix {
+                aim: Aim::Frees,
+                edits: Vec::new(),
+            },
+            Origins::new(),
+        );
+        let mut frees = finding.more_links == 0;
+        for number in own {
+            let mut remedies = causes[number].remedies.iter().enumerate();
+            if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[number].id) {
+                fixes.extend(remedies.filter_map(|(step, remedy)| {
+                    let edits = edits
+                        .get(&((number, step), uid))?
+                        .iter()
+                        .map(|&edit| edit.clone())
+                        .collect();
+                    Some((
+                        Fix {
+                            aim: remedy.aim,
+                            edits,
+                        },
+                        vec![(number, step)],
+                    ))
+                }));
+                continue;
+            }
+            let chosen = remedies.find_map(|(step, remedy)| {
+                let trial = remedy.trial.as_ref()?;
+                let own: Vec<_> = involved
+                    .iter()
+                    .filter_map(|uid| edits.get(&((number, step), *uid)))
+                    .flatten()
+                    .collect();
+                (!own.is_empty() && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
+                    .then_some((step, own))
+            });
+            frees &= chosen.is_some();
+            if let Some((step, own)) = chosen {
+                own.into_iter().for_each(|edit| join(&mut freeing.0.edits, edit));
+                freeing.1.push((number, step));
+            }
+        }
+        if frees && !freeing.1.is_empty() {
+            // A deletion changes the finalizers that a patch of the same object tests.
+            let patched: Set<_> = freeing
+                .0
+                .edits
+                .iter()
+                .filter(|edit| !matches!(edit, Edit::Delete { .. }))
+                .filter_map(Edit::object)
+                .map(|one| one.key())
+                .collect();
+            sort_by_key(
+                &mut freeing.0.edits,
+                |edit| matches!(edit, Edit::Delete { object, .. } if patched.contains(&object.key())),
+            );
+            fixes.insert(0, freeing);
+        }
+        let origins;
+        (finding.fixes, origins) = fixes.into_iter().unzip();
+        origins
+    });
+    origins.collect()
+}
+
+/// Finalizers of one object are removed by one patch, because a patch addresses them by index.
+fn join(edits: &mut Vec<Edit>, edit: &Edit) {
+    for known in edits.iter_mut() {
+        if let (
+            Edit::RemoveFinalizers { object, finalizers },
+            Edit::RemoveFinalizers {
+                object: other,
+                finalizers: more,
+            },
+        ) = (known, edit)
+            && object.key() == other.key()
+        {
+            return finalizers.extend(more);
+        }
+    }
+    edits.push(edit.clone());
+}

@@ -1,0 +1,111 @@
+//! The graph of terminating objects that wait for each other.
+
+use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
+use kubeloupe_core::object::{Name, ObjectKey};
+use kubeloupe_core::{Map, Set};
+
+#[derive(Default)]
+pub(super) struct WaitGraph<'a> {
+    outgoing: Map<ObjectKey, Vec<(ObjectKey, &'a Wait)>>,
+    incoming: Map<ObjectKey, Vec<(ObjectKey, &'a Wait)>>,
+}
+
+/// The terminating object that this wait leads to.
+pub(super) fn successor(wait: &Wait) -> Option<ObjectKey> {
+    match wait.blocker {
+        Blocker::Deadlock(_) => Some(wait.object.key()),
+        Blocker::Refusal { .. } => None,
+        _ => wait
+            .target
+            .as_ref()
+            .filter(|target| target.meta.is_deleting())
+            .map(|target| target.key()),
+    }
+}
+
+impl<'a> WaitGraph<'a> {
+    pub(super) fn new(waits: &'a [Wait]) -> Self {
+        let mut graph = WaitGraph::default();
+        for (wait, to) in waits.iter().filter_map(|wait| Some((wait, successor(wait)?))) {
+            graph
+                .outgoing
+                .entry(wait.object.key())
+                .or_default()
+                .push((to, wait));
+            graph
+                .incoming
+                .entry(to)
+                .or_default()
+                .push((wait.object.key(), wait));
+        }
+        graph
+    }
+
+    /// `roots` and everything that waits for them, the nearest first.
+    pub(super) fn blocked_by(&self, roots: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
+        reachable(&self.incoming, roots)
+    }
+
+    /// `objects` and everything that they wait for.
+    pub(super) fn blocking(&self, objects: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
+        reachable(&self.outgoing, objects)
+    }
+
+    /// One blocking owner reference from each cycle, found by depth-first search.
+    pub(super) fn cycles(&self) -> Vec<&'a Wait> {
+        let is_reference = |wait: &&Wait| {
+            let mut owners = wait
+                .target
+                .as_ref()
+                .unwrap_or(&wait.object)
+                .meta
+                .owner_references
+                .iter();
+            wait.object.meta.has_finalizer(Name::FOREGROUND_DELETION)
+                && owners.any(|owner| owner.uid == wait.object.meta.uid && owner.blocks())
+        };
+        // The depth of an object on the current path, or `None` once it is finished.
+        let mut depths: Map<ObjectKey, Option<usize>> = Map::default();
+        let mut found = Vec::new();
+        for &start in self.outgoing.keys() {
+            let mut path: Vec<(ObjectKey, usize)> =
+                Vec::from_iter((!depths.contains_key(&start)).then_some((start, 0)));
+            while let Some((from, taken)) = path.pop() {
+                let edge = self.outgoing.get(&from).and_then(|edges| edges.get(taken));
+                depths.insert(from, edge.map(|_| path.len()));
+                let Some(&(to, wait)) = edge else { continue };
+                path.push((from, taken + 1));
+                // An ephemeral claim waits for its pod only until the kubelet has stopped the pod.
+                if !is_reference(&wait) && wait.target.as_ref().is_some_and(|pod| !pod.meta.grace_is_over()) {
+                    continue;
+                }
+                match depths.get(&to) {
+                    None => path.push((to, 0)),
+                    Some(Some(depth)) => found.extend(
+                        path[*depth..]
+                            .iter()
+                            .rev()
+                            .map(|(key, taken)| self.outgoing[key][taken - 1].1)
+                            .find(is_reference),
+                    ),
+                    Some(None) => {}
+                }
+            }
+        }
+        found
+    }
+}
+
+fn reachable(
+    edges: &Map<ObjectKey, Vec<(ObjectKey, &Wait)>>,
+    start: impl Iterator<Item = ObjectKey>,
+) -> Set<ObjectKey> {
+    let mut queue: std::collections::VecDeque<ObjectKey> = start.collect();
+    let mut seen = Set::default();
+    while let Some(key) = queue.pop_front() {
+        if seen.insert(key) {
+            queue.extend(edges.get(&key).into_iter().flatten().map(|(next, _)| *next));
+        }
+    }
+    seen
+}

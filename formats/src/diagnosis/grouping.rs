@@ -1,0 +1,273 @@
+//! Assigns every finding to its root causes, and corrects its outcome with their evidence.
+
+use super::advice::eviction::{Stranded, stranded};
+use super::advice::{Context, finalizers, references};
+use super::cause::{Message, RootCause};
+use super::command::missing_command;
+use super::graph::WaitGraph;
+use super::roots;
+use super::words::problem_word;
+use crate::dump::is_redacted;
+use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age, conditions};
+use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcome, Problem};
+use kubeloupe_core::analyse::{Assumption, Reason};
+use kubeloupe_core::controllers::kinds::NAMESPACE;
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_core::sim::Rule;
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_core::{Map, Set};
+
+/// The problem of a pod that remains on a failed node.
+pub(super) const STRANDED: Problem = Problem::Follows(Reason::Evicted);
+
+#[derive(Clone, Debug)]
+pub(super) struct Grouping {
+    /// The most urgent first.
+    pub(super) causes: Vec<RootCause>,
+    /// Why each stranded pod has not been evicted.
+    pub(super) stranded: Map<ObjectKey, Message>,
+    /// The number of findings outside the selected namespace.
+    pub(super) hidden: usize,
+}
+
+pub(super) fn group(cx: &Context<'_>, findings: &mut Vec<Finding>) -> Grouping {
+    let (mut waits, mut stranded) = (cx.run.waits(), stranded(cx));
+    findings.extend(stranded.values().flatten().map(stranded_finding));
+    let total = findings.len();
+    if let Some(namespace) = &cx.options.namespace {
+        let is_inside = |object: &Object| is_in(cx.view.cluster, object, namespace);
+        let inside = findings
+            .iter()
+            .map(|finding| &finding.object)
+            .filter(|object| is_inside(object));
+        let scope = WaitGraph::new(&waits).blocking(inside.map(|object| object.key()));
+        findings.retain(|finding| scope.contains(&finding.object.key()));
+        waits.retain(|wait| scope.contains(&wait.object.key()));
+        stranded
+            .values_mut()
+            .for_each(|pods| pods.retain(|one| is_inside(&one.pod)));
+    }
+    let blocking = roots::causes(cx, &waits, &stranded);
+    correct_outcomes(cx, findings, &blocking);
+    add_conditions(cx, findings);
+    sort_by_key(findings, |finding| finding.outcome);
+
+    let mut blocked: Map<ObjectKey, Vec<usize>> = Map::default();
+    for (index, finding) in findings.iter().enumerate() {
+        if finding.problem == STRANDED || !finding.chain.is_empty() {
+            blocked.entry(finding.object.key()).or_default().push(index);
+        }
+    }
+    let causes = blocking.into_iter().map(|(cause, objects)| RootCause {
+        findings: objects
+            .iter()
+            .filter_map(|key| blocked.get(key))
+            .flatten()
+            .copied()
+            .collect(),
+        ..cause
+    });
+    let mut causes: Vec<RootCause> = causes.filter(|cause| !cause.findings.is_empty()).collect();
+    let assigned = causes.iter().flat_map(|cause| &cause.findings).copied().collect();
+    causes.extend(remaining_causes(cx, findings, &assigned));
+    sort_by_key(&mut causes, |cause| {
+        (urgency(cause), std::cmp::Reverse(cause.findings.len()))
+    });
+    Grouping {
+        causes,
+        stranded: stranded
+            .into_values()
+            .flatten()
+            .map(|one| (one.pod.key(), one.why))
+            .collect(),
+        hidden: total - findings.len(),
+    }
+}
+
+/// Whether the object is the namespace, or is in it.
+pub(super) fn is_in(cluster: &kubeloupe_core::apiserver::Cluster, object: &Object, namespace: &str) -> bool {
+    namespace
+        == cluster.names.text(if cluster.is_kind(object.kind, NAMESPACE) {
+            object.meta.name
+        } else {
+            object.meta.namespace
+        })
+}
+
+fn urgency(cause: &RootCause) -> u8 {
+    match (cause.outcome, cause.id) {
+        (Outcome::Stuck, _) | (_, "node-down") => 0,
+        (Outcome::CannotVerify, _) => 3,
+        (_, "in-progress" | "finalizing") => 2,
+        _ => 1,
+    }
+}
+
+fn stranded_finding(stranded: &Stranded) -> Finding {
+    Finding {
+        object: stranded.pod.clone(),
+        problem: STRANDED,
+        rule: Rule(stranded.rule),
+        outcome: Outcome::Stays,
+        at: None,
+        others: vec![Identity::of(&stranded.node, Name::V1, Name::NODE)],
+        chain: Vec::new(),
+        more_links: 0,
+        why: Vec::new(),
+        fixes: Vec::new(),
+        assumes: Vec::new(),
+        missing: None,
+    }
+}
+
+/// The simulated namespace controller overwrites the conditions that explain an obstacle, so chains lack them.
+fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
+    let holds = cx.active_obstacles().flat_map(|(_, obstacle)| {
+        obstacle
+            .holds
+            .iter()
+            .map(move |(object, _)| (object.key(), (object, &obstacle.kind)))
+    });
+    let holds: Map<_, _> = holds
+        .filter(|(_, (object, _))| conditions(object).next().is_some())
+        .collect();
+    for finding in findings
+        .iter_mut()
+        .filter(|finding| finding.problem == Problem::Terminating)
+    {
+        let Some((namespace, kind)) = holds.get(&finding.object.key()) else {
+            continue;
+        };
+        finding.chain.retain(|link| {
+            !matches!(
+                link.blocker,
+                Blocker::Controller(Name::KUBERNETES) | Blocker::Condition(_)
+            )
+        });
+        let of = Identity::of(namespace, Name::V1, Name::NAMESPACE);
+        let links = conditions(namespace).map(|one| Link {
+            of,
+            depth: 0,
+            blocker: Blocker::Condition(one.clone()),
+            is_cause: true,
+            at: None,
+        });
+        finding.chain.splice(..0, links);
+        if let ObstacleKind::UnseenContent(resources) = kind {
+            finding.missing = Some(Missing::Content(
+                resources.iter().map(|one| (one.group, one.resource)).collect(),
+            ));
+        }
+    }
+}
+
+/// An object is stuck only if one of its causes is, and nothing follows from a uid that was overwritten.
+fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(RootCause, Set<ObjectKey>)]) {
+    let mut gravest: Map<ObjectKey, Outcome> = Map::default();
+    for (cause, objects) in blocking {
+        for key in objects {
+            let outcome = gravest.entry(*key).or_insert(cause.outcome);
+            *outcome = cause.outcome.min(*outcome);
+        }
+    }
+    let redacted = |uid| is_redacted(&cx.view.cluster.names, uid);
+    for finding in findings {
+        if let Some(&outcome) = gravest
+            .get(&finding.object.key())
+            .filter(|one| **one != Outcome::Stuck)
+            && finding.outcome == Outcome::Stuck
+        {
+            finding.outcome = outcome;
+            finding
+                .assumes
+                .retain(|one| !matches!(one, Assumption::FinalizerStays(_)));
+        }
+        let depends_on_uids = match &finding.problem {
+            Problem::SharedUid => true,
+            Problem::Reference { reference, .. } => {
+                redacted(reference.uid) || redacted(finding.object.meta.uid)
+            }
+            Problem::Follows(Reason::OwnersAbsent) => finding.others.iter().any(|owner| redacted(owner.uid)),
+            _ => false,
+        };
+        if depends_on_uids {
+            (finding.outcome, finding.at) = (Outcome::CannotVerify, None);
+            finding.chain.clear();
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Group {
+    /// The problem's id, the outcome, and the owner's kind.
+    Reference(&'static str, Outcome, Name),
+    /// The command that gets what is missing.
+    Unverified(Option<String>),
+    Unexplained(Outcome),
+    InProgress,
+}
+
+/// The causes that are not in the wait graph.
+fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize>) -> Vec<RootCause> {
+    let reference = |finding: &Finding| {
+        let kind = match &finding.problem {
+            Problem::Terminating | Problem::Follows(_) => return None,
+            Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => reference.kind,
+            _ => Name::EMPTY,
+        };
+        (finding.outcome != Outcome::CannotVerify)
+            .then(|| Group::Reference(problem_word(&finding.problem), finding.outcome, kind))
+    };
+    let mut groups: Map<Group, Vec<usize>> = Map::default();
+    let mut invalid: Map<Name, Group> = Map::default();
+    for (index, finding) in findings.iter().enumerate() {
+        if let Some(group) = reference(finding) {
+            invalid.insert(finding.object.meta.uid, group.clone());
+            groups.entry(group).or_default().push(index);
+        }
+    }
+    for (index, finding) in findings
+        .iter()
+        .enumerate()
+        .filter(|(index, one)| !assigned.contains(index) && reference(one).is_none())
+    {
+        let in_grace = finding
+            .chain
+            .iter()
+            .any(|link| matches!(link.blocker, Blocker::Grace { .. }));
+        let ancestor = finding
+            .why
+            .iter()
+            .find_map(|because| invalid.get(&because.of?.uid));
+        let group = match finding.outcome {
+            Outcome::CannotVerify => Group::Unverified(missing_command(cx.view.cluster, finding)),
+            outcome if outcome == Outcome::Stuck || age(&finding.object) >= OVERDUE && !in_grace => {
+                Group::Unexplained(outcome)
+            }
+            _ => ancestor.cloned().unwrap_or(Group::InProgress),
+        };
+        groups.entry(group).or_default().push(index);
+    }
+    let causes = groups.into_iter().map(|(group, indexes)| {
+        let mut own: Vec<&Finding> = indexes.iter().map(|index| &findings[*index]).collect();
+        let objects: Vec<_> = own.iter().map(|finding| finding.object.clone()).collect();
+        let cause = match group {
+            Group::Reference(..) => {
+                own.retain(|finding| reference(finding).is_some());
+                references::invalid(cx, &own)
+            }
+            Group::Unverified(_) => references::unverified(cx, &own),
+            Group::Unexplained(outcome) => RootCause {
+                outcome,
+                ..finalizers::unexplained(cx, &objects)
+            },
+            Group::InProgress => finalizers::in_progress(cx, &objects),
+        };
+        RootCause {
+            findings: indexes,
+            ..cause
+        }
+    });
+    causes.collect()
+}

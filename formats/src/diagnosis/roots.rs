@@ -1,0 +1,193 @@
+//! Classifies the leaves and cycles of the wait graph.
+
+use super::advice::eviction::Stranded;
+use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
+use super::advice::{Context, backends, finalizers, namespaces, nodes, references, storage};
+use super::cause::RootCause;
+use super::graph::{WaitGraph, successor};
+use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age};
+use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
+use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::controllers::is_operator_finalizer;
+use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
+use kubeloupe_core::object::{GroupFailure, Name, ObjectKey};
+use kubeloupe_core::{Map, Set};
+
+/// Waits with the same root have one cause.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum Root {
+    /// An index into the obstacles.
+    Obstacle(usize),
+    Finalizer(Name),
+    Finalizing(Name),
+    SpecFinalizer(Name),
+    Node(Name),
+    /// The first pod that uses the claim.
+    ClaimInUse(ObjectKey),
+    ClaimUsersUnknown {
+        overdue: bool,
+    },
+    VolumeBound,
+    Api(GroupFailure),
+    Discovery(Name),
+    Cycle(usize),
+    InvalidDependent(ObjectKey),
+    Interrupted,
+    Unexplained,
+}
+
+/// The causes of the waits and of the stranded pods, each with the objects that it blocks.
+pub(super) fn causes(
+    cx: &Context<'_>,
+    waits: &[Wait],
+    stranded: &Map<Name, Vec<Stranded>>,
+) -> Vec<(RootCause, Set<ObjectKey>)> {
+    let graph = WaitGraph::new(waits);
+    let mut holds: Map<ObjectKey, Vec<(usize, Held)>> = Map::default();
+    for (index, obstacle) in cx.active_obstacles() {
+        // A storage driver is reported by its finalizer.
+        for (object, held) in obstacle
+            .holds
+            .iter()
+            .filter(|(_, held)| *held != Held::ControllerUpdate)
+        {
+            holds.entry(object.key()).or_default().push((index, *held));
+        }
+    }
+    let mut roots: Map<Root, Vec<&Wait>> = Map::default();
+    for own in waits.chunk_by(|one, next| one.object.key() == next.object.key()) {
+        let holds = holds.get(&own[0].object.key()).map_or(&[][..], Vec::as_slice);
+        for (index, _) in holds {
+            roots.entry(Root::Obstacle(*index)).or_default().push(&own[0]);
+        }
+        for wait in own
+            .iter()
+            .filter(|wait| successor(wait).is_none() && !holds.iter().any(|(_, held)| explains(*held, wait)))
+        {
+            if let Some(root) = classify(cx, wait, own) {
+                roots.entry(root).or_default().push(wait);
+            }
+        }
+    }
+    roots.extend(
+        graph
+            .cycles()
+            .into_iter()
+            .enumerate()
+            .map(|(index, wait)| (Root::Cycle(index), vec![wait])),
+    );
+    for node in stranded.keys() {
+        roots.entry(Root::Node(*node)).or_default();
+    }
+    let causes = roots.into_iter().map(|(root, waits)| {
+        let stranded = match root {
+            Root::Node(node) => stranded.get(&node).map_or(&[][..], Vec::as_slice),
+            _ => &[],
+        };
+        let mut blocked = graph.blocked_by(waits.iter().map(|wait| wait.object.key()));
+        blocked.extend(stranded.iter().map(|one| one.pod.key()));
+        (advise(cx, root, &waits, stranded), blocked)
+    });
+    causes.collect()
+}
+
+/// Whether the wait is only a symptom of the hold.
+fn explains(held: Held, wait: &Wait) -> bool {
+    match wait.blocker {
+        Blocker::Finalizer(_) => held == Held::Update,
+        Blocker::Grace { .. } => held == Held::Delete,
+        Blocker::Controller(_) | Blocker::Condition(_) => true,
+        _ => false,
+    }
+}
+
+/// `own` has all waits of the same object. Returns `None` for a wait that ends when another one does.
+fn classify(cx: &Context<'_>, wait: &Wait, own: &[Wait]) -> Option<Root> {
+    let object = &wait.object;
+    let mut pods = own
+        .iter()
+        .filter_map(|wait| wait.target.as_ref())
+        .filter(|target| cx.view.is(target, POD));
+    let is_protected = || {
+        object
+            .meta
+            .finalizers
+            .iter()
+            .any(|one| cx.view.text(*one) == VOLUME_FINALIZER)
+    };
+    Some(match wait.blocker {
+        Blocker::Finalizer(finalizer) => match cx.view.text(finalizer) {
+            CLAIM_FINALIZER if pods.next().is_some() => return None,
+            CLAIM_FINALIZER => Root::ClaimUsersUnknown {
+                overdue: age(object) >= OVERDUE,
+            },
+            VOLUME_FINALIZER if own.iter().any(|wait| wait.target.is_some()) => return None,
+            VOLUME_FINALIZER
+                if cx.view.fields(object)["status"]["phase"]
+                    .as_str()
+                    .is_some_and(|phase| phase != "Bound") =>
+            {
+                Root::Unexplained
+            }
+            VOLUME_FINALIZER => Root::VolumeBound,
+            name if !is_operator_finalizer(name) && (is_protected() || !object.meta.grace_is_over()) => {
+                return None;
+            }
+            _ if cx.is_finalizing(object) => Root::Finalizing(finalizer),
+            _ => Root::Finalizer(finalizer),
+        },
+        Blocker::SpecFinalizer(token) if cx.is_finalizing(object) => Root::Finalizing(token),
+        Blocker::SpecFinalizer(token) => Root::SpecFinalizer(token),
+        Blocker::Dependent(_) if cx.view.is(object, CLAIM) => {
+            Root::ClaimInUse(pods.find(|pod| !pod.meta.is_deleting())?.key())
+        }
+        Blocker::Dependent(_) if cx.view.is(object, VOLUME) => Root::VolumeBound,
+        Blocker::SilentNode(node) | Blocker::Unconfirmed(node) => Root::Node(node),
+        Blocker::Discovery(failure) => Root::Api(failure),
+        Blocker::WholeDiscovery(error) => Root::Discovery(error),
+        Blocker::UnmappedKind { .. } | Blocker::ScopeMismatch(_) | Blocker::Refusal { .. } => {
+            Root::InvalidDependent(object.key())
+        }
+        Blocker::Nothing | Blocker::NoNode => Root::Interrupted,
+        Blocker::Content { .. } | Blocker::Grace { .. } | Blocker::Deadlock(_) => return None,
+        Blocker::Dependent(_)
+        | Blocker::Instance(_)
+        | Blocker::Condition(_)
+        | Blocker::Controller(_)
+        | Blocker::NoKubelet => Root::Unexplained,
+    })
+}
+
+fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) -> RootCause {
+    let mut objects: Vec<_> = waits.iter().map(|wait| wait.object.clone()).collect();
+    objects.dedup_by_key(|object| object.key());
+    match root {
+        Root::Obstacle(index) => {
+            let obstacle = &cx.obstacles[index];
+            let (original, _) = &obstacle.holds[0];
+            match &obstacle.kind {
+                ObstacleKind::Webhook(webhook) => backends::webhook(cx, obstacle, webhook, &objects),
+                ObstacleKind::ContentError => namespaces::content_error(cx, original),
+                ObstacleKind::UnseenContent(resources) => namespaces::unseen_content(cx, original, resources),
+                ObstacleKind::Driver => finalizers::unexplained(cx, &objects),
+            }
+        }
+        Root::Finalizer(finalizer) => finalizers::abandoned(cx, finalizer, &objects),
+        Root::Finalizing(finalizer) => finalizers::finalizing(cx, finalizer, &objects),
+        Root::SpecFinalizer(token) => namespaces::spec_finalizer(cx, token, &objects),
+        Root::Node(node) => nodes::failed(cx, node, &objects, stranded),
+        Root::ClaimInUse(pod) => storage::claim_in_use(
+            cx,
+            cx.run.world().api().get(&pod).expect("a wait's target is stored"),
+            waits,
+        ),
+        Root::ClaimUsersUnknown { .. } => storage::users_unknown(cx, &objects),
+        Root::VolumeBound => storage::volume_bound(cx, &objects),
+        Root::Api(failure) => backends::api(cx, failure, &objects),
+        Root::Discovery(error) => backends::discovery(cx, error),
+        Root::Cycle(_) => references::deadlock(cx, waits[0]),
+        Root::InvalidDependent(_) => references::invalid_dependent(cx, waits),
+        Root::Interrupted => finalizers::interrupted(cx, &objects),
+        Root::Unexplained => finalizers::unexplained(cx, &objects),
+    }
+}

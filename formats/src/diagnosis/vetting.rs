@@ -1,0 +1,111 @@
+//! The rules that every remedy passes before it is offered.
+
+use super::cause::{Remedy, RootCause, message};
+use super::grouping::STRANDED;
+use crate::dump::is_redacted;
+use crate::snapshot::view::View;
+use crate::text::Phrase;
+use kubeloupe_core::Set;
+use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Finding, Outcome};
+use kubeloupe_core::object::ObjectKey;
+
+/// The number of causes whose remedies are simulated. Each simulation covers the whole cluster, so without a limit the
+/// time would be quadratic.
+const MAX_SIMULATED: usize = 50;
+
+/// Removes the remedies that the input does not justify. Commands are built from the objects as they are in the input.
+pub(super) fn before_trials(
+    view: &View<'_>,
+    findings: &[Finding],
+    causes: &mut [RootCause],
+    is_snapshot: bool,
+) {
+    let unverified = findings
+        .iter()
+        .filter(|finding| finding.outcome == Outcome::CannotVerify);
+    let unverified: Set<ObjectKey> = unverified.map(|finding| finding.object.key()).collect();
+    let mut simulated = 0;
+    for cause in causes {
+        let redacted = |index: &usize| is_redacted(&view.cluster.names, findings[*index].object.meta.uid);
+        let is_verified = !cause.findings.iter().any(redacted);
+        retain_edits(cause, Phrase::WithheldUnverified, |_, edit| {
+            let changes_owners = matches!(edit, Edit::References { .. });
+            let (Edit::RemoveFinalizers { object, .. }
+            | Edit::References { object, .. }
+            | Edit::Finalize {
+                namespace: object, ..
+            }
+            | Edit::Delete { object, .. }) = edit
+            else {
+                return is_verified;
+            };
+            let found = view
+                .get(object.key())
+                .filter(|found| found.meta.uid == object.meta.uid);
+            found.is_some_and(|found| {
+                object.clone_from(found);
+                is_verified && !(changes_owners && unverified.contains(&found.key()))
+            })
+        });
+        // In a snapshot, a deletion that has not started may follow from nothing but an incomplete input.
+        let has_started = |key| !is_snapshot || view.get(key).is_some_and(|found| found.meta.is_deleting());
+        let mut affected = cause.findings.iter().map(|index| &findings[*index]);
+        let (is_real, is_webhook) = (
+            affected.any(|one| one.problem == STRANDED || has_started(one.object.key())),
+            cause.id == "webhook",
+        );
+        retain_edits(cause, Phrase::WithheldNotStarted, |remedy, edit| {
+            let forced = edit
+                .object()
+                .filter(|_| remedy.forces && !is_webhook)
+                .map(|object| object.key());
+            remedy.aim != Aim::Frees || is_real && forced.into_iter().chain(remedy.must_free).all(has_started)
+        });
+        if cause
+            .remedies
+            .iter()
+            .any(|remedy| !remedy.edits.is_empty() || !remedy.assumed.is_empty())
+        {
+            simulated += 1;
+            if simulated > MAX_SIMULATED {
+                cause.remedies.clear();
+                cause
+                    .evidence
+                    .push(message(Phrase::WithheldLimit, &[&MAX_SIMULATED.to_string()]));
+            }
+        }
+    }
+}
+
+/// Removes the commands that did not work in the simulation. The others of their remedy must be simulated again.
+pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
+    retain_edits(cause, Phrase::WithheldFailed, |remedy, edit| {
+        let Some(trial) = &remedy.trial else { return true };
+        let is_removed = |key| trial.removed.contains_key(&key) || trial.later.contains_key(&key);
+        let is_kept = |key| {
+            (survives(key) || trial.saved.contains(&key))
+                && !trial.removed.contains_key(&key)
+                && !trial.terminating.contains_key(&key)
+        };
+        let works = |key| !trial.refused.contains(&key) && (remedy.aim != Aim::Keeps || is_kept(key));
+        trial.complete
+            && remedy.must_free.is_none_or(is_removed)
+            && edit.object().is_none_or(|object| works(object.key()))
+    });
+}
+
+/// A remedy that loses all its commands is removed, and `reason` is added to the evidence.
+fn retain_edits(cause: &mut RootCause, reason: Phrase, keep: impl Fn(&Remedy, &mut Edit) -> bool) {
+    let mut withheld = false;
+    cause.remedies.retain_mut(|remedy| {
+        let mut edits = std::mem::take(&mut remedy.edits);
+        let before = edits.len();
+        edits.retain_mut(|edit| keep(remedy, edit));
+        withheld |= edits.len() < before;
+        remedy.trial.take_if(|_| edits.len() < before);
+        remedy.edits = edits;
+        before == 0 || !remedy.edits.is_empty()
+    });
+    cause.evidence.extend(withheld.then(|| message(reason, &[])));
+    cause.evidence.dedup();
+}

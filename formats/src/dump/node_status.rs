@@ -1,0 +1,46 @@
+//! What the status of Nodes reveals about a dump: its Kubernetes version and its time.
+
+use super::draft::{Draft, DraftFields};
+use super::parse_timestamp;
+use crate::versions::{InferredVersion, kubelet_minor};
+use kubeloupe_core::object::Names;
+use kubeloupe_core::versions::KNOWN;
+use serde_json::Value;
+
+fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
+    let node = names.find("v1").zip(names.find("Node"));
+    let nodes = drafts
+        .iter()
+        .filter(move |draft| Some((draft.api_version, draft.kind)) == node);
+    nodes.filter_map(|draft| {
+        let json = match draft.fields.as_ref()? {
+            DraftFields::Final(name) => names.text(*name),
+            DraftFields::Provisional(json) => json,
+        };
+        Some(
+            serde_json::from_str::<Value>(json)
+                .ok()?
+                .get_mut("status")?
+                .take(),
+        )
+    })
+}
+
+/// Pod templates are not kept, so only kubelet versions are available.
+pub(super) fn infer_version(names: &Names, drafts: &[Draft]) -> Option<InferredVersion> {
+    let minors = statuses(names, drafts)
+        .filter_map(|status| kubelet_minor(status["nodeInfo"]["kubeletVersion"].as_str()?));
+    InferredVersion::from_evidence(minors.max(), std::iter::empty(), KNOWN)
+}
+
+/// The newest time in a condition, in nanoseconds since 1970.
+pub(super) fn newest(names: &Names, drafts: &[Draft]) -> Option<i64> {
+    let newest = |status: Value| {
+        let conditions = status["conditions"].as_array()?.iter();
+        let times = conditions.flat_map(|one| [&one["lastHeartbeatTime"], &one["lastTransitionTime"]]);
+        times
+            .filter_map(|time| parse_timestamp(time.as_str()?).ok()?)
+            .max()
+    };
+    statuses(names, drafts).filter_map(newest).max()
+}

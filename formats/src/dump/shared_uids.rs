@@ -1,0 +1,110 @@
+//! The API server gives every object a uid of its own. Entries of a dump that share one are either one object that
+//! several API groups serve, or were anonymized.
+
+use super::Note;
+use kubeloupe_core::object::{Kinds, KnownFrom, Name, Names, Object};
+use kubeloupe_core::{Map, Set};
+
+const REDACTED: &str = "redacted:";
+
+/// Whether this uid replaces one that was overwritten in the input.
+pub(crate) fn is_redacted(names: &Names, uid: Name) -> bool {
+    names.text(uid).starts_with(REDACTED)
+}
+
+/// Keeps one entry of each object, and replaces overwritten uids. `fields` has an element for each object.
+pub(super) fn repair(
+    names: &mut Names,
+    kinds: &Kinds,
+    objects: &mut Vec<Object>,
+    fields: &mut Vec<Option<Name>>,
+) -> Vec<Note> {
+    let mut kept: Map<Name, usize> = Map::default();
+    let (mut aliased, mut overwritten): (Set<Name>, Set<Name>) = Default::default();
+    for (index, object) in objects
+        .iter()
+        .enumerate()
+        .filter(|(_, one)| one.meta.uid != Name::EMPTY)
+    {
+        let (uid, first) = (object.meta.uid, kept.entry(object.meta.uid).or_insert(index));
+        let other = &objects[*first];
+        let (kind, other_kind) = (kinds.get(object.kind), kinds.get(other.kind));
+        let built_in = [kind, other_kind].map(|kind| kind.known_from == KnownFrom::BuiltIn);
+        let is_alias = (other.meta.namespace, other.meta.name) == (object.meta.namespace, object.meta.name)
+            && kind.group != other_kind.group
+            && (kind.kind == other_kind.kind || built_in != [true; 2]);
+        if is_placeholder(names.text(uid)) || *first != index && !is_alias {
+            overwritten.insert(uid);
+        } else if is_alias {
+            aliased.insert(uid);
+            if other_kind.custom && (!kind.custom || kind.known_from == KnownFrom::Crd) {
+                *first = index;
+            }
+        }
+    }
+    aliased.retain(|uid| !overwritten.contains(uid));
+    if aliased.is_empty() && overwritten.is_empty() {
+        return Vec::new();
+    }
+    let originals: Map<_, _> = aliased
+        .iter()
+        .map(|uid| (*uid, objects[kept[uid]].key()))
+        .collect();
+    let is_alias = |object: &Object| {
+        originals
+            .get(&object.meta.uid)
+            .is_some_and(|key| *key != object.key())
+    };
+    let aliases: Set<_> = objects
+        .iter()
+        .filter(|one| is_alias(one))
+        .map(|one| (one.meta.uid, Some(one.kind)))
+        .collect();
+    (*objects, *fields) = objects
+        .drain(..)
+        .zip(fields.drain(..))
+        .filter(|(one, _)| !is_alias(one))
+        .unzip();
+
+    let mut redacted = Vec::new();
+    for object in objects {
+        let namespace = object.meta.namespace;
+        // A reference and its owner get the same uid, because both derive it from the owner's coordinates.
+        let mut derive = |api_version, kind, name| {
+            let namespaced = kinds
+                .known(api_version, kind)
+                .is_none_or(|kind| kinds.get(kind).is_namespaced());
+            let (group, _) = names.text(api_version).split_once('/').unwrap_or_default();
+            let path =
+                [kind, if namespaced { namespace } else { Name::EMPTY }, name].map(|part| names.text(part));
+            names.intern(&format!("{REDACTED}{group}/{}", path.join("/")))
+        };
+        if overwritten.contains(&object.meta.uid) {
+            let kind = kinds.get(object.kind);
+            object.meta.uid = derive(kind.preferred(), kind.kind, object.meta.name);
+            redacted.push(object.key());
+        }
+        let mut owners = object.meta.owner_references.to_vec();
+        for owner in &mut owners {
+            if overwritten.contains(&owner.uid) {
+                owner.uid = derive(owner.api_version, owner.kind, owner.name);
+            } else if aliases.contains(&(owner.uid, kinds.known(owner.api_version, owner.kind))) {
+                let kind = kinds.get(originals[&owner.uid].kind);
+                (owner.api_version, owner.kind) = (kind.preferred(), kind.kind);
+            }
+        }
+        object.meta.owner_references = owners.into();
+    }
+    let merged = (!originals.is_empty()).then(|| Note::Duplicates(originals.into_values().collect()));
+    merged
+        .into_iter()
+        .chain((!redacted.is_empty()).then_some(Note::SharedUid(redacted)))
+        .collect()
+}
+
+fn is_placeholder(uid: &str) -> bool {
+    uid.len() > 2 && uid.chars().all(|one| "0xX*-".contains(one))
+        || uid
+            .trim_matches(['<', '>', '[', ']', '*'])
+            .eq_ignore_ascii_case("redacted")
+}

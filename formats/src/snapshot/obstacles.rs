@@ -1,0 +1,147 @@
+//! Finds the deletions that a snapshot shows to be blocked by something that is not simulated. Without a hold, the
+//! simulated controllers would complete them.
+
+use super::view::View;
+pub(crate) use super::webhooks::{Backend, Webhook};
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::controllers::kinds::{NAMESPACE, VOLUME};
+use kubeloupe_core::object::{
+    ConditionFact, ConditionMessage, Duration, Facts, KindId, KnownFrom, Name, Object, ResourceCount, Time,
+};
+use std::sync::Arc;
+
+/// How long a deletion can wait for a controller of Kubernetes or a storage driver before that is suspicious.
+pub(crate) const OVERDUE: Duration = Duration::from_secs(300);
+
+#[derive(Clone, Debug)]
+pub(crate) struct Obstacle {
+    pub(crate) kind: ObstacleKind,
+    pub(crate) holds: Vec<(Arc<Object>, Held)>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum ObstacleKind {
+    Webhook(Webhook),
+    /// A namespace reports an error other than a failed webhook call.
+    ContentError,
+    /// A namespace reports content of these resources, which were not dumped.
+    UnseenContent(Vec<ResourceCount>),
+    /// No storage driver has finalized a released volume.
+    Driver,
+}
+
+impl Obstacle {
+    /// The object whose deletion removes the obstacle.
+    pub(crate) fn source(&self) -> Option<&Arc<Object>> {
+        match &self.kind {
+            ObstacleKind::Webhook(webhook) => webhook.configuration.as_ref(),
+            _ => None,
+        }
+    }
+}
+
+pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
+    let mut found = super::webhooks::find(view);
+    let mut add = |kind, object: &Arc<Object>, held| {
+        found.push(Obstacle {
+            kind,
+            holds: vec![(object.clone(), held)],
+        })
+    };
+    // The plural of a kind without a CRD is a guess, so any resource of its group may be that kind.
+    let resource = |kind: KindId| {
+        let kind = view.cluster.kinds.get(kind);
+        (
+            kind.group,
+            (kind.known_from != KnownFrom::Objects).then_some(kind.resource),
+        )
+    };
+    let listed: Set<_> = view.listed.iter().map(|kind| resource(*kind)).collect();
+    let dumped: Set<_> = view
+        .objects()
+        .map(|one| (one.meta.namespace, resource(one.kind)))
+        .collect();
+    let present: Set<_> = view
+        .objects()
+        .filter(|one| one.meta.is_deleting())
+        .flat_map(|one| {
+            one.meta
+                .finalizers
+                .iter()
+                .map(|finalizer| (one.meta.namespace, *finalizer))
+        })
+        .collect();
+    for namespace in view.list(NAMESPACE).filter(|one| one.meta.is_deleting()) {
+        if content_error(view, namespace)
+            .is_some_and(|error| super::webhooks::named_in(error).next().is_none())
+        {
+            add(ObstacleKind::ContentError, namespace, Held::ContentDeletion);
+        }
+        let all_present =
+            remaining_finalizers(namespace).all(|one| present.contains(&(namespace.meta.name, one)));
+        let has = |resource| listed.contains(&resource) || dumped.contains(&(namespace.meta.name, resource));
+        let is_dumped = |one: &&ResourceCount| {
+            has((one.group, Some(one.resource))) || all_present && has((one.group, None))
+        };
+        let unseen: Vec<_> = remaining_resources(namespace)
+            .filter(|one| !is_dumped(one))
+            .copied()
+            .collect();
+        if !unseen.is_empty() {
+            add(ObstacleKind::UnseenContent(unseen), namespace, Held::Finalize);
+        }
+    }
+    for volume in view.list(VOLUME).filter(|one| age(one) >= OVERDUE) {
+        if matches!(
+            view.fields(volume)["status"]["phase"].as_str(),
+            Some("Released" | "Failed")
+        ) {
+            add(ObstacleKind::Driver, volume, Held::ControllerUpdate);
+        }
+    }
+    found
+}
+
+/// The time from the object's `deletionTimestamp` to the snapshot. It is not positive if the deletion comes later.
+pub(crate) fn age(object: &Object) -> Duration {
+    object
+        .meta
+        .deletion_timestamp
+        .map_or(Duration::ZERO, |at| Time::START - at)
+}
+
+/// The conditions of a Namespace that are true.
+pub(crate) fn conditions(namespace: &Object) -> impl Iterator<Item = &ConditionFact> {
+    let all = match &namespace.facts {
+        Facts::Namespace(facts) => &facts.conditions[..],
+        _ => &[],
+    };
+    all.iter().filter(|condition| condition.status == Name::TRUE)
+}
+
+fn remaining_resources(namespace: &Object) -> impl Iterator<Item = &ResourceCount> {
+    conditions(namespace).flat_map(|condition| match &condition.message {
+        ConditionMessage::Remaining(counts) => &counts[..],
+        _ => &[],
+    })
+}
+
+/// The finalizers that a Namespace reports on its content.
+pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = Name> {
+    let counts = conditions(namespace).flat_map(|condition| match &condition.message {
+        ConditionMessage::Finalizers(counts) => &counts[..],
+        _ => &[],
+    });
+    counts.map(|count| count.finalizer)
+}
+
+/// The error with which the API server refused to delete content. Content that merely remains is parsed, and is no text.
+pub(super) fn content_error<'a>(view: &View<'a>, namespace: &Object) -> Option<&'a str> {
+    conditions(namespace).find_map(|condition| match condition.message {
+        ConditionMessage::Text(text) if condition.kind == Name::NAMESPACE_DELETION_CONTENT_FAILURE => {
+            Some(view.text(text))
+        }
+        _ => None,
+    })
+}

@@ -1,0 +1,104 @@
+//! Looks up the objects of a snapshot and their allow-listed fields.
+
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::GroupKind;
+use kubeloupe_core::object::{KindId, Name, Names, Object, ObjectKey};
+use kubeloupe_core::{Map, Set};
+use serde_json::Value;
+use std::cell::OnceCell;
+use std::sync::Arc;
+
+/// The allow-listed fields of an object; `null` if only its metadata is known.
+pub(crate) fn fields(names: &Names, object: &Object) -> Value {
+    names
+        .fields(object.meta.uid)
+        .and_then(|json| serde_json::from_str(json).ok())
+        .unwrap_or_default()
+}
+
+/// The elements of a JSON array; none for any other value.
+pub(crate) fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// A JSON string; empty for any other value.
+pub(crate) fn string(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+pub(crate) struct View<'a> {
+    pub(crate) cluster: &'a Cluster,
+    /// The kinds of which every object is present.
+    pub(crate) listed: &'a Set<KindId>,
+    pub(crate) by_kind: Map<KindId, Vec<&'a Arc<Object>>>,
+    by_key: OnceCell<Map<ObjectKey, &'a Arc<Object>>>,
+}
+
+impl<'a> View<'a> {
+    pub(crate) fn new(
+        cluster: &'a Cluster,
+        objects: impl Iterator<Item = &'a Arc<Object>>,
+        listed: &'a Set<KindId>,
+    ) -> Self {
+        let mut by_kind: Map<KindId, Vec<_>> = Map::default();
+        for object in objects {
+            by_kind.entry(object.kind).or_default().push(object);
+        }
+        View {
+            cluster,
+            listed,
+            by_kind,
+            by_key: OnceCell::new(),
+        }
+    }
+
+    pub(crate) fn objects(&self) -> impl Iterator<Item = &'a Arc<Object>> {
+        self.by_kind.values().flatten().copied()
+    }
+
+    pub(crate) fn list(&self, kind: GroupKind) -> impl Iterator<Item = &'a Arc<Object>> {
+        let objects = self
+            .cluster
+            .kind_named(kind)
+            .and_then(|kind| self.by_kind.get(&kind));
+        objects.into_iter().flatten().copied()
+    }
+
+    pub(crate) fn get(&self, key: ObjectKey) -> Option<&'a Arc<Object>> {
+        let by_key = self
+            .by_key
+            .get_or_init(|| self.objects().map(|one| (one.key(), one)).collect());
+        by_key.get(&key).copied()
+    }
+
+    pub(crate) fn named(&self, kind: GroupKind, namespace: &str, name: &str) -> Option<&'a Arc<Object>> {
+        let names = &self.cluster.names;
+        self.get(ObjectKey {
+            kind: self.cluster.kind_named(kind)?,
+            namespace: names.find(namespace)?,
+            name: names.find(name)?,
+        })
+    }
+
+    pub(crate) fn is(&self, object: &Object, kind: GroupKind) -> bool {
+        self.cluster.is_kind(object.kind, kind)
+    }
+
+    pub(crate) fn text(&self, name: Name) -> &'a str {
+        self.cluster.names.text(name)
+    }
+
+    pub(crate) fn fields(&self, object: &Object) -> Value {
+        fields(&self.cluster.names, object)
+    }
+
+    /// The `Ready` condition of a Node or pod; `null` if it has none.
+    pub(crate) fn ready(&self, object: &Object) -> Value {
+        let fields = self.fields(object);
+        items(&fields["status"]["conditions"])
+            .iter()
+            .find(|one| one["type"] == "Ready")
+            .cloned()
+            .unwrap_or_default()
+    }
+}

@@ -1,0 +1,178 @@
+//! Finds admission webhooks that cannot be called, and the deletions in progress that they block. Matching follows
+//! the field descriptions in `pkg/apis/admissionregistration/types.go`.
+
+use super::obstacles::{Obstacle, ObstacleKind, content_error};
+use super::view::{View, items, string};
+use crate::wire::selects;
+use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::controllers::GroupKind;
+use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, SERVICE};
+use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::{Map, Set};
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+const GROUP: &str = "admissionregistration.k8s.io";
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Webhook {
+    pub(crate) name: String,
+    /// `None` if only a namespace's condition names the webhook.
+    pub(crate) configuration: Option<Arc<Object>>,
+    /// Namespace and name.
+    pub(crate) service: Option<(String, String)>,
+    pub(crate) backend: Option<Backend>,
+}
+
+/// Why a Service cannot answer.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Backend {
+    NoService,
+    NoReadyPod,
+}
+
+impl Backend {
+    pub(crate) fn of(view: &View<'_>, namespace: &str, name: &str) -> Option<Self> {
+        let Some(service) = view.named(SERVICE, namespace, name) else {
+            return covers(view, SERVICE, namespace).then_some(Backend::NoService);
+        };
+        let selector = json!({ "matchLabels": view.fields(service)["spec"]["selector"].as_object()? });
+        let mut pods = view
+            .list(POD)
+            .filter(|pod| pod.meta.namespace == service.meta.namespace);
+        let served = pods.any(|pod| {
+            selects(&view.cluster.names, &selector, &pod.meta.labels) && view.ready(pod)["status"] != "False"
+        });
+        (!served && covers(view, POD, namespace)).then_some(Backend::NoReadyPod)
+    }
+}
+
+/// Whether the snapshot appears to have all objects of a kind in a namespace: it has some, or was taken with `-A`.
+fn covers(view: &View<'_>, kind: GroupKind, namespace: &str) -> bool {
+    let mut others = view.objects().map(|one| view.text(one.meta.namespace));
+    let all_namespaces = view.named(SERVICE, "default", "kubernetes").is_some()
+        && others.any(|one| !["", "default"].contains(&one));
+    view.list(kind)
+        .any(|one| all_namespaces || view.text(one.meta.namespace) == namespace)
+}
+
+/// The webhooks that an error message reports as unreachable.
+pub(super) fn named_in(error: &str) -> impl Iterator<Item = &str> {
+    error
+        .split("failed calling webhook \"")
+        .skip(1)
+        .filter_map(|rest| rest.split('"').next())
+}
+
+pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
+    let terminating = view.list(NAMESPACE).filter(|one| one.meta.is_deleting());
+    let terminating: Map<Name, _> = terminating.map(|one| (one.meta.name, one)).collect();
+    let affected: Vec<_> = view
+        .objects()
+        .filter(|one| one.meta.is_deleting() || terminating.contains_key(&one.meta.namespace))
+        .collect();
+    if affected.is_empty() {
+        return Vec::new();
+    }
+    let mut reported: Map<&str, Set<Name>> = Map::default();
+    for namespace in terminating.values() {
+        for name in content_error(view, namespace).into_iter().flat_map(named_in) {
+            reported.entry(name).or_default().insert(namespace.meta.name);
+        }
+    }
+    let content = |namespaces: Set<Name>| {
+        namespaces
+            .into_iter()
+            .map(|name| (Arc::clone(terminating[&name]), Held::ContentDeletion))
+    };
+    let mut found = Vec::new();
+    for configuration in view
+        .list((GROUP, "MutatingWebhookConfiguration"))
+        .chain(view.list((GROUP, "ValidatingWebhookConfiguration")))
+    {
+        for webhook in items(&view.fields(configuration)["webhooks"]) {
+            let (name, service) = (string(&webhook["name"]), &webhook["clientConfig"]["service"]);
+            let service = service["namespace"].as_str().zip(service["name"].as_str());
+            let backend = service.and_then(|(namespace, name)| Backend::of(view, namespace, name));
+            let mut namespaces = reported.remove(name).unwrap_or_default();
+            if webhook["failurePolicy"] == "Ignore" || backend.is_none() && namespaces.is_empty() {
+                continue;
+            }
+            let mut holds = Vec::new();
+            for &object in &affected {
+                if !object.meta.finalizers.is_empty() && intercepts(view, webhook, "UPDATE", object) {
+                    holds.push((object.clone(), Held::Update));
+                }
+                if intercepts(view, webhook, "DELETE", object) {
+                    if !object.meta.is_deleting() {
+                        namespaces.insert(object.meta.namespace);
+                    } else if !object.meta.grace_is_over() {
+                        holds.push((object.clone(), Held::Delete));
+                    }
+                }
+            }
+            holds.extend(content(namespaces));
+            let webhook = Webhook {
+                name: name.to_owned(),
+                configuration: Some(configuration.clone()),
+                service: service.map(|(namespace, name)| (namespace.to_owned(), name.to_owned())),
+                backend,
+            };
+            found.push(Obstacle {
+                kind: ObstacleKind::Webhook(webhook),
+                holds,
+            });
+        }
+    }
+    found.extend(reported.into_iter().map(|(name, namespaces)| Obstacle {
+        kind: ObstacleKind::Webhook(Webhook {
+            name: name.to_owned(),
+            ..Webhook::default()
+        }),
+        holds: content(namespaces).collect(),
+    }));
+    found
+}
+
+/// Whether the API server is certain to call the webhook. CEL match conditions are not evaluated.
+fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
+    let (names, kind) = (&view.cluster.names, view.cluster.kinds.get(object.kind));
+    let has = |list: &Value, wanted: &str| {
+        items(list)
+            .iter()
+            .any(|one| ["*", "*/*", wanted].contains(&string(one)))
+    };
+    let matches = |rule: &Value| {
+        let mut versions = kind
+            .versions
+            .iter()
+            .filter_map(|one| view.text(one.api_version).rsplit('/').next());
+        has(&rule["operations"], operation)
+            && has(&rule["apiGroups"], view.text(kind.group))
+            && has(&rule["resources"], view.text(kind.resource))
+            && versions.any(|version| has(&rule["apiVersions"], version))
+            && rule["scope"]
+                != if kind.is_namespaced() {
+                    "Cluster"
+                } else {
+                    "Namespaced"
+                }
+    };
+    let selects_namespace = |selector: &Value| {
+        let namespace = if view.is(object, NAMESPACE) {
+            object.meta.name
+        } else {
+            object.meta.namespace
+        };
+        namespace == Name::EMPTY
+            || selector.as_object().is_none_or(serde_json::Map::is_empty)
+            || view
+                .named(NAMESPACE, "", view.text(namespace))
+                .is_some_and(|one| selects(names, selector, &one.meta.labels))
+    };
+    view.text(kind.group) != GROUP
+        && items(&webhook["matchConditions"]).is_empty()
+        && items(&webhook["rules"]).iter().any(matches)
+        && selects_namespace(&webhook["namespaceSelector"])
+        && selects(names, &webhook["objectSelector"], &object.meta.labels)
+}

@@ -1,0 +1,243 @@
+//! Blocked deletions are traced to their causes.
+
+use super::*;
+
+#[test]
+fn a_mounted_claim_keeps_its_protection() {
+    let report = input("claim-in-use.json");
+    assert_eq!(
+        report.causes[0].what,
+        "Pod shop/db-0 still uses PersistentVolumeClaim shop/data."
+    );
+    assert_eq!(
+        changes(&report),
+        ["kubectl delete pods/db-0 -n shop --cascade=background --wait=false"]
+    );
+    assert_contains(&report.causes[0].steps[1].warnings[0], "POSSIBLE DATA LOSS");
+    assert_eq!(
+        report.report.findings[0].fixes[0].fix.edits[0].command,
+        *changes(&report)[0]
+    );
+}
+
+#[test]
+fn a_finished_pod_holds_a_claim_and_data_loss_follows_the_reclaim_policy() {
+    for (policy, lost) in [("Delete", &["PersistentVolume c"][..]), ("Retain", &[])] {
+        let pod = object(
+            "v1 Pod a/p",
+            [running("n", "c"), json!({"status": {"phase": "Succeeded"}})],
+        );
+        let report = diagnose(storage("c", policy, deleted(600, &[])).into_iter().chain([pod]));
+        assert_eq!(
+            report.causes[0].steps[1].effects.as_ref().unwrap().data_loss,
+            lost
+        );
+    }
+}
+
+#[test]
+fn data_loss_that_needs_two_fixes_is_announced_by_both() {
+    let owner = object(
+        "example.com/v1 Database a/db",
+        [deleted(600, &["example.com/a", "example.com/b"])],
+    );
+    let pod = object("v1 Pod a/p", [running("n", "c"), owned_by(&owner)]);
+    let report = diagnose(
+        storage("c", "Delete", owned_by(&owner))
+            .into_iter()
+            .chain([owner, pod]),
+    );
+    assert_eq!(ids(&report), ["finalizer", "finalizer"]);
+    for cause in &report.causes {
+        let effects = cause.steps[2].effects.as_ref().unwrap();
+        assert!(effects.frees.is_empty() && effects.deletes.is_empty());
+        assert!(effects.deletes_later.contains(&"Pod a/p".to_owned()));
+        assert_eq!(effects.data_loss, ["PersistentVolume c"]);
+    }
+}
+
+#[test]
+fn restoring_argo_cd_deletes_what_the_application_manages() {
+    let resource = json!({"kind": "ConfigMap", "namespace": "a", "name": "managed"});
+    let fields =
+        json!({"spec": {"destination": {"name": "in-cluster"}}, "status": {"resources": [resource]}});
+    let application = object(
+        "argoproj.io/v1alpha1 Application a/app",
+        [deleted(600, &["resources-finalizer.argocd.argoproj.io"]), fields],
+    );
+    let report = diagnose([application, object("v1 ConfigMap a/managed", [])]);
+    let deletes = |step: usize| report.causes[0].steps[step].effects.clone().unwrap().deletes;
+    assert_eq!(
+        (deletes(1), deletes(2)),
+        (vec!["ConfigMap a/managed".to_owned()], vec![])
+    );
+}
+
+#[test]
+fn a_bound_volume_gets_no_command_and_a_released_one_names_its_driver() {
+    let finalizer = "external-provisioner.volume.kubernetes.io/finalizer";
+    let [claim, mut volume] = storage("c", "Delete", json!({}));
+    merge_fields(
+        &mut volume,
+        &deleted(600, &["kubernetes.io/pv-protection", finalizer]),
+    );
+    let report = diagnose([claim, volume.clone()]);
+    assert_eq!((ids(&report), changes(&report).len()), (vec!["volume-bound"], 0));
+    merge_fields(
+        &mut volume,
+        &json!({"metadata": {"finalizers": [finalizer]}, "status": {"phase": "Released"}}),
+    );
+    let report = diagnose([volume]);
+    assert_contains(&report.causes[0].what, finalizer);
+    assert_eq!(outcomes(&report), ["stuck"]);
+}
+
+#[test]
+fn case_76_the_webhook_comes_before_the_finalizer() {
+    let report = input("76-dead-webhook-holds-the-namespace.yaml");
+    assert_eq!(
+        (ids(&report), outcomes(&report)),
+        (vec!["webhook"], vec!["stuck"])
+    );
+    assert_contains(&report.report.findings[0].what, "validator.longhorn.io");
+    assert_contains(changes(&report)[0], "/longhorn-webhook-validator");
+    assert_contains(changes(&report)[1], "patch nodes.longhorn.io/w1");
+}
+
+#[test]
+fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
+    for (change, cause) in [
+        (json!({}), "webhook"),
+        (json!({"failurePolicy": "Ignore"}), "finalizer"),
+        (
+            json!({"objectSelector": {"matchLabels": {"checked": "yes"}}}),
+            "finalizer",
+        ),
+        (
+            json!({"namespaceSelector": {"matchLabels": {"checked": "yes"}}}),
+            "finalizer",
+        ),
+        (
+            json!({"clientConfig": {"service": {"namespace": "default", "name": "kubernetes"}}}),
+            "finalizer",
+        ),
+    ] {
+        let held = [
+            object("v1 Namespace a", []),
+            object("v1 ConfigMap a/c", [deleted(600, &["example.com/a"])]),
+        ];
+        assert_eq!(
+            ids(&diagnose(dead_webhook(&change).into_iter().chain(held))),
+            [cause],
+            "{change}"
+        );
+    }
+}
+
+#[test]
+fn case_78_conditions_name_the_finalizer_of_content_that_was_not_dumped() {
+    let report = input("78-namespace-condition-names-the-finalizer.yaml");
+    let finding = &report.report.findings[0];
+    assert_eq!(
+        (finding.outcome, finding.deleted_for.as_deref()),
+        ("stuck", Some("14400s"))
+    );
+    assert_contains(&finding.what, "edge.example.com/unregister");
+    assert_eq!(
+        report.causes[0].steps[0].commands,
+        ["kubectl get routes.edge.example.com -n edge"]
+    );
+    assert_contains(finding.missing.as_ref().unwrap(), "-n edge");
+    assert!(changes(&report).is_empty() && !report.to_json().contains("\"Namespace \""));
+}
+
+#[test]
+fn commands_use_the_kind_when_the_plural_is_unknown() {
+    let report = input("guessed-plural.json");
+    assert_eq!(changes(&report).len(), 5);
+    assert_contains(
+        changes(&report)[4],
+        "kubectl patch PodChaos.chaos-mesh.org/a -n shop",
+    );
+}
+
+#[test]
+fn a_recorded_cluster_is_grouped_by_cause() {
+    let dump = read("dumps/stuck-cluster/everything.json");
+    let report = checked(&dump, None);
+    assert_eq!((report.report.counts[&"stuck"], report.causes.len()), (20, 11));
+    assert_eq!(ids(&report)[..3], ["node-down"; 3]);
+    let node = &report.causes[0];
+    assert_eq!(node.evidence[0], "The node's Lease was last renewed 17m ago.");
+    assert!(
+        node.findings
+            .iter()
+            .any(|index| report.report.findings[*index].reference == "PersistentVolumeClaim data/data-pg-0")
+    );
+
+    let scoped = checked(&dump, Some("team-x"));
+    assert_eq!(
+        (ids(&scoped), outcomes(&scoped).len()),
+        (vec!["finalizer", "api-unavailable"], 2)
+    );
+    assert_contains(&scoped.summary[1], "(20)");
+}
+
+#[test]
+fn recorded_stuck_states_have_their_causes() {
+    let report = checked(&read("dumps/stuck-states/stuck.json.gz"), None);
+    for id in [
+        "claim-in-use",
+        "finalizer",
+        "node-down",
+        "webhook",
+        "cycle",
+        "namespace-finalizer",
+    ] {
+        assert!(ids(&report).contains(&id), "{id}");
+    }
+    assert!(!ids(&report).contains(&"unexplained"));
+    assert!(
+        ids(&checked(
+            &read("dumps/stuck-states/api-unavailable.json.gz"),
+            None
+        ))
+        .contains(&"api-unavailable")
+    );
+}
+
+#[test]
+fn a_saturated_namespace_queue_comes_to_rest_even_beside_a_long_timer() {
+    let stuck = (0..400).flat_map(|index| {
+        [
+            object(&format!("v1 Namespace n{index}"), [deleted(600, &[])]),
+            object(
+                &format!("v1 ConfigMap n{index}/c"),
+                [deleted(600, &["example.com/a"])],
+            ),
+        ]
+    });
+    let grace = json!({"metadata": {"deletionGracePeriodSeconds": 86_400}});
+    let dump = dump(stuck.chain([object(
+        "v1 Pod a/p",
+        [running("n", "c"), deleted(-86_400, &[]), grace],
+    )]));
+    let report = kubeloupe_formats::diagnosis::Findings::new(&dump).full_report(Lang::En);
+    assert!(report.report.quiescent && dump.undisturbed().steps() < 50_000);
+    assert_eq!(
+        (ids(&report), report.report.counts[&"stuck"]),
+        (vec!["finalizer", "in-progress"], 800)
+    );
+}
+
+#[test]
+fn causes_beyond_the_simulation_limit_get_no_changing_command() {
+    let report = diagnose((0..52).map(|index| {
+        object(
+            &format!("v1 ConfigMap a/c{index}"),
+            [deleted(600, &[&format!("example.com/f{index}")])],
+        )
+    }));
+    assert_eq!((report.causes.len(), changes(&report).len()), (52, 50));
+    assert_contains(&report.causes[51].evidence[1], "first 50 causes");
+}

@@ -1,0 +1,161 @@
+//! Healthy, partial and anonymized dumps get no alarm and no changing command.
+
+use super::*;
+use kubeloupe_core::analyse::{Cascade, Fate};
+use kubeloupe_formats::dump::Note;
+
+#[test]
+fn case_74_one_object_in_two_groups_is_no_finding() {
+    for name in [
+        "74-one-object-in-two-api-groups.yaml",
+        "event-in-two-groups.json",
+        "namespace-and-project.json",
+    ] {
+        assert_eq!(input(name).report.findings, [], "{name}");
+    }
+    let project = object(
+        "project.openshift.io/v1 Project a",
+        [json!({"metadata": {"uid": "Namespace--a"}})],
+    );
+    let dependent = object("v1 ConfigMap a/c", [owned_by(&project)]);
+    assert_eq!(
+        diagnose([project, object("v1 Namespace a", []), dependent])
+            .report
+            .findings,
+        []
+    );
+}
+
+#[test]
+fn case_75_overwritten_uids_are_one_remark() {
+    let dump = read("diagnosis/inputs/75-uids-blanked-before-sharing.yaml");
+    assert_eq!(checked(&dump, None).report.findings, []);
+    assert_eq!(
+        dump.notes()
+            .iter()
+            .filter(|note| matches!(note, Note::SharedUid(_)))
+            .count(),
+        1
+    );
+
+    let blank = |id, part| object(id, [part, json!({"metadata": {"uid": "hidden"}})]);
+    let owner = blank("v1 ConfigMap a/owner", deleted(600, &["example.com/a"]));
+    let orphan = blank(
+        "v1 ConfigMap a/orphan",
+        owned_by(&blank("v1 ConfigMap a/renamed", json!({}))),
+    );
+    let report = diagnose([blank("v1 Secret a/s", owned_by(&owner)), owner, orphan]);
+    assert_eq!(
+        (outcomes(&report), changes(&report).len()),
+        (vec!["stuck", "cannot verify"], 0)
+    );
+}
+
+#[test]
+fn case_80_an_owner_whose_kind_may_be_served_cannot_be_verified() {
+    for name in [
+        "../../forecasts/80-kind-not-dumped-is-called-not-served.yaml",
+        "owner-kind-not-dumped.json",
+        "one-other-definition.json",
+        "aggregated-owner.json",
+    ] {
+        let report = input(name);
+        assert_eq!(
+            (outcomes(&report), changes(&report).len()),
+            (vec!["cannot verify"], 0),
+            "{name}"
+        );
+        assert!(!report.to_json().contains("not served"), "{name}");
+    }
+}
+
+#[test]
+fn recorded_deletions_in_progress_are_not_stuck() {
+    assert_eq!(
+        checked(&read("dumps/stuck-states/healthy.json.gz"), None)
+            .report
+            .findings,
+        []
+    );
+    for seconds in [1, 8, 33] {
+        let report = checked(
+            &read(&format!("dumps/stuck-states/mid-deletion-{seconds}s.json.gz")),
+            None,
+        );
+        assert!(
+            report.report.deleting > 0
+                && !outcomes(&report).contains(&"stuck")
+                && changes(&report).is_empty(),
+            "{seconds}"
+        );
+    }
+}
+
+#[test]
+fn an_operator_has_30_seconds() {
+    for (seconds, outcome, commands) in [(8, "slow", 0), (29, "slow", 0), (30, "stuck", 1)] {
+        let report = diagnose([
+            object("v1 Namespace a", [deleted(60, &[])]),
+            object("v1 ConfigMap a/c", [deleted(seconds, &["example.com/a"])]),
+        ]);
+        assert_eq!(
+            (outcomes(&report), changes(&report).len()),
+            (vec![outcome; 2], commands)
+        );
+    }
+}
+
+#[test]
+fn a_stale_lease_does_not_make_a_deletion_look_recent() {
+    let report = diagnose([object("v1 ConfigMap a/c", [deleted(-3600, &["example.com/a"])])]);
+    assert_eq!(outcomes(&report), ["stuck"]);
+    assert_contains(&report.causes[0].evidence[0], "--now");
+}
+
+#[test]
+fn an_old_deletion_without_a_visible_blocker_is_not_called_normal() {
+    assert_eq!(
+        ids(&diagnose([object(
+            "v1 ConfigMap a/c",
+            [deleted(3600, &["foregroundDeletion"])]
+        )])),
+        ["unexplained"]
+    );
+}
+
+#[test]
+fn an_unused_claim_does_not_block_its_namespace() {
+    let pod = object("v1 Pod a/p", [running("n", "other")]);
+    let dump = dump(storage("c", "Retain", json!({})).into_iter().chain([pod]));
+    let forecast = dump.forecast(&[dump.object("ns/a", None).unwrap()], Cascade::Background);
+    assert_eq!(
+        forecast
+            .verdicts
+            .iter()
+            .filter(|one| one.fate == Fate::Deleted)
+            .count(),
+        3
+    );
+}
+
+#[test]
+fn an_owner_that_was_filtered_out_does_not_get_pods_deleted() {
+    let missing = owned_by(&object("v1 ConfigMap a/filtered", []));
+    let pods = [
+        object("v1 Pod a/user", [running("n0", "c")]),
+        object("v1 Pod a/lost", [running("n1", "none"), missing.clone()]),
+    ];
+    let others = [
+        object("v1 ConfigMap a/other", []),
+        node("n0", "True", "z"),
+        node("n1", "Unknown", "z"),
+    ];
+    let report = diagnose(
+        storage("c", "Delete", missing)
+            .into_iter()
+            .chain(pods)
+            .chain(others),
+    );
+    assert!(ids(&report).contains(&"claim-in-use") && ids(&report).contains(&"node-down"));
+    assert_eq!(changes(&report), [""; 0]);
+}

@@ -1,0 +1,151 @@
+//! Root causes and advice for snapshots. Every diagnosis made here is also checked against the rules in `rules`.
+
+mod causes;
+mod false_alarms;
+mod nodes;
+mod random;
+mod rules;
+
+use kubeloupe_core::analyse::diagnosis::Coverage;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::object::{Time, merge_fields};
+use kubeloupe_core::sim::Config;
+use kubeloupe_formats::Source;
+use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, FullReport};
+use kubeloupe_formats::dump::{Epoch, Options};
+use kubeloupe_formats::forecast::Forecaster;
+use kubeloupe_formats::text::Lang;
+use serde_json::{Value, json};
+
+fn load(bytes: &[u8]) -> Forecaster {
+    let config = Config::for_snapshot(ControllerSet::all());
+    Forecaster::read(&[Source { name: "dump", bytes }], config, &Options::default())
+        .expect("the dump is valid")
+}
+
+fn read(path: &str) -> Forecaster {
+    load(&std::fs::read(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path))
+}
+
+fn checked(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
+    let mut options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
+    options.namespace = namespace.map(str::to_owned);
+    let findings = DiagnosisRun::new(dump.settled(), options).finish();
+    rules::check(dump, &findings);
+    findings.full_report(Lang::En)
+}
+
+fn input(name: &str) -> FullReport {
+    checked(&read(&format!("diagnosis/inputs/{name}")), None)
+}
+
+/// The objects and a Lease that gives the dump its time.
+fn dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
+    let lease = object(
+        "coordination.k8s.io/v1 Lease kube-system/clock",
+        [json!({"spec": {"renewTime": ago(0)}})],
+    );
+    let items: Vec<Value> = objects.into_iter().chain([lease]).collect();
+    load(
+        json!({"apiVersion": "v1", "kind": "List", "items": items})
+            .to_string()
+            .as_bytes(),
+    )
+}
+
+fn diagnose(objects: impl IntoIterator<Item = Value>) -> FullReport {
+    checked(&dump(objects), None)
+}
+
+fn ago(seconds: i64) -> String {
+    Epoch::DEFAULT.timestamp(Time::from_secs(-seconds))
+}
+
+/// `APIVERSION KIND [NAMESPACE/]NAME`, with `parts` merged in.
+fn object(id: &str, parts: impl IntoIterator<Item = Value>) -> Value {
+    let words: Vec<&str> = id.split(' ').collect();
+    let (namespace, name) = words[2].split_once('/').unwrap_or(("", words[2]));
+    let metadata =
+        json!({"name": name, "namespace": namespace, "uid": format!("{}-{namespace}-{name}", words[1])});
+    let mut object = json!({"apiVersion": words[0], "kind": words[1], "metadata": metadata});
+    parts
+        .into_iter()
+        .for_each(|part| merge_fields(&mut object, &part));
+    object
+}
+
+fn deleted(seconds: i64, finalizers: &[&str]) -> Value {
+    json!({"metadata": {"deletionTimestamp": ago(seconds), "finalizers": finalizers}})
+}
+
+fn owned_by(owner: &Value) -> Value {
+    let reference = json!({"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": owner["metadata"]["name"],
+        "uid": owner["metadata"]["uid"], "blockOwnerDeletion": true, "controller": true});
+    json!({"metadata": {"ownerReferences": [reference]}})
+}
+
+fn running(node: &str, claim: &str) -> Value {
+    let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}});
+    json!({"spec": {"nodeName": node, "volumes": [volume]}, "status": {"phase": "Running"}})
+}
+
+/// A claim in namespace `a`, and its volume of the same name.
+fn storage(name: &str, policy: &str, claim: Value) -> [Value; 2] {
+    let bound =
+        json!({"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"volumeName": name}});
+    let claim = object(&format!("v1 PersistentVolumeClaim a/{name}"), [claim, bound]);
+    let spec = json!({"claimRef": claim["metadata"], "persistentVolumeReclaimPolicy": policy});
+    let fields = json!({"metadata": {"finalizers": ["kubernetes.io/pv-protection"]}, "spec": spec, "status": {"phase": "Bound"}});
+    [claim, object(&format!("v1 PersistentVolume {name}"), [fields])]
+}
+
+fn node(name: &str, ready: &str, zone: &str) -> Value {
+    let status = json!({"conditions": [{"type": "Ready", "status": ready, "lastTransitionTime": ago(3600)}]});
+    object(
+        &format!("v1 Node {name}"),
+        [json!({"metadata": {"labels": {"topology.kubernetes.io/zone": zone}}, "status": status})],
+    )
+}
+
+/// A webhook on ConfigMaps whose Service is missing, and the Service that shows that Services were dumped.
+fn dead_webhook(changes: &Value) -> [Value; 2] {
+    let rule =
+        json!({"apiGroups": [""], "apiVersions": ["*"], "resources": ["configmaps"], "operations": ["*"]});
+    let service = json!({"namespace": "hooks", "name": "gone"});
+    let mut webhook =
+        json!({"name": "check.example.com", "clientConfig": {"service": service}, "rules": [rule]});
+    merge_fields(&mut webhook, changes);
+    let id = "admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration check";
+    [
+        object(id, [json!({"webhooks": [webhook]})]),
+        object("v1 Service default/kubernetes", []),
+    ]
+}
+
+fn ids(report: &FullReport) -> Vec<&str> {
+    report.causes.iter().map(|cause| cause.id).collect()
+}
+
+fn outcomes(report: &FullReport) -> Vec<&str> {
+    report
+        .report
+        .findings
+        .iter()
+        .map(|finding| finding.outcome)
+        .collect()
+}
+
+/// Every command that changes the cluster.
+fn changes(report: &FullReport) -> Vec<&String> {
+    report
+        .causes
+        .iter()
+        .flat_map(|cause| &cause.steps[1..])
+        .flat_map(|step| &step.commands)
+        .collect()
+}
+
+#[track_caller]
+fn assert_contains(text: &str, part: &str) {
+    assert!(text.contains(part), "`{part}` is not in: {text}");
+}

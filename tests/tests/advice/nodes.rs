@@ -1,0 +1,71 @@
+//! Why pods remain on failed nodes.
+
+use super::*;
+
+#[test]
+fn case_79_a_pod_tolerates_a_dead_node() {
+    let report = input("79-pod-never-leaves-a-dead-node.yaml");
+    let finding = &report.report.findings[0];
+    assert_eq!(
+        (finding.id, &*finding.others[0]),
+        ("pod-on-failed-node", "Node w3")
+    );
+    assert_contains(&finding.what, "without tolerationSeconds");
+    assert_contains(&report.causes[0].evidence.concat(), "Unknown for 4h");
+}
+
+#[test]
+fn the_toleration_timer_counts_from_the_taint() {
+    for (seconds, expected) in [(210, "evicted from Node n0 in 90s"), (900, "expired 10m ago")] {
+        let mut failed = node("n0", "Unknown", "a");
+        failed["spec"]["taints"] = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "timeAdded": ago(seconds)}]);
+        let tolerations = json!({"spec": {"tolerations": [{"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}]}});
+        let report = diagnose([
+            failed,
+            node("n1", "True", "a"),
+            object("v1 Pod a/p", [running("n0", "c"), tolerations]),
+        ]);
+        assert_contains(&report.report.findings[0].what, expected);
+        assert!(changes(&report).is_empty());
+    }
+}
+
+#[test]
+fn the_zone_state_explains_a_missing_taint() {
+    for (failed, size, other_zone, expected) in [
+        (1, 3, "True", "every 10 seconds"),
+        (3, 3, "True", "every 10 seconds"),
+        (
+            3,
+            5,
+            "True",
+            "3 of 5 nodes in the zone are not ready (PartialDisruption), which by default stops eviction",
+        ),
+        (40, 51, "True", "every 100 seconds"),
+        (3, 3, "Unknown", "all zones are down"),
+    ] {
+        let zone = (0..size).map(|index| {
+            node(
+                &format!("n{index}"),
+                if index < failed { "Unknown" } else { "True" },
+                "a",
+            )
+        });
+        let report = diagnose(zone.chain([
+            node("other", other_zone, "b"),
+            object("v1 Pod a/p", [running("n0", "c")]),
+        ]));
+        assert_contains(&report.report.findings[0].what, expected);
+        assert!(changes(&report).is_empty());
+    }
+}
+
+#[test]
+fn daemon_set_pods_are_meant_to_stay() {
+    let set = object("apps/v1 DaemonSet a/agent", []);
+    let pod = object("v1 Pod a/p", [running("n0", "c"), owned_by(&set)]);
+    assert_eq!(
+        diagnose([node("n0", "Unknown", "a"), set, pod]).report.findings,
+        []
+    );
+}

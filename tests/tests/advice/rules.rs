@@ -1,0 +1,135 @@
+//! The rules for all advice.
+
+use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
+use kubeloupe_core::object::{KnownFrom, Object};
+use kubeloupe_core::sim::{Schedule, World};
+use kubeloupe_formats::diagnosis::{Findings, StepReport};
+use kubeloupe_formats::forecast::Forecaster;
+use kubeloupe_formats::text::Lang;
+use std::collections::BTreeSet;
+
+pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
+    let (report, text) = (findings.full_report(Lang::En), findings.text(Lang::En));
+    let all = &findings.diagnosis().findings;
+    assert!(!report.to_json().contains("replace --force"), "{text}");
+    let grouped: BTreeSet<_> = report.causes.iter().flat_map(|cause| &cause.findings).collect();
+    assert_eq!(grouped.len(), all.len(), "a finding has no cause: {text}");
+    assert!(
+        all.iter()
+            .all(|one| one.outcome != Outcome::CannotVerify || one.fixes.is_empty()),
+        "{text}"
+    );
+    let mut fixes = report.report.findings.iter().flat_map(|finding| &finding.fixes);
+    assert!(
+        fixes.all(|fix| !fix.confirm.is_empty() && !fix.risks.is_empty()),
+        "{text}"
+    );
+    let blocking = report.causes.iter().filter(|cause| cause.outcome == "stuck");
+    assert!(
+        blocking.rev().is_sorted_by_key(|cause| cause.findings.len()),
+        "{text}"
+    );
+
+    let baseline = dump.undisturbed();
+    for (number, cause) in report.causes.iter().enumerate() {
+        let order = ["confirm", "fix", "force"];
+        assert!(
+            cause
+                .steps
+                .is_sorted_by_key(|step| order.iter().position(|one| *one == step.step)),
+            "{text}"
+        );
+        let reads = |command: &String| {
+            ["get", "describe", "api-resources"].contains(&command.split(' ').nth(1).unwrap())
+                && !command.contains('|')
+        };
+        assert!(
+            cause.steps[0].step == "confirm"
+                && !cause.steps[0].commands.is_empty()
+                && cause.steps[0].commands.iter().all(reads),
+            "{text}"
+        );
+        for (index, step) in cause.steps.iter().enumerate().skip(1) {
+            for command in &step.commands {
+                assert!(
+                    cause.outcome != "cannot verify" && step.risk.is_some() && step.effects.is_some(),
+                    "{text}"
+                );
+                assert!(!command.contains("-protection"), "{command}");
+                assert!(
+                    command.starts_with("kubectl delete ")
+                        || command.contains(r#"-p '[{"op":"test","path":"/metadata/uid""#),
+                    "{command}"
+                );
+                assert!(
+                    step.step == "force" || !command.contains("--force") && !command.contains("/finalizers/"),
+                    "{command}"
+                );
+            }
+            let Some(fix) = findings.fix(number, index) else {
+                continue;
+            };
+            for object in fix
+                .edits
+                .iter()
+                .filter_map(Edit::object)
+                .filter(|_| !step.commands.is_empty())
+            {
+                let (kind, names) = (dump.cluster().kinds.get(object.kind), &dump.cluster().names);
+                let has_finding = all
+                    .iter()
+                    .any(|one| one.object.key() == object.key() && one.is_wrong());
+                let is_cause = ["claim-in-use", "webhook", "api-unavailable"].contains(&cause.id);
+                assert!(has_finding || is_cause, "a healthy object is changed: {text}");
+                let plural = format!(" {}.", names.text(kind.resource));
+                assert!(
+                    kind.known_from != KnownFrom::Objects || !step.commands.concat().contains(&plural),
+                    "{text}"
+                );
+            }
+            // The product applies most fixes to the cluster at rest. A user can also run them right after the dump.
+            let mut world = dump.world().clone();
+            for action in fix.actions(&world) {
+                world
+                    .apply_silently(&action)
+                    .expect("requests are always possible");
+            }
+            assert!(world.run_silently(Schedule::Fair, None, 1_000_000), "{text}");
+            check_effects(dump, baseline.world(), &world, step, &text);
+        }
+    }
+}
+
+fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &StepReport, text: &str) {
+    let (effects, cluster) = (step.effects.as_ref().expect("it was simulated"), dump.cluster());
+    let progress = |world: &World, object: &Object| {
+        let stored = world
+            .api()
+            .get(&object.key())
+            .filter(|now| now.meta.uid == object.meta.uid);
+        stored.map_or(2, |now| u8::from(now.meta.is_deleting()))
+    };
+    for object in dump.objects() {
+        let [kind, namespace, name] = [
+            cluster.kinds.get(object.kind).kind,
+            object.meta.namespace,
+            object.meta.name,
+        ]
+        .map(|one| cluster.names.text(one));
+        let name = format!("{kind} {namespace}/{name}").replace(" /", " ");
+        if effects.frees.contains(&name) {
+            assert_eq!(
+                progress(fixed, object),
+                2,
+                "{name} is not freed by `{}`: {text}",
+                step.what
+            );
+        } else if progress(fixed, object) > progress(baseline, object) {
+            assert!(
+                effects.deletes.contains(&name),
+                "{name} is deleted unannounced by `{}`: {text}",
+                step.what
+            );
+        }
+    }
+}

@@ -1,0 +1,98 @@
+use super::tests::{followed, open, opened};
+use super::{Aftermath, Inputs, Sample, Session, scenario};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::sim::{Schedule, World};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, with_actions};
+use kubeloupe_formats::text::Lang;
+
+/// Plays the last step of the cause whose title contains `title`.
+fn fix(session: &mut Session, findings: &Findings, title: &str) -> Aftermath {
+    let (number, cause) = findings
+        .causes(Lang::En)
+        .enumerate()
+        .find(|(_, cause)| cause.what.contains(title))
+        .expect(title);
+    session
+        .apply(&findings.fix(number, cause.steps.len() - 1).unwrap())
+        .unwrap();
+    session.play(|player, source| {
+        while !player.run_ahead(&source.catalog, Schedule::Fair, 64).unwrap() {}
+        player.seek(usize::MAX).unwrap();
+    });
+    let mut run = session.aftermath().unwrap();
+    std::iter::repeat_with(|| run.advance(session, 64))
+        .flatten()
+        .next()
+        .unwrap()
+}
+
+fn assert_exports_repeat(session: &Session) {
+    let text = scenario(session.source(), &[], Cascade::Background).to_string();
+    let text = with_actions(
+        Source {
+            name: "export",
+            bytes: text.as_bytes(),
+        },
+        session.applied(),
+    )
+    .unwrap()
+    .to_string();
+    let exported = read_scenario(
+        Source {
+            name: "export",
+            bytes: text.as_bytes(),
+        },
+        &mut |_| Err(String::new()),
+        Default::default(),
+    )
+    .unwrap();
+    let mut run = ScenarioRun::new(&exported, RunOptions::default());
+    while !run.advance(1_000) {}
+    let uids = |world: &World| {
+        world
+            .api()
+            .objects()
+            .map(|one| world.cluster().names.text(one.meta.uid).to_owned())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(uids(run.world()), uids(session.world()));
+    let link = session.shared(&[], Cascade::Background, Schedule::Fair).unwrap();
+    assert_eq!(uids(followed(&link).world()), uids(session.world()));
+}
+
+#[test]
+fn consecutive_fixes_are_recomputed_and_exported() {
+    let mut session = opened(Sample::STUCK);
+    assert!(session.aftermath().is_none());
+    let mut diagnosed = session.diagnosed().unwrap().clone();
+    for (title, resolved) in [
+        ("example.com/backup", 1),
+        ("broken.example.com", 3),
+        ("cycle", 5),
+        ("node-3", 7),
+        ("Ghost", 8),
+    ] {
+        let after = fix(&mut session, &diagnosed.findings, title);
+        assert_eq!(
+            (after.resolved, after.diagnosed.list().len()),
+            (resolved, 22 - resolved),
+            "{title}"
+        );
+        diagnosed = after.diagnosed;
+    }
+    assert_exports_repeat(&session);
+}
+
+#[test]
+fn finalizing_a_namespace_is_exported() {
+    let namespace =
+        br#"{"apiVersion": "v1", "kind": "Namespace", "spec": {"finalizers": ["example.com/token"]},
+        "metadata": {"name": "a", "uid": "a", "deletionTimestamp": "2026-01-01T00:00:00Z"}}"#;
+    let mut session = open(Inputs::one("dump", &namespace[..]));
+    let diagnosed = session.diagnosed().unwrap().clone();
+    let after = fix(&mut session, &diagnosed.findings, "example.com/token");
+    assert_eq!((after.resolved, after.diagnosed.list().len()), (1, 0));
+    assert_exports_repeat(&session);
+}
