@@ -15,6 +15,8 @@ export const NAMESPACES = ["alpha", "beta", "gamma"];
 export const QUIET_SECONDS = 16;
 /** Longer than the 30 s period at which the garbage collector refreshes discovery. */
 export const DISCOVERY_SECONDS = 35;
+/** Longer than the 30 s after which a deletion counts as stuck, plus the 10 s by which Leases can lag. */
+export const STUCK_SECONDS = 42;
 
 /** Calls `use` with an empty control plane and its stand-ins, then stops them. */
 export async function withControlPlane<T>(

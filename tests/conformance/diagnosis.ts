@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AdviceRunner, current, deletedBetween, type Report, type Step } from "./advice.ts";
-import { createInfrastructure, DISCOVERY_SECONDS, QUIET_SECONDS, registerNodes } from "./cluster.ts";
+import { createInfrastructure, DISCOVERY_SECONDS, QUIET_SECONDS, registerNodes, STUCK_SECONDS } from "./cluster.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { runChecks } from "./live.ts";
 import { node } from "./manifests.ts";
@@ -12,8 +12,6 @@ import { INDEX_CRD, Sandbox } from "./sandbox.ts";
 import { ORDINARY, STUCK, type StuckState } from "./states.ts";
 
 const MID_DELETION_SECONDS = [1, 8, 20, 33];
-/** The 30 s after which a deletion counts as stuck, plus the 10 s by which the Leases in a dump can lag. */
-const STUCK_SECONDS = 42;
 const MAX_STEPS = 5;
 
 function changingCommands({ findings, causes }: Report): string[] {
@@ -36,7 +34,6 @@ async function followAdvice(runner: AdviceRunner, box: Sandbox, state: StuckStat
   const performed: Step[] = [];
   const isNext = ({ step, commands }: Step) =>
     step !== "confirm" &&
-    step === (state.only ?? step) &&
     (commands.length > 0 || state.manualFix) &&
     !performed.some((done) => done.commands.join() === commands.join());
 
@@ -49,7 +46,7 @@ async function followAdvice(runner: AdviceRunner, box: Sandbox, state: StuckStat
     const [first] = cause.steps;
     assert.ok(first?.step === "confirm" && first.commands.length > 0, "The first step must be a confirm command.");
     await runner.confirm(first);
-    if (state.only === "confirm") {
+    if (state.readOnly) {
       const findings = report.findings.filter((finding) => finding.ref === ref);
       return assert.deepEqual(changingCommands({ findings, causes: all }), []);
     }
@@ -70,7 +67,7 @@ async function followAdvice(runner: AdviceRunner, box: Sandbox, state: StuckStat
     const successor = await box.get(target);
     await assert.rejects(
       runner.paste(commands.slice(-1)),
-      /request is invalid|\(Conflict\)/,
+      /request is invalid|testing value \/metadata\/uid failed/,
       "The command must be refused for a re-created object.",
     );
     assert.deepEqual(await box.get(target), successor);

@@ -1,6 +1,6 @@
 // The fixture shared by the checks of the two live readers: the kubectl plugin and the app.
 import { writeFileSync } from "node:fs";
-import { QUIET_SECONDS } from "./cluster.ts";
+import { STUCK_SECONDS } from "./cluster.ts";
 import { forecastFromDump } from "./compare.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { claimSpec, HOLD, manifest } from "./manifests.ts";
@@ -27,7 +27,7 @@ export async function prepareLive(plane: ControlPlane, npmPackage: string) {
   await plane.kubectl(["create", "deployment", "web", "-n", namespace, "--image=example/app:1", "--replicas=2"]);
   await plane.kubectl(["delete", "configmap/held", "-n", namespace, "--wait=false"]);
   await plane.kubectl(["create", "clusterrolebinding", "restricted", "--clusterrole=view", "--user=restricted"]);
-  await plane.settle(QUIET_SECONDS);
+  await plane.settle(STUCK_SECONDS);
 
   const kubernetes = await plane.version();
   const objects = await plane.dump();

@@ -21,8 +21,8 @@ export interface StuckState extends State {
   omit?: (object: KubeObject) => boolean;
   /** Performs the fix that has no command. Without it, that fix is skipped. */
   manualFix?: Action;
-  /** `force` skips the fixes. `confirm` requires that no changing command is printed. */
-  only?: "force" | "confirm";
+  /** Requires that no changing command is printed. */
+  readOnly?: boolean;
   /** Creates the freed object again. The last printed command must then fail. */
   recreate?: Action;
   /** Blocks every namespace, so it is triggered only after the states before it are checked. */
@@ -115,7 +115,6 @@ export const STUCK: Record<string, StuckState> = {
   },
   "operator-restored": { ...missingOperator, manualFix: (box) => box.finalize("index/books") },
   "node-dead": deadNode,
-  "node-forced": { ...deadNode, only: "force" },
   "node-restored": { ...deadNode, manualFix: (box) => box.startKubelet() },
   "node-tolerated": {
     cause: "node-down",
@@ -166,7 +165,7 @@ export const STUCK: Record<string, StuckState> = {
     create: (box) => box.createIndex(),
     trigger: deleteNamespace,
     omit: ({ metadata }) => metadata.namespace === "namespace-content",
-    only: "confirm",
+    readOnly: true,
   },
   "api-unavailable": {
     cause: "api-unavailable",
