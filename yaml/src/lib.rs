@@ -1,8 +1,33 @@
-//! YAML as a stream of events, in bytes.
+//! Converts a YAML document to a byte stream of events, and reads that stream.
 //!
-//! The parser of YAML weighs as much as the simulation, and whoever has JSON alone never needs it. So it can be a module of
-//! its own: it turns a text into events, and whoever wants to know what is in the text reads those. Natively both sides
-//! meet in the same bytes, so that nothing works in one place alone.
+//! The YAML parser is large, and JSON input does not need it. With bytes as the interface, the parser can be a separate
+//! WebAssembly module that loads on demand. Native builds use the same bytes, so both behave alike.
+//!
+//! Aliases and merge keys are expanded within the given [`Bounds`]. A stream ends with [`Event::End`], or with
+//! [`Event::Fault`] if the document is invalid.
+//!
+//! # Example
+//!
+//! ```
+//! # #[cfg(feature = "parser")] {
+//! use kubeloupe_yaml::{Bounds, Event, Events, Request, events};
+//!
+//! let bounds = Bounds { depth: 64, aliases: 100, expansion: 10_000 };
+//! let bytes = events("kind: Pod", Request { bounds, refusal: None });
+//!
+//! let mut reader = Events::new(&bytes);
+//! for expected in [Event::Mapping, Event::Text("kind"), Event::Text("Pod"), Event::Close, Event::End] {
+//!     assert_eq!(reader.read(), Ok(expected));
+//! }
+//! # }
+//! ```
+//!
+//! # Features
+//!
+//! Reading with [`Events`] needs no feature.
+//!
+//! - `parser` adds `events`, which parses YAML in this program.
+//! - `handed` adds `hand` and `parse`, which register and call a parser that JavaScript provides.
 
 mod event;
 #[cfg(feature = "parser")]
