@@ -542,7 +542,7 @@ impl Replay {
         let quiet = gc.graph_changes_len() == 0
             && gc.delayed_items().next().is_none()
             && queues.iter().all(|queue| !gc.can_take(*queue));
-        // The recorded flag can be set although the last step shows a queued item; see docs/deviations.md.
+        // The recorded flag can be set although the last step shows a queued item; see docs/recordings.md.
         let last = recording["steps"].as_array().and_then(|steps| steps.last());
         let queued = last.is_some_and(|step| {
             ["attemptToDelete", "attemptToOrphan"]

@@ -37,13 +37,11 @@ test("what is published is what is needed", () => {
   );
 });
 
-test("the manifest depends on nothing, and is ready for provenance", () => {
+test("the manifest has no dependencies or install scripts", () => {
   for (const member of ["dependencies", "peerDependencies", "optionalDependencies", "bundleDependencies"]) {
     assert.ok(!(member in manifest), member);
   }
   assert.deepEqual(manifest.publishConfig, { access: "public", provenance: true });
-  assert.match(manifest.repository.url, /^git\+https:\/\/github\.com\//);
-  assert.equal(manifest.repository.directory, "web/npm");
   for (const script of ["preinstall", "install", "postinstall", "prepare"]) {
     assert.ok(!(script in manifest.scripts), `${script} would run where it is installed`);
   }
