@@ -49,6 +49,8 @@ test("after a fix, outcomes and findings are recomputed, and exports include it"
   }
   await page.getByRole("button", { name: "To the end" }).click();
   await page.locator('.node[data-live="gone"]', { hasText: "legacy" }).waitFor();
+  assert.match(await page.locator(".say").innerText(), /3 resolved, 19 remain/);
+  assert.match(await page.locator(".objects footer").innerText(), /19 findings/);
   assert.doesNotMatch(await page.locator(".inspector").innerText(), /Stuck/);
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const saved = async (name) => {
@@ -58,7 +60,7 @@ test("after a fix, outcomes and findings are recomputed, and exports include it"
   };
   const { actions } = JSON.parse(await saved("JSON"));
   assert.deepEqual([actions[0].patch.name, actions[1].fault], ["held", { discoveryRecovers: {} }]);
-  assert.match(await saved("Markdown"), /3 resolved, 19 remain.*discoveryRecovers.*Findings: 19/s);
+  assert.match(await saved("Markdown"), /Risk:.*3 resolved, 19 remain.*discoveryRecovers.*Findings: 19/s);
 });
 
 test("command and report can be copied, and other things are reached by their names", async (t) => {

@@ -47,7 +47,7 @@ pub struct StepReport {
     pub risk: Option<String>,
     /// The simulated result; `null` if the step changes no object of the input.
     pub effects: Option<EffectsReport>,
-    /// The data that the step destroys or may destroy, as sentences.
+    /// The data that the step, or a deletion that needs no step, destroys or may destroy, as sentences.
     pub warnings: Vec<String>,
     /// The other effects, as sentences.
     pub notes: Vec<String>,
@@ -113,7 +113,7 @@ impl Findings {
                 &[name, &known.owner, sentences.trim_end(), &known.source],
             ))
         });
-        let confirm = StepReport {
+        let mut confirm = StepReport {
             step: "confirm",
             what: cause.confirm.text(lang),
             commands: cause.checks.clone(),
@@ -122,6 +122,21 @@ impl Findings {
             warnings: Vec::new(),
             notes: Vec::new(),
         };
+        // No later step warns about the deletions that proceed on their own.
+        let findings = cause
+            .findings
+            .iter()
+            .map(|index| &self.diagnosis.findings[*index]);
+        let pending = findings.filter(|one| {
+            matches!(one.outcome, Outcome::WillBeDeleted | Outcome::Slow)
+                || one.outcome == Outcome::Stuck && cause.remedies.is_empty()
+        });
+        self.warn(
+            &mut confirm,
+            &pending.map(|one| &one.object).collect::<Vec<_>>(),
+            &[],
+            lang,
+        );
         CauseReport {
             id: cause.id,
             outcome: outcome_word(cause.outcome),
@@ -167,6 +182,39 @@ impl Findings {
         step
     }
 
+    /// Adds the warnings for deleting these objects, and returns the volumes and claims that they name.
+    fn warn(
+        &self,
+        step: &mut StepReport,
+        deleted: &[&Arc<Object>],
+        destroyed: &[Arc<Object>],
+        lang: Lang,
+    ) -> Vec<String> {
+        let distinct = |names: Set<String>| Vec::from_iter(names);
+        let volumes = deleted
+            .iter()
+            .filter_map(|one| self.at_stake.volumes.get(&one.key()))
+            .cloned();
+        let volumes = distinct(
+            volumes
+                .chain(destroyed.iter().map(|one| reference(&self.cluster, one)))
+                .collect(),
+        );
+        let claims = distinct(
+            deleted
+                .iter()
+                .filter_map(|one| self.at_stake.claims.get(&one.key()))
+                .flatten()
+                .cloned()
+                .collect(),
+        );
+        step.warnings
+            .extend(sentence(Phrase::EffectDestroys, &volumes, lang));
+        step.warnings
+            .extend(sentence(Phrase::EffectMayDestroy, &claims, lang));
+        [volumes, claims].concat()
+    }
+
     fn add_effects(&self, step: &mut StepReport, remedy: &Remedy, trial: &TrialResult, lang: Lang) {
         let names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
             objects
@@ -181,31 +229,15 @@ impl Findings {
             .filter(|one| one.outcome == Outcome::Stuck || one.problem == Problem::Terminating);
         let stuck: Set<_> = stuck.map(|finding| finding.object.key()).collect();
         let now = || trial.removed.values().chain(trial.terminating.values());
-        let destroyed = names(&mut trial.destroyed.iter());
-        let at_risk = names(
-            &mut now()
-                .chain(trial.later.values())
-                .filter(|one| self.unknown_volumes.contains(&one.key())),
-        );
+        let deleted: Vec<_> = now().chain(trial.later.values()).collect();
+        let data_loss = self.warn(step, &deleted, &trial.destroyed, lang);
         let effects = EffectsReport {
             frees: names(&mut now().filter(|one| stuck.contains(&one.key()))),
             deletes: names(&mut now().filter(|one| !stuck.contains(&one.key()))),
             deletes_later: names(&mut trial.later.values()),
-            data_loss: [&destroyed[..], &at_risk].concat(),
+            data_loss,
         };
-        let sentence = |phrase, objects: &[String]| {
-            let mut list = objects[..objects.len().min(NAMED)].join(lang.comma());
-            if objects.len() > NAMED {
-                list = fill_text(
-                    Phrase::AndMore,
-                    lang,
-                    &[&list, &(objects.len() - NAMED).to_string()],
-                );
-            }
-            (!objects.is_empty()).then(|| fill_text(phrase, lang, &[&list]))
-        };
-        step.warnings.extend(sentence(Phrase::EffectDestroys, &destroyed));
-        step.warnings.extend(sentence(Phrase::EffectMayDestroy, &at_risk));
+        let sentence = |phrase, objects: &[String]| sentence(phrase, objects, lang);
         step.notes.extend(sentence(Phrase::EffectFrees, &effects.frees));
         let nothing = if effects.frees.is_empty() {
             Phrase::EffectNothing
@@ -222,4 +254,17 @@ impl Findings {
         ));
         step.effects = Some(effects);
     }
+}
+
+/// `None` if there are no objects.
+fn sentence(phrase: Phrase, objects: &[String], lang: Lang) -> Option<String> {
+    let mut list = objects[..objects.len().min(NAMED)].join(lang.comma());
+    if objects.len() > NAMED {
+        list = fill_text(
+            Phrase::AndMore,
+            lang,
+            &[&list, &(objects.len() - NAMED).to_string()],
+        );
+    }
+    (!objects.is_empty()).then(|| fill_text(phrase, lang, &[&list]))
 }

@@ -13,7 +13,7 @@ use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcom
 use kubeloupe_core::analyse::{Assumption, Reason};
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::Rule;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
@@ -183,6 +183,18 @@ fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(Roo
                 .assumes
                 .retain(|one| !matches!(one, Assumption::FinalizerStays(_)));
         }
+        // The real controllers have had minutes for what the simulated ones do in seconds.
+        let in_grace = finding
+            .chain
+            .iter()
+            .any(|link| matches!(link.blocker, Blocker::Grace { .. }));
+        if cx.is_snapshot()
+            && !in_grace
+            && age(&finding.object) >= OVERDUE
+            && finding.at.is_some_and(|at| at <= Time::from_secs(15))
+        {
+            (finding.outcome, finding.at) = (Outcome::Stuck, None);
+        }
         let depends_on_uids = match &finding.problem {
             Problem::SharedUid => true,
             Problem::Reference { reference, .. } => {
@@ -204,7 +216,7 @@ enum Group {
     Reference(&'static str, Outcome, Name),
     /// The command that gets what is missing.
     Unverified(Option<String>),
-    Unexplained(Outcome),
+    Unexplained,
     InProgress,
 }
 
@@ -232,19 +244,14 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
         .enumerate()
         .filter(|(index, one)| !assigned.contains(index) && reference(one).is_none())
     {
-        let in_grace = finding
-            .chain
-            .iter()
-            .any(|link| matches!(link.blocker, Blocker::Grace { .. }));
-        let ancestor = finding
+        let mut related = finding
             .why
             .iter()
-            .find_map(|because| invalid.get(&because.of?.uid));
+            .flat_map(|because| because.of.iter().chain(&because.refs));
+        let ancestor = related.find_map(|one| invalid.get(&one.uid));
         let group = match finding.outcome {
             Outcome::CannotVerify => Group::Unverified(missing_command(cx.view.cluster, finding)),
-            outcome if outcome == Outcome::Stuck || age(&finding.object) >= OVERDUE && !in_grace => {
-                Group::Unexplained(outcome)
-            }
+            Outcome::Stuck => Group::Unexplained,
             _ => ancestor.cloned().unwrap_or(Group::InProgress),
         };
         groups.entry(group).or_default().push(index);
@@ -258,10 +265,7 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
                 references::invalid(cx, &own)
             }
             Group::Unverified(_) => references::unverified(cx, &own),
-            Group::Unexplained(outcome) => RootCause {
-                outcome,
-                ..finalizers::unexplained(cx, &objects)
-            },
+            Group::Unexplained => finalizers::unexplained(cx, &objects),
             Group::InProgress => finalizers::in_progress(cx, &objects),
         };
         RootCause {

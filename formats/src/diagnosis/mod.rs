@@ -7,6 +7,7 @@ mod advice;
 mod cause;
 mod cause_report;
 mod command;
+mod data_loss;
 mod finalizer;
 mod finding_fixes;
 mod graph;
@@ -31,7 +32,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Diagnosis, Edit, Finding, Fix};
 use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastRun, Question};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{ObjectKey, Time};
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 
 /// A diagnosis with the words for it.
@@ -42,8 +43,7 @@ pub struct Findings {
     grouping: grouping::Grouping,
     /// For each fix of each finding.
     origins: Vec<Vec<finding_fixes::Origins>>,
-    /// Claims whose deletion has an unknown effect on their data.
-    unknown_volumes: Set<ObjectKey>,
+    at_stake: data_loss::DataAtStake,
     /// Whether the input has timestamps after the time of the snapshot.
     is_early: bool,
     obstacles: Vec<crate::snapshot::obstacles::Obstacle>,

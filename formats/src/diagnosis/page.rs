@@ -7,6 +7,7 @@ use super::{CauseReport, Findings};
 use crate::forecast::{harmless, reference};
 use crate::text::{Lang, Phrase, assumption, fill_text, outcome};
 use kubeloupe_core::Set;
+use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::object::{Duration, Time};
 
 /// How many of each are printed. The JSON report has all of them.
@@ -191,7 +192,7 @@ impl Findings {
             Phrase::NoProblems
         } else if !self.is_anything_wrong() {
             Phrase::NoProblemsVerified
-        } else if causes.iter().all(|cause| is_normal(cause.id)) {
+        } else if self.options.time_is_known && causes.iter().all(|cause| is_normal(cause.id)) {
             Phrase::NothingStuck
         } else {
             Phrase::CausesFound
@@ -212,6 +213,9 @@ impl Findings {
                 lang,
                 &[namespace, &self.grouping.hidden.to_string()],
             ));
+        }
+        if !self.options.time_is_known && causes.iter().any(|cause| cause.outcome == Outcome::Slow) {
+            lines.push(Phrase::TimeUnknown.text(lang).to_owned());
         }
         lines.extend(self.is_early.then(|| Phrase::TimeTooEarly.text(lang).to_owned()));
         if !diagnosis.waits_for_monitors.is_empty() {

@@ -10,7 +10,7 @@ use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
 use kubeloupe_core::apiserver::Held;
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
-use kubeloupe_core::object::{GroupFailure, Name, ObjectKey};
+use kubeloupe_core::object::{GroupFailure, KnownFrom, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
 /// Waits with the same root have one cause.
@@ -45,7 +45,7 @@ pub(super) fn causes(
     let graph = WaitGraph::new(waits);
     let mut holds: Map<ObjectKey, Vec<(usize, Held)>> = Map::default();
     for (index, obstacle) in cx.active_obstacles() {
-        // A storage driver is reported by its finalizer.
+        // A stalled controller is reported by its finalizer.
         for (object, held) in obstacle
             .holds
             .iter()
@@ -148,6 +148,15 @@ fn classify(cx: &Context<'_>, wait: &Wait, own: &[Wait]) -> Option<Root> {
         Blocker::UnmappedKind { .. } | Blocker::ScopeMismatch(_) | Blocker::Refusal { .. } => {
             Root::InvalidDependent(object.key())
         }
+        // An aggregated API can have finalizers outside `metadata`, as an OpenShift Project does.
+        Blocker::Nothing
+            if !matches!(
+                cx.view.cluster.kinds.get(object.kind).known_from,
+                KnownFrom::BuiltIn | KnownFrom::Crd
+            ) =>
+        {
+            Root::Unexplained
+        }
         Blocker::Nothing | Blocker::NoNode => Root::Interrupted,
         Blocker::Content { .. } | Blocker::Grace { .. } | Blocker::Deadlock(_) => return None,
         Blocker::Dependent(_)
@@ -169,7 +178,7 @@ fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) 
                 ObstacleKind::Webhook(webhook) => backends::webhook(cx, obstacle, webhook, &objects),
                 ObstacleKind::ContentError => namespaces::content_error(cx, original),
                 ObstacleKind::UnseenContent(resources) => namespaces::unseen_content(cx, original, resources),
-                ObstacleKind::Driver => finalizers::unexplained(cx, &objects),
+                ObstacleKind::StalledController => finalizers::unexplained(cx, &objects),
             }
         }
         Root::Finalizer(finalizer) => finalizers::abandoned(cx, finalizer, &objects),

@@ -3,6 +3,7 @@
 use super::advice::Context;
 use super::advice::nodes::LEASE;
 use super::cause::RootCause;
+use super::data_loss::DataAtStake;
 use super::{Findings, finding_fixes, grouping, vetting};
 use crate::dump::{Epoch, parse_timestamp};
 use crate::forecast::Forecaster;
@@ -12,7 +13,6 @@ use crate::text::{Lang, Phrase, fill_text};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, Trial};
-use kubeloupe_core::controllers::kinds::{CLAIM, VOLUME};
 use kubeloupe_core::object::{Duration, Time};
 
 /// What is known about the input of a diagnosis.
@@ -160,6 +160,8 @@ impl DiagnosisRun {
             .filter_map(|lease| self.options.since(&view.fields(lease)["spec"]["renewTime"]));
         options.time_is_known |= ages.any(|age| age <= Duration::from_secs(20));
         drop(ages);
+        // A scenario has its own clock.
+        options.time_is_known |= !run.world().config().is_snapshot();
         let is_input = self.obstacles.is_none() && run.world().config().is_snapshot();
         let obstacles = if is_input {
             obstacles::find(&view)
@@ -177,23 +179,7 @@ impl DiagnosisRun {
         let mut grouping = grouping::group(&cx, &mut diagnosis.findings);
         let view = &cx.view;
         vetting::before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
-        let unknown_volumes = view.list(CLAIM).filter(|claim| {
-            let fields = view.fields(claim);
-            let volume = fields["spec"]["volumeName"]
-                .as_str()
-                .and_then(|name| view.named(VOLUME, "", name));
-            let reclaims = run
-                .world()
-                .config()
-                .selected()
-                .is_some_and(|set| set.contains("persistentvolume-binder"));
-            fields["status"]["phase"] != "Pending"
-                && !(reclaims
-                    && volume.is_some_and(|one| {
-                        view.fields(one)["spec"]["persistentVolumeReclaimPolicy"].is_string()
-                    }))
-        });
-        let unknown_volumes = unknown_volumes.map(|claim| claim.key()).collect();
+        let at_stake = DataAtStake::new(view);
         let is_early = is_input
             && view.objects().any(|one| {
                 one.meta
@@ -206,7 +192,7 @@ impl DiagnosisRun {
             diagnosis,
             grouping,
             origins: Vec::new(),
-            unknown_volumes,
+            at_stake,
             is_early,
             obstacles,
             options,

@@ -116,7 +116,7 @@ pub(crate) fn assemble(
         short_names,
         discovery_failure,
         graphs: collector.graphs,
-        silent_nodes: leases.silent(),
+        silent_nodes: leases.silent(epoch),
         guessed_owners,
     }
 }

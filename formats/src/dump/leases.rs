@@ -21,8 +21,12 @@ impl Leases {
     }
 
     /// The nodes whose kubelets stopped renewing their leases.
-    pub(super) fn silent(&self) -> Vec<Name> {
-        let newest = self.newest.unwrap_or_default();
+    pub(super) fn silent(&self, now: super::Epoch) -> Vec<Name> {
+        // A Lease that is newer than the dump comes from a fast clock.
+        let newest = self
+            .newest
+            .unwrap_or_default()
+            .min(now.unix_s.saturating_mul(1_000_000_000));
         let is_silent = |renewed: i64| newest.saturating_sub(renewed) > GRACE_NS;
         let silent = self.of_nodes.iter().filter(|(_, renewed)| is_silent(*renewed));
         silent.map(|(node, _)| *node).collect()

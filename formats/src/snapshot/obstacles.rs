@@ -5,7 +5,7 @@ use super::view::View;
 pub(crate) use super::webhooks::{Backend, Webhook};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Held;
-use kubeloupe_core::controllers::kinds::{NAMESPACE, VOLUME};
+use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, Duration, Facts, KindId, KnownFrom, Name, Object, ResourceCount, Time,
 };
@@ -27,8 +27,8 @@ pub(crate) enum ObstacleKind {
     ContentError,
     /// A namespace reports content of these resources, which were not dumped.
     UnseenContent(Vec<ResourceCount>),
-    /// No storage driver has finalized a released volume.
-    Driver,
+    /// A released volume or a stopped pod still has a finalizer that a simulated controller would remove.
+    StalledController,
 }
 
 impl Obstacle {
@@ -97,8 +97,14 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             view.fields(volume)["status"]["phase"].as_str(),
             Some("Released" | "Failed")
         ) {
-            add(ObstacleKind::Driver, volume, Held::ControllerUpdate);
+            add(ObstacleKind::StalledController, volume, Held::ControllerUpdate);
         }
+    }
+    for pod in view
+        .list(POD)
+        .filter(|one| age(one) >= OVERDUE && one.meta.grace_is_over())
+    {
+        add(ObstacleKind::StalledController, pod, Held::ControllerUpdate);
     }
     found
 }

@@ -474,7 +474,7 @@ phrases! {
     NoteOwnerWithoutUid: "{0} names an owner without its uid, and there is no object of that kind and name; a uid was made up for it.", "{0} 列出了没有 uid 的属主，且没有该类型和名称的对象；已为其编造一个 uid。";
     NoteNamespaceAssumed: "{0} has no namespace; it was put into `default`.", "{0} 没有命名空间；已放入 `default`。";
     NoteNamespaceDropped: "{0} has a namespace though its kind has none; it was dropped.", "{0} 的类型不属于命名空间；已去掉其命名空间。";
-    NoteKindAssumed: "Nothing defines the kind {0}: that it is served as {1}, {2}, is assumed from its objects.", "没有类型 {0} 的定义：根据其对象假定它以 {1} 提供，{2}。";
+    NoteKindAssumed: "The input has no CRD for {0}. The kind is assumed to be served as {1} ({2}).", "输入中没有 {0} 的 CRD。假定该类型以 {1}（{2}）提供。";
     NoteNamespaced: "namespaced", "属于命名空间";
     NoteClusterScoped: "cluster-scoped", "集群范围";
     NoteVersionAssumed: "{0} of the kind {1} is not built into this version of Kubernetes; it is taken as served.", "类型 {1} 的 {0} 不是此 Kubernetes 版本内置的；视为已提供。";
@@ -637,11 +637,12 @@ phrases! {
     NoProblemsVerified: "No problems were found, but some objects could not be checked.", "没有发现问题，但部分对象无法检查。";
     NothingStuck: "Deletions are in progress, and none is blocked.", "有删除正在进行，且均未被阻塞。";
     CausesFound: "Findings: {1}. Root causes: {0}. Try the steps of a cause in order, and diagnose again after each change.", "问题：{1}。根本原因：{0}。请按顺序尝试各步骤，并在每次更改后重新诊断。";
+    TimeUnknown: "Warning: the input does not show when it was taken, so blocked deletions can appear to be in progress. Include Nodes and Leases in the dump, or pass --now.", "警告：输入未显示其导出时间，被阻塞的删除可能显示为正在进行。请在转储中包含 Node 和 Lease，或传入 --now。";
     TimeTooEarly: "Warning: the input has timestamps after the given time, so blocked deletions can appear to be in progress.", "警告：输入中有晚于给定时间的时间戳，被阻塞的删除可能显示为正在进行。";
     CollectorNotStarted: "The garbage collector has not started, because it cannot list {0} (GC-73).", "垃圾收集器尚未启动，因为它无法列出 {0}（GC-73）。";
     AssumesTime: "The input shows the cluster at {0}.", "输入反映的是集群在 {0} 时的状态。";
     Affected: "Findings ({0}):", "问题（{0}）：";
-    TerminatingFor: "terminating for {0}", "已终止 {0}";
+    TerminatingFor: "terminating for {0}", "处于终止状态 {0}";
     ExpectedIn: "expected within {0}", "预计 {0} 内";
     MoreInJson: "The JSON report has {0} more.", "JSON 报告中还有 {0} 项。";
     StepHeading: "{0}: {1}", "{0}：{1}";
@@ -654,10 +655,11 @@ phrases! {
     CauseFinalizing: "Recent deletions are waiting for the finalizer {0}. Its controller is assumed to be working.", "最近的删除正在等待 finalizer {0}。假定其控制器工作正常。";
     CauseSpecFinalizer: "No controller has removed {0} from a Namespace's spec.finalizers.", "没有控制器从命名空间的 spec.finalizers 中移除 {0}。";
     CauseInProgress: "These deletions are proceeding normally.", "这些删除正在正常进行。";
-    CauseUnexplained: "These deletions should have finished, and the input does not show what blocks them.", "这些删除本应已完成，而输入未显示阻塞原因。";
+    CauseMaybeInProgress: "These deletions are proceeding normally only if the input was taken just after they started.", "仅当输入是在删除刚开始时导出的，这些删除才算正常进行。";
+    CauseUnexplained: "The input does not show what blocks these deletions.", "输入未显示是什么阻塞了这些删除。";
     CauseInterrupted: "These deletions were interrupted: no finalizer or kubelet is left to complete them.", "这些删除被中断：已没有 finalizer 或 kubelet 来完成它们。";
     CauseClaimInUse: "{0} still uses {1}.", "{0} 仍在使用 {1}。";
-    CauseClaimUsersUnknown: "The finalizer kubernetes.io/pvc-protection holds claims, and the pods that use them could not be determined.", "finalizer kubernetes.io/pvc-protection 正在保护 PVC，但无法确定使用它们的 Pod。";
+    CauseClaimUsersUnknown: "A claim is deleted only when no pod uses it, and the pods that use these claims could not be determined.", "只有在没有 Pod 使用时 PVC 才会被删除，但无法确定使用这些 PVC 的 Pod。";
     CauseVolumeBound: "Deleted volumes are still bound to claims.", "已删除的持久卷仍绑定在 PVC 上。";
     CauseNodeUnreachable: "Node {0} is unreachable: its kubelet has stopped sending heartbeats.", "节点 {0} 不可达：其 kubelet 已停止发送心跳。";
     CauseNodeNotReady: "Node {0} is not ready.", "节点 {0} 未就绪。";
@@ -685,7 +687,7 @@ phrases! {
     EvidenceController: "{0} {1} controls the pod. If it creates a replacement, that pod cannot start until the claim exists again.", "该 Pod 由 {0} {1} 控制。如果它创建替代 Pod，该 Pod 要等 PVC 重新存在后才能启动。";
     EvidenceBound: "{0} is bound to the claim {1}, and its reclaim policy is {2}.", "{0} 绑定到 PVC {1}，其回收策略为 {2}。";
     EvidenceLease: "The node's Lease was last renewed {0} ago.", "该节点的 Lease 最后一次续约是在 {0} 前。";
-    EvidenceNoNode: "The input does not include the node's status.", "输入不包含该节点的状态。";
+    EvidenceNoNode: "The input does not include the node's status. The Node was not dumped, or has been deleted.", "输入不包含该节点的状态。该节点未被导出，或已被删除。";
     EvidenceStaleReady: "Its Ready condition is still True, because the node lifecycle controller has not updated it.", "其 Ready 状况仍为 True，因为节点生命周期控制器尚未更新它。";
     EvidenceReady: "The node's Ready condition is {0}.", "该节点的 Ready 状况为 {0}。";
     EvidenceReadySince: "The node's Ready condition has been {0} for {1}.", "该节点的 Ready 状况为 {0} 已有 {1}。";
@@ -712,8 +714,8 @@ phrases! {
 
     ConfirmState: "Check that this is still the current state.", "请检查当前状态是否仍然如此。";
     ConfirmFinalizer: "Check that the finalizer is still there. Some controllers need several minutes.", "请检查该 finalizer 是否仍然存在。有些控制器需要几分钟。";
-    ConfirmLater: "No action is needed. Check later that the objects are gone.", "无需操作。请稍后检查这些对象是否已消失。";
-    ConfirmUnexplained: "If the objects still exist, check the logs of kube-controller-manager, and diagnose the whole cluster with kubectl loupe.", "如果对象仍然存在，请检查 kube-controller-manager 的日志，并用 kubectl loupe 诊断整个集群。";
+    ConfirmLater: "If these deletions are intended, check later that the objects are gone.", "如果这些删除符合预期，请稍后检查对象是否已消失。";
+    ConfirmUnexplained: "If the objects still exist, the input probably lacks their dependents or content. Diagnose the whole cluster with kubectl loupe, then check the control plane's logs.", "如果对象仍然存在，输入可能缺少它们的附属对象或内容。请用 kubectl loupe 诊断整个集群，然后检查控制平面的日志。";
     ConfirmClaim: "The field Used By lists the pods that hold a claim. The claim is deleted when they are gone.", "Used By 字段列出了占用 PVC 的 Pod。它们消失后 PVC 即被删除。";
     ConfirmVolume: "Check which claim is bound. The volume is removed when that claim is deleted, so forecast that deletion first.", "请检查绑定的是哪个 PVC。删除该 PVC 后持久卷即被移除，因此请先预测该删除的影响。";
     ConfirmNode: "Check the node's conditions, Lease and events.", "请检查该节点的状况、Lease 和事件。";
@@ -726,7 +728,7 @@ phrases! {
     FixStopPod: "If the claim is meant to be deleted, stop the pods that use it.", "如果确实要删除该 PVC，请停止使用它的 Pod。";
     FixNode: "Restore the node, its network connection or its kubelet.", "请恢复该节点、其网络连接或其 kubelet。";
     FixKubelet: "Find in the kubelet's logs why it cannot stop the containers or unmount the volumes, and resolve that.", "请在 kubelet 日志中查明无法停止容器或卸载卷的原因，并加以解决。";
-    FixEvict: "If the node stays down, delete the pods that tolerate it. Set tolerationSeconds in their templates to prevent this.", "如果节点无法恢复，请删除容忍该节点的 Pod。在其模板中设置 tolerationSeconds 可避免此问题。";
+    FixEvict: "If the node stays down, delete the pods that tolerate it. They remain Terminating until its kubelet responds. Set tolerationSeconds in their templates to prevent this.", "如果节点无法恢复，请删除容忍该节点的 Pod。在其 kubelet 响应之前，它们会保持 Terminating 状态。在其模板中设置 tolerationSeconds 可避免此问题。";
     FixWebhook: "Restore the webhook's Service and pods. This is not possible if their own namespace is terminating.", "请恢复该 Webhook 的 Service 和 Pod。如果它们所在的命名空间正在终止，则无法恢复。";
     FixApi: "Restore the Service and the pods behind the APIService.", "请恢复该 APIService 背后的 Service 和 Pod。";
     FixContentError: "Resolve the error that the condition reports. The namespace controller retries automatically.", "请解决该状况报告的错误。命名空间控制器会自动重试。";
@@ -739,7 +741,7 @@ phrases! {
     ForceAfterWebhook: "If objects are still terminating after the webhook is fixed, and their controller cannot be restored, remove their finalizers.", "如果修复 Webhook 后对象仍在终止且其控制器无法恢复，请移除它们的 finalizer。";
     ForceDeleteAgain: "Delete the objects again.", "请再次删除这些对象。";
     ForcePod: "After you have verified that the containers are no longer running, force-delete the pods.", "确认容器已不再运行后，强制删除这些 Pod。";
-    ForceWebhook: "If the webhook was uninstalled, delete its configuration. The namespace controller retries within a minute.", "如果该 Webhook 已被卸载，请删除其配置。命名空间控制器会在一分钟内重试。";
+    ForceWebhook: "If the webhook was uninstalled, delete its configuration. Controllers can take a minute or more to retry.", "如果该 Webhook 已被卸载，请删除其配置。控制器可能需要一分钟或更久才会重试。";
     ForceApi: "If the API was uninstalled, delete its APIService. The namespace controller retries within a minute.", "如果该 API 已被卸载，请删除其 APIService。命名空间控制器会在一分钟内重试。";
 
     RiskCleanup: "The controller then runs its own cleanup, which can delete resources that the input does not show.", "控制器随后会执行其清理操作，可能删除输入中未显示的资源。";

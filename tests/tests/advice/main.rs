@@ -3,6 +3,7 @@
 mod causes;
 mod false_alarms;
 mod nodes;
+mod partial_dumps;
 mod random;
 mod rules;
 

@@ -48,6 +48,7 @@ pub fn Deck(Props { view }: &Props) -> Html {
             <ObjectPanel
                 source={source.clone()}
                 answer={view.outcomes().cloned()}
+                findings={view.findings().map_or(0, |diagnosed| diagnosed.list().len())}
                 grouping={view.grouping}
                 filter={view.filter.clone()}
                 opened={view.opened.clone()}

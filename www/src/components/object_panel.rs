@@ -10,6 +10,8 @@ use yew::prelude::*;
 /// What the list shows.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
+    /// The number of findings.
+    pub findings: usize,
     /// What is open.
     pub source: Rc<Source>,
     /// The answer whose fates are marked.
@@ -199,13 +201,10 @@ pub fn ObjectPanel(props: &Props) -> Html {
     ];
     let active_place = active.and_then(|id| outline.rows[first..last].iter().position(|row| row.id == id));
     let active_id = active_place.map(|place| row_id(first + place));
-    let (goes, stuck) = props.answer.as_ref().map_or((0, 0), |answer| {
-        (answer.counts.anyway, answer.counts.stuck_anyway)
-    });
     let opened = props.source.catalog.opened().len();
-    let show_anyway = {
+    let show_findings = {
         let desk = desk.clone();
-        move |_| desk.act(Act::Stage(crate::state::Stage::List))
+        move |_| desk.act(Act::Stage(crate::state::Stage::Findings))
     };
     html! {
         <section class={classes!("objects", props.folded.then_some("folded"))} aria-label={words.objects_title}>
@@ -256,9 +255,9 @@ pub fn ObjectPanel(props: &Props) -> Html {
                     <span>{(words.matches)(outline.matches, props.source.catalog.objects().count())}</span>
                 } else if props.scripted {
                     <span>{(words.script_words.objects)(opened, props.source.catalog.created().len())}</span>
-                } else if goes + stuck > 0 {
-                    <span class="lint">{(words.anyway)(goes, stuck)}</span>
-                    <button type="button" class="link" onclick={show_anyway}>{words.show_them}</button>
+                } else if props.findings > 0 {
+                    <span class="lint">{(words.finding_count)(props.findings)}</span>
+                    <button type="button" class="link" onclick={show_findings}>{words.show_them}</button>
                 } else {
                     <span>{words.nothing_anyway}</span>
                 }

@@ -167,7 +167,7 @@ pub fn StagePanel(
                 <Invite />
             }
             if let Some(aftermath) = &view.aftermath {
-                <p class="aftermath" role="status">{(words.after_changes)(aftermath.resolved, aftermath.diagnosed.list().len())}</p>
+                <p class="aftermath" role="status">{aftermath.summary(words)}</p>
             }
             {picture}
             if let Some(frame) = view.frame.clone().filter(|_| view.schedule == Schedule::Manual) {

@@ -16,6 +16,8 @@ pub struct Props {
     pub source: Option<Rc<Source>>,
     /// Where playing and running stop.
     pub breakpoints: Rc<Breakpoints>,
+    /// The result of the user's changes, which replaces the caption of the last step.
+    pub summary: Option<AttrValue>,
     /// There is a question.
     pub asked: bool,
     /// The present step, while something is watched.
@@ -32,6 +34,7 @@ pub fn StepSentence(
     Props {
         source,
         breakpoints,
+        summary,
         asked,
         frame,
         playing,
@@ -49,6 +52,15 @@ pub fn StepSentence(
                 words.script_words.start
             };
             (None, Narration::plain(start))
+        }
+        Some(frame)
+            if frame.complete
+                && frame.position == frame.length
+                && let Some(summary) = summary =>
+        {
+            let mut narration = Narration::plain(summary);
+            narration.add(words.say_rest);
+            (None, narration)
         }
         Some(frame) => {
             let mut narration = narrate(frame, *language);

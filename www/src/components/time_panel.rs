@@ -29,6 +29,7 @@ pub fn TimePanel(Props { view }: &Props) -> Html {
     if view.stage == Stage::Findings && view.frame.is_none() && !sheet {
         return Html::default();
     }
+    let summary = view.aftermath.as_ref().map(|after| after.summary(words));
     html! {
         <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={words.time}>
             <Transport
@@ -42,7 +43,7 @@ pub fn TimePanel(Props { view }: &Props) -> Html {
                 sheet={view.sheet}
                 language={view.language}
             />
-            <StepSentence source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} language={view.language} />
+            <StepSentence {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} language={view.language} />
             <QueueCards source={view.source.clone()} frame={view.frame.clone()} selected={view.selected} />
         </section>
     }

@@ -70,7 +70,7 @@ impl Desk {
         });
     }
 
-    /// The findings as Markdown, followed by the changes that were simulated.
+    /// The findings as Markdown. After simulated changes, those changes and the remaining findings follow.
     pub fn findings_text(&self) -> String {
         let view = self.view();
         let report = view
@@ -80,10 +80,17 @@ impl Desk {
         let Some(aftermath) = &view.aftermath else {
             return report;
         };
-        let summary =
-            (view.language.words().after_changes)(aftermath.resolved, aftermath.diagnosed.list().len());
+        let summary = aftermath.summary(view.language.words());
         let applied = self.with_session(Session::applied).unwrap_or_default();
         let applied: Vec<String> = applied.iter().map(ToString::to_string).collect();
-        format!("{summary}\n\n```json\n{}\n```\n\n{report}", applied.join("\n"))
+        let original = view
+            .diagnosed
+            .as_ref()
+            .map(|one| one.findings.markdown(view.language.formats()))
+            .unwrap_or_default();
+        format!(
+            "{original}\n---\n\n# {summary}\n\n```json\n{}\n```\n\n{report}",
+            applied.join("\n")
+        )
     }
 }

@@ -21,6 +21,24 @@ pub struct Aftermath {
     pub resolved: usize,
 }
 
+impl Aftermath {
+    /// The result in one or two sentences.
+    pub fn summary(&self, words: &crate::text::Words) -> String {
+        let destroyed = self
+            .answer
+            .impact
+            .caused()
+            .filter(|verdict| verdict.destroys_data())
+            .count();
+        let findings = (words.after_changes)(self.resolved, self.diagnosed.list().len());
+        if destroyed == 0 {
+            findings
+        } else {
+            format!("{findings} {}", (words.after_data_loss)(destroyed))
+        }
+    }
+}
+
 /// Computes an [`Aftermath`] in slices: replays the branch, then diagnoses its last state.
 pub struct AftermathRun {
     replay: ForecastRun,
@@ -92,7 +110,8 @@ impl AftermathRun {
                 .iter()
                 .all(|problem| !remaining.contains(&(one.object.meta.uid, *problem)))
         };
-        let impact = Impact::new(self.replay.found(), self.replay.finish(session.baseline.as_ref()));
+        let mut impact = Impact::new(self.replay.found(), self.replay.finish(session.baseline.as_ref()));
+        diagnosed.mark_progress(catalog, &mut impact);
         Some(Aftermath {
             resolved: self.original.list().iter().filter(is_resolved).count(),
             answer: Rc::new(Answer::new(catalog, impact)),

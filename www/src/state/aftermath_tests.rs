@@ -96,3 +96,23 @@ fn finalizing_a_namespace_is_exported() {
     assert_eq!((after.resolved, after.diagnosed.list().len()), (1, 0));
     assert_exports_repeat(&session);
 }
+
+#[test]
+fn no_view_calls_a_recent_deletion_stuck() {
+    use kubeloupe_core::analyse::{Fate, ImpactRun};
+    let dump = include_bytes!("../../../tests/dumps/stuck-states/mid-deletion-8s.json.gz");
+    let session = open(Inputs::one("dump", &dump[..]));
+    let mut run = ImpactRun::new(session.forecast(&[], Cascade::Background));
+    let answer = std::iter::repeat_with(|| session.advance(&mut run, 64))
+        .flatten()
+        .next()
+        .unwrap();
+    let fates: Vec<Fate> = answer
+        .impact
+        .forecast
+        .verdicts
+        .iter()
+        .map(|verdict| verdict.fate)
+        .collect();
+    assert!(fates.contains(&Fate::Deleting) && !fates.contains(&Fate::Stuck));
+}

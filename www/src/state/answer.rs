@@ -64,14 +64,12 @@ impl Mark {
     }
 }
 
-/// How many things have which mark because of the question, and how many have theirs anyway.
+/// How many things have which mark because of the question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Counts {
     marks: [usize; 8],
     /// Things that go or change without the question being asked.
     pub anyway: usize,
-    /// Things that are stuck or never collected without the question being asked.
-    pub stuck_anyway: usize,
 }
 
 impl Counts {
@@ -103,11 +101,10 @@ impl Answer {
         let mut counts = Counts::default();
         for (number, verdict) in impact.forecast.verdicts.iter().enumerate() {
             let mark = Mark::of(verdict.fate);
-            match (verdict.anyway, mark) {
-                (false, _) => counts.marks[mark as usize] += 1,
-                (true, Mark::Stuck) => counts.stuck_anyway += 1,
-                (true, Mark::Kept | Mark::Untouched) => {}
-                (true, _) => counts.anyway += 1,
+            if !verdict.anyway {
+                counts.marks[mark as usize] += 1;
+            } else if !matches!(mark, Mark::Stuck | Mark::Kept | Mark::Untouched) {
+                counts.anyway += 1;
             }
             if let Some(id) = catalog.of_object(&verdict.object) {
                 by_thing[id.0 as usize] = u32::try_from(number).expect("fewer verdicts than objects");

@@ -1,6 +1,7 @@
 use super::{Catalog, Mark, ThingId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
+use kubeloupe_core::analyse::{Assumption, Fate, Impact};
 use kubeloupe_formats::diagnosis::Findings;
 
 /// What is wrong with what was opened, laid over the catalog.
@@ -31,6 +32,29 @@ impl Diagnosed {
     /// The numbers of the findings about a thing.
     pub fn of(&self, thing: ThingId) -> &[usize] {
         self.by_thing.get(&thing).map_or(&[], Vec::as_slice)
+    }
+
+    /// A forecast calls every object stuck that waits for an operator. This marks those whose deletion is only recent.
+    pub fn mark_progress(&self, catalog: &Catalog, impact: &mut Impact) {
+        for verdict in impact
+            .forecast
+            .verdicts
+            .iter_mut()
+            .filter(|one| one.anyway && one.fate == Fate::Stuck)
+        {
+            let findings = catalog
+                .by_key(&verdict.object.key())
+                .map_or(&[][..], |thing| self.of(thing));
+            if findings
+                .first()
+                .is_some_and(|&index| self.list()[index].outcome == Outcome::Slow)
+            {
+                verdict.fate = Fate::Deleting;
+                verdict
+                    .assumes
+                    .retain(|one| !matches!(one, Assumption::FinalizerStays(_)));
+            }
+        }
     }
 
     /// Something is half deleted and stays so: that is what people come for.

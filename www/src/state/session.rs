@@ -339,9 +339,12 @@ impl Session {
 
     /// Advances a forecast by up to `steps` steps, and returns its answer when it has one.
     pub fn advance(&self, run: &mut ImpactRun, steps: u64) -> Option<Answer> {
-        let impact = run.advance(steps, self.baseline.as_ref())?;
+        let mut impact = run.advance(steps, self.baseline.as_ref())?;
         // Playback interns names of its own, which can collide with those of the forecast.
         let opened = self.opened.as_ref().unwrap_or(&self.source);
+        if let Some(diagnosed) = &self.diagnosed {
+            diagnosed.mark_progress(&opened.catalog, &mut impact);
+        }
         Some(Answer::new(&opened.catalog, impact))
     }
 

@@ -156,25 +156,6 @@ pub(super) static WORDS: Words = Words {
     by_namespace: "Namespace",
     by_kind: "Kind",
     cluster_scoped: "cluster-scoped",
-    anyway: |goes, stuck| match (goes, stuck) {
-        (goes, 0) => format!(
-            "{} anyway",
-            counted(goes, "object changes or goes", "objects change or go")
-        ),
-        (0, stuck) => counted(
-            stuck,
-            "object is stuck or left over",
-            "objects are stuck or left over",
-        ),
-        (goes, stuck) => format!(
-            "{stuck} stuck, {goes} {} anyway",
-            if goes == 1 {
-                "changes or goes"
-            } else {
-                "change or go"
-            }
-        ),
-    },
     nothing_anyway: "Nothing changes by itself",
     show_them: "Show",
     matches: |count, all| format!("{count} of {all} objects"),
@@ -277,6 +258,7 @@ pub(super) static WORDS: Words = Words {
             counted(remaining, "remains", "remain")
         )
     },
+    after_data_loss: |count| format!("Volumes destroyed: {count}."),
     findings_about: |count| counted(count, "finding about it", "findings about it"),
     copy_report: "Copy the report (Markdown)",
     copy_command: "Copy the command",
@@ -422,7 +404,7 @@ pub(super) static WORDS: Words = Words {
     finalizer_kubernetes: "removed by the namespace controller once the namespace is empty",
     finalizer_crd: "removed by the API server once no instance is left",
     finalizer_protection: "removed by a protection controller once the object is no longer in use",
-    finalizer_custom: "removed by whoever added it; nobody does here",
+    finalizer_custom: "removed by its own controller, which is not simulated",
     metadata: "Metadata",
     meta_age: "created",
     meta_deleting: "deleted",

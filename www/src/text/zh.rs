@@ -147,11 +147,6 @@ pub(super) static WORDS: Words = Words {
     by_namespace: "命名空间",
     by_kind: "类型",
     cluster_scoped: "集群级",
-    anyway: |goes, stuck| match (goes, stuck) {
-        (goes, 0) => format!("{goes} 个对象无论如何都会变化或消失"),
-        (0, stuck) => format!("{stuck} 个对象卡住或残留"),
-        (goes, stuck) => format!("{stuck} 个卡住或残留，{goes} 个无论如何会变化或消失"),
-    },
     nothing_anyway: "没有会自行变化的对象",
     show_them: "显示",
     matches: |count, all| format!("{all} 个对象中的 {count} 个"),
@@ -237,6 +232,7 @@ pub(super) static WORDS: Words = Words {
     after_changes: |resolved, remaining| {
         format!("模拟更改之后：已解决 {resolved} 项发现，仍有 {remaining} 项。")
     },
+    after_data_loss: |count| format!("被销毁的卷：{count}。"),
     findings_about: |count| format!("与它有关的 {count} 项发现"),
     copy_report: "复制报告（Markdown）",
     copy_command: "复制命令",

@@ -1,9 +1,11 @@
 //! Finalizers that no controller removes, and deletions that are still in progress.
 
-use super::{Context, delete};
+use super::{Context, EXAMPLES, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
+use crate::diagnosis::command::word;
 use crate::text::Phrase;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
+use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::object::{Name, Object};
 use std::sync::Arc;
 
@@ -74,7 +76,14 @@ pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>
     let checks = cx.check("get", objects, "--ignore-not-found");
     let cause = RootCause::stuck(
         "in-progress",
-        message(Phrase::CauseInProgress, &[]),
+        message(
+            if cx.options.time_is_known {
+                Phrase::CauseInProgress
+            } else {
+                Phrase::CauseMaybeInProgress
+            },
+            &[],
+        ),
         Phrase::ConfirmLater,
         checks,
     );
@@ -86,13 +95,23 @@ pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>
 
 /// Objects that are terminating although nothing in the input holds them.
 pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
-    let checks = cx.check("get", objects, &format!("--ignore-not-found {COLUMNS}"));
-    RootCause::stuck(
+    let mut checks = cx.check("get", objects, &format!("--ignore-not-found {COLUMNS}"));
+    let definitions = objects.iter().filter(|one| cx.view.is(one, CRD)).take(EXAMPLES);
+    checks.extend(definitions.map(|one| format!("kubectl get {} -A", word(cx.view.text(one.meta.name)))));
+    let cause = RootCause::stuck(
         "unexplained",
         message(Phrase::CauseUnexplained, &[]),
         Phrase::ConfirmUnexplained,
         checks,
-    )
+    );
+    RootCause {
+        finalizers: objects
+            .iter()
+            .flat_map(|one| &one.meta.finalizers)
+            .copied()
+            .collect(),
+        ..cause
+    }
     .because(cx.duration(objects))
 }
 

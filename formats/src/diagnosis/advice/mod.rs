@@ -101,16 +101,14 @@ impl Context<'_> {
         let oldest = found
             .filter(|object| object.meta.is_deleting())
             .min_by_key(|object| object.meta.deletion_timestamp)?;
-        Some(
-            if self.is_snapshot() && !self.options.time_is_known && age(oldest) < PATIENCE {
-                message(Phrase::EvidenceNoClock, &[])
-            } else {
-                message(
-                    Phrase::EvidenceTerminating,
-                    &[&self.name(oldest), &short(age(oldest))],
-                )
-            },
-        )
+        Some(if !self.options.time_is_known && age(oldest) < PATIENCE {
+            message(Phrase::EvidenceNoClock, &[])
+        } else {
+            message(
+                Phrase::EvidenceTerminating,
+                &[&self.name(oldest), &short(age(oldest))],
+            )
+        })
     }
 
     /// What a Namespace's conditions report.

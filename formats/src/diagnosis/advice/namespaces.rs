@@ -30,7 +30,7 @@ pub(in crate::diagnosis) fn unseen_content(
     let needs_operator = names.iter().any(|one| is_operator_finalizer(one));
     let outcome = match needs_operator {
         true if cx.is_recent(waited) => Outcome::Slow,
-        false if waited < OVERDUE => Outcome::CannotVerify,
+        false if waited < OVERDUE => Outcome::Slow,
         _ => Outcome::Stuck,
     };
     let title = if names.is_empty() {

@@ -57,6 +57,11 @@ pub(in crate::diagnosis) fn failed(
 
     // A kubelet finishes a pod with the same request as a forced deletion.
     let stops: Vec<Edit> = pods.iter().map(|pod| delete(pod, true)).collect();
+    // A stale Lease alone can be clock skew, so a pod on a Ready node gets its whole grace period.
+    let forced = pods
+        .iter()
+        .filter(|pod| ready["status"] != "True" || age(pod).0 >= 0 || !cx.is_snapshot())
+        .map(|pod| delete(pod, true));
     let evictions = stranded
         .iter()
         .filter(|one| one.tolerates)
@@ -80,8 +85,12 @@ pub(in crate::diagnosis) fn failed(
         } else {
             Phrase::FixNode
         },
-        stops.clone(),
+        stops,
     ))
     .then(Remedy::commands(Phrase::FixEvict, Phrase::RiskEvict, evictions))
-    .then(Remedy::force(Phrase::ForcePod, Phrase::RiskForcePod, stops))
+    .then(Remedy::force(
+        Phrase::ForcePod,
+        Phrase::RiskForcePod,
+        forced.collect(),
+    ))
 }

@@ -80,11 +80,7 @@ pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object
     );
     let is_stuck = !cx.is_snapshot() || age(&claims[0]) >= OVERDUE;
     RootCause {
-        outcome: if is_stuck {
-            Outcome::Stuck
-        } else {
-            Outcome::CannotVerify
-        },
+        outcome: if is_stuck { Outcome::Stuck } else { Outcome::Slow },
         finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
         ..cause
     }

@@ -1,0 +1,99 @@
+//! A partial dump hides neither data loss nor a blocked deletion.
+
+use super::*;
+
+fn without_clock(object: &Value) -> FullReport {
+    checked(&load(object.to_string().as_bytes()), None)
+}
+
+fn in_grace(seconds_since_end: i64) -> Value {
+    object(
+        "v1 Pod a/p",
+        [
+            running("n", "c"),
+            deleted(seconds_since_end, &[]),
+            json!({"metadata": {"deletionGracePeriodSeconds": 30}}),
+        ],
+    )
+}
+
+#[test]
+fn deleting_a_claim_is_data_loss_even_while_a_pod_may_hold_it() {
+    for pod in [None, Some(object("v1 Pod a/backup", [running("n", "c")]))] {
+        let owner = object("example.com/v1 Database a/db", [deleted(600, &["example.com/a"])]);
+        let report = diagnose(
+            storage("c", "Delete", owned_by(&owner))
+                .into_iter()
+                .chain([owner])
+                .chain(pod),
+        );
+        assert_eq!(
+            report.causes[0].steps[2].effects.as_ref().unwrap().data_loss,
+            ["PersistentVolume c"]
+        );
+    }
+}
+
+#[test]
+fn a_claim_that_will_be_collected_has_a_warning() {
+    let missing = owned_by(&object("v1 Pod a/gone", []));
+    let report = diagnose(
+        storage("c", "Delete", missing)
+            .into_iter()
+            .chain([object("v1 Pod a/p", [running("n", "other")])]),
+    );
+    assert_eq!(ids(&report), ["owner-absent"]);
+    assert_contains(
+        &report.causes[0].steps[0].warnings[0],
+        "destroys the data in PersistentVolume c",
+    );
+}
+
+#[test]
+fn a_mounted_claim_that_was_not_dumped_is_at_risk_with_its_namespace() {
+    let report = diagnose([object("v1 Namespace a", [deleted(700, &[])]), in_grace(600)]);
+    assert_eq!(
+        report.causes[0].steps[2].effects.as_ref().unwrap().data_loss,
+        ["PersistentVolumeClaim a/c"]
+    );
+}
+
+#[test]
+fn without_a_clock_a_deletion_is_not_declared_normal() {
+    let [claim, _] = storage("c", "Delete", deleted(0, &[]));
+    for object in [in_grace(0), claim] {
+        let report = without_clock(&object);
+        assert_eq!(outcomes(&report), ["slow"]);
+        assert_contains(&report.summary[1], "--now");
+        assert!(!report.summary[0].contains("none is blocked"));
+    }
+}
+
+#[test]
+fn a_stale_lease_alone_does_not_cut_a_grace_period_short() {
+    let lease = object(
+        "coordination.k8s.io/v1 Lease kube-node-lease/n",
+        [json!({"spec": {"renewTime": ago(90)}})],
+    );
+    let report = diagnose([node("n", "True", "z"), lease, in_grace(-20)]);
+    assert_eq!((ids(&report), changes(&report).len()), (vec!["node-down"], 0));
+}
+
+#[test]
+fn an_old_job_finalizer_is_stuck_and_a_project_is_not_deleted_again() {
+    let pod = object(
+        "v1 Pod a/p",
+        [
+            deleted(7200, &["batch.kubernetes.io/job-tracking"]),
+            json!({"status": {"phase": "Succeeded"}}),
+        ],
+    );
+    let report = diagnose([
+        pod,
+        object("project.openshift.io/v1 Project b", [deleted(7200, &[])]),
+    ]);
+    assert_eq!(
+        (ids(&report), outcomes(&report), changes(&report).len()),
+        (vec!["finalizer", "unexplained"], vec!["stuck"; 2], 1)
+    );
+}
