@@ -1,6 +1,8 @@
 //! The module in a real browser: the same answers, digest for digest, as natively; refusals that can be read.
 #![cfg(target_arch = "wasm32")]
 
+mod handles;
+
 use kubeloupe_web::{DumpHandle, Question, Sources};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};

@@ -1,4 +1,4 @@
-use std::{path::PathBuf, process::Command};
+use std::{env, path::PathBuf, process::Command};
 
 use crate::{Outcome, process, process::say, site, tools, workspace::Workspace};
 
@@ -8,17 +8,32 @@ pub(crate) struct Chromium {
     pub(crate) driver: PathBuf,
 }
 
+/// Names on the PATH, and locations on macOS.
+const BROWSERS: [&str; 6] = [
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
+    "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+];
+
+const MISSING: &str = "the browser tests need Chromium or Chrome, and the chromedriver of the same version.
+Set KUBELOUPE_CHROMIUM and CHROMEDRIVER to their paths, or install them:
+  Debian  sudo apt-get install chromium chromium-driver
+  Fedora  sudo dnf install chromium chromedriver
+  Arch    sudo pacman -S chromium
+  Alpine  sudo apk add chromium chromium-chromedriver
+  macOS   brew install --cask google-chrome chromedriver";
+
 impl Chromium {
-    /// Finds both on the PATH, or installs them where the system's package manager is apt.
+    /// Finds both, or installs them if apt-get can run without a password.
     pub(crate) fn ready() -> Outcome<Self> {
-        if let Some(found) = Self::find() {
+        if let Some(found) = Self::find()? {
             return Ok(found);
         }
-        if tools::on_path("apt-get").is_none() {
-            return Err("the browser tests want Chromium and chromedriver of the same version on the PATH; \
-                install them from the system's packages (Fedora: `dnf install chromium chromedriver`, Arch: `pacman -S chromium`, \
-                Alpine: `apk add chromium chromium-chromedriver`, macOS: `brew install --cask chromium chromedriver`)"
-                .to_owned());
+        if process::read(&mut apt_get(&["--version"])).is_err() {
+            return Err(MISSING.to_owned());
         }
         say(
             "Installing",
@@ -33,30 +48,33 @@ impl Chromium {
             "chromium",
             "chromium-driver",
         ]))?;
-        Self::find().ok_or_else(|| "apt-get has installed chromium, but it is not on the PATH".to_owned())
+        Self::find()?.ok_or_else(|| MISSING.to_owned())
     }
 
-    fn find() -> Option<Self> {
-        let browser = ["chromium", "chromium-browser", "google-chrome"]
-            .into_iter()
-            .find_map(tools::on_path)?;
-        let driver = tools::on_path("chromedriver")?;
-        Some(Self { browser, driver })
+    fn find() -> Outcome<Option<Self>> {
+        let locate = |variable: &str, candidates: &[&str]| match env::var(variable) {
+            Ok(name) => tools::on_path(&name).map(Some).ok_or_else(|| {
+                format!("{variable} is `{name}`, which was not found; set it to an absolute path or unset it")
+            }),
+            Err(_) => Ok(candidates.iter().copied().find_map(tools::on_path)),
+        };
+        let found = locate("KUBELOUPE_CHROMIUM", &BROWSERS)?.zip(locate("CHROMEDRIVER", &["chromedriver"])?);
+        Ok(found.map(|(browser, driver)| Self { browser, driver }))
     }
-}
 
-/// The path of the WebDriver capabilities. Chromium refuses to start its sandbox as root, so root gets a copy of
-/// `webdriver.json` with `--no-sandbox`.
-pub(crate) fn webdriver_config(workspace: &Workspace) -> Outcome<PathBuf> {
-    let config = workspace.path("webdriver.json");
-    if !is_root() {
-        return Ok(config);
+    /// The path of a copy of `webdriver.json` that selects this browser. Chromium refuses to start its sandbox as root.
+    pub(crate) fn webdriver_config(&self, workspace: &Workspace) -> Outcome<PathBuf> {
+        let sandbox = if is_root() { r#""--no-sandbox","# } else { "" };
+        let options = format!(
+            r#""binary": {:?}, "args": [{sandbox}"#,
+            self.browser.to_string_lossy()
+        );
+        let text = String::from_utf8_lossy(&site::read(&workspace.path("webdriver.json"))?)
+            .replace(r#""args": ["#, &options);
+        let copy = workspace.target().join("webdriver.json");
+        site::write(&copy, text.as_bytes())?;
+        Ok(copy)
     }
-    let text =
-        String::from_utf8_lossy(&site::read(&config)?).replace(r#""args": ["#, r#""args": ["--no-sandbox","#);
-    let copy = workspace.target().join("webdriver-root.json");
-    site::write(&copy, text.as_bytes())?;
-    Ok(copy)
 }
 
 fn apt_get(args: &[&str]) -> Command {

@@ -26,6 +26,7 @@ mod stage;
 mod tally;
 mod test;
 mod tools;
+mod trunk;
 mod workspace;
 
 use std::{env, process::ExitCode};
@@ -39,7 +40,7 @@ cargo xtask <command>
   test [--keep-going] [filter…]         every test, browser ones too; a filter is a stage's name or part of a test's name
   dist                                  the npm package in web/npm/dist, the hosted app in dist/app, and their sizes
   replay PATH…                          replay recordings of the real controllers and compare
-  conformance [--help] [option…]        compare forecasts with a real control plane on 127.0.0.1
+  conformance [--help] [option…]        compare forecasts and advice with a real control plane on 127.0.0.1
   schema                                write the core's table of Go types from the tables in tests/schema
   bench                                 measure the budgets
   bless                                 run the tests and accept what they print as expected

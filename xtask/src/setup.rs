@@ -17,6 +17,7 @@ pub(crate) fn run(workspace: &Workspace) -> Outcome {
     tools::test_runner(workspace)?;
     Bindgen::ready(workspace)?;
     Chromium::ready()?;
+    crate::trunk::ready(workspace)?;
     say("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())
 }

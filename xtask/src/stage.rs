@@ -7,7 +7,7 @@ use std::{
 
 use crate::{
     Outcome,
-    chromium::{self, Chromium},
+    chromium::Chromium,
     conformance, dist, npm,
     process::{self, cargo},
     serve,
@@ -15,7 +15,7 @@ use crate::{
     setup::{self, NO_STD, WASM},
     site::{self, Names},
     tally::Tally,
-    tools,
+    tools, trunk,
     workspace::Workspace,
 };
 
@@ -23,15 +23,13 @@ use crate::{
 /// procedural macros that earlier stages have compiled.
 const UNOPTIMISED: [&str; 2] = ["--config", "profile.dev.opt-level=0"];
 
-/// `--locked` is needed because newer versions of Trunk's dependencies conflict.
-const TRUNK_MISSING: &str = "trunk is not installed; run `cargo install trunk --version 0.21.14 --locked`";
-
 /// One part of the gate.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Stage {
     Format,
     Biome,
     Lint,
+    Doc,
     Native,
     NoStd,
     Wasm,
@@ -52,10 +50,11 @@ pub(crate) struct Gate<'a> {
 
 impl Stage {
     /// All stages, the quick ones first.
-    pub(crate) const ALL: [Self; 10] = [
+    pub(crate) const ALL: [Self; 11] = [
         Self::Format,
         Self::Biome,
         Self::Lint,
+        Self::Doc,
         Self::Native,
         Self::NoStd,
         Self::Wasm,
@@ -71,6 +70,7 @@ impl Stage {
             Self::Format => "fmt",
             Self::Biome => "biome",
             Self::Lint => "clippy",
+            Self::Doc => "doc",
             Self::Native => "cargo",
             Self::NoStd => "no_std",
             Self::Wasm => "wasm",
@@ -86,6 +86,7 @@ impl Stage {
             Self::Format => "the code is formatted",
             Self::Biome => "TypeScript and JavaScript pass Biome's lint and format checks",
             Self::Lint => "clippy has nothing to say",
+            Self::Doc => "the API documentation builds without warnings",
             Self::Native => "tests on this machine",
             Self::NoStd => "core compiles without a standard library",
             Self::Wasm => "tests of the WebAssembly crates in Chromium",
@@ -101,15 +102,10 @@ impl Stage {
         matches!(self, Self::Native | Self::Wasm | Self::Node | Self::Browser)
     }
 
-    /// Why the stage cannot run on this machine. Trunk is optional and slow to compile, so the gate does not install it.
-    pub(crate) fn skip_reason(self, workspace: &Workspace) -> Option<&'static str> {
-        (self == Self::Trunk && find_trunk(workspace).is_none()).then_some(TRUNK_MISSING)
-    }
-
     /// Finds or installs what the stage needs.
     pub(crate) fn set_up(self, workspace: &Workspace) -> Outcome {
         match self {
-            Self::Format | Self::Native => Ok(()),
+            Self::Format | Self::Doc | Self::Native => Ok(()),
             Self::Biome => npm::ready(&workspace.lint_package()),
             Self::Lint | Self::Trunk => tools::rust_targets(&[WASM]),
             Self::NoStd => tools::rust_targets(&[NO_STD]),
@@ -144,6 +140,10 @@ impl Stage {
                     .current_dir(workspace.root()),
             ),
             Self::Lint => lint(workspace),
+            Self::Doc => process::run(
+                cargo(workspace, &["doc", "--workspace", "--lib", "--no-deps"])
+                    .env("RUSTDOCFLAGS", "-D warnings"),
+            ),
             Self::Native => {
                 let mut tests = cargo(workspace, &["test", "--workspace", "--no-fail-fast", "--"]);
                 process::run_observed(tests.args(&gate.names), |line| tally.observe(line))
@@ -157,7 +157,7 @@ impl Stage {
             ),
             Self::Wasm => wasm(gate, tally),
             Self::Dist => dist::check(workspace),
-            Self::Trunk => trunk(workspace),
+            Self::Trunk => trunk::check(workspace),
             Self::Node => node(gate, tally),
             Self::Browser => browser(gate, tally),
         }
@@ -220,60 +220,15 @@ fn wasm_tests(gate: &Gate, name: Option<&str>, tally: &mut Tally) -> Outcome {
         .args(["--tests", "--no-fail-fast", "--target", WASM, "--"])
         .args(name);
     tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner);
-    tests.env("CHROMEDRIVER", chromium.driver);
+    tests.env("CHROMEDRIVER", &chromium.driver);
     tests.env(
         "WASM_BINDGEN_TEST_WEBDRIVER_JSON",
-        chromium::webdriver_config(workspace)?,
+        chromium.webdriver_config(workspace)?,
     );
     tests.env("WASM_BINDGEN_USE_BROWSER", "1");
     // The default of 20 seconds leaves little margin for unoptimised code on a busy machine.
     tests.env("WASM_BINDGEN_TEST_TIMEOUT", "120");
     process::run_observed(&mut tests, |line| tally.observe(line))
-}
-
-fn find_trunk(workspace: &Workspace) -> Option<PathBuf> {
-    let own = workspace.tools().join("bin/trunk");
-    own.is_file().then_some(own).or_else(|| tools::on_path("trunk"))
-}
-
-fn trunk(workspace: &Workspace) -> Outcome {
-    let path = tools::path_with(&[
-        workspace.tools().join("bin"),
-        workspace.engine_package().join("node_modules/.bin"),
-    ])?;
-    let trunk = find_trunk(workspace).ok_or(TRUNK_MISSING)?;
-    // Trunk looks for wasm-bindgen on the PATH, where the runner's installation has put it.
-    tools::test_runner(workspace)?;
-    let mut build = Command::new(trunk);
-    build
-        .args(["build", "--offline", "--color", "never"])
-        .current_dir(workspace.root());
-    build
-        .env("PATH", path)
-        .env("CARGO_TARGET_DIR", workspace.target())
-        .env_remove("NO_COLOR");
-    process::run(&mut build)?;
-    let page = fs::read_to_string(workspace.path("dist/trunk/index.html"))
-        .map_err(|error| format!("trunk wrote no page: {error}"))?;
-    for needed in ["boot.js", "main.css", "icon.svg"] {
-        if !page.contains(needed) {
-            return Err(format!("the page that trunk wrote does not name {needed}"));
-        }
-    }
-    if page.contains("<script type=\"module\">") || page.contains("<script>") {
-        return Err("trunk wrote an inline script, which the page's policy refuses".to_owned());
-    }
-    for needed in [
-        "kubeloupe-www.js",
-        "kubeloupe-www_bg.wasm",
-        "kubeloupe-yaml.js",
-        "kubeloupe-yaml_bg.wasm",
-    ] {
-        if !workspace.path("dist/trunk").join(needed).is_file() {
-            return Err(format!("trunk wrote no {needed}, which www/boot.js imports"));
-        }
-    }
-    Ok(())
 }
 
 fn node(gate: &Gate, tally: &mut Tally) -> Outcome {

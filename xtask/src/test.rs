@@ -22,14 +22,13 @@ struct Ended {
 enum Status {
     Passed,
     Failed(String),
-    Skipped(&'static str),
 }
 
 impl Ended {
     fn failure(&self) -> Option<&String> {
         match &self.status {
             Status::Failed(message) => Some(message),
-            Status::Passed | Status::Skipped(_) => None,
+            Status::Passed => None,
         }
     }
 
@@ -39,14 +38,13 @@ impl Ended {
             Status::Passed if self.stage.has_tests() => (self.tally.passed, self.tally.failed),
             Status::Passed => (1, 0),
             Status::Failed(_) => (self.tally.passed, self.tally.failed.max(1)),
-            Status::Skipped(_) => (0, 0),
         }
     }
 }
 
 /// Stages that run while `dist` builds. Each has long single-threaded phases. None uses the build directory of `dist`,
 /// or a browser, whose timeouts are sensitive to load.
-const ALONGSIDE_DIST: [Stage; 3] = [Stage::Lint, Stage::Native, Stage::NoStd];
+const ALONGSIDE_DIST: [Stage; 4] = [Stage::Lint, Stage::Doc, Stage::Native, Stage::NoStd];
 
 /// Runs the gate: every stage, or those that the filters choose.
 pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
@@ -74,14 +72,6 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
         }
         if filters.is_empty() && stage == ALONGSIDE_DIST[0] {
             ended.extend(run_alongside_dist(&gate, keep_going)?);
-        } else if let Some(reason) = stage.skip_reason(workspace).filter(|_| filters.is_empty()) {
-            // A stage that was requested by name is not skipped: it runs and fails.
-            ended.push(Ended {
-                stage,
-                status: Status::Skipped(reason),
-                tally: Tally::default(),
-                took: Duration::ZERO,
-            });
         } else {
             ended.push(run_stage(&gate, stage, &[stage]));
         }
@@ -171,7 +161,6 @@ fn summarise(stages: &[Stage], ended: &[Ended]) -> Outcome {
         match ended.status {
             Status::Passed => println!("{name:>8}  passed  {details}"),
             Status::Failed(_) => println!("{name:>8}  FAILED  {details}"),
-            Status::Skipped(reason) => println!("{name:>8}  SKIPPED: {reason}"),
         }
     }
     println!();
@@ -188,11 +177,7 @@ fn summarise(stages: &[Stage], ended: &[Ended]) -> Outcome {
 fn totals(ended: &[Ended]) -> String {
     let passed: u64 = ended.iter().map(|ended| ended.counts().0).sum();
     let failed: u64 = ended.iter().map(|ended| ended.counts().1).sum();
-    let skipped = ended
-        .iter()
-        .filter(|ended| matches!(ended.status, Status::Skipped(_)))
-        .count();
-    format!("{passed} passed, {failed} failed, {skipped} skipped")
+    format!("{passed} passed, {failed} failed")
 }
 
 #[cfg(test)]
@@ -200,10 +185,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_skipped_stage_is_not_counted_as_passed() {
+    fn a_stage_that_fails_before_any_test_counts_as_failed() {
         let ended = [
             (Stage::Format, Status::Passed),
-            (Stage::Trunk, Status::Skipped("not installed")),
             (Stage::Node, Status::Failed("crashed".to_owned())),
         ]
         .map(|(stage, status)| Ended {
@@ -212,7 +196,7 @@ mod tests {
             tally: Tally::default(),
             took: Duration::ZERO,
         });
-        assert_eq!(totals(&ended), "1 passed, 1 failed, 1 skipped");
+        assert_eq!(totals(&ended), "1 passed, 1 failed");
     }
 
     #[test]

@@ -44,7 +44,12 @@ pub(crate) fn test_runner(workspace: &Workspace) -> Outcome<PathBuf> {
     if let Some(found) = find(workspace, name, &version) {
         return Ok(found);
     }
-    install(workspace, "wasm-bindgen-cli", &version, &["wasm-bindgen", name])?;
+    install(
+        workspace,
+        "wasm-bindgen-cli",
+        &version,
+        &["--bin", "wasm-bindgen", "--bin", name],
+    )?;
     find(workspace, name, &version)
         .ok_or_else(|| format!("wasm-bindgen-cli {version} is installed, but {name} does not start"))
 }
@@ -75,7 +80,7 @@ pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
 }
 
 /// Installs programs of a crate into `target/tools`: as a ready binary where `cargo binstall` is present, else from source.
-fn install(workspace: &Workspace, package: &str, version: &str, bins: &[&str]) -> Outcome {
+pub(crate) fn install(workspace: &Workspace, package: &str, version: &str, flags: &[&str]) -> Outcome {
     let tools = workspace.tools();
     if on_path("cargo-binstall").is_some() {
         say(
@@ -94,7 +99,7 @@ fn install(workspace: &Workspace, package: &str, version: &str, bins: &[&str]) -
     }
     say(
         "Installing",
-        &format!("{package} {version} into target/tools (compiles for about 3 minutes)"),
+        &format!("{package} {version} into target/tools (compiles for a few minutes)"),
     );
     let scratch = workspace.target().join("tools-build");
     let mut install = process::cargo(
@@ -102,9 +107,7 @@ fn install(workspace: &Workspace, package: &str, version: &str, bins: &[&str]) -
         &["install", package, "--version", version, "--force", "--root"],
     );
     install.arg(&tools).arg("--target-dir").arg(&scratch);
-    for bin in bins {
-        install.args(["--bin", bin]);
-    }
+    install.args(flags);
     // A tool that runs for seconds is not worth minutes of optimisation.
     install.env("CARGO_PROFILE_RELEASE_LTO", "off");
     install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");

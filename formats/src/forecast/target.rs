@@ -10,7 +10,7 @@ use kubeloupe_core::sorted::{dedup, sort};
 const PROPOSALS: usize = 3;
 
 /// Why a text names no object of the dump. The texts in it are as the user wrote them, or as objects are named in
-/// [`Target`] form.
+/// `kind/name` form.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TargetError {
     /// Not `KIND/NAME` or `KIND/NAMESPACE/NAME`.

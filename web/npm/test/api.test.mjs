@@ -345,16 +345,17 @@ test("long calls tell how far they are, leave time for others, and stop when the
   assert.deepEqual(read, [...read].sort((left, right) => left - right));
 
   const ghosts = await load(many.slice(1));
+  const held = { deletionTimestamp: "2020-01-01T00:00:00Z", finalizers: ["example.com/hold"] };
+  const stuck = await load(many.map((object) => ({ ...object, metadata: { ...object.metadata, ...held } })));
   for (const call of [
     (options) => load(many, options),
     (options) => dump.forecast({ delete: "cm/c0", ...options }),
     (options) => run({ kubeloupe: "v1", objects: many.slice(1) }, options),
-    (options) => ghosts.diagnose(options),
+    (options) => stuck.diagnose(options),
   ]) {
     const controller = new AbortController();
     const answer = call({ signal: controller.signal, onProgress: () => controller.abort() });
-    // Nothing is left to do for a diagnosis when the dump is ready, so it is over with its first slice.
-    await (String(call).includes("diagnose") ? answer : assert.rejects(answer, { name: "AbortError" }));
+    await assert.rejects(answer, { name: "AbortError" });
     await assert.rejects(call({ signal: AbortSignal.abort() }), { name: "AbortError" });
     const reason = new Error("enough");
     await assert.rejects(call({ signal: AbortSignal.abort(reason) }), reason);

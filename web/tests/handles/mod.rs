@@ -1,0 +1,120 @@
+//! Each exported handle, used as the npm package uses it.
+
+use super::{message, sources};
+use js_sys::{JSON, Reflect};
+use kubeloupe_web::*;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+const CLAIM: &[u8] = include_bytes!("../../../tests/diagnosis/inputs/claim-in-use.json");
+const SCENARIO: &[u8] = br#"{"kubeloupe": "v1", "files": ["claim.json"],
+    "actions": [{"delete": {"kind": "Pod", "namespace": "shop", "name": "db-0"}}]}"#;
+const DEPLOYMENT: &str = r#"{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
+    "spec": {"template": {"spec": {"containers": [{"name": "web", "image": "nginx:1"}]}}}}"#;
+
+fn question() -> Question {
+    Question::new("en", None, None, None).unwrap()
+}
+
+/// The value at a dotted path, as the browser parses the JSON.
+fn at(json: &str, path: &str) -> JsValue {
+    let get = |value: JsValue, key: &str| Reflect::get(&value, &key.into()).expect(json);
+    path.split('.').fold(JSON::parse(json).unwrap(), get)
+}
+
+#[wasm_bindgen_test]
+fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
+    let mut question = question();
+    question.now("2026-01-02T01:00:00Z").unwrap();
+    let mut dump = DumpHandle::new(sources("claim.json", CLAIM), &question).unwrap();
+    while !dump.advance(50).unwrap() {}
+    assert!(message(&dump.diagnose_in(Some("typo".into())).unwrap_err()).contains("typo"));
+    let mut diagnosis = dump.diagnose().unwrap();
+    assert!(diagnosis.json("en").is_err());
+    while !diagnosis.advance(5) {}
+    let json = diagnosis.json("en").unwrap();
+    assert_eq!(at(&json, "causes.0.id"), "claim-in-use");
+    assert_eq!(at(&json, "findings.0.deletedFor"), "3600s");
+    assert!(diagnosis.markdown("zh").unwrap().contains("仍在使用"));
+}
+
+#[wasm_bindgen_test]
+fn run_and_simulation_handles_reach_the_same_state() {
+    assert_eq!(files_needed("scenario", SCENARIO, "en").unwrap(), ["claim.json"]);
+    let files = sources("claim.json", CLAIM);
+    let mut run = RunHandle::new("scenario", SCENARIO, &files, &question(), false).unwrap();
+    while !run.advance(5) {}
+    let mut simulation = SimulationHandle::new("scenario", SCENARIO, &files, &question()).unwrap();
+    while simulation.step().unwrap().is_some() {}
+    assert_eq!(at(&run.json(), "digest"), simulation.digest());
+    assert_eq!(simulation.object("Pod shop/db-0"), None);
+
+    let fork = simulation.fork(0).unwrap();
+    assert!(fork.object("Pod shop/db-0").is_some());
+    simulation.seek(0).unwrap();
+    assert_eq!(simulation.digest(), fork.digest());
+    assert!(simulation.apply("no such action").is_err());
+}
+
+#[wasm_bindgen_test]
+fn live_handle_turns_responses_into_a_dump() {
+    let mut live = LiveHandle::new("default", false, 1.8e12, &question()).unwrap();
+    while let Some(request) = live.request() {
+        let body = match request.path.split('?').next().unwrap() {
+            "/version" => r#"{"major": "1", "minor": "34", "gitVersion": "v1.34.3"}"#,
+            "/api" => r#"{"kind": "APIVersions", "versions": ["v1"]}"#,
+            "/apis" => r#"{"kind": "APIGroupList", "groups": []}"#,
+            "/api/v1" => {
+                r#"{"kind": "APIResourceList", "groupVersion": "v1", "resources": [
+                {"name": "nodes", "kind": "Node", "namespaced": false, "verbs": ["delete", "list", "watch"]}]}"#
+            }
+            "/api/v1/nodes" => {
+                r#"{"kind": "NodeList", "apiVersion": "v1", "items": [{"metadata": {"name": "n", "uid": "n"}}]}"#
+            }
+            other => panic!("unexpected request for {other}"),
+        };
+        live.answer(request, 200, None, body.into()).unwrap();
+    }
+    assert_eq!(live.progress(), [1, 1, 1]);
+    let mut dump = live.finish(&question()).unwrap();
+    while !dump.advance(50).unwrap() {}
+    assert_eq!((dump.objects(), dump.kubernetes().unwrap()), (1, "1.34".into()));
+}
+
+#[wasm_bindgen_test]
+fn graph_comparison_finds_a_missing_object() {
+    let of = |bytes| graph(&sources("dump", bytes), None, "en", None, None, None).unwrap();
+    // The graph lists only objects that have an owner or a dependent.
+    let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "uid": "p", "ownerReferences":
+        [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "s"}]}}"#;
+    let (owned, other) = (of(pod.as_bytes()), of(DEPLOYMENT.as_bytes()));
+    assert!(owned.compare("graph.dot", &owned.dot(), "en").unwrap().same());
+    let different = owned.compare("graph.dot", &other.dot(), "en").unwrap();
+    assert!(!different.same() && different.text("en").contains("db-0"));
+}
+
+#[wasm_bindgen_test]
+fn a_collision_has_the_hash_of_the_original() {
+    let hash = |manifest: &str| {
+        let answer = hash_templates(&sources("web", manifest.as_bytes()), None, None, false, "en").unwrap();
+        at(&answer.json(), "templates.0.hashes.0.hash")
+            .as_string()
+            .unwrap()
+    };
+    let collision = find_collision(&sources("web", DEPLOYMENT.as_bytes()), "nginx:2", None, "en").unwrap();
+    let template = JSON::stringify(&at(&collision.json(), "template")).unwrap();
+    let twin = format!(
+        r#"{{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {{"name": "web"}}, "spec": {{"template": {template}}}}}"#
+    );
+    assert!(twin.contains("nginx:2"));
+    assert_eq!(hash(&twin), hash(DEPLOYMENT));
+    assert_eq!(decode_hash(&hash(&twin)).map(encode_sum), Some(hash(&twin)));
+}
+
+#[wasm_bindgen_test]
+fn version_tables_list_a_switch_only_where_it_changes() {
+    let lists = |table: VersionTable| table.json().contains("namespace_pods_first");
+    assert!(lists(switch_table("en")));
+    assert!(lists(version_changes("1.32", "1.33", "en").unwrap()));
+    assert!(!lists(version_changes("1.35", "1.36", "en").unwrap()));
+}

@@ -1,0 +1,84 @@
+//! Installs Trunk, and checks the page that it builds.
+
+use std::{fs, path::PathBuf, process::Command};
+
+use crate::{Outcome, process, process::say, tools, workspace::Workspace};
+
+const VERSION: &str = "0.21.14";
+
+/// Finds Trunk or installs it. It takes minutes to compile, so conda-forge's build is used if micromamba is present.
+pub(crate) fn ready(workspace: &Workspace) -> Outcome<PathBuf> {
+    let environment = workspace.tools().join(format!("trunk-{VERSION}"));
+    let find = || {
+        let packaged = Some(environment.join("bin/trunk")).filter(|path| path.is_file());
+        packaged.or_else(|| tools::find(workspace, "trunk", VERSION))
+    };
+    if find().is_none()
+        && let Some(micromamba) = tools::on_path("micromamba")
+    {
+        say(
+            "Installing",
+            &format!("trunk {VERSION} from conda-forge into target/tools"),
+        );
+        let mut create = Command::new(micromamba);
+        create.args([
+            "create",
+            "--yes",
+            "--quiet",
+            "--override-channels",
+            "--channel",
+            "conda-forge",
+            "--prefix",
+        ]);
+        if let Err(error) = process::run(create.arg(&environment).arg(format!("trunk={VERSION}"))) {
+            say("Warning", &error);
+        }
+    }
+    if find().is_none() {
+        // Newer versions of Trunk's dependencies conflict.
+        tools::install(workspace, "trunk", VERSION, &["--locked"])?;
+    }
+    find().ok_or_else(|| format!("trunk {VERSION} is installed, but does not start"))
+}
+
+pub(crate) fn check(workspace: &Workspace) -> Outcome {
+    let path = tools::path_with(&[
+        workspace.tools().join("bin"),
+        workspace.engine_package().join("node_modules/.bin"),
+    ])?;
+    let trunk = ready(workspace)?;
+    // Trunk looks for wasm-bindgen on the PATH, where the runner's installation has put it.
+    tools::test_runner(workspace)?;
+    let mut build = Command::new(trunk);
+    build
+        .args(["build", "--offline", "--color", "never", "--cargo-profile", "dev"])
+        // These settings reuse what the wasm stage has compiled.
+        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
+        .current_dir(workspace.root());
+    build
+        .env("PATH", path)
+        .env("CARGO_TARGET_DIR", workspace.target())
+        .env_remove("NO_COLOR");
+    process::run(&mut build)?;
+    let page = fs::read_to_string(workspace.path("dist/trunk/index.html"))
+        .map_err(|error| format!("trunk wrote no page: {error}"))?;
+    for needed in ["boot.js", "main.css", "icon.svg"] {
+        if !page.contains(needed) {
+            return Err(format!("the page that trunk wrote does not name {needed}"));
+        }
+    }
+    if page.contains("<script type=\"module\">") || page.contains("<script>") {
+        return Err("trunk wrote an inline script, which the page's policy refuses".to_owned());
+    }
+    for needed in [
+        "kubeloupe-www.js",
+        "kubeloupe-www_bg.wasm",
+        "kubeloupe-yaml.js",
+        "kubeloupe-yaml_bg.wasm",
+    ] {
+        if !workspace.path("dist/trunk").join(needed).is_file() {
+            return Err(format!("trunk wrote no {needed}, which www/boot.js imports"));
+        }
+    }
+    Ok(())
+}
