@@ -51,7 +51,7 @@ test("the lens starts with a preset, its answer and a reason", async (t) => {
   const rules = await lens(page).locator(".nodes-say .rule").allInnerTexts();
   assert.deepEqual(rules, ["ZN-3", "ZN-4"]);
   await lens(page).locator(".nodes-say .rule").last().click();
-  assert.match(await page.getByRole("dialog").innerText(), /slowed if it is large, and stopped if not/);
+  assert.match(await page.getByRole("dialog").innerText(), /Reduced eviction rate.*tainting stops.*node_lifecycle_controller\.go\s+ReducedQPSFunc/s);
   await page.keyboard.press("Escape");
   assert.equal(await lens(page).locator('.zone[data-zone="zone-b"]').getAttribute("data-state"), "PartialDisruption");
   assert.equal(await lens(page).locator('.zone[data-zone="zone-a"] .nd.ready').count(), 20);

@@ -107,9 +107,9 @@ test("rules, queues and kinds of effects have breakpoints too, in one list", asy
   await page.keyboard.press("Enter");
   await page.getByRole("checkbox", { name: "Breakpoint on Rule GC-41 counts" }).waitFor();
   assert.equal(await list.count(), 4);
-  await page.getByLabel("A rule, such as GC-41").fill("GC-4711");
+  await page.getByLabel("A rule, such as GC-41").fill("XX-4711");
   await page.keyboard.press("Enter");
-  await page.getByText("There is no rule GC-4711.").waitFor();
+  await page.getByText("There is no rule XX-4711.").waitFor();
   await assertAccessible(page);
   // Only what an object's end hits counts from here on.
   await named(page, "All off").click();

@@ -97,8 +97,7 @@ fn nobody_compares_minors_but_the_table() {
 
 #[test]
 fn the_rules_of_a_switch_exist() {
-    let list = fs::read_to_string(root().join("tests/vectors/rules.txt")).expect("the list is readable");
-    let known: Vec<&str> = list.lines().collect();
+    let known: Vec<&str> = kubeloupe_formats::text::RULES.iter().map(|(id, _)| *id).collect();
     for &switch in Switch::ALL {
         for rule in switch.rules() {
             assert!(known.contains(rule), "{}: there is no rule {rule}", switch.name());

@@ -21,6 +21,7 @@ const programs = sources(Object.values(manifest.bin ?? {}));
 
 const options = {
   absWorkingDir: folder,
+  alias: { "kubeloupe-rules": "../../formats/rules.json" },
   bundle: true,
   charset: "utf8",
   format: "esm",

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 const QUEUE: QueueName = QueueName::AttemptToDelete;
 
-/// A worker of attempt-to-delete (GC-30 to GC-54).
+/// A worker of attempt-to-delete (GC-30 to GC-53).
 #[derive(Clone, Debug, Default)]
 pub(super) struct DeleteWorker {
     attempt: Option<Attempt>,

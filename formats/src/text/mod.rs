@@ -30,7 +30,7 @@ pub(crate) use part::fill_text;
 pub use part::{Part, join};
 pub(crate) use phrase::Phrase;
 pub use request::describe_request;
-pub use rule::{RULES, rule};
+pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::switch;
 pub use verdict::{assumption, explanation, fate, reason, reason_sentence, waits_for};
 pub use workload::{Words, condition_message, sync_error};

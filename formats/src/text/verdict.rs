@@ -51,14 +51,7 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
 
 /// Like [`reason`], but a reconciler's write is explained by its rule.
 pub fn explanation(because: &Because, lang: Lang) -> &'static str {
-    let rule = because
-        .rule
-        .is_of_reconciler()
-        .then(|| super::rule(because.rule.0, lang))
-        .flatten();
-    rule.map_or(reason(because.reason, lang), |rule| {
-        rule.trim_end_matches(['.', '。'])
-    })
+    super::rule::forecast_reason(because.rule.0, lang).unwrap_or_else(|| reason(because.reason, lang))
 }
 
 /// A link of the chain of reasons, with the objects that it is about.

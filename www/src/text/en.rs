@@ -555,7 +555,8 @@ pub(super) static WORDS: Words = Words {
     cancel: "Cancel",
     dismiss: "Dismiss",
     rule: |rule| format!("Rule {rule}"),
-    rule_unknown: "This rule has no short text yet.",
+    rule_upstream: |version| format!("Source in Kubernetes {version}:"),
+    rule_simulator: "This rule is defined by the simulator, not by Kubernetes.",
 
     keys_everywhere: &[
         ("[ ]", "the lens before, the next lens"),

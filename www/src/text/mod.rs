@@ -22,7 +22,7 @@ pub use narrate::{Narration, narrate};
 pub use script::ScriptWords;
 pub use shorten::{short_uid, shorten};
 pub use span::{Spans, moment};
-pub use tell::{rule_id, rule_text, tell};
+pub use tell::{rule_entry, rule_id, tell};
 pub use time::TimeWords;
 pub use words::Words;
 

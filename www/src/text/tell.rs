@@ -16,7 +16,7 @@ pub fn rule_id(id: &str) -> Option<&'static str> {
         .find(|known| known.eq_ignore_ascii_case(id.trim()))
 }
 
-/// What a rule says, in short.
-pub fn rule_text(rule: &str, language: Language) -> Option<&'static str> {
-    text::rule(rule, language.formats())
+/// Returns a rule's title, explanation and upstream source.
+pub fn rule_entry(rule: &str, language: Language) -> Option<text::RuleEntry> {
+    text::rule_entry(rule, language.formats())
 }

@@ -364,7 +364,8 @@ pub struct Words {
     pub cancel: &'static str,
     pub dismiss: &'static str,
     pub rule: fn(&str) -> String,
-    pub rule_unknown: &'static str,
+    pub rule_upstream: fn(&str) -> String,
+    pub rule_simulator: &'static str,
 
     // The keys.
     pub keys_everywhere: &'static [(&'static str, &'static str)],

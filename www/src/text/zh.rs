@@ -503,7 +503,8 @@ pub(super) static WORDS: Words = Words {
     cancel: "取消",
     dismiss: "知道了",
     rule: |rule| format!("规则 {rule}"),
-    rule_unknown: "这条规则还没有简短说明。",
+    rule_upstream: |version| format!("Kubernetes {version} 中的源码："),
+    rule_simulator: "此规则由模拟器定义，并非来自 Kubernetes。",
 
     keys_everywhere: &[
         ("[ ]", "上一个视角、下一个视角"),

@@ -1,0 +1,77 @@
+//! Compiles `rules.json` into the tables of `text::rule`. They are separate so that a WebAssembly module links only
+//! the text it uses.
+
+use serde_json::Value;
+use std::{env, error::Error, fmt::Write, fs, path::Path};
+
+fn main() -> Result<(), Box<dyn Error>> {
+    println!("cargo::rerun-if-changed=rules.json");
+    let table: Value = serde_json::from_str(&fs::read_to_string("rules.json")?)
+        .map_err(|error| format!("rules.json: {error}"))?;
+    let version = text(&table, "/kubernetes")?;
+    let [mut explanations, mut details, mut reasons] = [const { String::new() }; 3];
+    for topic in list(&table, "topics")? {
+        for rule in list(topic, "rules")? {
+            let id = text(rule, "/id")?;
+            writeln!(
+                explanations,
+                "({id:?}, {:?}),",
+                translations(rule, "explanation")?
+            )?;
+            let upstream = match rule.get("upstream") {
+                Some(Value::Null) => "None".to_owned(),
+                _ => format!(
+                    "Some(UpstreamSource {{ version: {version:?}, file: {:?}, symbol: {:?} }})",
+                    text(rule, "/upstream/file")?,
+                    text(rule, "/upstream/symbol")?
+                ),
+            };
+            writeln!(
+                details,
+                "({id:?}, ({:?}, {upstream})),",
+                translations(rule, "title")?
+            )?;
+            if id.starts_with("CTL-") {
+                writeln!(reasons, "({id:?}, {:?}),", translations(rule, "reason")?)?;
+            }
+        }
+    }
+    let out = env::var("OUT_DIR")?;
+    for (name, rows) in [
+        ("explanations", explanations),
+        ("details", details),
+        ("reasons", reasons),
+    ] {
+        fs::write(
+            Path::new(&out).join(format!("rule_{name}.rs")),
+            format!("&[{rows}]"),
+        )?;
+    }
+    Ok(())
+}
+
+fn list<'a>(entry: &'a Value, field: &str) -> Result<&'a Vec<Value>, String> {
+    entry[field]
+        .as_array()
+        .ok_or_else(|| format!("rules.json: {field} must be an array"))
+}
+
+fn text<'a>(entry: &'a Value, pointer: &str) -> Result<&'a str, String> {
+    let text = entry
+        .pointer(pointer)
+        .and_then(Value::as_str)
+        .filter(|text| !text.is_empty());
+    text.ok_or_else(|| {
+        format!(
+            "rules.json: {} needs a string at {pointer}",
+            entry["id"].as_str().unwrap_or("an entry")
+        )
+    })
+}
+
+fn translations<'a>(rule: &'a Value, field: &str) -> Result<[&'a str; 2], String> {
+    Ok([
+        text(rule, &format!("/{field}/en"))?,
+        text(rule, &format!("/{field}/zh"))?,
+    ])
+}

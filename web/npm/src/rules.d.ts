@@ -1,0 +1,15 @@
+/** The rule table, formats/rules.json. Only the CLI bundles it, which keeps it out of the engine module. */
+declare module "kubeloupe-rules" {
+  export type Language = "en" | "zh";
+  type Translations = Readonly<Record<Language, string>>;
+
+  export interface Rule {
+    readonly id: string;
+    readonly title: Translations;
+    readonly explanation: Translations;
+    readonly upstream: { readonly file: string; readonly symbol: string } | null;
+  }
+
+  export const kubernetes: string;
+  export const topics: readonly { readonly title: Translations; readonly rules: readonly Rule[] }[];
+}
