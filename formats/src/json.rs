@@ -1,48 +1,39 @@
-//! JSON on its way out, in one line: what a report is printed as for programs.
-//!
-//! serde_json's own writer brings a table of 10 kB for floating-point numbers that compresses to just as much; the
-//! standard library prints them as short.
+//! Compact JSON output for reports, and decimal number parsing.
 
 use serde::Serialize;
-use serde::ser::{
-    Error, SerializeMap, SerializeSeq, SerializeStruct, SerializeStructVariant, SerializeTuple,
-    SerializeTupleStruct, SerializeTupleVariant, Serializer,
-};
-use std::fmt::{self, Write};
+use serde_json::ser::{Formatter, Serializer};
+use std::io::{self, Write};
 
-/// The JSON of `value`. Of a mapping whose keys are no texts only the beginning.
+/// Serializes `value` on one line.
 pub(crate) fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
-    let mut json = String::new();
-    // Nothing that is written here refuses to be.
-    let _ = value.serialize(Writer { json: &mut json });
-    json
+    let mut json = Vec::new();
+    value
+        .serialize(&mut Serializer::with_formatter(&mut json, ReportFormatter))
+        .expect("reports have only string keys");
+    String::from_utf8(json).expect("serde_json writes UTF-8")
 }
 
-/// Writes a text with its quotes.
+/// Appends `text` as a quoted JSON string.
 pub fn write_text(json: &mut String, text: &str) {
-    json.push('"');
-    let plain = text
-        .bytes()
-        .position(|byte| matches!(byte, b'"' | b'\\' | 0..0x20));
-    let (plain, rest) = text.split_at(plain.unwrap_or(text.len()));
-    json.push_str(plain);
-    for letter in rest.chars() {
-        match letter {
-            '"' => json.push_str("\\\""),
-            '\\' => json.push_str("\\\\"),
-            '\n' => json.push_str("\\n"),
-            '\r' => json.push_str("\\r"),
-            '\t' => json.push_str("\\t"),
-            '\u{8}' => json.push_str("\\b"),
-            '\u{c}' => json.push_str("\\f"),
-            '\0'..='\u{1f}' => {
-                // Writing into a string cannot fail.
-                let _ = write!(json, "\\u{:04x}", u32::from(letter));
-            }
-            letter => json.push(letter),
-        }
+    if text.bytes().any(|byte| matches!(byte, b'"' | b'\\' | 0..0x20)) {
+        json.push_str(&to_json(text));
+    } else {
+        // Most strings need no escaping, and so no temporary buffer.
+        json.extend(["\"", text, "\""]);
     }
-    json.push('"');
+}
+
+/// Spells floats as `{:?}` does: reports contain `1e16` and `1e-5` where serde_json's default is `1e+16` and `0.00001`.
+struct ReportFormatter;
+
+impl Formatter for ReportFormatter {
+    fn write_f32<W: Write + ?Sized>(&mut self, writer: &mut W, value: f32) -> io::Result<()> {
+        write!(writer, "{value:?}")
+    }
+
+    fn write_f64<W: Write + ?Sized>(&mut self, writer: &mut W, value: f64) -> io::Result<()> {
+        write!(writer, "{value:?}")
+    }
 }
 
 /// The number that a text writes, in decimal; a sign and a point may begin it. It is read as JSON's are, since the
@@ -56,304 +47,9 @@ pub(crate) fn number_of(text: &str) -> Option<f64> {
     serde_json::from_slice(digits.as_bytes()).ok()
 }
 
-/// A value that refuses to be written.
-#[derive(Debug)]
-struct Refused;
-
-impl fmt::Display for Refused {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("refused")
-    }
-}
-
-impl std::error::Error for Refused {}
-
-impl Error for Refused {
-    fn custom<T: fmt::Display>(_: T) -> Self {
-        Refused
-    }
-}
-
-/// Where the next value goes.
-struct Writer<'j> {
-    json: &'j mut String,
-}
-
-/// A list or a mapping that is not closed yet.
-struct Open<'j> {
-    json: &'j mut String,
-    /// How many members and elements there are.
-    len: usize,
-    close: &'static str,
-}
-
-impl<'j> Writer<'j> {
-    fn print(self, value: &dyn fmt::Display) -> Result<(), Refused> {
-        write!(self.json, "{value}").map_err(|_| Refused)
-    }
-
-    fn open(self, open: &str, close: &'static str) -> Result<Open<'j>, Refused> {
-        let json = self.json;
-        json.push_str(open);
-        Ok(Open { json, len: 0, close })
-    }
-
-    /// A mapping with one member, whose value follows.
-    fn variant(self, variant: &str) -> Self {
-        self.json.push('{');
-        write_text(self.json, variant);
-        self.json.push(':');
-        self
-    }
-}
-
-impl<'j> Open<'j> {
-    /// Where the next element goes.
-    fn next(&mut self) -> Writer<'_> {
-        if self.len > 0 {
-            self.json.push(',');
-        }
-        self.len += 1;
-        Writer { json: self.json }
-    }
-
-    /// Where the value of the next member goes.
-    fn member(&mut self, name: &str) -> Writer<'_> {
-        let Writer { json } = self.next();
-        write_text(json, name);
-        json.push(':');
-        Writer { json }
-    }
-
-    fn close(self) -> Result<(), Refused> {
-        self.json.push_str(self.close);
-        Ok(())
-    }
-}
-
-macro_rules! printed {
-    ($($method:ident $type:ty,)*) => {$(
-        fn $method(self, value: $type) -> Result<(), Refused> {
-            self.print(&value)
-        }
-    )*};
-}
-
-impl<'j> Serializer for Writer<'j> {
-    type Ok = ();
-    type Error = Refused;
-    type SerializeSeq = Open<'j>;
-    type SerializeTuple = Open<'j>;
-    type SerializeTupleStruct = Open<'j>;
-    type SerializeTupleVariant = Open<'j>;
-    type SerializeMap = Open<'j>;
-    type SerializeStruct = Open<'j>;
-    type SerializeStructVariant = Open<'j>;
-
-    printed! {
-        serialize_bool bool,
-        serialize_i8 i8,
-        serialize_i16 i16,
-        serialize_i32 i32,
-        serialize_i64 i64,
-        serialize_u8 u8,
-        serialize_u16 u16,
-        serialize_u32 u32,
-        serialize_u64 u64,
-    }
-
-    fn serialize_f32(self, value: f32) -> Result<(), Refused> {
-        if value.is_finite() {
-            self.print(&format_args!("{value:?}"))
-        } else {
-            self.serialize_unit()
-        }
-    }
-
-    fn serialize_f64(self, value: f64) -> Result<(), Refused> {
-        if value.is_finite() {
-            self.print(&format_args!("{value:?}"))
-        } else {
-            self.serialize_unit()
-        }
-    }
-
-    fn serialize_char(self, value: char) -> Result<(), Refused> {
-        self.serialize_str(value.encode_utf8(&mut [0; 4]))
-    }
-
-    fn serialize_str(self, value: &str) -> Result<(), Refused> {
-        write_text(self.json, value);
-        Ok(())
-    }
-
-    fn serialize_bytes(self, value: &[u8]) -> Result<(), Refused> {
-        self.collect_seq(value)
-    }
-
-    fn serialize_none(self) -> Result<(), Refused> {
-        self.serialize_unit()
-    }
-
-    fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Result<(), Refused> {
-        value.serialize(self)
-    }
-
-    fn serialize_unit(self) -> Result<(), Refused> {
-        self.json.push_str("null");
-        Ok(())
-    }
-
-    fn serialize_unit_struct(self, _: &'static str) -> Result<(), Refused> {
-        self.serialize_unit()
-    }
-
-    fn serialize_unit_variant(self, _: &'static str, _: u32, variant: &'static str) -> Result<(), Refused> {
-        self.serialize_str(variant)
-    }
-
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(
-        self,
-        _: &'static str,
-        value: &T,
-    ) -> Result<(), Refused> {
-        value.serialize(self)
-    }
-
-    fn serialize_newtype_variant<T: Serialize + ?Sized>(
-        self,
-        _: &'static str,
-        _: u32,
-        variant: &'static str,
-        value: &T,
-    ) -> Result<(), Refused> {
-        let Writer { json } = self.variant(variant);
-        value.serialize(Writer { json: &mut *json })?;
-        json.push('}');
-        Ok(())
-    }
-
-    fn serialize_seq(self, _: Option<usize>) -> Result<Open<'j>, Refused> {
-        self.open("[", "]")
-    }
-
-    fn serialize_tuple(self, _: usize) -> Result<Open<'j>, Refused> {
-        self.open("[", "]")
-    }
-
-    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Open<'j>, Refused> {
-        self.open("[", "]")
-    }
-
-    fn serialize_tuple_variant(
-        self,
-        _: &'static str,
-        _: u32,
-        variant: &'static str,
-        _: usize,
-    ) -> Result<Open<'j>, Refused> {
-        self.variant(variant).open("[", "]}")
-    }
-
-    fn serialize_map(self, _: Option<usize>) -> Result<Open<'j>, Refused> {
-        self.open("{", "}")
-    }
-
-    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Open<'j>, Refused> {
-        self.open("{", "}")
-    }
-
-    fn serialize_struct_variant(
-        self,
-        _: &'static str,
-        _: u32,
-        variant: &'static str,
-        _: usize,
-    ) -> Result<Open<'j>, Refused> {
-        self.variant(variant).open("{", "}}")
-    }
-}
-
-macro_rules! elements {
-    ($($trait:ident $method:ident,)*) => {$(
-        impl $trait for Open<'_> {
-            type Ok = ();
-            type Error = Refused;
-
-            fn $method<T: Serialize + ?Sized>(&mut self, value: &T) -> Result<(), Refused> {
-                value.serialize(self.next())
-            }
-
-            fn end(self) -> Result<(), Refused> {
-                self.close()
-            }
-        }
-    )*};
-}
-
-elements! {
-    SerializeSeq serialize_element,
-    SerializeTuple serialize_element,
-    SerializeTupleStruct serialize_field,
-    SerializeTupleVariant serialize_field,
-}
-
-macro_rules! members {
-    ($($trait:ident,)*) => {$(
-        impl $trait for Open<'_> {
-            type Ok = ();
-            type Error = Refused;
-
-            fn serialize_field<T: Serialize + ?Sized>(
-                &mut self,
-                name: &'static str,
-                value: &T,
-            ) -> Result<(), Refused> {
-                value.serialize(self.member(name))
-            }
-
-            fn end(self) -> Result<(), Refused> {
-                self.close()
-            }
-        }
-    )*};
-}
-
-members! {
-    SerializeStruct,
-    SerializeStructVariant,
-}
-
-impl SerializeMap for Open<'_> {
-    type Ok = ();
-    type Error = Refused;
-
-    fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Result<(), Refused> {
-        let Writer { json } = self.next();
-        let begin = json.len();
-        key.serialize(Writer { json: &mut *json })?;
-        if json[begin..].starts_with('"') {
-            json.push(':');
-            Ok(())
-        } else {
-            Err(Refused)
-        }
-    }
-
-    fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Result<(), Refused> {
-        value.serialize(Writer { json: self.json })
-    }
-
-    fn end(self) -> Result<(), Refused> {
-        self.close()
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{number_of, to_json};
-    use serde::Serialize;
-    use serde_json::{Value, json};
+    use super::{number_of, to_json, write_text};
 
     #[test]
     fn numbers_are_read_in_decimal() {
@@ -371,41 +67,22 @@ mod tests {
         }
     }
 
-    #[derive(Serialize)]
-    enum Shape {
-        Point,
-        Circle(f32),
-        Line(u8, i64),
-        Box {
-            #[serde(rename = "the width")]
-            width: Option<u32>,
-        },
-    }
-
-    #[derive(Serialize)]
-    #[serde(tag = "type")]
-    enum Tagged {
-        Only { member: char },
+    #[test]
+    fn number_spelling_is_stable() {
+        assert_eq!(
+            to_json(&[100.0, 0.001, 1e-5, 1e16, -0.0, f64::NAN]),
+            "[100.0,0.001,1e-5,1e16,-0.0,null]"
+        );
+        assert_eq!(to_json(&[0.1, 1e16, f32::INFINITY]), "[0.1,1e16,null]");
     }
 
     #[test]
-    fn everything_is_written_as_serde_json_writes_it() {
-        let control: String = ('\0'..='\u{7f}').chain("\"\\ü€😀".chars()).collect();
-        let values = (
-            [
-                Shape::Point,
-                Shape::Circle(0.1),
-                Shape::Line(1, -2),
-                Shape::Box { width: None },
-                Shape::Box { width: Some(3) },
-            ],
-            Tagged::Only { member: '"' },
-            json!({ "empty": {}, "list": [], control.clone(): control, "numbers": [0, -1, u64::MAX, 1.5, 100.0] }),
-            (true, (), Some("text"), f64::NAN, f32::INFINITY, i64::MIN, 0.001),
-        );
-        assert_eq!(to_json(&values), serde_json::to_string(&values).unwrap());
-        assert_eq!(to_json(&Value::Null), "null");
-        // The same number without a sign.
-        assert_eq!(to_json(&1e16), "1e16");
+    fn write_text_escapes_as_serde_json_does() {
+        for text in ('\0'..='\u{a0}').chain(['\u{2028}', '😀']).map(String::from) {
+            let mut json = String::new();
+            write_text(&mut json, &text);
+            assert_eq!(json, serde_json::to_string(&text).unwrap());
+        }
+        assert_eq!(to_json("\n\u{8}\u{1b}/"), r#""\n\b\u001b/""#);
     }
 }
