@@ -1,5 +1,7 @@
 //! The headers of tar archives: POSIX ustar with pax records, and GNU's long names.
 
+use tar::EntryType;
+
 /// Bytes of a header, and what contents are filled up to a multiple of.
 pub(super) const BLOCK: usize = 512;
 
@@ -36,34 +38,32 @@ pub(super) fn is_header(block: &[u8]) -> bool {
 
 /// The header that `block` is; `None` where its checksum is wrong.
 pub(super) fn parse(block: &[u8; BLOCK]) -> Option<Header> {
-    let spaces = u64::from(b' ') * 8;
-    let sum: u64 = block.iter().map(|&byte| u64::from(byte)).sum();
-    let own: u64 = block[148..156].iter().map(|&byte| u64::from(byte)).sum();
-    if number(&block[148..156])? != sum - own + spaces {
+    let header = tar::Header::from_byte_slice(block);
+    let mut expected = header.clone();
+    expected.set_cksum();
+    if header.cksum().ok()? != expected.cksum().ok()? {
         return None;
     }
-    let mut name = text(&block[..100]);
-    let prefix = text(&block[345..500]);
-    // GNU's own format has other things there.
-    if &block[257..263] == b"ustar\0" && !prefix.is_empty() {
-        name = format!("{prefix}/{name}");
-    }
+    // A blank size field means 0, but the library rejects it.
+    let blank_size = header.as_old().size.iter().all(|byte| matches!(byte, 0 | b' '));
     Some(Header {
-        name,
-        size: number(&block[124..136])?,
-        kind: match block[156] {
-            b'0' | b'7' | 0 => Kind::File,
-            b'5' => Kind::Folder,
-            b'1' | b'2' => Kind::Link,
-            b'L' => Kind::LongName,
-            b'x' => Kind::Records,
-            b'g' | b'K' => Kind::Ignored,
+        name: text(&header.path_bytes()),
+        size: if blank_size { 0 } else { header.entry_size().ok()? },
+        kind: match header.entry_type() {
+            EntryType::Regular | EntryType::Continuous => Kind::File,
+            EntryType::Directory => Kind::Folder,
+            EntryType::Link | EntryType::Symlink => Kind::Link,
+            EntryType::GNULongName => Kind::LongName,
+            EntryType::XHeader => Kind::Records,
+            EntryType::XGlobalHeader | EntryType::GNULongLink => Kind::Ignored,
             _ => Kind::Special,
         },
     })
 }
 
 /// `path` and `size` of pax records: `LENGTH KEY=VALUE\n`, where the length counts all of it.
+///
+/// `tar::PaxExtensions` splits at newlines, so it misreads values that contain them, such as binary extended attributes.
 pub(super) fn records(mut bytes: &[u8]) -> (Option<String>, Option<u64>) {
     let (mut path, mut size) = (None, None);
     while let Some(space) = bytes.iter().position(|&byte| byte == b' ') {
@@ -90,27 +90,6 @@ pub(super) fn text(field: &[u8]) -> String {
     String::from_utf8_lossy(&field[..end]).into_owned()
 }
 
-/// Octal digits, or GNU's binary numbers.
-fn number(field: &[u8]) -> Option<u64> {
-    if field[0] & 0x80 != 0 {
-        let bytes = &field[field.len() - 8..];
-        return Some(bytes.iter().fold(0, |value, &byte| value << 8 | u64::from(byte)));
-    }
-    let digits = field.trim_ascii_start();
-    let end = digits
-        .iter()
-        .position(|byte| !(b'0'..=b'7').contains(byte))
-        .unwrap_or(digits.len());
-    if digits[end..].iter().any(|&byte| byte != b' ' && byte != 0) {
-        return None;
-    }
-    Some(
-        digits[..end]
-            .iter()
-            .fold(0, |value, &digit| value << 3 | u64::from(digit - b'0')),
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -132,11 +111,22 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_octal_or_binary() {
-        assert_eq!(number(b"0000644\0"), Some(0o644));
-        assert_eq!(number(b"   644 \0"), Some(0o644));
-        assert_eq!(number(b"\x80\0\0\0\0\0\0\0\0\0\x01\0"), Some(256));
-        assert_eq!(number(b"\0\0\0\0"), Some(0));
-        assert_eq!(number(b"12x4\0"), None);
+    fn record_values_may_contain_newlines() {
+        assert_eq!(records(b"7 a=\n\n\n9 path=b\n").0.as_deref(), Some("b"));
+    }
+
+    #[test]
+    fn sizes_are_octal_binary_or_blank() {
+        let size = |field: &[u8]| {
+            let mut header = tar::Header::new_ustar();
+            header.as_old_mut().size[..field.len()].copy_from_slice(field);
+            header.set_cksum();
+            parse(header.as_bytes()).map(|header| header.size)
+        };
+        assert_eq!(size(b"0000644\0"), Some(0o644));
+        assert_eq!(size(b"   644 \0"), Some(0o644));
+        assert_eq!(size(b"\x80\0\0\0\0\0\0\0\0\0\x01\0"), Some(256));
+        assert_eq!(size(b"\0\0\0\0"), Some(0));
+        assert_eq!(size(b"12x4\0"), None);
     }
 }
