@@ -1,8 +1,8 @@
 use super::leaf::{Leaf, leaf};
 use super::schema::{self, Kind, NEWEST_MINOR, OLDEST_MINOR, Type, type_at};
-use super::time::{parse_time, write_time};
 use super::way::{Step, Way};
 use super::{Expected, HashError, Members, Quantity, Value};
+use crate::object::{format_api_time, parse_api_time};
 use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -182,9 +182,9 @@ impl<'v> Decoder<'v> {
                 other => Err(self.wrong(Expected::IntOrText, other)),
             },
             Leaf::Time => match value {
-                Value::Text(text) => match parse_time(text) {
+                Value::Text(text) => match parse_api_time(text) {
                     Some(unix_s) => {
-                        let written = write_time(unix_s);
+                        let written = format_api_time(unix_s);
                         Ok((written != ZERO_TIME).then(|| Value::Text(written.into())))
                     }
                     None => Err(HashError::Time {

@@ -2,7 +2,7 @@
 
 use super::Quantity;
 use super::schema::{Kind, Type};
-use super::time::parse_time;
+use crate::object::parse_api_time;
 
 /// What a value of a type is to a walk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,7 +58,7 @@ pub enum Zone {
 pub(super) fn dump_time(text: Option<&str>, zone: Zone, write: &mut impl FnMut(&str)) {
     const UNIX_TO_YEAR_1_S: i64 = 62_135_596_800;
     let seconds = text
-        .and_then(parse_time)
+        .and_then(parse_api_time)
         .map_or(0, |unix| unix + UNIX_TO_YEAR_1_S);
     write("{Time:(time.Time){wall:(uint64)0 ext:(int64)");
     super::quantity::write_int(seconds, write);

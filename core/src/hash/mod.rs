@@ -31,7 +31,6 @@ mod revision;
 mod safe_encode;
 pub mod schema;
 mod template;
-mod time;
 mod value;
 mod way;
 

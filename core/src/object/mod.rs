@@ -19,6 +19,7 @@ mod revised_set;
 mod selector;
 mod status;
 mod time;
+mod timestamp;
 mod workload_condition;
 
 pub use builtin::builtin_kinds;
@@ -44,4 +45,6 @@ pub use revised_set::{RevisedSetFacts, RevisedSetSpec, RevisedSetStatus, Revisio
 pub use selector::{Expression, LabelSelector, Operator};
 pub use status::ConditionStatus;
 pub use time::{Duration, Time};
+pub(crate) use timestamp::parse_api_time;
+pub use timestamp::{Timestamp, format_api_time};
 pub use workload_condition::{Message, Subject, WorkloadCondition};

@@ -9,6 +9,7 @@ use kubeloupe_core::apiserver::{
 use kubeloupe_core::nodes::{NodeClient, NodeContext, NodeKinds, NodeStores, PodId};
 use kubeloupe_core::object::{
     Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta, PodCondition, Taint, Time, builtin_kinds,
+    format_api_time,
 };
 use kubeloupe_core::sim::{Actor, Effects};
 use serde_json::{Map as Json, Value, json};
@@ -479,24 +480,7 @@ fn condition_body(names: &Names, condition: &PodCondition) -> Value {
 
 /// A time of the recordings, which all lie in January 2026 or shortly after.
 fn rfc3339(time: Time) -> String {
-    let seconds = EPOCH_S + time.0.div_euclid(1_000_000_000);
-    let (days, second) = (seconds.div_euclid(86_400), seconds.rem_euclid(86_400));
-    // Days to a civil date, by the usual shift of the year's start to March.
-    let shifted = days + 719_468;
-    let era = shifted.div_euclid(146_097);
-    let day_of_era = shifted.rem_euclid(146_097);
-    let year_of_era = (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * month + 2) / 5 + 1;
-    let month = if month < 10 { month + 3 } else { month - 9 };
-    let year = year_of_era + era * 400 + i64::from(month <= 2);
-    format!(
-        "{year:04}-{month:02}-{day:02}T{:02}:{:02}:{:02}Z",
-        second / 3600,
-        second / 60 % 60,
-        second % 60
-    )
+    format_api_time(EPOCH_S + time.0.div_euclid(1_000_000_000))
 }
 
 /// A taint as recordings write it: `key[=value]:Effect`.
