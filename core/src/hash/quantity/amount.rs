@@ -1,12 +1,12 @@
-use super::nat::Nat;
 use super::{Amount, write_int};
 use core::cmp::Ordering;
+use num_bigint::BigUint;
 
 /// `inf.Dec`: a number and how many of its digits are decimals.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Decimal {
     pub(super) negative: bool,
-    pub(super) digits: Nat,
+    pub(super) digits: BigUint,
     /// Decimals; negative where zeros follow.
     pub(super) scale: i32,
 }
@@ -14,43 +14,64 @@ pub(super) struct Decimal {
 impl Decimal {
     /// Gives it `scale` decimals, rounding away from zero; whether nothing was lost.
     pub(super) fn rescale(&mut self, scale: i32) -> bool {
-        let exact = if scale >= self.scale {
-            self.digits.scale_up(scale.abs_diff(self.scale));
-            true
-        } else {
-            let exact = self.digits.scale_down(self.scale.abs_diff(scale));
-            if !exact {
-                self.digits.add(1);
-            }
-            exact
-        };
-        self.scale = scale;
+        let previous = core::mem::replace(&mut self.scale, scale);
+        // The parser does not limit the exponent of zero, so its power of ten must not be computed.
+        if self.is_zero() {
+            return true;
+        }
+        let factor = BigUint::from(10_u32).pow(scale.abs_diff(previous));
+        if scale >= previous {
+            self.digits *= factor;
+            return true;
+        }
+        let exact = &self.digits % &factor == BigUint::ZERO;
+        self.digits = &self.digits / &factor + u32::from(!exact);
         exact
+    }
+
+    pub(super) fn is_zero(&self) -> bool {
+        self.digits == BigUint::ZERO
+    }
+
+    /// Divides the digits by `factor` as often as possible, and returns how often.
+    pub(super) fn remove_factors(&mut self, factor: u32) -> i32 {
+        let mut count = 0;
+        while !self.is_zero() && &self.digits % factor == BigUint::ZERO {
+            self.digits /= factor;
+            count += 1;
+        }
+        count
+    }
+
+    /// The lowest 64 bits of the digits.
+    fn low_word(&self) -> u64 {
+        self.digits.iter_u64_digits().next().unwrap_or(0)
     }
 
     /// `scaledValue`: the number with `decimals` decimals as a 64-bit one. Rounded up, the lowest bits where it is larger;
     /// of a number below the largest of 64 bits, so of every negative one, the lowest bits are taken first.
     pub(super) fn scaled_int64(&self, decimals: i32) -> i64 {
-        let low = self.digits.low() as i64;
+        let low = self.low_word() as i64;
         let low = if self.negative { low.wrapping_neg() } else { low };
         let down = self.scale - decimals;
         if down <= 0 {
             return (0..down.unsigned_abs()).fold(low, |value, _| value.wrapping_mul(10));
         }
-        if self.negative || self.digits < Nat::from(i64::MAX as u64) {
+        if self.negative || self.digits < BigUint::from(i64::MAX as u64) {
             let divisor = 10_i64.checked_pow(down.unsigned_abs()).unwrap_or(i64::MAX);
             return low / divisor + i64::from(low % divisor != 0);
         }
         let mut scaled = self.clone();
         scaled.rescale(decimals);
-        scaled.digits.low() as i64
+        scaled.low_word() as i64
     }
 
     /// Compares without the signs.
     pub(super) fn compare_size(&self, other: &Decimal) -> Ordering {
         // Whoever has more digits before the point is larger, and need not be written out in full.
-        let whole = |decimal: &Decimal| decimal.digits.digits().len() as i64 - i64::from(decimal.scale);
-        if self.digits.is_zero() || other.digits.is_zero() {
+        let whole =
+            |decimal: &Decimal| decimal.digits.to_str_radix(10).len() as i64 - i64::from(decimal.scale);
+        if self.is_zero() || other.is_zero() {
             return self.digits.cmp(&other.digits);
         }
         whole(self).cmp(&whole(other)).then_with(|| {
@@ -68,11 +89,12 @@ impl Decimal {
         write("{unscaled:(big.Int){neg:(bool)");
         write(if self.negative { "true" } else { "false" });
         write(" abs:(big.nat)");
-        if self.digits.is_zero() {
+        if self.is_zero() {
             write("<nil>");
         } else {
             let mut open = "[";
-            for &word in self.digits.words() {
+            // The hash includes Go's `big.nat` words, which are 64 bits wide even when this runs on wasm32.
+            for word in self.digits.iter_u64_digits() {
                 write(open);
                 write_word(word, write);
                 open = " ";
@@ -100,7 +122,7 @@ impl Amount {
         match self {
             Amount::Small { value, scale } => Decimal {
                 negative: *value < 0,
-                digits: Nat::from(value.unsigned_abs()),
+                digits: BigUint::from(value.unsigned_abs()),
                 scale: scale.saturating_neg(),
             },
             Amount::Large(decimal) => decimal.clone(),

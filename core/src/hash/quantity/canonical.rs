@@ -1,8 +1,8 @@
 use super::amount::Decimal;
-use super::nat::Nat;
 use super::{Format, Quantity};
 use alloc::string::String;
 use core::fmt::Write as _;
+use num_bigint::BigUint;
 
 impl Quantity {
     /// The canonical text: `String()` (QT-7).
@@ -25,10 +25,10 @@ impl Quantity {
     /// The number, whatever format it was given in: digits and a power of ten; nothing for zero.
     pub(in crate::hash) fn plain(&self) -> String {
         let mut decimal = self.amount.to_decimal();
-        if decimal.digits.is_zero() {
+        if decimal.is_zero() {
             return String::new();
         }
-        let zeros = decimal.digits.remove_factors(10);
+        let zeros = decimal.remove_factors(10);
         let exponent = i64::from(zeros) - i64::from(decimal.scale);
         decimal.scale = 0;
         let mut written = text(&decimal, "");
@@ -42,13 +42,13 @@ impl Quantity {
         let mut decimal = self.amount.to_decimal();
         let limit = Decimal {
             negative: false,
-            digits: Nat::from(1024),
+            digits: BigUint::from(1024_u32),
             scale: 0,
         };
         if decimal.compare_size(&limit).is_lt() || !decimal.rescale(0) {
             return None;
         }
-        let powers = decimal.digits.remove_factors(1024);
+        let powers = decimal.remove_factors(1024);
         let suffix = match powers {
             1 => "Ki",
             2 => "Mi",
@@ -65,9 +65,9 @@ impl Quantity {
     fn decimal(&self, exponent_format: bool) -> String {
         let mut decimal = self.amount.to_decimal();
         let mut exponent = decimal.scale.wrapping_neg();
-        exponent = exponent.wrapping_add(decimal.digits.remove_factors(10));
+        exponent = exponent.wrapping_add(decimal.remove_factors(10));
         while exponent % 3 != 0 {
-            decimal.digits.multiply(10);
+            decimal.digits *= 10_u32;
             exponent = exponent.wrapping_sub(1);
         }
         if exponent_format {
@@ -98,7 +98,7 @@ fn text(decimal: &Decimal, suffix: &str) -> String {
     if decimal.negative {
         text.push('-');
     }
-    text.push_str(&decimal.digits.digits());
+    text.push_str(&decimal.digits.to_str_radix(10));
     text.push_str(suffix);
     text
 }

@@ -3,7 +3,6 @@
 
 mod amount;
 mod canonical;
-mod nat;
 mod parse;
 
 pub use parse::{MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, QuantityError};
@@ -67,7 +66,7 @@ impl Quantity {
     pub fn is_zero(&self) -> bool {
         match &self.amount {
             Amount::Small { value, .. } => *value == 0,
-            Amount::Large(decimal) => decimal.digits.is_zero(),
+            Amount::Large(decimal) => decimal.is_zero(),
         }
     }
 
@@ -116,7 +115,7 @@ impl Quantity {
     pub fn sign(&self) -> i32 {
         match &self.amount {
             Amount::Small { value, .. } => value.signum() as i32,
-            Amount::Large(decimal) if decimal.digits.is_zero() => 0,
+            Amount::Large(decimal) if decimal.is_zero() => 0,
             Amount::Large(decimal) if decimal.negative => -1,
             Amount::Large(_) => 1,
         }

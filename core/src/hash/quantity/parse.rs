@@ -1,7 +1,7 @@
 use super::amount::Decimal;
-use super::nat::Nat;
 use super::{Amount, Format, Quantity};
 use alloc::string::String;
+use num_bigint::BigUint;
 
 /// Bytes of a quantity's text; the real parser knows no limit.
 pub const MAX_QUANTITY_BYTES: usize = 1_024;
@@ -188,15 +188,15 @@ fn slow(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity
     }
     let mut decimal = Decimal {
         negative: false,
-        digits: Nat::from_digits(digits),
+        digits: digits.fold(BigUint::ZERO, |number, digit| number * 10_u32 + (digit - b'0')),
         scale: parts.fraction.len() as i32,
     };
     if format == Format::BinarySi {
-        decimal.digits.multiply(1 << exponent);
+        decimal.digits <<= exponent;
     } else {
         decimal.scale = decimal.scale.wrapping_sub(exponent);
     }
-    if !decimal.digits.is_zero() {
+    if !decimal.is_zero() {
         if decimal.scale.unsigned_abs() > MAX_QUANTITY_EXPONENT {
             return Err(QuantityError::Absurd);
         }
@@ -205,21 +205,21 @@ fn slow(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity
     if format == Format::BinarySi {
         let most = Decimal {
             negative: false,
-            digits: Nat::from(i64::MAX as u64),
+            digits: BigUint::from(i64::MAX as u64),
             scale: 0,
         };
         let one = Decimal {
             negative: false,
-            digits: Nat::from(1),
+            digits: BigUint::from(1_u32),
             scale: 0,
         };
         if decimal.compare_size(&most).is_gt() {
             decimal = most;
-        } else if !decimal.digits.is_zero() && decimal.compare_size(&one).is_lt() {
+        } else if !decimal.is_zero() && decimal.compare_size(&one).is_lt() {
             format = Format::DecimalSi;
         }
     }
-    decimal.negative = parts.negative && !decimal.digits.is_zero();
+    decimal.negative = parts.negative && !decimal.is_zero();
     Ok(Quantity {
         amount: Amount::Large(decimal),
         text: String::new(),
