@@ -1,129 +1,57 @@
-use alloc::vec;
-use alloc::vec::Vec;
+use core::hash::{BuildHasher, Hash};
+use fnv::FnvBuildHasher;
+use hashbrown::HashTable;
 
-/// Nothing is here.
-const EMPTY: u64 = u64::MAX;
-
-/// Which entry of a list has a hash: slots in which each entry stands at the place that its hash names, or after it. A
-/// slot holds the hash in its upper half and the position in the list in its lower half.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Index {
-    /// None, or a power of two, of which at most three in four are taken.
-    slots: Vec<u64>,
-    len: usize,
+pub(super) fn hash_of<Q: Hash + ?Sized>(key: &Q) -> u32 {
+    fold_hash(FnvBuildHasher::default().hash_one(key))
 }
+
+/// Reduces an FNV hash to 32 bits. The multiplication spreads the last input bytes, which FNV mixes poorly.
+pub(crate) fn fold_hash(hash: u64) -> u32 {
+    (hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32
+}
+
+/// hashbrown uses both the highest and the lowest bits of a machine word.
+fn widen(hash: u32) -> u64 {
+    u64::from(hash) << 32 | u64::from(hash)
+}
+
+/// A table of `(hash, position)` pairs for the entries of a list. It is not generic, so all maps share its code.
+#[derive(Clone, Debug)]
+pub(crate) struct Index(HashTable<(u32, u32)>);
 
 impl Index {
     pub(crate) const fn new() -> Self {
-        Index {
-            slots: Vec::new(),
-            len: 0,
-        }
+        Index(HashTable::new())
     }
 
-    /// The slot and the position of the entry with this hash that `is` it.
+    /// Returns the position with this hash for which `matches` is true.
     #[inline]
-    pub(crate) fn find(&self, hash: u32, mut is: impl FnMut(usize) -> bool) -> Option<(usize, usize)> {
-        let mut slot = self.home(hash)?;
-        loop {
-            let (found, at) = parts(self.slots[slot])?;
-            if found == hash && is(at) {
-                return Some((slot, at));
-            }
-            slot = self.after(slot);
-        }
+    pub(crate) fn find(&self, hash: u32, mut matches: impl FnMut(usize) -> bool) -> Option<usize> {
+        self.0
+            .find(widen(hash), |&(found, at)| found == hash && matches(at as usize))
+            .map(|&(_, at)| at as usize)
     }
 
-    /// Adds an entry that is not there yet.
-    #[inline(never)]
+    /// Adds a position that is not in the table.
     pub(crate) fn add(&mut self, hash: u32, at: usize) {
-        if self.len * 4 >= self.slots.len() * 3 {
-            self.grow();
-        }
-        self.len += 1;
-        self.put(u64::from(hash) << 32 | at as u64);
+        self.0
+            .insert_unique(widen(hash), (hash, at as u32), |&(hash, _)| widen(hash));
     }
 
-    /// Removes the entry of a slot.
-    #[inline(never)]
-    pub(crate) fn remove(&mut self, mut slot: usize) {
-        self.len -= 1;
-        let mut next = slot;
-        loop {
-            next = self.after(next);
-            let Some(home) = parts(self.slots[next]).and_then(|(hash, _)| self.home(hash)) else {
-                break;
-            };
-            // Whoever stands behind its own place moves up, unless the gap is before that place.
-            let mask = self.slots.len() - 1;
-            if (next.wrapping_sub(home) & mask) >= (next.wrapping_sub(slot) & mask) {
-                self.slots[slot] = self.slots[next];
-                slot = next;
-            }
-        }
-        self.slots[slot] = EMPTY;
-    }
-
-    /// Notes that an entry has another position.
-    #[inline(never)]
-    pub(crate) fn set_position(&mut self, hash: u32, from: usize, to: usize) {
-        if let Some((slot, _)) = self.find(hash, |at| at == from) {
-            self.slots[slot] = u64::from(hash) << 32 | to as u64;
+    pub(super) fn remove(&mut self, hash: u32, at: usize) {
+        if let Ok(entry) = self.0.find_entry(widen(hash), |entry| entry.1 == at as u32) {
+            entry.remove();
         }
     }
 
-    /// Removes all entries.
-    #[inline(never)]
-    pub(crate) fn clear(&mut self) {
-        self.slots.fill(EMPTY);
-        self.len = 0;
-    }
-
-    /// How many slots the entries stand after the places of their hashes, all together.
-    #[cfg(test)]
-    pub(crate) fn ways(&self) -> usize {
-        let mask = self.slots.len().wrapping_sub(1);
-        let way = |(slot, entry): (usize, &u64)| {
-            let (hash, _) = parts(*entry)?;
-            Some(slot.wrapping_sub(self.home(hash)?) & mask)
-        };
-        self.slots.iter().enumerate().filter_map(way).sum()
-    }
-
-    fn grow(&mut self) {
-        let slots = vec![EMPTY; (self.slots.len() * 2).max(4)];
-        for slot in core::mem::replace(&mut self.slots, slots) {
-            if slot != EMPTY {
-                self.put(slot);
-            }
+    pub(super) fn set_position(&mut self, hash: u32, from: usize, to: usize) {
+        if let Some(entry) = self.0.find_mut(widen(hash), |entry| entry.1 == from as u32) {
+            entry.1 = to as u32;
         }
     }
 
-    fn put(&mut self, entry: u64) {
-        let Some(mut slot) = self.home((entry >> 32) as u32) else {
-            return;
-        };
-        while self.slots[slot] != EMPTY {
-            slot = self.after(slot);
-        }
-        self.slots[slot] = entry;
+    pub(super) fn clear(&mut self) {
+        self.0.clear();
     }
-
-    /// The place of a hash, which its upper bits name.
-    #[inline]
-    fn home(&self, hash: u32) -> Option<usize> {
-        let bits = self.slots.len().checked_ilog2()?;
-        Some((u64::from(hash) << bits >> 32) as usize)
-    }
-
-    #[inline]
-    fn after(&self, slot: usize) -> usize {
-        (slot + 1) & (self.slots.len() - 1)
-    }
-}
-
-/// The hash and the position of a slot's entry.
-#[inline]
-fn parts(slot: u64) -> Option<(u32, usize)> {
-    (slot != EMPTY).then_some(((slot >> 32) as u32, slot as u32 as usize))
 }

@@ -1,5 +1,4 @@
-use super::Index;
-use super::hasher::hash_of;
+use super::index::{Index, hash_of};
 use alloc::vec::{self, Vec};
 use core::borrow::Borrow;
 use core::fmt;
@@ -129,8 +128,8 @@ impl<K: Eq + Hash, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let (slot, at) = self.place(key)?;
-        self.index.remove(slot);
+        let (hash, at) = self.place(key)?;
+        self.index.remove(hash, at);
         let (_, value) = self.entries.swap_remove(at);
         if let Some((moved, _)) = self.entries.get(at) {
             let from = self.entries.len();
@@ -144,11 +143,8 @@ impl<K: Eq + Hash, V> Map<K, V> {
     pub fn drop_last(&mut self, most: usize) -> usize {
         let dropped = most.min(self.entries.len());
         for _ in 0..dropped {
-            if let Some((key, _)) = self.entries.last()
-                && let Some((slot, _)) = self.place(key)
-            {
-                self.index.remove(slot);
-                self.entries.pop();
+            if let Some((key, _)) = self.entries.pop() {
+                self.index.remove(hash_of(&key), self.entries.len());
             }
         }
         dropped
@@ -171,13 +167,14 @@ impl<K: Eq + Hash, V> Map<K, V> {
         }
     }
 
-    /// The slot and the position of a key's entry.
-    fn place<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> Option<(usize, usize)>
+    /// The hash and the position of a key's entry.
+    fn place<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> Option<(u32, usize)>
     where
         K: Borrow<Q>,
     {
         let hash = hash_of(key);
-        self.index.find(hash, |at| self.entries[at].0.borrow() == key)
+        let at = self.index.find(hash, |at| self.entries[at].0.borrow() == key)?;
+        Some((hash, at))
     }
 
     /// Adds an entry whose key is not there yet. Returns its position.
@@ -336,15 +333,6 @@ mod tests {
         assert_eq!(map[&(0, 1)], 5);
         map.clear();
         assert_eq!(map.get(&(0, 1)), None);
-    }
-
-    /// Entries whose keys are numbers in a row stand apart, so that finding one costs what it should.
-    #[test]
-    fn numbers_in_a_row_stand_apart() {
-        let single: Map<u32, ()> = (0..10_000).map(|key| (key, ())).collect();
-        assert!(single.index.ways() < 20_000, "{}", single.index.ways());
-        let several: Map<(u32, u32, u32), ()> = (0..10_000).map(|key| ((3, key % 100, key), ())).collect();
-        assert!(several.index.ways() < 20_000, "{}", several.index.ways());
     }
 
     #[test]

@@ -1,4 +1,4 @@
-use crate::hashed::Index;
+use crate::hashed::{Index, fold_hash};
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
@@ -172,11 +172,6 @@ fn hash(text: &str) -> u64 {
     hasher.finish()
 }
 
-/// A hash of half the length. The last letters of a text have changed but the lower bits of its FNV hash.
-fn folded(hash: u64) -> u32 {
-    (hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32
-}
-
 impl Default for Names {
     fn default() -> Self {
         let mut names = Names {
@@ -197,9 +192,9 @@ impl Names {
     /// The name of `text`, made if it is new.
     pub fn intern(&mut self, text: &str) -> Name {
         let hash = hash(text);
-        if let Some((_, found)) = self
+        if let Some(found) = self
             .table
-            .find(folded(hash), |index| self.at(index as u32) == text)
+            .find(fold_hash(hash), |index| self.at(index as u32) == text)
         {
             return Name(found as u32);
         }
@@ -208,15 +203,15 @@ impl Names {
         self.ends
             .push(u32::try_from(self.text.len()).expect("less than 4 GiB of names"));
         self.hashes.push(hash);
-        self.table.add(folded(hash), index as usize);
+        self.table.add(fold_hash(hash), index as usize);
         Name(index)
     }
 
     /// The name of `text` if something has it.
     pub fn find(&self, text: &str) -> Option<Name> {
         self.table
-            .find(folded(hash(text)), |index| self.at(index as u32) == text)
-            .map(|(_, index)| Name(index as u32))
+            .find(fold_hash(hash(text)), |index| self.at(index as u32) == text)
+            .map(|index| Name(index as u32))
     }
 
     /// The text of `name`.
@@ -279,20 +274,5 @@ impl Names {
             self.ends[index - 1] as usize
         };
         &self.text[start..self.ends[index] as usize]
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Names;
-    use alloc::format;
-
-    #[test]
-    fn names_that_differ_in_their_last_letters_stand_apart() {
-        let mut names = Names::default();
-        for number in 0..10_000 {
-            names.intern(&format!("web-7d4b9c-{number}"));
-        }
-        assert!(names.table.ways() < 20_000, "{}", names.table.ways());
     }
 }
