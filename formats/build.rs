@@ -1,10 +1,14 @@
 //! Compiles `rules.json` into the tables of `text::rule`. They are separate so that a WebAssembly module links only
 //! the text it uses.
 
+#[path = "../locales/build.rs"]
+mod locales;
+
 use serde_json::Value;
 use std::{env, error::Error, fmt::Write, fs, path::Path};
 
 fn main() -> Result<(), Box<dyn Error>> {
+    locales::main();
     println!("cargo::rerun-if-changed=rules.json");
     let table: Value = serde_json::from_str(&fs::read_to_string("rules.json")?)
         .map_err(|error| format!("rules.json: {error}"))?;

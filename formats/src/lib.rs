@@ -46,6 +46,8 @@
 //!
 //! `yaml`, on by default, links the YAML parser. The WebAssembly builds turn it off and load the parser on demand.
 
+#[macro_use]
+pub mod catalogue;
 pub mod condition;
 pub mod diagnosis;
 pub mod dot;
@@ -65,6 +67,12 @@ pub mod template;
 pub mod text;
 pub mod versions;
 pub mod wire;
+
+/// The ids and variables of this crate's messages in `locales`.
+mod messages {
+    use crate::catalogue::Catalogue;
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
 
 pub use error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 pub use input::Source;

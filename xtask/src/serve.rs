@@ -21,7 +21,9 @@ use crate::{
 const PROFILE: &str = "serve";
 
 /// What the visualizer is made of.
-const SOURCES: [&str; 8] = [
+const SOURCES: [&str; 10] = [
+    "locales",
+    "engine",
     "core",
     "yaml",
     "formats",

@@ -3,6 +3,7 @@ use crate::embed::{Listener, Opening, use_listener};
 use crate::hooks::{Desk, use_theme, use_view};
 use crate::host::Host;
 use crate::text::Words;
+use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// Where the app is, what it begins with, and who hears of it.
@@ -31,7 +32,9 @@ pub fn App(
     html! {
         <ContextProvider<&'static Words> context={view.language.words()}>
             <ContextProvider<Desk> context={desk}>
-                <Workbench {view} opening={opening.clone()} />
+                <ContextProvider<Lang> context={view.language.formats()}>
+                    <Workbench view={view.clone()} opening={opening.clone()} />
+                </ContextProvider<Lang>>
             </ContextProvider<Desk>>
         </ContextProvider<&'static Words>>
     }

@@ -39,6 +39,7 @@ const SCHEDULES: [Schedule; 3] = [Schedule::Fair, Schedule::Random, Schedule::Ma
 /// Going through the history: buttons, the track, the clock, speed, and how the next step is chosen.
 #[component]
 pub fn Transport(props: &Props) -> Html {
+    let lang = crate::hooks::use_lang();
     let (words, desk) = (use_words(), use_desk());
     let frame = props.frame.as_deref();
     let (position, length) = frame.map_or((0, 0), |frame| (frame.position, frame.length));
@@ -135,7 +136,7 @@ pub fn Transport(props: &Props) -> Html {
             data-digest={digest.map(|digest| format!("{digest:032x}"))}
         >
             <div class="buttons">
-                {button(words.rewind, Shape::Rewind, idle || at_start, |desk| desk.run(false))}
+                {button(tr!(lang, step_bar_start), Shape::Rewind, idle || at_start, |desk| desk.run(false))}
                 {button(words.step_back, Shape::Back, idle || at_start, |desk| desk.step_by(-1))}
                 <button type="button" class="primary square" aria-label={play_label} title={play_label} disabled={!props.asked} onclick={on_play}><Icon shape={if props.playing { Shape::Pause } else { Shape::Play }} /></button>
                 {button(words.step, Shape::Step, idle || at_end, |desk| desk.step_by(1))}

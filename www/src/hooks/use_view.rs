@@ -50,3 +50,9 @@ pub fn use_main_tag() -> &'static str {
         "div"
     }
 }
+
+/// The language of the page.
+#[hook]
+pub fn use_lang() -> kubeloupe_formats::text::Lang {
+    use_context().unwrap_or_default()
+}

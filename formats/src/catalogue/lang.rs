@@ -22,19 +22,21 @@ impl Lang {
         }
     }
 
-    /// What stands between the members of an enumeration.
-    pub(crate) fn comma(self) -> &'static str {
+    /// The BCP 47 tag.
+    pub fn tag(self) -> &'static str {
         match self {
-            Lang::En => ", ",
-            Lang::Zh => "、",
+            Lang::En => "en",
+            Lang::Zh => "zh-Hans",
         }
     }
 
-    /// What stands between the parts of a sentence.
-    pub(super) fn semicolon(self) -> &'static str {
-        match self {
-            Lang::En => "; ",
-            Lang::Zh => "；",
-        }
+    /// The separator between the items of a list.
+    pub fn comma(self) -> &'static str {
+        [", ", "、"][self as usize]
+    }
+
+    /// The separator between clauses.
+    pub fn semicolon(self) -> &'static str {
+        ["; ", "；"][self as usize]
     }
 }

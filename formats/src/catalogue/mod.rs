@@ -1,0 +1,273 @@
+//! The message catalogue: [Fluent](https://projectfluent.org) files in `locales`, in English and Simplified Chinese.
+//!
+//! A crate uses `locales/build.rs` as its build script, includes the output as its `messages` module, and formats
+//! messages with [`tr!`](crate::tr) and [`tr_parts!`](crate::tr_parts).
+
+mod lang;
+
+pub use lang::Lang;
+
+use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+use std::borrow::Cow;
+use std::sync::{Mutex, OnceLock, PoisonError};
+
+/// Formats a message. The id and the variables are checked at compile time.
+///
+/// `tr!(lang, id)` returns a `&'static str`, and `tr!(lang, id, name = value, …)` a `String`. Values are borrowed.
+/// Integers select plural forms and are grouped in thousands; pass a string for an identifier such as a line number.
+#[macro_export]
+#[allow(
+    clippy::crate_in_macro_def,
+    reason = "the messages are those of the calling crate"
+)]
+macro_rules! tr {
+    ($lang:expr, $id:ident $(,)?) => {{
+        let _ = crate::messages::$id {};
+        crate::messages::$id::FILE.text($lang, stringify!($id))
+    }};
+    ($lang:expr, $id:ident, $($name:ident = $value:expr),+ $(,)?) => {{
+        use $crate::catalogue::ToVariable as _;
+        let _ = crate::messages::$id { $($name: ()),+ };
+        crate::messages::$id::FILE.format($lang, stringify!($id), &[$((stringify!($name), $value.to_variable())),+])
+    }};
+}
+
+/// Formats a message that contains links or markup, as a list of [`Piece`]s.
+///
+/// In `tr_parts!(lang, id, [name = slot, …], name = value, …)`, the slots have any one type and are returned unchanged.
+#[macro_export]
+#[allow(
+    clippy::crate_in_macro_def,
+    reason = "the messages are those of the calling crate"
+)]
+macro_rules! tr_parts {
+    ($lang:expr, $id:ident, [$($slot:ident = $content:expr),* $(,)?] $(, $name:ident = $value:expr)* $(,)?) => {{
+        #[allow(unused_imports)]
+        use $crate::catalogue::ToVariable as _;
+        let _ = crate::messages::$id { $($slot: (),)* $($name: ()),* };
+        crate::messages::$id::FILE.pieces(
+            $lang,
+            stringify!($id),
+            &[$((stringify!($slot), $content)),*],
+            &[$((stringify!($name), $value.to_variable())),*],
+        )
+    }};
+}
+
+/// The value of a variable in a message.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Variable<'a> {
+    /// Inserted as it is.
+    Text(&'a str),
+    /// A count.
+    Number(f64),
+}
+
+/// Types that can be the value of a variable. A `bool` selects the variant `[yes]` or `[no]`.
+pub trait ToVariable {
+    /// Borrows the value.
+    fn to_variable(&self) -> Variable<'_>;
+}
+
+impl ToVariable for str {
+    fn to_variable(&self) -> Variable<'_> {
+        Variable::Text(self)
+    }
+}
+
+impl ToVariable for bool {
+    fn to_variable(&self) -> Variable<'_> {
+        Variable::Text(if *self { "yes" } else { "no" })
+    }
+}
+
+macro_rules! numbers {
+    ($($type:ty),*) => {$(
+        impl ToVariable for $type {
+            fn to_variable(&self) -> Variable<'_> {
+                Variable::Number(*self as f64)
+            }
+        }
+    )*};
+}
+numbers!(u8, u16, u32, u64, usize, i32, i64);
+
+/// A part of a message from [`tr_parts!`](crate::tr_parts).
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Piece<T> {
+    /// Plain text.
+    Text(String),
+    /// One of the caller's slots.
+    Slot(T),
+}
+
+/// Encloses the name of a slot while a message is formatted.
+const MARKER: char = '\0';
+
+/// One Fluent file in every language. Each language is parsed on first use.
+pub struct Catalogue {
+    sources: [&'static str; 2],
+    bundles: [OnceLock<FluentBundle<FluentResource>>; 2],
+    /// Constant messages that are not a slice of the source, such as those of several lines.
+    assembled: Mutex<Vec<&'static str>>,
+}
+
+impl Catalogue {
+    /// Takes the file's text in the order of [`Lang::ALL`].
+    pub const fn new(sources: [&'static str; 2]) -> Self {
+        Catalogue {
+            sources,
+            bundles: [OnceLock::new(), OnceLock::new()],
+            assembled: Mutex::new(Vec::new()),
+        }
+    }
+
+    /// A message without variables.
+    pub fn text(&'static self, lang: Lang, id: &'static str) -> &'static str {
+        match self.resolve(lang, id, None) {
+            Cow::Borrowed(text) => text,
+            Cow::Owned(text) => {
+                let mut assembled = self.assembled.lock().unwrap_or_else(PoisonError::into_inner);
+                assembled
+                    .iter()
+                    .copied()
+                    .find(|known| *known == text)
+                    .unwrap_or_else(|| {
+                        let text: &str = text.leak();
+                        assembled.push(text);
+                        text
+                    })
+            }
+        }
+    }
+
+    /// A message with variables.
+    pub fn format(&self, lang: Lang, id: &'static str, variables: &[(&str, Variable<'_>)]) -> String {
+        let mut args = FluentArgs::with_capacity(variables.len());
+        for &(name, value) in variables {
+            match value {
+                Variable::Text(text) => args.set(name, text),
+                Variable::Number(number) => args.set(name, number),
+            }
+        }
+        self.resolve(lang, id, Some(&args)).into_owned()
+    }
+
+    /// A message that is split at its slots.
+    pub fn pieces<T: Clone>(
+        &self,
+        lang: Lang,
+        id: &'static str,
+        slots: &[(&str, T)],
+        variables: &[(&str, Variable<'_>)],
+    ) -> Vec<Piece<T>> {
+        let mut args = FluentArgs::with_capacity(slots.len() + variables.len());
+        for &(name, value) in variables {
+            match value {
+                Variable::Text(text) => args.set(name, text.replace(MARKER, "\u{fffd}")),
+                Variable::Number(number) => args.set(name, number),
+            }
+        }
+        for &(name, _) in slots {
+            args.set(name, format!("{MARKER}{name}{MARKER}"));
+        }
+        let text = self.resolve(lang, id, Some(&args));
+        let pieces = text
+            .split(MARKER)
+            .enumerate()
+            .filter(|(_, text)| !text.is_empty());
+        pieces
+            .map(
+                |(index, text)| match slots.iter().find(|(name, _)| index % 2 == 1 && *name == text) {
+                    Some((_, slot)) => Piece::Slot(slot.clone()),
+                    None => Piece::Text(text.to_owned()),
+                },
+            )
+            .collect()
+    }
+
+    fn resolve(&self, lang: Lang, id: &'static str, args: Option<&FluentArgs<'_>>) -> Cow<'_, str> {
+        let bundle = self.bundles[lang as usize].get_or_init(|| parse(lang, self.sources[lang as usize]));
+        // The build script has checked every id and variable.
+        match bundle.get_message(id).and_then(|message| message.value()) {
+            Some(pattern) => bundle.format_pattern(pattern, args, &mut Vec::new()),
+            None => Cow::Borrowed(id),
+        }
+    }
+}
+
+fn parse(lang: Lang, source: &str) -> FluentBundle<FluentResource> {
+    let mut bundle = FluentBundle::new_concurrent(vec![lang.tag().parse().unwrap_or_default()]);
+    // Direction marks would end up in commands that users paste.
+    bundle.set_use_isolating(false);
+    bundle.set_formatter(Some(|value, _| match value {
+        FluentValue::Number(number) if number.value >= 0.0 => Some(grouped(number.value as u64)),
+        _ => None,
+    }));
+    bundle
+        .add_resource_overriding(FluentResource::try_new(source.to_owned()).unwrap_or_else(|(rest, _)| rest));
+    bundle
+}
+
+/// Formats a count with thousands separators: `4,999`.
+pub fn grouped(number: u64) -> String {
+    match number {
+        0..1000 => number.to_string(),
+        _ => format!("{},{:03}", grouped(number / 1000), number % 1000),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    static FILE: Catalogue = Catalogue::new([
+        "pods = { $owner } has { $count ->\n [one] 1 pod\n *[other] { $count } pods\n }.\nlines = a\n b\n",
+        "pods = { $count } 个 Pod 属于 { $owner }。\n",
+    ]);
+
+    #[test]
+    fn counts_select_plurals_and_values_stay_text() {
+        let pods = |lang, count| {
+            FILE.format(
+                lang,
+                "pods",
+                &[
+                    ("owner", Variable::Text("{ $count }")),
+                    ("count", Variable::Number(count)),
+                ],
+            )
+        };
+        assert_eq!(pods(Lang::En, 1.0), "{ $count } has 1 pod.");
+        assert_eq!(pods(Lang::En, 12_005.0), "{ $count } has 12,005 pods.");
+        assert_eq!(pods(Lang::Zh, 1.0), "1 个 Pod 属于 { $count }。");
+    }
+
+    #[test]
+    fn a_value_cannot_imitate_a_slot() {
+        let pieces = FILE.pieces(
+            Lang::En,
+            "pods",
+            &[("owner", 7)],
+            &[("count", Variable::Text("\0owner\0"))],
+        );
+        assert_eq!(
+            pieces,
+            [
+                Piece::Slot(7),
+                Piece::Text(" has \u{fffd}owner\u{fffd} pods.".into())
+            ]
+        );
+    }
+
+    #[test]
+    fn a_constant_message_is_allocated_once() {
+        assert_eq!(FILE.text(Lang::En, "lines"), "a\nb");
+        assert!(std::ptr::eq(
+            FILE.text(Lang::En, "lines"),
+            FILE.text(Lang::En, "lines")
+        ));
+    }
+}

@@ -1,0 +1,126 @@
+//! The build script of each crate that has messages.
+//!
+//! It checks that `locales/<language>/<crate>/*.ftl` parse and agree between languages, and declares one struct per
+//! message, with one field per variable. `tr!` builds that struct, so the compiler reports an unknown message, a wrong
+//! variable or an unused message.
+
+use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+/// The folders of the languages, in the order of `Lang::ALL`.
+const LANGUAGES: [&str; 2] = ["en", "zh-Hans"];
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+type Variables = BTreeSet<String>;
+
+pub(crate) fn main() {
+    if let Err(error) = generate() {
+        println!("cargo::error={error}");
+    }
+}
+
+fn generate() -> Result<()> {
+    let package = env::var("CARGO_PKG_NAME")?;
+    let folders =
+        LANGUAGES.map(|language| format!("../locales/{language}/{}", package.replace("kubeloupe-", "")));
+    let mut files = BTreeSet::new();
+    for folder in &folders {
+        println!("cargo::rerun-if-changed={folder}");
+        for entry in fs::read_dir(folder)? {
+            files.insert(entry?.file_name().to_string_lossy().into_owned());
+        }
+    }
+    let mut code = String::new();
+    for (index, file) in files.iter().filter(|file| file.ends_with(".ftl")).enumerate() {
+        let [en, zh] = folders.each_ref().map(|folder| format!("{folder}/{file}"));
+        let (messages, translated) = (read(&en)?, read(&zh)?);
+        let mut ids = messages.keys().chain(translated.keys());
+        if let Some(id) = ids.find(|&id| messages.contains_key(id) != translated.contains_key(id)) {
+            return Err(format!("`{id}` must be defined in both {en} and {zh}").into());
+        }
+        let include =
+            |path: &str| format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{path}\"))");
+        writeln!(
+            code,
+            "static FILE_{index}: Catalogue = Catalogue::new([{}, {}]);",
+            include(&en),
+            include(&zh)
+        )?;
+        for (id, variables) in &messages {
+            if let Some(extra) = translated[id].difference(variables).next() {
+                return Err(
+                    format!("{zh}: `{id}` uses `${extra}`, which the English message does not").into(),
+                );
+            }
+            let fields: String = variables
+                .iter()
+                .map(|name| format!("pub(crate) r#{name}: (), "))
+                .collect();
+            writeln!(
+                code,
+                "#[allow(non_camel_case_types)] pub(crate) struct r#{id} {{ {fields}}} \
+                 impl r#{id} {{ pub(crate) const FILE: &Catalogue = &FILE_{index}; }}"
+            )?;
+        }
+    }
+    Ok(fs::write(
+        PathBuf::from(env::var("OUT_DIR")?).join("messages.rs"),
+        code,
+    )?)
+}
+
+/// The messages of a file, with their variables.
+fn read(path: &str) -> Result<BTreeMap<String, Variables>> {
+    let text = fs::read_to_string(Path::new(path)).map_err(|error| format!("{path}: {error}"))?;
+    let resource = fluent_syntax::parser::parse(text.as_str()).map_err(|(_, errors)| {
+        let before = text.bytes().take(errors[0].pos.start);
+        format!(
+            "{path}:{}: {}",
+            before.filter(|&byte| byte == b'\n').count() + 1,
+            errors[0]
+        )
+    })?;
+    let mut messages = BTreeMap::new();
+    for entry in &resource.body {
+        let Entry::Message(message) = entry else { continue };
+        let id = message.id.name;
+        let mut variables = Variables::new();
+        let value = message.value.as_ref().filter(|_| message.attributes.is_empty());
+        value
+            .and_then(|value| visit_pattern(value, &mut variables))
+            .ok_or_else(|| format!("{path}: `{id}` may contain only text, variables and selectors"))?;
+        if id.contains('-') || messages.insert(id.to_owned(), variables).is_some() {
+            return Err(format!("{path}: the id `{id}` must be unique and in snake_case").into());
+        }
+    }
+    Ok(messages)
+}
+
+/// Collects variables. Returns `None` for references and functions, which cannot be checked here.
+fn visit_pattern(pattern: &Pattern<&str>, variables: &mut Variables) -> Option<()> {
+    for element in &pattern.elements {
+        let inline = match element {
+            PatternElement::TextElement { .. } => continue,
+            PatternElement::Placeable {
+                expression: Expression::Inline(inline),
+            } => inline,
+            PatternElement::Placeable {
+                expression: Expression::Select { selector, variants },
+            } => {
+                for variant in variants {
+                    visit_pattern(&variant.value, variables)?;
+                }
+                selector
+            }
+        };
+        match inline {
+            InlineExpression::VariableReference { id } => variables.extend([id.name.to_owned()]),
+            InlineExpression::StringLiteral { .. } => {}
+            _ => return None,
+        }
+    }
+    Some(())
+}

@@ -1,0 +1,1 @@
+step_bar_start = Go to the start

@@ -1,0 +1,1 @@
+step_bar_start = 回到开头
