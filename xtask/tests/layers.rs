@@ -1,0 +1,279 @@
+//! Checks that the top-level modules of each workspace crate form no import cycle.
+//!
+//! Every path counts, including those in macro arguments. Test code and exported macros do not.
+//! A `pub use` counts only if the crate itself uses the re-exported path, so an item that moves can
+//! keep its released path.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::{Path, PathBuf},
+};
+
+use proc_macro2::{Delimiter, TokenStream, TokenTree};
+
+/// The segments of a path, from the crate root.
+type ItemPath = Vec<String>;
+
+/// For each pair of importing and imported module: the files, and the paths they name.
+type Edges = BTreeMap<(String, String), BTreeMap<PathBuf, BTreeSet<String>>>;
+
+#[derive(Clone)]
+struct Reference {
+    file: PathBuf,
+    module: ItemPath,
+    target: ItemPath,
+}
+
+struct Scanner<'a> {
+    read: &'a dyn Fn(&Path) -> Option<String>,
+    references: Vec<Reference>,
+    /// `use` declarations, by the path they define. A glob defines `*`.
+    imports: BTreeMap<ItemPath, Vec<Reference>>,
+}
+
+fn is(token: Option<&TokenTree>, text: &str) -> bool {
+    token.is_some_and(|token| !matches!(token, TokenTree::Group(_)) && token.to_string() == text)
+}
+
+fn child(path: &[String], segment: &str) -> ItemPath {
+    match segment {
+        "crate" => Vec::new(),
+        "self" => path.to_vec(),
+        "super" => path[..path.len().saturating_sub(1)].to_vec(),
+        _ => [path, &[segment.to_owned()]].concat(),
+    }
+}
+
+/// Flattens a `use` tree into the names it defines and their targets.
+fn flatten(tokens: &[TokenTree], prefix: &[String]) -> Vec<(String, ItemPath)> {
+    let mut found = Vec::new();
+    for tree in tokens.split(|token| is(Some(token), ",")) {
+        let segments = tree.iter().take_while(|token| !is(Some(token), "as"));
+        let path = segments.fold(prefix.to_vec(), |path, token| match token {
+            TokenTree::Ident(name) => child(&path, &name.to_string()),
+            _ => path,
+        });
+        match tree.last() {
+            Some(TokenTree::Group(group)) => found.extend(flatten(&Vec::from_iter(group.stream()), &path)),
+            last if is(last, "self") => found.push((path.last().cloned().unwrap_or_default(), path)),
+            Some(name) => found.push((name.to_string(), path)),
+            None => {}
+        }
+    }
+    found
+}
+
+/// Returns the number of tokens up to the end of the first item.
+fn item_length(tokens: &[TokenTree]) -> usize {
+    let end = tokens.iter().position(|token| match token {
+        TokenTree::Group(group) => group.delimiter() == Delimiter::Brace,
+        _ => is(Some(token), ";"),
+    });
+    end.map_or(tokens.len(), |end| end + 1)
+}
+
+fn is_exempt(attribute: &TokenStream) -> bool {
+    let text = attribute.to_string().replace(' ', "");
+    text == "cfg(test)" || text.starts_with("cfg(all(test,") || text == "macro_export"
+}
+
+impl Scanner<'_> {
+    fn scan_file(&mut self, candidates: [PathBuf; 2], module: &[String]) {
+        let found = candidates
+            .iter()
+            .find_map(|file| Some((file, (self.read)(file)?)));
+        let (file, source) = found.unwrap_or_else(|| panic!("cannot read any of {candidates:?}"));
+        self.scan(source.parse().expect("valid Rust tokens"), file, module);
+    }
+
+    fn scan(&mut self, stream: TokenStream, file: &Path, module: &[String]) {
+        use TokenTree::{Group, Ident, Punct};
+        let reference = |target| Reference {
+            file: file.into(),
+            module: module.into(),
+            target,
+        };
+        let tokens = Vec::from_iter(stream);
+        let mut index = 0;
+        while index < tokens.len() {
+            let (previous, rest) = (tokens[..index].last(), &tokens[index..]);
+            index += match rest {
+                [Punct(hash), Group(attribute), ..]
+                    if hash.as_char() == '#' && is_exempt(&attribute.stream()) =>
+                {
+                    item_length(rest)
+                }
+                [Ident(keyword), Ident(name), body, ..] if keyword == "mod" => {
+                    let module = child(module, &name.to_string());
+                    let path = PathBuf::from_iter(&module);
+                    match body {
+                        Group(body) => self.scan(body.stream(), file, &module),
+                        _ => self.scan_file([path.with_extension("rs"), path.join("mod.rs")], &module),
+                    }
+                    3
+                }
+                [Ident(keyword), tree @ ..] if keyword == "use" && !is(tree.first(), "<") => {
+                    let length = tree.iter().take_while(|token| !is(Some(token), ";")).count();
+                    for (name, target) in flatten(&tree[..length], module) {
+                        if !is(previous, "pub") || name == "*" {
+                            self.references.push(reference(target.clone()));
+                        }
+                        self.imports
+                            .entry(child(module, &name))
+                            .or_default()
+                            .push(reference(target));
+                    }
+                    length + 1
+                }
+                [Ident(first), ..] => {
+                    let (mut path, mut length) = (child(module, &first.to_string()), 1);
+                    while let [a, b, Ident(next), ..] = &rest[length..]
+                        && is(Some(a), ":")
+                        && is(Some(b), ":")
+                    {
+                        path = child(&path, &next.to_string());
+                        length += 3;
+                    }
+                    let is_field_or_method = length == 1 && is(previous, ".");
+                    if !is_field_or_method {
+                        self.references.push(reference(path));
+                    }
+                    length
+                }
+                [Group(group), ..] => {
+                    self.scan(group.stream(), file, module);
+                    1
+                }
+                _ => 1,
+            };
+        }
+    }
+
+    /// Records the edge of `reference`, and those of the imports that its path goes through.
+    fn follow(
+        &self,
+        reference: &Reference,
+        suffix: &[String],
+        seen: &mut BTreeSet<ItemPath>,
+        edges: &mut Edges,
+    ) {
+        let path = [&reference.target, suffix].concat();
+        if let (Some(from), Some(to)) = (reference.module.first(), path.first())
+            && from != to
+        {
+            let files = edges.entry((from.clone(), to.clone())).or_default();
+            files
+                .entry(reference.file.clone())
+                .or_default()
+                .insert(reference.target.join("::"));
+        }
+        for depth in 0..path.len() {
+            for (name, suffix) in [(path[depth].as_str(), &path[depth + 1..]), ("*", &path[depth..])] {
+                let key = child(&path[..depth], name);
+                for import in self
+                    .imports
+                    .get(&key)
+                    .filter(|_| seen.insert(key))
+                    .into_iter()
+                    .flatten()
+                {
+                    // The crate root is not a layer: its re-exports count for the module that uses them.
+                    let user = if depth == 0 { reference } else { import };
+                    let next = Reference {
+                        target: import.target.clone(),
+                        ..user.clone()
+                    };
+                    self.follow(&next, suffix, seen, edges);
+                }
+            }
+        }
+    }
+}
+
+fn reaches<'a>(edges: &'a Edges, from: &'a str, goal: &str, seen: &mut BTreeSet<&'a str>) -> bool {
+    from == goal
+        || seen.insert(from)
+            && edges
+                .keys()
+                .any(|(a, b)| a == from && reaches(edges, b, goal, seen))
+}
+
+/// Lists the imports that are part of a cycle. `read` takes a path relative to the crate's `src`.
+fn cyclic_imports(read: &dyn Fn(&Path) -> Option<String>) -> Vec<String> {
+    let mut scanner = Scanner {
+        read,
+        references: Vec::new(),
+        imports: BTreeMap::new(),
+    };
+    scanner.scan_file(["lib.rs".into(), "main.rs".into()], &[]);
+    let mut edges = Edges::new();
+    for reference in &scanner.references {
+        scanner.follow(reference, &[], &mut BTreeSet::new(), &mut edges);
+    }
+    let mut lines = Vec::new();
+    for ((from, to), files) in &edges {
+        if reaches(&edges, to, from, &mut BTreeSet::new()) {
+            for (file, paths) in files {
+                let paths = Vec::from_iter(paths.iter().cloned()).join(", ");
+                lines.push(format!("{from} -> {to} in {}: {paths}", file.display()));
+            }
+        }
+    }
+    lines
+}
+
+#[test]
+fn workspace_crates_have_no_module_cycles() {
+    // Cargo runs a test in its package's folder.
+    let root = Path::new("..");
+    let manifest = fs::read_to_string(root.join("Cargo.toml")).unwrap();
+    let (_, members) = manifest.split_once("\nmembers = [").unwrap();
+    let (members, _) = members.split_once(']').unwrap();
+    let mut report = String::new();
+    for member in members.split('"').skip(1).step_by(2) {
+        let src = root.join(member).join("src");
+        for line in cyclic_imports(&|file| fs::read_to_string(src.join(file)).ok()) {
+            report += &format!("{member}: {line}\n");
+        }
+    }
+    assert!(report.is_empty(), "these imports form cycles:\n{report}");
+}
+
+/// Checks a crate in which `a` imports `b`, `b` imports `c`, and `c.rs` has the given source.
+fn check_example(source: &str) -> Vec<String> {
+    let root =
+        "pub use a::A as Root; mod a { use crate::b::B; } mod b { use crate::c; fn f(_: c::C) {} } mod c;";
+    cyclic_imports(&|file| Some(if file == "lib.rs" { root } else { source }.to_owned()))
+}
+
+#[test]
+fn every_form_of_import_is_detected() {
+    for source in [
+        "use crate::{c::X, a::{self, A as Y}};",
+        "fn f() { println!(\"{}\", crate::a::A); }",
+        "mod inner { use super::super::a::*; }",
+        "use crate::Root;",
+        "use super::*; fn f(_: Root) {}",
+        "pub use crate::a::C;",
+        "pub use crate::a::A; fn f(_: A) {}",
+        "pub use crate::a::A; mod inner { use super::*; fn f(_: A) {} }",
+        "#[cfg(test)] mod tests; use crate::a::A;",
+    ] {
+        let lines = check_example(source);
+        assert_eq!(lines.len(), 3, "{source}: {lines:?}");
+        assert!(lines[2].starts_with("c -> a in c.rs: "), "{source}: {lines:?}");
+    }
+}
+
+#[test]
+fn tests_comments_and_compatibility_exports_are_ignored() {
+    for source in [
+        "#[cfg(test)] mod tests { use crate::a::A; }",
+        "/// See [`crate::a::A`].\nstruct C;",
+        "pub use crate::a::A;",
+        "mod a {} mod inner { use super::a::A; }",
+    ] {
+        assert_eq!(check_example(source), [""; 0], "{source}");
+    }
+}
