@@ -1,3 +1,4 @@
+use super::EventLoss;
 use super::reflector::{Delivery, Informer, Intake, Pending};
 use crate::apiserver::{Change, Cluster, WatchEvent};
 use crate::gc::MonitorStores;
@@ -243,10 +244,13 @@ impl Informers {
         }
     }
 
-    /// One informer loses its next `count` events.
+    /// One informer loses its next `count` events, or those of the [`EventLoss`] that `count` stands for.
     pub fn lose_next(&mut self, id: InformerId, count: u32) {
         if let Some(&position) = self.index.get(&id) {
-            self.informers[position].loses = count;
+            match EventLoss::from_count(count) {
+                Some(loss) => self.informers[position].filter.waiting.push(loss),
+                None => self.informers[position].loses = count,
+            }
         }
     }
 
@@ -328,6 +332,17 @@ impl Informers {
         event
     }
 
+    /// Drops an arrived event that matches one of the informer's pending losses.
+    pub(crate) fn drop_filtered(&mut self, id: InformerId, now: Time) -> Option<WatchEvent> {
+        let position = *self.index.get(&id)?;
+        let head = self.informers[position]
+            .head()
+            .map(|head| (head.due, head.sequence));
+        let event = self.informers[position].drop_filtered(now)?;
+        self.move_head(position, head);
+        Some(event)
+    }
+
     /// The informer whose event is next in time, with that time.
     pub fn next(&self) -> Option<(Time, InformerId)> {
         let &(due, _, position) = self.heads.first()?;
@@ -395,6 +410,7 @@ impl Informers {
                 digester.signed(informer.lag.0);
                 digester.number(u64::from(informer.loses));
             }
+            informer.filter.digest(&cluster.names, digester);
             for taken in informer.taken() {
                 digester.number(2 + u64::from(taken.old.is_some()));
             }

@@ -1,3 +1,4 @@
+use super::loss::{EventLoss, LossFilter};
 use crate::Map;
 use crate::Set;
 use crate::apiserver::{Change, WatchEvent};
@@ -58,6 +59,7 @@ pub struct Informer {
     pub(super) lag: Duration,
     /// How many of its next events it loses.
     pub(super) loses: u32,
+    pub(super) filter: LossFilter,
     /// It stalls: nothing is delivered.
     held: bool,
     /// The version of the last event that was delivered.
@@ -100,6 +102,7 @@ impl Informer {
             was_synced: false,
             lag: Duration::ZERO,
             loses: 0,
+            filter: LossFilter::default(),
             held: false,
             last_version: 0,
         }
@@ -140,6 +143,7 @@ impl Informer {
         }
         self.popped = self.taken.len();
         self.loses = 0;
+        self.filter = LossFilter::default();
         let listed: Map<ObjectKey, u64> = stored
             .iter()
             .map(|object| (object.key(), object.meta.resource_version))
@@ -301,6 +305,24 @@ impl Informer {
         self.count(lost.event.object.key(), false);
         self.listed = self.listed.saturating_sub(1);
         Some(lost.event)
+    }
+
+    /// Drops the first arrived watch event that the filter matches. It looks past the head of the queue, because events
+    /// enter the store in batches.
+    pub(super) fn drop_filtered(&mut self, now: Time) -> Option<WatchEvent> {
+        if self.filter.is_empty() || self.listed > 0 || !self.awaits_event() {
+            return None;
+        }
+        let mut arrived = self.pending.iter().take_while(|one| one.due <= now);
+        let index = arrived.position(|one| !one.relisted && self.filter.consume(&one.event))?;
+        let lost = self.pending.remove(index)?.event;
+        self.count(lost.object.key(), false);
+        Some(lost)
+    }
+
+    /// The losses that have not matched an event yet.
+    pub fn pending_losses(&self) -> &[EventLoss] {
+        &self.filter.waiting
     }
 
     /// Whether the next thing to happen to it is that an event comes out of the queue.

@@ -152,7 +152,7 @@ pub enum Fault {
     LoseEvents {
         /// The kind.
         kind: KindId,
-        /// How many.
+        /// How many, or a value reserved by [`EventLoss`](crate::informer::EventLoss).
         count: u32,
     },
     /// The informer of the controllers of workloads lists a kind anew: what was on its way is lost, and what it missed

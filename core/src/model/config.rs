@@ -138,6 +138,16 @@ impl Config {
         }
     }
 
+    /// Whether the fair schedule takes one step for each API request of a worker, instead of one for a whole sync.
+    pub fn steps_by_request(&self) -> bool {
+        self.overrides.step_by_request
+    }
+
+    /// Sets [`Config::steps_by_request`].
+    pub fn set_step_by_request(&mut self, on: bool) {
+        self.overrides.step_by_request = on;
+    }
+
     /// Every switch as it stands: that of the minor, or as it was set.
     pub fn switches(&self) -> Switches {
         self.overrides.applied(self.minor)

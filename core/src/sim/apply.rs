@@ -95,6 +95,13 @@ impl World {
         if self.informers.loses_next(informer) {
             return self.lose(informer, fx);
         }
+        if informer.watcher == Watcher::Workloads
+            && let Some(event) = self.informers.drop_filtered(informer, self.now)
+        {
+            let object = event.object;
+            fx.push(|| Effect::Dropped { informer, object });
+            return Ok(());
+        }
         let relisted = self.informers.is_relisted(informer);
         let mut count = 0;
         for entered in self.informers.take_in(informer, self.now) {

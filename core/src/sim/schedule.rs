@@ -109,7 +109,11 @@ impl World {
                 return Some(Action::Call { worker, answer: None });
             }
             if let Some(worker) = self.idle_worker(queue) {
-                return Some(Action::Attempt(worker));
+                return Some(if self.config.steps_by_request() {
+                    Action::Take(worker)
+                } else {
+                    Action::Attempt(worker)
+                });
             }
         }
         self.controllers

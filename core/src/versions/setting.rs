@@ -5,6 +5,7 @@ use super::{COMPARED, Gate, GateState, Switch, Switches};
 pub struct Overrides {
     on: Switches,
     off: Switches,
+    pub(crate) step_by_request: bool,
     pub(crate) controllers: Option<crate::controllers::ControllerSet>,
     pub(crate) snapshot: bool,
 }

@@ -1,0 +1,78 @@
+//! Drops watch events by what they report.
+
+use crate::apiserver::{Change, WatchEvent};
+use crate::model::{Digester, Fault};
+use crate::object::{KindId, Name, Names};
+use alloc::vec::Vec;
+
+/// Watch events that an informer of the workload controllers will not receive.
+///
+/// [`Fault`] cannot gain variants, so each discriminant is a reserved `count` of [`Fault::LoseEvents`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+#[repr(u32)]
+pub enum EventLoss {
+    /// The next ADDED event.
+    Add = u32::MAX - 1,
+    /// Every event of the next object to be deleted, from its deletion timestamp to its removal.
+    Deletion = u32::MAX - 2,
+}
+
+impl EventLoss {
+    /// The fault that causes this loss.
+    pub fn fault(self, kind: KindId) -> Fault {
+        let count = self as u32;
+        Fault::LoseEvents { kind, count }
+    }
+
+    /// The loss that a `count` of [`Fault::LoseEvents`] stands for, if it is reserved.
+    pub fn from_count(count: u32) -> Option<Self> {
+        [Self::Add, Self::Deletion]
+            .into_iter()
+            .find(|loss| *loss as u32 == count)
+    }
+}
+
+/// The outstanding losses of one informer.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LossFilter {
+    pub(super) waiting: Vec<EventLoss>,
+    /// UIDs of terminating objects whose remaining events are dropped.
+    muted: Vec<Name>,
+}
+
+impl LossFilter {
+    pub(super) fn is_empty(&self) -> bool {
+        self.waiting.is_empty() && self.muted.is_empty()
+    }
+
+    /// Whether to drop the event. A match uses up its loss.
+    pub(super) fn consume(&mut self, event: &WatchEvent) -> bool {
+        let meta = &event.object.meta;
+        let loss = match event.change {
+            Change::Added => EventLoss::Add,
+            Change::Modified if !meta.is_deleting() => return false,
+            Change::Modified | Change::Deleted => EventLoss::Deletion,
+        };
+        if let Some(index) = self.muted.iter().position(|uid| *uid == meta.uid) {
+            self.muted.remove(index);
+        } else if let Some(index) = self.waiting.iter().position(|waiting| *waiting == loss) {
+            self.waiting.remove(index);
+        } else {
+            return false;
+        }
+        if event.change == Change::Modified {
+            self.muted.push(meta.uid);
+        }
+        true
+    }
+
+    pub(super) fn digest(&self, names: &Names, digester: &mut Digester) {
+        for loss in &self.waiting {
+            digester.number(*loss as u64);
+        }
+        for uid in &self.muted {
+            digester.number(names.hash_of(*uid));
+        }
+    }
+}
