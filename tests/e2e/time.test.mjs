@@ -252,12 +252,12 @@ test("every way through time has a key, and the sheet of keys names it", async (
   await page.keyboard.press("x");
   await page.getByRole("button", { name: "Breakpoints: 1" }).waitFor();
   const slider = page.getByRole("slider", { name: "Speed" });
-  assert.equal(await slider.getAttribute("aria-valuetext"), "2.5 a second");
+  assert.equal(await slider.getAttribute("aria-valuetext"), "2.5 steps/s");
   await page.keyboard.press(".");
   await page.keyboard.press(".");
-  await page.waitForFunction(() => document.querySelector(".speed input").getAttribute("aria-valuetext") === "7.9 a second");
+  await page.waitForFunction(() => document.querySelector(".speed input").getAttribute("aria-valuetext") === "7.9 steps/s");
   await page.keyboard.press(",");
-  await page.waitForFunction(() => document.querySelector(".speed input").getAttribute("aria-valuetext") === "4.4 a second");
+  await page.waitForFunction(() => document.querySelector(".speed input").getAttribute("aria-valuetext") === "4.4 steps/s");
   await page.keyboard.press("r");
   await page.locator('.schedule [aria-checked="true"]', { hasText: "Random" }).waitFor();
   await page.keyboard.press("r");

@@ -3,15 +3,15 @@ use crate::failure::{no_option, not_possible, refused, stopped};
 use crate::scenario::{Question, read};
 use crate::view::{self, Choice, Out, Plain, Taken};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Effect, Fault, History, HistoryError, Schedule, Step};
+use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError};
+use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::result::{CallResult, EventResult};
-use kubeloupe_formats::scenario::{
-    Course, NextStep, Scenario, Until, next_step, parse_duration, read_action,
-};
+use kubeloupe_formats::scenario::{Scenario, Until, parse_duration, read_action};
 use kubeloupe_formats::text::{Lang, describe_notes};
+use std::sync::Arc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -20,14 +20,41 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 #[derive(Clone, Debug)]
 pub struct SimulationHandle {
-    scenario: Scenario,
-    schedule: Schedule,
-    history: History,
+    scenario: Arc<Scenario>,
+    session: Session<Logs>,
     lang: Lang,
-    /// How far the scenario had come before each step at which that changed.
-    courses: Vec<(usize, Course)>,
+}
+
+/// The API requests and Events of a run.
+#[derive(Clone, Debug)]
+struct Logs {
     calls: Log<CallResult>,
     events: Log<EventResult>,
+}
+
+impl Recorder for Logs {
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        let (cluster, time, number) = (step.world.cluster(), step.world.now(), step.position - 1);
+        for effect in step.effects {
+            match effect {
+                Effect::Call(call) => self.calls.record(number, CallResult::of(cluster, call, time)),
+                Effect::EventRecorded(event) => {
+                    self.events.record(number, EventResult::of(cluster, event, time))
+                }
+                Effect::Workload(effect) => {
+                    if let Some(event) = EventResult::of_workload(cluster, effect, time) {
+                        self.events.record(number, event);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn truncate(&mut self, _: BranchId, length: usize) {
+        self.calls.list.retain(|(step, _)| *step < length);
+        self.events.list.retain(|(step, _)| *step < length);
+    }
 }
 
 /// What happened in which step, as far as the limit goes.
@@ -58,22 +85,24 @@ impl SimulationHandle {
     /// A simulation of a scenario; the question says how it is read. `manual` schedules leave each step to whoever asks.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str, scenario: &[u8], files: &Sources, question: &Question) -> Result<Self, JsValue> {
-        let scenario = read(name, scenario, files, question)?;
-        let seed = question.seed.unwrap_or(scenario.seed);
-        Ok(SimulationHandle {
-            schedule: question.schedule.unwrap_or(scenario.schedule),
-            history: History::new(scenario.world(seed)),
-            lang: question.lang,
-            courses: vec![(0, Course::default())],
+        let scenario = Arc::new(read(name, scenario, files, question)?);
+        let logs = Logs {
             calls: Log { list: Vec::new() },
             events: Log { list: Vec::new() },
+        };
+        let world = scenario.world(question.seed.unwrap_or(scenario.seed));
+        let mut run = Run::new(world, logs).playing(scenario.clone());
+        run.schedule = question.schedule.unwrap_or(scenario.schedule);
+        Ok(SimulationHandle {
+            session: Session::new(run),
+            lang: question.lang,
             scenario,
         })
     }
 
     /// What people should know: what the reader assumed, made up, or left out, a line each.
     pub fn remarks(&self) -> String {
-        describe_notes(&self.scenario.notes, self.history.world().cluster(), self.lang).join("\n")
+        describe_notes(&self.scenario.notes, self.run().world().cluster(), self.lang).join("\n")
     }
 
     /// `title` of the scenario.
@@ -83,13 +112,13 @@ impl SimulationHandle {
 
     /// The minor version that is simulated, such as `1.37`.
     pub fn kubernetes(&self) -> String {
-        format!("1.{}", self.history.world().cluster().minor)
+        format!("1.{}", self.run().world().cluster().minor)
     }
 
     /// Every step that is possible now, as JSON.
     pub fn enabled(&self) -> String {
         let mut out = self.out();
-        let actions = self.history.world().enabled();
+        let actions = self.run().world().enabled();
         let choices: Vec<Choice<'_>> = actions.iter().map(Choice).collect();
         choices.write(&mut out);
         out.json
@@ -97,10 +126,10 @@ impl SimulationHandle {
 
     /// Takes the step with this id, one of those that are possible.
     pub fn apply(&mut self, id: &str) -> Result<String, JsValue> {
-        let world = self.history.world();
+        let world = self.run().world();
         let action = view::find(world.cluster(), &world.enabled(), id)
             .ok_or_else(|| not_possible(&format!("`{id}` is not possible now"), "notEnabled"))?;
-        self.take(&action, self.asked())
+        self.take(&action)
     }
 
     /// Makes a request or a fault, as the actions of scenario files are written, in JSON and without `at`.
@@ -110,17 +139,25 @@ impl SimulationHandle {
             bytes: action.as_bytes(),
         };
         let (epoch, lang) = (self.scenario.epoch, self.lang);
-        let action = read_action(source, self.history.world_mut(), epoch, Limits::default())
-            .map_err(|error| refused(&error, lang))?;
-        self.take(&action, self.asked())
+        let action = read_action(
+            source,
+            self.run_mut().world_mut().map_err(of_history)?,
+            epoch,
+            Limits::default(),
+        )
+        .map_err(|error| refused(&error, lang))?;
+        self.take(&action)
     }
 
     /// The next step of the schedule and the scenario's actions, as JSON; nothing where there is none.
     pub fn step(&mut self) -> Result<Option<String>, JsValue> {
-        match self.next(self.scenario.until) {
-            Some((action, course)) => self.take(&action, course).map(Some),
-            None => Ok(None),
-        }
+        let until = self.scenario.until;
+        let moved = self.run_mut().step(until).map_err(of_history)?;
+        Ok(self
+            .run()
+            .last_action()
+            .filter(|_| moved)
+            .map(|action| self.last_step(action)))
     }
 
     /// Takes steps until there is none, up to `steps` of them: to the end of the scenario, or with `until` to that span
@@ -135,62 +172,64 @@ impl SimulationHandle {
             }
         };
         for _ in 0..steps {
-            let Some((action, course)) = self.next(until) else {
+            if !self.run_mut().step(until).map_err(of_history)? {
                 return Ok(true);
-            };
-            self.applied(&action, course)?;
+            }
         }
         Ok(false)
     }
 
     /// Goes to the state after as many steps.
     pub fn seek(&mut self, step: usize) -> Result<(), JsValue> {
-        self.history.seek(step).map_err(of_history)
+        if step > self.session.length() {
+            return Err(of_history(HistoryError::NoSuchStep));
+        }
+        self.session.seek(step).map_err(of_history)
     }
 
     /// A simulation of its own that has taken the first `step` steps of this one.
     pub fn fork(&self, step: usize) -> Result<SimulationHandle, JsValue> {
         let mut fork = self.clone();
         fork.seek(step)?;
-        fork.forget();
+        fork.session.truncate().map_err(of_history)?;
         Ok(fork)
     }
 
     /// How many steps were taken.
     pub fn position(&self) -> usize {
-        self.history.position()
+        self.session.position()
     }
 
     /// How many steps are known: after going back more than were taken.
     pub fn length(&self) -> usize {
-        self.history.len()
+        self.session.length()
     }
 
     /// Virtual time.
     pub fn time(&self) -> String {
-        self.history.world().now().to_string()
+        self.run().world().now().to_string()
     }
 
     /// Whether nothing will ever change.
     #[wasm_bindgen(js_name = isAtRest)]
     pub fn is_at_rest(&self) -> bool {
-        let course = self.course();
-        self.history.world().is_at_rest() && self.scenario.actions.len() <= course.acted
+        self.run().world().is_at_rest()
+            && self.scenario.actions.len() <= self.run().actions_done(self.position())
     }
 
     /// The digest of the whole state.
     pub fn digest(&self) -> String {
-        format!("{:032x}", self.history.world().digest())
+        format!("{:032x}", self.run().world().digest())
     }
 
     /// The view of this name, as JSON; nothing where there is none.
     pub fn view(&self, name: &str) -> Option<String> {
         let mut out = self.out();
-        let before = self.history.position();
+        let before = self.session.position();
         match name {
-            "calls" => self.calls.write(before, &mut out),
-            "events" => self.events.write(before, &mut out),
-            name => view::write(self.history.world(), name, &mut out)?,
+            "calls" => self.run().recorder.calls.write(before, &mut out),
+            "events" => self.run().recorder.events.write(before, &mut out),
+            name => view::write(self.run().world(), name, &mut out)?,
         }
         Some(out.json)
     }
@@ -199,7 +238,7 @@ impl SimulationHandle {
     pub fn object(&self, reference: &str) -> Option<String> {
         let reference = ObjectRef::parse(reference)?;
         let mut out = self.out();
-        let mut stored = self.history.world().api().objects();
+        let mut stored = self.run().world().api().objects();
         let object = stored.find(|object| reference.names(out.cluster, object))?;
         object.write(&mut out);
         Some(out.json)
@@ -211,110 +250,33 @@ impl SimulationHandle {
         Out {
             epoch: self.scenario.epoch,
             lang: self.lang,
-            at: self.history.world().now(),
-            ..Out::of_cluster(self.history.world().cluster())
+            at: self.run().world().now(),
+            ..Out::of_cluster(self.run().world().cluster())
         }
     }
 
-    /// How far the scenario has come.
-    fn course(&self) -> Course {
-        let position = self.history.position();
-        let known = self.courses.iter().rev();
-        let mut passed = known.filter(|(step, _)| *step <= position);
-        passed.next().map_or_else(Course::default, |(_, course)| *course)
+    fn run(&self) -> &Run<Logs> {
+        self.session.primary()
     }
 
-    /// The same once somebody has asked for something.
-    fn asked(&self) -> Course {
-        Course {
-            ended: false,
-            ..self.course()
-        }
+    fn run_mut(&mut self) -> &mut Run<Logs> {
+        &mut self.session.runs_mut()[0]
     }
 
-    /// What the schedule and the scenario take next, and how far the scenario has come with it. Going forward again takes
-    /// the steps that were taken before.
-    fn next(&self, until: Until) -> Option<(Action, Course)> {
-        let mut course = self.course();
-        let world = self.history.world();
-        let is_after = |time: Time| matches!(until, Until::Time(end) if time > end);
-        if let Some(known) = self.history.action(self.history.position()) {
-            let is_beyond = match known {
-                Action::Advance => world.next_due().is_some_and(is_after),
-                Action::Fault(Fault::Sleep(to)) => is_after(*to),
-                _ => false,
-            };
-            return (!is_beyond).then(|| (known.clone(), course));
-        }
-        let is_over = matches!(until, Until::Time(end) if end <= world.now());
-        if course.ended && is_over {
-            return None;
-        }
-        course.ended = false;
-        match next_step(&self.scenario, until, world, self.schedule, &mut course) {
-            NextStep::Own(action) | NextStep::Asked(action) => Some((action, course)),
-            NextStep::End { sleep, .. } => Some((sleep?, course)),
-        }
+    fn take(&mut self, action: &Action) -> Result<String, JsValue> {
+        self.run_mut().overwrite(action).map_err(of_history)?;
+        Ok(self.last_step(action))
     }
 
-    fn take(&mut self, action: &Action, course: Course) -> Result<String, JsValue> {
-        let step = self.applied(action, course)?;
+    fn last_step(&self, action: &Action) -> String {
         let mut out = self.out();
         let taken = Taken {
-            number: self.history.position() - 1,
+            number: self.session.position() - 1,
             action,
-            effects: &step.effects,
+            effects: self.run().effects(),
         };
         taken.write(&mut out);
-        Ok(out.json)
-    }
-
-    fn applied(&mut self, action: &Action, course: Course) -> Result<Step, JsValue> {
-        let position = self.history.position();
-        let known = self.history.action(position);
-        let is_known = known == Some(action);
-        if known.is_some() && !is_known {
-            self.forget();
-        }
-        let step = self.history.apply(action).map_err(of_history)?;
-        if !is_known {
-            self.record(position, &step);
-            if course != self.course() {
-                self.courses.push((position + 1, course));
-            }
-        }
-        Ok(step)
-    }
-
-    /// Forgets what comes after the present step.
-    fn forget(&mut self) {
-        self.history.forget_ahead();
-        let position = self.history.position();
-        self.courses.retain(|(step, _)| *step <= position);
-        self.calls.list.retain(|(step, _)| *step < position);
-        self.events.list.retain(|(step, _)| *step < position);
-    }
-
-    fn record(&mut self, number: usize, step: &Step) {
-        let cluster = self.history.world().cluster();
-        for effect in &step.effects {
-            match effect {
-                Effect::Call(call) => self
-                    .calls
-                    .record(number, CallResult::of(cluster, call, step.time)),
-                Effect::EventRecorded(event) => {
-                    self.events
-                        .record(number, EventResult::of(cluster, event, step.time));
-                }
-                Effect::Workload(effect) => {
-                    let event = EventResult::of_workload(cluster, effect, step.time);
-                    event
-                        .into_iter()
-                        .for_each(|event| self.events.record(number, event));
-                }
-                _ => {}
-            }
-        }
+        out.json
     }
 }
 

@@ -16,6 +16,7 @@ mod host;
 mod lenses;
 mod state;
 mod text;
+mod ui;
 
 /// The ids and variables of this crate's messages in `locales`.
 mod messages {

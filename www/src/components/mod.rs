@@ -23,7 +23,9 @@ mod findings_panel;
 mod graph_frame;
 mod graph_node;
 mod help_sheet;
-mod icon;
+mod icon {
+    pub use crate::ui::{Icon, Shape};
+}
 mod impact_summary;
 mod inspector;
 mod legend;
@@ -45,11 +47,9 @@ mod reference_list;
 mod rule_link;
 mod rule_sheet;
 mod script_bar;
-mod scrub_track;
 mod segments;
 mod share_sheet;
 mod sheet_frame;
-mod speed_slider;
 mod splitter;
 mod stage_panel;
 mod stage_tree;

@@ -1,11 +1,10 @@
 use super::branch_name::branch_name;
 use super::icon::{Icon, Shape};
-use super::scrub_track::ScrubTrack;
 use super::segments::{Segment, Segments};
-use super::speed_slider::SpeedSlider;
 use crate::hooks::{use_desk, use_words};
 use crate::state::{Act, Breakpoints, Frame, Panel, Sheet, Speed};
 use crate::text::Language;
+use crate::ui::{StepBar, StepCommand};
 use kubeloupe_core::sim::{Schedule, World};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
@@ -39,30 +38,28 @@ const SCHEDULES: [Schedule; 3] = [Schedule::Fair, Schedule::Random, Schedule::Ma
 /// Going through the history: buttons, the track, the clock, speed, and how the next step is chosen.
 #[component]
 pub fn Transport(props: &Props) -> Html {
-    let lang = crate::hooks::use_lang();
     let (words, desk) = (use_words(), use_desk());
     let frame = props.frame.as_deref();
     let (position, length) = frame.map_or((0, 0), |frame| (frame.position, frame.length));
-    let (at_start, at_end) = (position == 0, position >= length);
+    let at_end = position >= length;
     let idle = frame.is_none();
     // The digest is for whoever compares runs, so it may wait until the picture rests.
     let digest = frame
         .filter(|_| !props.playing)
         .and_then(|_| desk.with_world(World::digest));
-    let on_play = {
-        let (desk, playing, watching) = (desk.clone(), props.playing, !idle);
-        move |_| match (watching, at_end && !playing) {
-            (false, _) => desk.watch(),
-            (true, true) => {
-                desk.seek(0);
-                desk.act(Act::Play(true));
-            }
-            (true, false) => desk.act(Act::Play(!playing)),
-        }
-    };
-    let button = |label: &'static str, shape: Shape, disabled: bool, deed: fn(&crate::hooks::Desk)| {
+    let on_command = {
         let desk = desk.clone();
-        html! { <button type="button" class="ghost square" aria-label={label} title={label} {disabled} onclick={move |_: MouseEvent| deed(&desk)}><Icon {shape} /></button> }
+        move |command| match command {
+            StepCommand::Start => desk.run(false),
+            StepCommand::Back => desk.step_by(-1),
+            StepCommand::Next => desk.step_by(1),
+            StepCommand::End => desk.run(true),
+            StepCommand::Seek(position) => desk.seek(position),
+            StepCommand::Tick(steps) => desk.play_on(steps),
+            StepCommand::Play(true) if idle => desk.watch(),
+            StepCommand::Play(playing) => desk.act(Act::Play(playing)),
+            StepCommand::Speed(speed) => desk.act(Act::Speed(speed)),
+        }
     };
     let on_due = {
         let desk = desk.clone();
@@ -90,7 +87,6 @@ pub fn Transport(props: &Props) -> Html {
             }
         })
     };
-    let play_label = if props.playing { words.pause } else { words.play };
     let schedules = vec![
         Segment::explained(words.fair, words.fair_about),
         Segment::explained(words.random, words.random_about),
@@ -126,26 +122,26 @@ pub fn Transport(props: &Props) -> Html {
     } else {
         (words.fold)(words.queues)
     };
+    let buttons = html! {
+        <>
+            <button type="button" class="ghost due" title={due_about} disabled={idle || at_end} onclick={on_due}>{words.next_due}</button>
+            <button type="button" class="ghost moves-button" title={time_words.moves_title} aria-expanded={is_open(Sheet::Moves)} disabled={idle} onclick={toggle(Sheet::Moves)}>{time_words.moves}</button>
+        </>
+    };
+    let marks: Vec<usize> = branches
+        .iter()
+        .filter_map(|branch| Some(branch.parent?.1))
+        .collect();
     html! {
-        <div
-            class="transport"
-            data-step={position.to_string()}
-            data-steps={length.to_string()}
-            data-complete={frame.is_some_and(|frame| frame.complete).to_string()}
-            data-time={frame.map(|frame| frame.time.0.to_string())}
-            data-digest={digest.map(|digest| format!("{digest:032x}"))}
+        <StepBar
+            {position} {length} {on_command} {buttons} {marks} {digest}
+            complete={frame.is_some_and(|frame| frame.complete)}
+            playing={props.playing}
+            speed={props.speed}
+            clock={time}
+            time={frame.map(|frame| frame.time.0)}
+            disabled={!props.asked}
         >
-            <div class="buttons">
-                {button(tr!(lang, step_bar_start), Shape::Rewind, idle || at_start, |desk| desk.run(false))}
-                {button(words.step_back, Shape::Back, idle || at_start, |desk| desk.step_by(-1))}
-                <button type="button" class="primary square" aria-label={play_label} title={play_label} disabled={!props.asked} onclick={on_play}><Icon shape={if props.playing { Shape::Pause } else { Shape::Play }} /></button>
-                {button(words.step, Shape::Step, idle || at_end, |desk| desk.step_by(1))}
-                {button(words.to_end, Shape::End, idle || at_end, |desk| desk.run(true))}
-                <button type="button" class="ghost due" title={due_about} disabled={idle || at_end} onclick={on_due}>{words.next_due}</button>
-                <button type="button" class="ghost moves-button" title={time_words.moves_title} aria-expanded={is_open(Sheet::Moves)} disabled={idle} onclick={toggle(Sheet::Moves)}>{time_words.moves}</button>
-            </div>
-            <ScrubTrack frame={props.frame.clone()} />
-            <span class="clock"><b>{time}</b><small>{(words.step_of)(position, length)}</small></span>
             if branches.len() > 1 {
                 <select class="branch" aria-label={words.branch} onchange={on_branch}>
                     for branch in branches.iter() {
@@ -155,10 +151,9 @@ pub fn Transport(props: &Props) -> Html {
             }
             <button type="button" class="ghost square branches-button" aria-label={branches_label.clone()} title={branches_label} aria-expanded={is_open(Sheet::Branches)} disabled={idle} onclick={toggle(Sheet::Branches)}><Icon shape={Shape::Branch} /></button>
             <button type="button" class={classes!("ghost", "square", "breakpoints-button", (stops > 0).then_some("set"))} aria-label={breakpoints_label.clone()} title={breakpoints_label} aria-expanded={is_open(Sheet::Breakpoints)} onclick={toggle(Sheet::Breakpoints)}><Icon shape={Shape::Dot} />if stops > 0 { <small>{stops}</small> }</button>
-            <SpeedSlider speed={props.speed} />
             <Segments class="schedule" label={words.schedule} choices={schedules} chosen={chosen_schedule} on_choose={on_schedule} />
             <button type="button" class="ghost collector-button" title={words.collector_title} onclick={on_collector}>{words.collector}</button>
             <button type="button" class="ghost square fold-queues" aria-label={fold_label.clone()} title={fold_label} aria-expanded={(!props.folded).to_string()} onclick={on_fold}><Icon shape={Shape::Down} /></button>
-        </div>
+        </StepBar>
     }
 }

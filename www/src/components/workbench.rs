@@ -23,7 +23,7 @@ use super::version_sheet::VersionSheet;
 use crate::crash::{self, Kept};
 use crate::draw::{AddSheet, use_draw_keys};
 use crate::embed::Opening;
-use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_main_tag, use_playback, use_words};
+use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_main_tag, use_words};
 use crate::host::Controls;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
 use crate::state::{Lens, Sheet, Stage, View};
@@ -52,7 +52,6 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
     use_keys();
     use_draw_keys(view.traces.at_risk);
     use_address(view.lens);
-    use_playback(view.playing, view.speed, view.frame.clone());
     let over = use_drop(words.open_pasted_name);
     let host = desk.host().clone();
     use_effect_with(opening.clone(), move |opening| opening.open(&desk));

@@ -8,7 +8,7 @@ use crate::draw::{Document, Drawing};
 use crate::host::Host;
 use crate::state::{
     Act, Busy, Inputs, Lens, Live, Player, PlayerError, Queues, Read, Reading, Sample, Scope, Script,
-    Session, Shared, SharedPlace, Sheet, Source, Stage, ThingId, View, Written,
+    Session, Shared, SharedPlace, Sheet, Stage, ThingId, View, Written,
 };
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::controllers::ControllerSet;
@@ -305,7 +305,7 @@ impl Desk {
             }
         }
         if self.read_player(|_| ()).is_some() {
-            let shown = self.read_player(Player::position).unwrap_or(0);
+            let shown = self.read_player(|player| player.position()).unwrap_or(0);
             self.seek(shown);
             self.branch_changed();
         }
@@ -804,8 +804,8 @@ impl Desk {
                 let at = *at;
                 let mut known = false;
                 while !known {
-                    let ahead = desk.play(|player, source| {
-                        let ended = player.run_ahead(&source.catalog, place.schedule, STRIDE);
+                    let ahead = desk.play(|player| {
+                        let ended = player.run_ahead(place.schedule, STRIDE);
                         ended.map(|ended| ended || player.length() >= at)
                     });
                     known = match ahead {
@@ -817,7 +817,7 @@ impl Desk {
                         return;
                     }
                 }
-                let chosen = desk.play(|player, _| player.seek(at)).map(|sought| {
+                let chosen = desk.play(|player| player.seek(at)).map(|sought| {
                     let mut session = desk.0.session.borrow_mut();
                     let session = session.as_mut().ok_or(PlayerError::NoSuchStep)?;
                     sought.and_then(|()| session.choose(step))
@@ -862,7 +862,7 @@ impl Desk {
             let mut breath = Breath::new();
             let mut steps = 0;
             loop {
-                match desk.play(|player, source| player.run_ahead(&source.catalog, schedule, STRIDE)) {
+                match desk.play(|player| player.run_ahead(schedule, STRIDE)) {
                     None => {
                         desk.0.chasing.set(false);
                         desk.rest();
@@ -894,7 +894,7 @@ impl Desk {
         });
     }
 
-    pub(super) fn play<T>(&self, act: impl FnOnce(&mut Player, &Source) -> T) -> Option<T> {
+    pub(super) fn play<T>(&self, act: impl FnOnce(&mut Player) -> T) -> Option<T> {
         self.0
             .session
             .borrow_mut()
@@ -904,7 +904,7 @@ impl Desk {
 
     /// Shows the state after this many steps.
     pub fn seek(&self, position: usize) {
-        match self.play(|player, _| player.seek(position)) {
+        match self.play(|player| player.seek(position)) {
             None => {}
             Some(Ok(())) => self.show(),
             Some(Err(error)) => self.fail(error),
@@ -913,14 +913,14 @@ impl Desk {
 
     /// Shows the state this many steps later or earlier.
     pub fn step_by(&self, steps: isize) {
-        if let Some(position) = self.read_player(Player::position) {
+        if let Some(position) = self.read_player(|player| player.position()) {
             self.seek(position.saturating_add_signed(steps));
         }
     }
 
     /// Shows the state when the clock moves on.
     pub fn next_due(&self) {
-        if let Some(position) = self.read_player(Player::next_due) {
+        if let Some(position) = self.read_player(|player| player.next_due()) {
             self.seek(position);
         }
     }
@@ -928,7 +928,7 @@ impl Desk {
     /// Takes a step that the user chose.
     pub fn choose(&self, action: &Action) {
         let schedule = self.view().schedule;
-        match self.play(|player, source| player.act(&source.catalog, action).map(|()| player.position())) {
+        match self.play(|player| player.act(action).map(|()| player.position())) {
             None => {}
             Some(Err(error)) => self.fail(error),
             Some(Ok(_)) if schedule == Schedule::Manual => {
@@ -945,7 +945,7 @@ impl Desk {
         self.act(Act::Play(false));
         self.end_chase();
         self.rest();
-        match self.play(|player, _| player.reschedule().map(|()| player.position())) {
+        match self.play(|player| player.reschedule().map(|()| player.position())) {
             Some(Ok(shown)) if schedule != Schedule::Manual => self.run_ahead(schedule, shown, false),
             Some(Ok(shown)) => self.seek(shown),
             Some(Err(error)) => self.fail(error),
@@ -955,7 +955,7 @@ impl Desk {
 
     /// Shows another branch of the history.
     pub fn switch(&self, branch: BranchId) {
-        match self.play(|player, _| player.switch(branch)) {
+        match self.play(|player| player.switch(branch)) {
             None => {}
             Some(Ok(())) => {
                 self.show();
@@ -987,7 +987,7 @@ impl Desk {
     }
 
     pub(super) fn fail(&self, error: PlayerError) {
-        let most = self.read_player(Player::most_branches).unwrap_or_default();
+        let most = crate::state::MOST_BRANCHES;
         let text = (self.view().language.time().failed)(error, most);
         self.act(Act::Problem(Some(text.into())));
         self.act(Act::Play(false));

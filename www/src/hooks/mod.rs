@@ -1,7 +1,9 @@
 //! What connects the state to the page: the desk that does things, and hooks for time, keys and pointers.
 
 mod board;
-mod breath;
+mod breath {
+    pub use crate::ui::{TimeSlicer as Breath, now_ms, paint};
+}
 mod canvas_pen;
 mod clipboard;
 mod cluster;
@@ -22,7 +24,6 @@ mod use_colours;
 mod use_drop;
 mod use_keys;
 mod use_place;
-mod use_playback;
 mod use_scene;
 mod use_theme;
 mod use_view;
@@ -43,7 +44,6 @@ pub use use_colours::use_colours;
 pub use use_drop::{gather_list, open_list, use_drop};
 pub use use_keys::{use_keys, use_lens_keys};
 pub use use_place::use_size;
-pub use use_playback::use_playback;
 pub use use_scene::use_scene;
 pub use use_theme::use_theme;
 pub use use_view::{use_desk, use_lang, use_main_tag, use_view, use_words};

@@ -1,5 +1,5 @@
 use super::Desk;
-use crate::state::{Act, BreakpointAct, Differences, Player, PlayerError, ThingId, Touch, call};
+use crate::state::{Act, BreakpointAct, Differences, PlayerError, ThingId, Touch, call};
 use kubeloupe_core::sim::{BranchId, Schedule};
 use std::rc::Rc;
 
@@ -8,16 +8,16 @@ impl Desk {
     /// Lets the worker take its item and stop before its first call, where the next step is an attempt; goes on by one
     /// step where it is none.
     pub fn step_into(&self) {
-        let Some(take) = self.with_player(Player::step_into).flatten() else {
+        let Some(take) = self.with_player(|player| player.step_into()).flatten() else {
             return self.step_by(1);
         };
         self.act(Act::Play(false));
         self.end_chase();
         let schedule = self.view().schedule;
-        let taken = self.play(|player, source| {
+        let taken = self.play(|player| {
             // Steps that nobody has seen leave no branch behind.
             player.reschedule()?;
-            player.act(&source.catalog, &take)?;
+            player.act(&take)?;
             Ok(player.position())
         });
         match taken {
@@ -30,7 +30,7 @@ impl Desk {
 
     /// Goes on until the worker whose attempt is under way, or comes next, is done with it.
     pub fn step_over(&self) {
-        if let Some(position) = self.with_player(Player::step_over) {
+        if let Some(position) = self.with_player(|player| player.step_over()) {
             self.act(Act::Play(false));
             self.seek(position);
         }
@@ -113,7 +113,7 @@ impl Desk {
 
     /// Gives a branch a name, or its own one again.
     pub fn rename_branch(&self, branch: BranchId, name: &str) {
-        if self.play(|player, _| player.rename(branch, name)).is_some() {
+        if self.play(|player| player.rename(branch, name)).is_some() {
             self.show();
         }
     }
@@ -123,7 +123,7 @@ impl Desk {
         self.act(Act::Play(false));
         self.end_chase();
         self.rest();
-        match self.play(|player, _| player.remove(branch)) {
+        match self.play(|player| player.remove(branch)) {
             None => {}
             Some(Ok(())) => {
                 self.show();
@@ -138,9 +138,10 @@ impl Desk {
     pub fn compare_with(&self, branch: BranchId) -> Option<(Rc<Differences>, bool)> {
         // The differences contain names, which the view must know first.
         self.with_player(|_| ())?;
-        let compared = self.play(|player, source| -> Result<_, PlayerError> {
-            let here = player.ending(&source.catalog, player.branch())?;
-            let there = player.ending(&source.catalog, branch)?;
+        let compared = self.play(|player| -> Result<_, PlayerError> {
+            let current = player.branch();
+            let here = player.ending(current)?;
+            let there = player.ending(branch)?;
             Ok((Rc::new(here.compare(&there)), here.complete && there.complete))
         })?;
         match compared {

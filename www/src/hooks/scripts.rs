@@ -2,7 +2,7 @@ use super::Desk;
 use super::breath::{Breath, paint};
 use super::desk::Next;
 use super::yaml::{load_yaml, wants_yaml};
-use crate::state::{Act, Busy, Lens, Lesson, Player, Script, SharedPlace, Source, Stage, Told};
+use crate::state::{Act, Busy, Lens, Lesson, Script, SharedPlace, Source, Stage, Told};
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -123,7 +123,7 @@ impl Desk {
         let Some(told) = self.view().played().cloned() else {
             return;
         };
-        let acted = self.read_player(Player::acted);
+        let acted = self.read_player(|player| player.action_positions());
         if let Some(acted) = acted.filter(|acted| **acted != *told.acted) {
             self.act(Act::Tell(Rc::new(told.acting(acted))));
         }

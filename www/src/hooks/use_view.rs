@@ -51,8 +51,4 @@ pub fn use_main_tag() -> &'static str {
     }
 }
 
-/// The language of the page.
-#[hook]
-pub fn use_lang() -> kubeloupe_formats::text::Lang {
-    use_context().unwrap_or_default()
-}
+pub use crate::ui::use_lang;

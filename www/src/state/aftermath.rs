@@ -72,7 +72,7 @@ impl Session {
         };
         let actions = player.interventions(true).filter_map(|(at, action)| {
             let mut action = worded_action(player.world(), self.source().epoch, action)?;
-            action["at"] = at.to_string().into();
+            action["at"] = player.since_start(at).to_string().into();
             Some(action)
         });
         actions.collect()

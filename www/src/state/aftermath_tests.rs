@@ -17,8 +17,8 @@ fn fix(session: &mut Session, findings: &Findings, title: &str) -> Aftermath {
     session
         .apply(&findings.fix(number, cause.steps.len() - 1).unwrap())
         .unwrap();
-    session.play(|player, source| {
-        while !player.run_ahead(&source.catalog, Schedule::Fair, 64).unwrap() {}
+    session.play(|player| {
+        while !player.run_ahead(Schedule::Fair, 64).unwrap() {}
         player.seek(usize::MAX).unwrap();
     });
     let mut run = session.aftermath().unwrap();

@@ -1,7 +1,6 @@
-use super::Player;
-use crate::text::{Language, describe_action};
+use crate::text::{Language, describe_in};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, BranchId, Schedule};
+use kubeloupe_core::sim::{Action, BranchId, Schedule, World};
 
 /// The longest name that is kept, in characters.
 pub const LONGEST_NAME: usize = 60;
@@ -33,9 +32,16 @@ pub struct Label {
 }
 
 impl Label {
-    /// The label of a branch that begins with this action where the player stands.
-    pub(super) fn of(player: &Player, action: &Action, by: Option<Schedule>) -> Self {
-        let told = |language: Language| describe_action(language.words(), player, action);
+    /// The label of a branch that begins with this action in `world`.
+    pub(super) fn of(world: &World, origin: Time, action: &Action, by: Option<Schedule>) -> Self {
+        let told = |language: Language| {
+            describe_in(
+                language.words(),
+                world,
+                &|time| Time::START + (time - origin),
+                action,
+            )
+        };
         Label {
             by,
             deed: [Language::English, Language::Chinese].map(told),

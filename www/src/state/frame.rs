@@ -73,7 +73,7 @@ impl Frame {
         let player = session.player();
         let catalog = &session.source().catalog;
         let cluster = world.cluster().clone();
-        let effects = player.map_or(&[][..], Player::effects);
+        let effects = player.map_or_else(Vec::new, Player::relative_effects);
         let calls = effects.iter().filter_map(|effect| match effect {
             Effect::Call(call) => Some(CallRow {
                 thing: catalog.by_key(&call.request.target.key()),
@@ -83,21 +83,21 @@ impl Frame {
         });
         Frame {
             revision,
-            position: player.map_or(0, Player::position),
-            length: player.map_or(0, Player::length),
-            complete: player.is_some_and(Player::is_complete),
+            position: player.map_or(0, |player| player.position()),
+            length: player.map_or(0, |player| player.length()),
+            complete: player.is_some_and(|player| player.is_complete()),
             time: player.map_or(Time::START, Player::now),
             reconciler: player
-                .and_then(Player::last_action)
+                .and_then(|player| player.last_action())
                 .and_then(|action| reconciler_of(&cluster.names, action)),
             calls: Rc::new(calls.collect()),
             queues: Rc::new(Queues::of(world, catalog, |time| {
                 player.map_or(time, |player| player.since_start(time))
             })),
-            choices: Rc::new(player.map_or_else(Vec::new, Player::choices)),
+            choices: Rc::new(player.map_or_else(Vec::new, |player| player.choices())),
             branches: Rc::new(player.map_or_else(Vec::new, Player::branches)),
-            branch: player.map_or_else(BranchId::default, Player::branch),
-            effects: Rc::new(effects.to_vec()),
+            branch: player.map_or_else(BranchId::default, |player| player.branch()),
+            effects: Rc::new(effects),
             due: player.and_then(|player| {
                 let (due, reason) = player.world().next_due_with_reason()?;
                 Some((player.since_start(due), reason))

@@ -25,6 +25,7 @@ mod plain;
 mod player;
 mod queues;
 mod reading;
+mod recorder;
 mod script;
 #[cfg(test)]
 mod script_tests;
@@ -33,7 +34,6 @@ mod share;
 #[cfg(test)]
 mod snapshot_tests;
 mod source;
-mod speed;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
@@ -42,6 +42,7 @@ mod touch;
 mod version;
 mod view;
 
+pub use crate::ui::Speed;
 pub use aftermath::Aftermath;
 pub use answer::{Answer, Mark};
 pub use branch::{BranchView, LONGEST_NAME, Label, descendants, in_order};
@@ -61,7 +62,6 @@ pub use log::{Happened, KEPT_AT_EACH_END, ThingLog};
 pub use natural::natural;
 pub use outline::{Grouping, Opened, Outline, Row, RowId};
 pub use ownership::{OwnerState, Ownership, ownerships};
-#[cfg(test)]
 pub use player::MOST_BRANCHES;
 pub use player::{Player, PlayerError};
 pub use queues::{ItemList, QueueItem, QueueView, Queues};
@@ -70,7 +70,6 @@ pub use script::{Rehearsed, Script, Told};
 pub use session::Session;
 pub use share::{Chosen, LinkError, Shared, SharedPlace, link, mermaid, read_deed, read_link, scenario};
 pub use source::{Sample, Source};
-pub use speed::Speed;
 #[cfg(test)]
 pub use tests::opened_sample;
 pub use touch::{EffectKind, STOPPABLE_QUEUES, Touch, rule_of};

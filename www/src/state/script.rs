@@ -129,7 +129,7 @@ impl Script {
         })?;
         Ok(Rehearsal {
             run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
-            scenario: Rc::new(scenario),
+            scenario: Arc::new(scenario),
             script: self,
         })
     }
@@ -146,7 +146,7 @@ pub(super) fn is_file(given: &str, named: &str) -> bool {
 /// answer is there before anything is watched.
 pub struct Rehearsal {
     script: Script,
-    scenario: Rc<Scenario>,
+    scenario: Arc<Scenario>,
     run: ScenarioRun<'static>,
 }
 
@@ -194,7 +194,7 @@ pub struct Rehearsed {
     /// The file.
     pub script: Script,
     /// What is done, and when.
-    pub scenario: Rc<Scenario>,
+    pub scenario: Arc<Scenario>,
     /// Objects that come into being.
     created: Vec<Arc<Object>>,
     /// The scenario's strings and those that come into being.
@@ -257,7 +257,7 @@ impl Rehearsed {
 pub struct Told {
     /// The file.
     pub script: Script,
-    scenario: Rc<Scenario>,
+    scenario: Arc<Scenario>,
     /// In which it begins.
     pub world: Rc<World>,
     /// What becomes of everything.

@@ -82,11 +82,8 @@ fn staged(inputs: &Inputs) -> Option<(Session, String)> {
 fn played(session: &mut Session) -> Told {
     let schedule = session.schedule();
     session
-        .play(|player, source| {
-            while !player
-                .run_ahead(&source.catalog, schedule, 1000)
-                .expect("it is within the limits")
-            {}
+        .play(|player| {
+            while !player.run_ahead(schedule, 1000).expect("it is within the limits") {}
             let end = player.length();
             player.seek(end).expect("the end is known");
         })
@@ -195,7 +192,7 @@ fn what_comes_into_being_has_its_place_from_the_start() {
     assert_eq!((told.as_expected(), told.expectations.len()), (1, 1));
     // In between they are there.
     let before = told.acted[1] - 1;
-    session.play(|player, _| player.seek(before).expect("it is known"));
+    session.play(|player| player.seek(before).expect("it is known"));
     assert!(made.iter().all(|&pod| session.live(pod) == Live::Here));
     // Whoever leaves it has the objects of the file again.
     session.leave();
@@ -207,10 +204,10 @@ fn on_a_branch_the_scenario_goes_on_with_what_is_left_to_do() {
     let mut session = recreated();
     let told = played(&mut session);
     let between = told.acted[0] + 1;
-    session.play(|player, source| {
+    session.play(|player| {
         player.seek(between).expect("it is known");
         let restart = player.choices().pop().expect("controllers can be restarted");
-        player.act(&source.catalog, &restart).expect("it can be done");
+        player.act(&restart).expect("it can be done");
     });
     let branched = session.told().expect("it is played");
     assert_eq!(branched.acted.len(), 1);
@@ -224,18 +221,18 @@ fn on_a_branch_the_scenario_goes_on_with_what_is_left_to_do() {
 fn in_manual_order_what_the_scenario_does_is_one_of_the_choices() {
     let mut session = recreated();
     played(&mut session);
-    session.play(|player, source| {
+    session.play(|player| {
         player.seek(0).expect("the start is known");
         let first = player.choices()[0].clone();
         assert!(
             matches!(first, Action::Fault(_)),
             "time passes until 5 s: {first:?}"
         );
-        player.act(&source.catalog, &first).expect("it can be done");
+        player.act(&first).expect("it can be done");
         let second = player.choices()[0].clone();
         assert!(matches!(second, Action::Client(_)), "{second:?}");
-        player.act(&source.catalog, &second).expect("it can be done");
-        assert_eq!(player.acted(), [2]);
+        player.act(&second).expect("it can be done");
+        assert_eq!(player.action_positions(), [2]);
         assert_eq!(player.world().next(Schedule::Manual), None);
     });
 }
@@ -245,12 +242,12 @@ fn a_link_carries_the_scenario_and_the_way_to_the_step() {
     let mut session = recreated();
     let told = played(&mut session);
     let between = told.acted[0] + 1;
-    session.play(|player, source| {
+    session.play(|player| {
         player.seek(between).expect("it is known");
         let restart = player.choices().pop().expect("controllers can be restarted");
-        player.act(&source.catalog, &restart).expect("it can be done");
+        player.act(&restart).expect("it can be done");
         while !player
-            .run_ahead(&source.catalog, Schedule::Fair, 1000)
+            .run_ahead(Schedule::Fair, 1000)
             .expect("it is within the limits")
         {}
         let end = player.length();
@@ -297,7 +294,7 @@ fn a_scenario_takes_no_more_steps_than_it_may() {
     assert_eq!(steps, 12);
     played(&mut session);
     let (length, complete) = session
-        .play(|player, _| (player.length(), player.is_complete()))
+        .play(|player| (player.length(), player.is_complete()))
         .expect("played");
     assert!(length <= 12 && complete, "{length}");
     let whole = pair("actions:\n- { at: 1s, delete: { kind: ConfigMap, namespace: a, name: one } }\n");
@@ -411,10 +408,10 @@ fn of_script(script: &Script) -> Session {
 /// Goes the way that a link tells, in another session of the same scenario.
 fn followed(other: &mut Session, place: &SharedPlace) {
     for (at, step) in &place.chosen {
-        other.play(|player, source| {
+        other.play(|player| {
             while player.length() < *at
                 && !player
-                    .run_ahead(&source.catalog, place.schedule, 1)
+                    .run_ahead(place.schedule, 1)
                     .expect("it is within the limits")
             {}
             player.seek(*at).expect("it is known");
@@ -423,7 +420,7 @@ fn followed(other: &mut Session, place: &SharedPlace) {
     }
     played(other);
     let shown = place.step.expect("a step was shown");
-    other.play(|player, _| player.seek(shown).expect("it is known"));
+    other.play(|player| player.seek(shown).expect("it is known"));
 }
 
 #[test]
@@ -439,7 +436,7 @@ fn a_link_tells_what_was_done_by_hand() {
     };
     let (one, held) = (object("ConfigMap", "one"), object("Secret", "held"));
     let finalizer = held.meta.finalizers[1];
-    session.play(|player, _| player.seek(0).expect("the start is known"));
+    session.play(|player| player.seek(0).expect("the start is known"));
     let ask = |session: &mut Session, deed: &Deed| {
         let made = session.request(deed).expect("it can be asked");
         made.expect("it is within the limits");

@@ -202,12 +202,12 @@ impl Session {
         let was_watched = self.player.is_some();
         let mut player = match self.player.take() {
             Some(player) => player,
-            None => match Player::new(self.start.world().clone(), &self.source.catalog, Vec::new()) {
+            None => match Player::new(self.start.world().clone(), &self.source, &[]) {
                 Ok(player) => player,
                 Err(error) => return Ok(Err(error)),
             },
         };
-        let made = match player.world_for_request() {
+        let made = match player.world_mut() {
             Ok(world) => make(world),
             Err(error) => {
                 self.player = Some(player);
@@ -224,9 +224,8 @@ impl Session {
         if !created.is_empty() {
             self.join(self.source.catalog.grown(&created, names));
         }
-        let acted = player
-            .act(&self.source.catalog, &action)
-            .map(|()| player.position());
+        player.recorder.source = self.source.clone();
+        let acted = player.act(&action).map(|()| player.position());
         self.player = Some(player);
         Ok(acted)
     }
@@ -272,7 +271,7 @@ impl Session {
     /// Whether playback has created objects or names that the source lacks.
     pub fn is_source_stale(&self) -> bool {
         self.player.as_ref().is_some_and(|player| {
-            player.extended.is_some()
+            player.recorder.extended.is_some()
                 || player.world().cluster().names.len() > self.source.catalog.names().len()
         })
     }
@@ -283,6 +282,7 @@ impl Session {
         let is_stale = self.is_source_stale();
         let player = self.player.as_mut().filter(|_| is_stale)?;
         let mut catalog = player
+            .recorder
             .extended
             .take()
             .unwrap_or_else(|| self.source.catalog.clone());
@@ -405,7 +405,7 @@ impl Session {
     pub fn watch(&mut self, delete: &[ThingId], cascade: Cascade) -> Result<(), PlayerError> {
         self.leave();
         let question = self.question(delete, cascade);
-        let requests = question
+        let requests: Vec<_> = question
             .delete
             .iter()
             .map(|&key| Action::Client(Box::new(delete_request(self.start.world(), key, &question))))
@@ -418,7 +418,7 @@ impl Session {
             // Sleeping is always possible; should it not be, the history begins at once.
             let _ = world.apply_silently(&full);
         }
-        self.player = Some(Player::new(world, &self.source.catalog, requests)?);
+        self.player = Some(Player::new(world, &self.source, &requests)?);
         Ok(())
     }
 
@@ -428,8 +428,9 @@ impl Session {
         let (Some(script), Some(world)) = (&self.script, &self.opening) else {
             return false;
         };
-        self.player = Some(Player::of_script(
+        self.player = Some(Player::from_scenario(
             world.clone(),
+            &self.source,
             script.scenario.clone(),
             self.begun,
         ));
@@ -445,6 +446,9 @@ impl Session {
         let source = self.source.with_catalog(catalog);
         let opened = std::mem::replace(&mut self.source, Rc::new(source));
         self.opened.get_or_insert(opened);
+        if let Some(player) = &mut self.player {
+            player.recorder.source = self.source.clone();
+        }
     }
 
     /// What is told of the scenario that is played.
@@ -456,7 +460,7 @@ impl Session {
         );
         player
             .is_scripted()
-            .then(|| script.told(&self.source.catalog, world, player.acted()))
+            .then(|| script.told(&self.source.catalog, world, player.action_positions()))
     }
 
     /// How the scenario chooses steps.
@@ -474,16 +478,15 @@ impl Session {
     /// Puts something right: where a history is watched, in a branch of it from the step that is shown; else in a history
     /// of its own. Returns the position after it.
     pub fn apply(&mut self, fix: &Fix) -> Result<usize, PlayerError> {
-        let source = self.source.clone();
         if let Some(player) = &mut self.player {
             for action in fix.actions(player.world()) {
-                player.act(&source.catalog, &action)?;
+                player.act(&action)?;
             }
             return Ok(player.position());
         }
-        let mut player = Player::new(self.start.world().clone(), &source.catalog, Vec::new())?;
+        let mut player = Player::new(self.start.world().clone(), &self.source, &[])?;
         for action in fix.actions(self.start.world()) {
-            player.act(&source.catalog, &action)?;
+            player.act(&action)?;
         }
         let position = player.position().min(1);
         self.player = Some(player);
@@ -550,12 +553,11 @@ impl Session {
     }
 
     fn choose_candidate(&mut self, chosen: &Chosen) -> Result<(), PlayerError> {
-        let source = self.source.clone();
         let Some(player) = &mut self.player else {
             return Err(PlayerError::NoSuchStep);
         };
         let action = chosen.candidate(player, &self.v1_fixes);
-        player.act(&source.catalog, &action.ok_or(PlayerError::NoSuchStep)?)
+        player.act(&action.ok_or(PlayerError::NoSuchStep)?)
     }
 
     /// The history that is watched.
@@ -564,9 +566,8 @@ impl Session {
     }
 
     /// Does something with the history that is watched.
-    pub fn play<T>(&mut self, act: impl FnOnce(&mut Player, &Source) -> T) -> Option<T> {
-        let source = self.source.clone();
-        self.player.as_mut().map(|player| act(player, &source))
+    pub fn play<T>(&mut self, act: impl FnOnce(&mut Player) -> T) -> Option<T> {
+        self.player.as_mut().map(act)
     }
 
     /// Ends the watching.
@@ -579,7 +580,9 @@ impl Session {
 
     /// The world that is shown: that of the history, or the one before any question.
     pub fn world(&self) -> &World {
-        self.player.as_ref().map_or(self.start.world(), Player::world)
+        self.player
+            .as_ref()
+            .map_or(self.start.world(), |player| player.world())
     }
 
     /// What a thing is like in the world that is shown.

@@ -31,20 +31,18 @@ fn find(session: &Session, kind: &str, prefix: &str) -> ThingId {
 }
 
 fn play_to_end(session: &mut Session) {
-    session.play(|player, source| {
-        while !player.run_ahead(&source.catalog, Schedule::Fair, 64).unwrap() {}
-        player.seek(player.length()).unwrap();
+    session.play(|player| {
+        while !player.run_ahead(Schedule::Fair, 64).unwrap() {}
+        player.seek(usize::MAX).unwrap();
     });
     session.update_source();
 }
 
 /// Restarts the controllers after the third step, and plays that branch.
 fn branch(session: &mut Session) {
-    session.play(|player, source| {
+    session.play(|player| {
         player.seek(3).unwrap();
-        player
-            .act(&source.catalog, &Action::Fault(Fault::RestartControllers))
-            .unwrap();
+        player.act(&Action::Fault(Fault::RestartControllers)).unwrap();
     });
     play_to_end(session);
 }
@@ -101,7 +99,7 @@ fn playback_creates_the_forecast_objects_and_links_replay_its_branches() {
     assert!(!created.is_empty());
     assert_eq!(created, uids(&forecast.impact, Fate::Created));
     assert!((0..session.player().unwrap().length()).any(|step| {
-        session.play(|player, _| player.seek(step).unwrap());
+        session.play(|player| player.seek(step).unwrap());
         narrate(&session.frame(1), Language::English)
             .text
             .starts_with("The podgc controller syncs")

@@ -100,16 +100,14 @@ fn rewinding_gives_the_same_state_under_every_schedule() {
         for schedule in [Schedule::Fair, Schedule::Random] {
             let play = |session: &mut Session, position: usize| {
                 session
-                    .play(|player, _| player.seek(position).expect("the step is there"))
+                    .play(|player| player.seek(position).expect("the step is there"))
                     .expect("something is watched");
             };
-            session.play(|player, _| player.reschedule().expect("the step is there"));
+            session.play(|player| player.reschedule().expect("the step is there"));
             play(&mut session, 0);
             let start = digest(&session);
-            session.play(
-                |player, source| while !player.run_ahead(&source.catalog, schedule, 64).expect("it runs") {},
-            );
-            let length = session.player().map_or(0, Player::length);
+            session.play(|player| while !player.run_ahead(schedule, 64).expect("it runs") {});
+            let length = session.player().map_or(0, |player| player.length());
             play(&mut session, length);
             let end = digest(&session);
             assert_ne!(start, end);
@@ -129,9 +127,9 @@ fn another_schedule_branches_only_off_what_was_shown() {
         .watch(&[web], Cascade::Foreground)
         .expect("the request can be made");
     let choose = |session: &mut Session, schedule: Schedule, shown: usize| {
-        session.play(|player, source| {
+        session.play(|player| {
             player.reschedule().expect("the step is there");
-            while !player.run_ahead(&source.catalog, schedule, 64).expect("it runs") {}
+            while !player.run_ahead(schedule, 64).expect("it runs") {}
             player.seek(shown).expect("the step is there");
             (player.branches().len(), player.length(), player.times().len())
         })
@@ -150,7 +148,7 @@ fn another_schedule_branches_only_off_what_was_shown() {
     }
     // Once its end was shown, a way stays, and is gone again.
     assert_eq!(choose(&mut session, Schedule::Fair, 1), Some(fair));
-    session.play(|player, _| {
+    session.play(|player| {
         player.seek(fair.1).expect("the end is there");
         player.seek(1).expect("the start is there");
     });
@@ -159,7 +157,7 @@ fn another_schedule_branches_only_off_what_was_shown() {
     assert_eq!(choose(&mut session, Schedule::Fair, 1), Some(fair));
     // The other way is found again when both were shown.
     let random = choose(&mut session, Schedule::Random, usize::MAX);
-    session.play(|player, _| player.seek(1).expect("the start is there"));
+    session.play(|player| player.seek(1).expect("the start is there"));
     for schedule in [Schedule::Fair, Schedule::Random, Schedule::Fair] {
         let branches = choose(&mut session, schedule, 1).map(|(branches, ..)| branches);
         assert_eq!(branches, Some(2), "{schedule:?}");
@@ -174,15 +172,14 @@ fn a_history_tells_its_times_from_the_question_on() {
     session
         .watch(&[web], Cascade::Foreground)
         .expect("the request can be made");
-    session.play(|player, _| player.seek(0).expect("the start is there"));
+    session.play(|player| player.seek(0).expect("the start is there"));
     let frame = session.frame(1);
     assert_eq!((frame.time.0, frame.position), (0, 0));
-    session.play(|player, source| {
-        while !player
-            .run_ahead(&source.catalog, Schedule::Fair, 64)
-            .expect("it runs")
-        {}
-    });
+    session.play(
+        |player| {
+            while !player.run_ahead(Schedule::Fair, 64).expect("it runs") {}
+        },
+    );
     let log = session
         .player()
         .map(|player| player.log().of(web).to_vec())
@@ -306,11 +303,11 @@ fn what_is_stuck_is_found_and_a_fix_frees_it() {
     let fix = finding.fixes.first().expect("there is a way").clone();
     session.apply(&fix).expect("it can be applied");
     session
-        .play(|player, source| while !player.run_ahead(&source.catalog, Schedule::Fair, 64).unwrap() {})
+        .play(|player| while !player.run_ahead(Schedule::Fair, 64).unwrap() {})
         .expect("a history is watched");
     let end = session.player().expect("a history is watched").length();
     session
-        .play(|player, _| player.seek(end))
+        .play(|player| player.seek(end))
         .expect("a history")
         .expect("the end is known");
     assert_eq!(session.live(held), Live::Gone);
@@ -344,22 +341,15 @@ pub(super) fn followed(shared: &Shared) -> Session {
         .expect("it can be watched");
     for (at, step) in &place.chosen {
         let at = *at;
-        session.play(|player, source| {
-            while player.length() < at
-                && !player
-                    .run_ahead(&source.catalog, place.schedule, 1)
-                    .expect("it goes on")
-            {}
+        session.play(|player| {
+            while player.length() < at && !player.run_ahead(place.schedule, 1).expect("it goes on") {}
             player.seek(at).expect("the step is there");
         });
         session.choose(step).expect("the candidate is there");
     }
     let step = place.step.expect("something was watched");
-    session.play(|player, source| {
-        while !player
-            .run_ahead(&source.catalog, place.schedule, 64)
-            .expect("it goes on")
-        {}
+    session.play(|player| {
+        while !player.run_ahead(place.schedule, 64).expect("it goes on") {}
         player.seek(step).expect("the step is there");
     });
     session
@@ -372,19 +362,13 @@ fn a_link_leads_to_the_same_step_even_on_a_branch() {
     session
         .watch(&[thing], Cascade::Foreground)
         .expect("it can be watched");
-    session.play(|player, source| {
-        while !player
-            .run_ahead(&source.catalog, Schedule::Fair, 64)
-            .expect("it goes on")
-        {}
+    session.play(|player| {
+        while !player.run_ahead(Schedule::Fair, 64).expect("it goes on") {}
         player.seek(25).expect("there are so many");
         // A fault, which no schedule would choose, begins a branch.
         let fault = player.choices().pop().expect("there is always the restart");
-        player.act(&source.catalog, &fault).expect("it is possible");
-        while !player
-            .run_ahead(&source.catalog, Schedule::Fair, 64)
-            .expect("it goes on")
-        {}
+        player.act(&fault).expect("it is possible");
+        while !player.run_ahead(Schedule::Fair, 64).expect("it goes on") {}
         player.seek(40).expect("there are so many");
     });
     let shared = session
@@ -404,11 +388,8 @@ fn a_link_tells_a_fix_of_a_stuck_cluster() {
         .find_map(|finding| finding.fixes.first())
         .expect("something can be put right");
     session.apply(fix).expect("it can be applied");
-    session.play(|player, source| {
-        while !player
-            .run_ahead(&source.catalog, Schedule::Fair, 64)
-            .expect("it goes on")
-        {}
+    session.play(|player| {
+        while !player.run_ahead(Schedule::Fair, 64).expect("it goes on") {}
         player.seek(usize::MAX).expect("it ends");
     });
     let shared = session
@@ -429,11 +410,8 @@ fn a_trace_ends_where_the_player_stands() {
     session
         .watch(&[thing], Cascade::Orphan)
         .expect("it can be watched");
-    session.play(|player, source| {
-        while !player
-            .run_ahead(&source.catalog, Schedule::Fair, 64)
-            .expect("it goes on")
-        {}
+    session.play(|player| {
+        while !player.run_ahead(Schedule::Fair, 64).expect("it goes on") {}
         player.seek(9).expect("there are so many");
         let trace = player.trace(100);
         assert_eq!(trace.len(), 9);

@@ -22,24 +22,24 @@ fn watch(mut session: Session) -> (Session, ThingId) {
     (session, web)
 }
 
-fn play<T>(session: &mut Session, act: impl FnOnce(&mut Player, &Source) -> T) -> T {
+fn play<T>(session: &mut Session, act: impl FnOnce(&mut Player) -> T) -> T {
     session.play(act).expect("something is watched")
 }
 
 fn follow(session: &mut Session, schedule: Schedule) {
-    play(session, |player, source| {
-        while !player.run_ahead(&source.catalog, schedule, 64).expect("it runs") {}
+    play(session, |player| {
+        while !player.run_ahead(schedule, 64).expect("it runs") {}
     });
 }
 
 fn seek(session: &mut Session, position: usize) {
-    play(session, |player, _| {
+    play(session, |player| {
         player.seek(position).expect("the step is there")
     });
 }
 
 fn act(session: &mut Session, action: &Action) -> Result<(), PlayerError> {
-    play(session, |player, source| player.act(&source.catalog, action))
+    play(session, |player| player.act(action))
 }
 
 fn sleep(seconds: i64) -> Action {
@@ -187,9 +187,9 @@ fn an_attempt_is_gone_into_and_over() {
         seek(&mut session, position);
         live
     };
-    play(&mut session, |player, source| {
+    play(&mut session, |player| {
         player.reschedule().expect("it is possible");
-        player.act(&source.catalog, &take).expect("it is possible");
+        player.act(&take).expect("it is possible");
     });
     follow(&mut session, Schedule::Fair);
     seek(&mut session, position + 1);
@@ -231,7 +231,7 @@ fn a_branch_is_named_after_what_was_done_and_may_be_renamed() {
         Language::Chinese.words().act_restart
     );
     assert_eq!((label.given(), label.by), (None, None));
-    play(&mut session, |player, _| {
+    play(&mut session, |player| {
         player.rename(BranchId(1), &format!("  crash {}", "x".repeat(100)))
     });
     let given = player(&session).branches()[1]
@@ -241,15 +241,15 @@ fn a_branch_is_named_after_what_was_done_and_may_be_renamed() {
     let given = given.expect("it was given one");
     assert!(given.starts_with("crash x"));
     assert_eq!(given.chars().count(), LONGEST_NAME);
-    play(&mut session, |player, _| player.rename(BranchId(1), "  "));
+    play(&mut session, |player| player.rename(BranchId(1), "  "));
     assert_eq!(player(&session).branches()[1].label, Some(label));
     // A random order says so.
     seek(&mut session, 2);
-    play(&mut session, |player, _| {
-        player.seek(player.length()).expect("it is there")
+    play(&mut session, |player| {
+        player.seek(usize::MAX).expect("it is there")
     });
     seek(&mut session, 2);
-    play(&mut session, |player, _| {
+    play(&mut session, |player| {
         player.reschedule().expect("it is possible")
     });
     follow(&mut session, Schedule::Random);
@@ -265,13 +265,13 @@ fn a_branch_is_named_after_what_was_done_and_may_be_renamed() {
 fn branches_stand_below_the_one_that_they_left() {
     let (mut session, _) = watched();
     for (from, seconds) in [(5, 1), (2, 2), (5, 3)] {
-        play(&mut session, |player, _| {
+        play(&mut session, |player| {
             player.switch(BranchId(0)).expect("it is there")
         });
         seek(&mut session, from);
         act(&mut session, &sleep(seconds)).expect("it is possible");
     }
-    play(&mut session, |player, _| {
+    play(&mut session, |player| {
         player.switch(BranchId(1)).expect("it is there")
     });
     let end = player(&session).length();
@@ -298,7 +298,7 @@ fn a_branch_is_deleted_with_what_left_it_and_the_rest_stays() {
     act(&mut session, &sleep(2)).expect("it is possible");
     seek(&mut session, 5);
     act(&mut session, &sleep(3)).expect("it is possible");
-    play(&mut session, |player, _| {
+    play(&mut session, |player| {
         player.switch(BranchId(0)).expect("it is there")
     });
     seek(&mut session, 4);
@@ -306,9 +306,7 @@ fn a_branch_is_deleted_with_what_left_it_and_the_rest_stays() {
     let kept = player(&session).branch();
     assert_eq!((first, kept), (BranchId(1), BranchId(3)));
     let digest = player(&session).world().digest();
-    play(&mut session, |player, _| {
-        player.remove(first).expect("it is there")
-    });
+    play(&mut session, |player| player.remove(first).expect("it is there"));
     let branches = player(&session).branches();
     assert_eq!(branches.len(), 2);
     // What was shown is still shown, under another number.
@@ -318,14 +316,14 @@ fn a_branch_is_deleted_with_what_left_it_and_the_rest_stays() {
         (5, digest)
     );
     // Where what is shown goes, the state before it is shown.
-    play(&mut session, |player, _| {
+    play(&mut session, |player| {
         player.remove(BranchId(1)).expect("it is there")
     });
     assert_eq!(
         (player(&session).branch(), player(&session).position()),
         (BranchId(0), 4)
     );
-    assert!(play(&mut session, |player, _| player.remove(BranchId(0))).is_err());
+    assert!(play(&mut session, |player| player.remove(BranchId(0))).is_err());
     let length = player(&session).length();
     assert_eq!(player(&session).times().len(), length + 1);
     assert!(player(&session).is_complete());
@@ -336,7 +334,7 @@ fn there_are_only_so_many_branches_and_the_message_says_what_to_do() {
     let (mut session, _) = watched();
     let mut refused = None;
     for seconds in 0..=100 {
-        play(&mut session, |player, _| {
+        play(&mut session, |player| {
             player.switch(BranchId(0)).expect("it is there")
         });
         seek(&mut session, 4);
@@ -351,7 +349,7 @@ fn there_are_only_so_many_branches_and_the_message_says_what_to_do() {
         assert!(text.contains("64"), "{text}");
     }
     // There is room again once one is gone.
-    play(&mut session, |player, _| {
+    play(&mut session, |player| {
         player.remove(BranchId(7)).expect("it is there")
     });
     seek(&mut session, 4);
@@ -365,9 +363,9 @@ fn two_branches_that_end_differently_are_told_apart_with_reasons() {
     let (mut session, web) = watch(prepared(opened(Sample::SHOP).with_controllers(controllers)));
     let (position, branch) = (player(&session).position(), player(&session).branch());
     // The same branch ends as itself.
-    let same = play(&mut session, |player, source| {
-        let one = player.ending(&source.catalog, BranchId(0)).expect("it is there");
-        let two = player.ending(&source.catalog, BranchId(0)).expect("it is there");
+    let same = play(&mut session, |player| {
+        let one = player.ending(BranchId(0)).expect("it is there");
+        let two = player.ending(BranchId(0)).expect("it is there");
         one.compare(&two)
     });
     assert_eq!((same.list.len(), same.later), (0, 0));
@@ -391,9 +389,9 @@ fn two_branches_that_end_differently_are_told_apart_with_reasons() {
     seek(&mut session, length);
     assert_eq!(player(&session).branch(), BranchId(1));
     let (shown, digest) = (player(&session).position(), player(&session).world().digest());
-    let (differences, complete) = play(&mut session, |player, source| {
-        let one = player.ending(&source.catalog, BranchId(1)).expect("it is there");
-        let two = player.ending(&source.catalog, BranchId(0)).expect("it is there");
+    let (differences, complete) = play(&mut session, |player| {
+        let one = player.ending(BranchId(1)).expect("it is there");
+        let two = player.ending(BranchId(0)).expect("it is there");
         (one.compare(&two), one.complete && two.complete)
     });
     assert!(complete);

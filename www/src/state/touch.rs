@@ -191,7 +191,7 @@ impl Touches {
             .push(u32::try_from(self.codes.len()).unwrap_or(u32::MAX));
     }
 
-    /// What the step of this number, counted from the branch's first own one, has to do with.
+    /// The tags of a step, counted from 0.
     pub fn of(&self, step: usize) -> &[u32] {
         let end = |number: usize| {
             self.ends

@@ -853,12 +853,12 @@ fn requests_go_to_the_running_cluster_and_what_they_create_is_seen() {
             .request(deed)
             .expect("it is taken")
             .expect("there is room");
-        session.play(|player, _| player.seek(position).expect("the step is there"));
+        session.play(|player| player.seek(position).expect("the step is there"));
     };
     let run = |session: &mut Session| {
-        session.play(|player, source| {
+        session.play(|player| {
             while !player
-                .run_ahead(&source.catalog, kubeloupe_core::sim::Schedule::Fair, 64)
+                .run_ahead(kubeloupe_core::sim::Schedule::Fair, 64)
                 .expect("it runs")
             {}
             player.seek(usize::MAX).expect("the step is there");
@@ -896,7 +896,7 @@ fn requests_go_to_the_running_cluster_and_what_they_create_is_seen() {
         (crate::state::Live::Gone, crate::state::Live::Here)
     );
     assert_eq!(grown.catalog.name_of(new), "a");
-    session.play(|player, _| player.seek(position).expect("the step is there"));
+    session.play(|player| player.seek(position).expect("the step is there"));
     assert_eq!(session.live(new), crate::state::Live::NotYet);
     // It is no part of what was opened.
     assert_eq!(session.document().objects.len(), source.catalog.object_count());

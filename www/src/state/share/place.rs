@@ -4,6 +4,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::sim::{Action, Schedule};
+use kubeloupe_engine::{Recorder, Run};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::result::StepResult;
 use serde_json::{Value, json};
@@ -50,7 +51,7 @@ const CASCADES: [(Cascade, &str); 4] = [
 
 /// What may be chosen where the player stands: its choices, then what the fixes of the findings would do, each in its
 /// order.
-fn candidates(player: &Player, fixes: &[Fix]) -> Vec<Action> {
+fn candidates(player: &Run<impl Recorder>, fixes: &[Fix]) -> Vec<Action> {
     let mut candidates = player.choices();
     for fix in fixes {
         candidates.extend(fix.actions(player.world()));
@@ -59,7 +60,7 @@ fn candidates(player: &Player, fixes: &[Fix]) -> Vec<Action> {
 }
 
 /// The candidates with their ids. Repeats of an id get the suffixes ` #2`, ` #3` and so on.
-fn identified(player: &Player, fixes: &[Fix]) -> impl Iterator<Item = (String, Action)> {
+fn identified(player: &Run<impl Recorder>, fixes: &[Fix]) -> impl Iterator<Item = (String, Action)> {
     let world = player.world();
     let mut seen: Map<String, usize> = Map::default();
     candidates(player, fixes).into_iter().map(move |action| {
@@ -72,7 +73,7 @@ fn identified(player: &Player, fixes: &[Fix]) -> impl Iterator<Item = (String, A
 
 impl Chosen {
     /// A fix is written as its request where possible, so that the link does not depend on the findings.
-    fn of(player: &Player, fixes: &[Fix], epoch: Epoch, taken: &Action) -> Option<Self> {
+    fn of(player: &Run<impl Recorder>, fixes: &[Fix], epoch: Epoch, taken: &Action) -> Option<Self> {
         let by_id = |fixes: &[Fix]| {
             identified(player, fixes)
                 .find_map(|(id, action)| (action == *taken).then_some(Chosen::Action(id)))
@@ -83,7 +84,7 @@ impl Chosen {
     }
 
     /// The candidate that this identifies at the player's position.
-    pub fn candidate(&self, player: &Player, fixes: &[Fix]) -> Option<Action> {
+    pub fn candidate(&self, player: &Run<impl Recorder>, fixes: &[Fix]) -> Option<Action> {
         match self {
             Chosen::Action(wanted) => {
                 identified(player, fixes).find_map(|(id, action)| (id == *wanted).then_some(action))
@@ -104,15 +105,15 @@ impl SharedPlace {
         fixes: &[Fix],
     ) -> Option<Self> {
         let mut place = SharedPlace {
-            deletes: player.is_none_or(Player::starts_with_requests),
+            deletes: player.is_none_or(|player| player.starts_with_requests()),
             cascade,
             schedule,
-            step: player.map(Player::position),
+            step: player.map(|player| player.position()),
             chosen: Vec::new(),
         };
         if let Some(player) = player {
             place.chosen =
-                player.chosen(schedule, |player, taken| Chosen::of(player, fixes, epoch, taken))?;
+                player.deviations(schedule, |player, taken| Chosen::of(player, fixes, epoch, taken))?;
         }
         Some(place)
     }

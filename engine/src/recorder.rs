@@ -1,0 +1,47 @@
+use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
+
+/// Collects the data that a view draws. Each new step is reported once; seeking reports nothing.
+///
+/// Only views that create branches need the last three methods.
+pub trait Recorder {
+    /// Called before a new step. Returning `false` lets a run without history skip building the step's effects.
+    fn before(&mut self, _world: &World, _action: &Action) -> bool {
+        true
+    }
+
+    /// Called after a new step.
+    fn record(&mut self, step: &RecordedStep<'_>);
+
+    /// Discards the data of all steps of `branch` after the first `length`.
+    fn truncate(&mut self, _branch: BranchId, _length: usize) {}
+
+    /// Called before a step that differs from the known one, with the schedule that chose it, if any.
+    fn diverging(&mut self, _world: &World, _action: &Action, _schedule: Option<Schedule>) {}
+
+    /// That step created a branch, which shares its first `length` steps with `parent`.
+    fn branched(&mut self, _parent: BranchId, _length: usize) {}
+
+    /// A branch was removed. The ids of later branches decrease by one.
+    fn removed(&mut self, _branch: BranchId) {}
+}
+
+/// Records nothing.
+impl Recorder for () {
+    fn record(&mut self, _step: &RecordedStep<'_>) {}
+}
+
+/// A step that was just simulated.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct RecordedStep<'a> {
+    /// Its branch.
+    pub branch: BranchId,
+    /// The number of steps up to and including it.
+    pub position: usize,
+    /// The world after it.
+    pub world: &'a World,
+    /// Its action.
+    pub action: &'a Action,
+    /// Its effects.
+    pub effects: &'a [Effect],
+}

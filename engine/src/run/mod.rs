@@ -1,0 +1,386 @@
+mod branches;
+mod navigation;
+
+pub use branches::Branch;
+
+use crate::recorder::{RecordedStep, Recorder};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::{
+    Action, Config, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, World,
+};
+use kubeloupe_formats::scenario::{Course, NextStep, Scenario, Until, next_step};
+use std::sync::Arc;
+
+/// One simulated cluster and its steps.
+///
+/// [`advance`](Run::advance) simulates ahead of the *position*, the step that the user sees. Both share one world, so
+/// call [`seek`](Run::seek) after advancing and before reading [`world`](Run::world).
+#[derive(Clone, Debug)]
+pub struct Run<R> {
+    /// The view's data.
+    pub recorder: R,
+    /// Chooses among the possible steps.
+    pub schedule: Schedule,
+    /// Splits each sync into one step per API request.
+    pub call_by_call: bool,
+    /// [`advance`](Run::advance) stops after this many steps.
+    pub max_steps: u64,
+    history: History,
+    keeps_history: bool,
+    scenario: Option<Arc<Scenario>>,
+    tracks: Vec<Track>,
+    position: usize,
+    /// The position from which `advance` continues.
+    ahead: usize,
+    /// The number of initial requests, which no schedule replaces.
+    requests: usize,
+    effects: Vec<Effect>,
+}
+
+/// What `History` does not store about a branch.
+#[derive(Clone, Debug, Default)]
+struct Track {
+    /// The time at each position.
+    times: Vec<Time>,
+    /// The scenario's progress at each position.
+    cursors: Vec<Course>,
+    /// Where the user acted after the scenario's end. From there on, the run continues until it is quiescent.
+    extended_at: Option<usize>,
+    /// The furthest position that the user has seen.
+    visited: usize,
+    complete: bool,
+}
+
+impl<R: Recorder> Run<R> {
+    /// The maximum number of branches.
+    pub const MAX_BRANCHES: usize = 64;
+
+    /// A run that starts with `world` and ends when it is quiescent.
+    pub fn new(world: World, recorder: R) -> Self {
+        let limits = HistoryLimits {
+            branches: Self::MAX_BRANCHES,
+            ..HistoryLimits::default()
+        };
+        Run {
+            recorder,
+            schedule: Schedule::Fair,
+            call_by_call: false,
+            max_steps: u64::MAX,
+            tracks: vec![Track {
+                times: vec![world.now()],
+                cursors: vec![Course::default()],
+                ..Track::default()
+            }],
+            history: History::with_limits(world, limits),
+            keeps_history: true,
+            scenario: None,
+            position: 0,
+            ahead: 0,
+            requests: 0,
+            effects: Vec::new(),
+        }
+    }
+
+    /// A run that never copies its world, for large clusters whose view needs only the recorder's samples.
+    ///
+    /// Its length stays 0, and [`world`](Run::world) is always the latest state.
+    pub fn without_history(world: World, recorder: R) -> Self {
+        let mut run = Run::new(World::new(Config::default(), Cluster::default(), 0), recorder);
+        run.keeps_history = false;
+        run.tracks[0].times[0] = world.now();
+        *run.history.world_mut() = world;
+        run
+    }
+
+    /// A run of a scenario from its initial state.
+    pub fn from_scenario(scenario: Arc<Scenario>, recorder: R) -> Self {
+        Run::new(scenario.world(scenario.seed), recorder).playing(scenario)
+    }
+
+    /// Takes the actions, schedule and end from `scenario`. The world must know the scenario's names.
+    #[must_use]
+    pub fn playing(mut self, scenario: Arc<Scenario>) -> Self {
+        self.schedule = scenario.schedule;
+        self.max_steps = scenario.max_steps;
+        self.tracks[0].cursors[0].started = self.keeps_history && self.world().next_of_start().is_none();
+        self.scenario = Some(scenario);
+        self
+    }
+
+    /// Makes `actions` the first steps, whatever the schedule.
+    pub fn starting_with(mut self, actions: &[Action]) -> Result<Self, HistoryError> {
+        for action in actions {
+            self.apply(action, self.cursor(), None)?;
+        }
+        (self.requests, self.ahead) = (actions.len(), actions.len());
+        Ok(self)
+    }
+
+    /// Simulates up to `steps` further steps without moving the position. Returns whether there are no more.
+    pub fn advance(&mut self, steps: u32) -> Result<bool, HistoryError> {
+        if self.keeps_history {
+            self.history.seek(self.ahead)?;
+        }
+        for _ in 0..steps {
+            let (action, cursor) = self.scheduled();
+            if let Some(action) = &action {
+                self.apply(action, cursor, Some(self.schedule))?;
+                self.ahead += 1;
+            }
+            let position = self.history.position();
+            self.track_mut().cursors[position] = cursor;
+            if action.is_none() {
+                // With a manual schedule, the user can always choose another step.
+                self.track_mut().complete = self.schedule != Schedule::Manual;
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Moves the position forward by one known or new step, unless that would pass `until`. Returns whether it moved.
+    pub fn step(&mut self, until: Until) -> Result<bool, HistoryError> {
+        self.history.seek(self.position)?;
+        let mut cursor = self.cursor();
+        let is_late = |time: Time| matches!(until, Until::Time(end) if time > end);
+        let action = match self.history.action(self.position) {
+            Some(Action::Advance) if self.world().next_due().is_some_and(is_late) => None,
+            Some(Action::Fault(Fault::Sleep(time))) if is_late(*time) => None,
+            Some(known) => Some(known.clone()),
+            None if cursor.ended && matches!(until, Until::Time(end) if end <= self.world().now()) => None,
+            None => {
+                cursor.ended = false;
+                self.next_action(until, &mut cursor)
+            }
+        };
+        let Some(action) = action else { return Ok(false) };
+        self.apply_and_show(&action, cursor).map(|()| true)
+    }
+
+    /// Takes a step that the user chose at the position. If it differs from the known step, it starts a branch.
+    ///
+    /// Choosing the scenario's due action counts as performing it.
+    pub fn act(&mut self, action: &Action) -> Result<(), HistoryError> {
+        self.history.seek(self.position)?;
+        let before = self.cursor();
+        let due = self
+            .scenario
+            .as_ref()
+            .and_then(|scenario| scenario.actions.get(before.acted));
+        let is_due = due.is_some_and(|due| due.at <= self.world().now() && due.action == *action);
+        let position = self.position;
+        self.apply_and_show(
+            action,
+            Course {
+                ended: false,
+                acted: before.acted + usize::from(is_due),
+                ..before
+            },
+        )?;
+        if before.ended {
+            self.track_mut().extended_at.get_or_insert(position);
+        }
+        Ok(())
+    }
+
+    /// Takes an additional step at the position. If it differs from the known step, all later steps are discarded.
+    pub fn overwrite(&mut self, action: &Action) -> Result<(), HistoryError> {
+        self.history.seek(self.position)?;
+        if self
+            .history
+            .action(self.position)
+            .is_some_and(|known| known != action)
+        {
+            self.truncate()?;
+        }
+        self.apply_and_show(
+            action,
+            Course {
+                ended: false,
+                ..self.cursor()
+            },
+        )
+    }
+
+    /// Discards the steps after the position and continues with `scenario`, which must have the same actions so far.
+    pub fn amend(&mut self, scenario: Arc<Scenario>) -> Result<(), HistoryError> {
+        self.truncate()?;
+        self.scenario = Some(scenario);
+        let position = self.position;
+        self.track_mut().cursors[position].ended = false;
+        self.track_mut().complete = false;
+        Ok(())
+    }
+
+    /// Moves to the state after `position` steps, or after the last known one.
+    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
+        let position = position.min(self.length());
+        self.history.seek(position.saturating_sub(1))?;
+        // Effects are not stored, so the last step is repeated.
+        self.effects = match self
+            .history
+            .action(self.history.position())
+            .filter(|_| position > 0)
+            .cloned()
+        {
+            Some(action) => self.history.apply(&action)?.effects,
+            None => Vec::new(),
+        };
+        self.show();
+        Ok(())
+    }
+
+    /// The world at the position, to intern the names of a request. Only a run without history may change its state.
+    pub fn world_mut(&mut self) -> Result<&mut World, HistoryError> {
+        self.history.seek(self.position)?;
+        Ok(self.history.world_mut())
+    }
+
+    /// The world at the position.
+    pub fn world(&self) -> &World {
+        self.history.world()
+    }
+
+    /// The effects of the step that led to the position.
+    pub fn effects(&self) -> &[Effect] {
+        &self.effects
+    }
+
+    /// The number of steps up to the state that the user sees.
+    pub fn position(&self) -> usize {
+        self.position
+    }
+
+    /// The number of known steps.
+    pub fn length(&self) -> usize {
+        self.history.len()
+    }
+
+    /// Whether the known steps reach the end.
+    pub fn is_complete(&self) -> bool {
+        self.track().complete
+    }
+
+    /// The time at each position.
+    pub fn times(&self) -> &[Time] {
+        &self.track().times
+    }
+
+    /// The time up to which the run has been simulated.
+    pub fn horizon(&self) -> Time {
+        self.times()[self.length()].max(self.world().now())
+    }
+
+    /// The scenario that is played.
+    pub fn scenario(&self) -> Option<&Arc<Scenario>> {
+        self.scenario.as_ref()
+    }
+
+    /// How many of the scenario's actions were performed up to `position`.
+    pub fn actions_done(&self, position: usize) -> usize {
+        self.track().cursors[position.min(self.length())].acted
+    }
+
+    fn track(&self) -> &Track {
+        &self.tracks[self.history.branch().0]
+    }
+
+    fn track_mut(&mut self) -> &mut Track {
+        &mut self.tracks[self.history.branch().0]
+    }
+
+    fn cursor(&self) -> Course {
+        self.track().cursors[self.history.position()]
+    }
+
+    /// The step that `advance` takes from the current world, and the scenario's progress after it.
+    fn scheduled(&self) -> (Option<Action>, Course) {
+        let mut cursor = self.cursor();
+        let position = if self.keeps_history {
+            self.history.position()
+        } else {
+            self.ahead
+        };
+        if cursor.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
+            return (None, cursor);
+        }
+        let is_extended = self.track().extended_at.is_some_and(|at| position > at);
+        let scenario = self.scenario.as_ref().filter(|_| !is_extended);
+        let action = self.next_action(
+            scenario.map_or(Until::Quiescent, |scenario| scenario.until),
+            &mut cursor,
+        );
+        (action, cursor)
+    }
+
+    fn next_action(&self, until: Until, cursor: &mut Course) -> Option<Action> {
+        let action = match &self.scenario {
+            None => self.world().next(self.schedule)?,
+            Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, cursor) {
+                NextStep::Own(action) | NextStep::Asked(action) => action,
+                NextStep::End { sleep, .. } => sleep?,
+            },
+        };
+        Some(match action {
+            Action::Attempt(worker) if self.call_by_call => Action::Take(worker),
+            action => action,
+        })
+    }
+
+    fn apply_and_show(&mut self, action: &Action, cursor: Course) -> Result<(), HistoryError> {
+        self.apply(action, cursor, None)?;
+        self.show();
+        self.ahead = self.position.max(self.requests);
+        Ok(())
+    }
+
+    fn show(&mut self) {
+        self.position = self.history.position();
+        self.track_mut().visited = self.track().visited.max(self.position);
+    }
+
+    /// Applies an action to the current world, and records the step if it is new.
+    fn apply(&mut self, action: &Action, cursor: Course, by: Option<Schedule>) -> Result<(), HistoryError> {
+        let (parent, before) = (self.history.branch(), self.history.position());
+        let known = self.history.action(before);
+        if known.is_some_and(|known| known != action) {
+            self.recorder.diverging(self.history.world(), action, by);
+        }
+        let needs_effects = known == Some(action) || self.recorder.before(self.history.world(), action);
+        if self.keeps_history {
+            self.effects = self.history.apply(action)?.effects;
+            if self.history.branch().0 == self.tracks.len() {
+                self.add_track(parent, before);
+            }
+            if self.times().len() > before + 1 {
+                return Ok(());
+            }
+            let now = self.world().now();
+            self.track_mut().times.push(now);
+            self.track_mut().cursors.push(cursor);
+        } else if needs_effects {
+            self.effects = self
+                .history
+                .world_mut()
+                .apply(action)
+                .map_err(HistoryError::Rejected)?
+                .effects;
+        } else {
+            self.effects.clear();
+            self.history
+                .world_mut()
+                .apply_silently(action)
+                .map_err(HistoryError::Rejected)?;
+        }
+        self.track_mut().complete = false;
+        self.recorder.record(&RecordedStep {
+            branch: self.history.branch(),
+            position: if self.keeps_history { before } else { self.ahead } + 1,
+            world: self.history.world(),
+            action,
+            effects: &self.effects,
+        });
+        Ok(())
+    }
+}

@@ -1,0 +1,161 @@
+//! Queries about the steps of a run: where to go next, and how it got here.
+
+use super::Run;
+use crate::recorder::Recorder;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::{Action, BranchId, Fault, HistoryError, Schedule};
+
+impl<R: Recorder> Run<R> {
+    /// The action that follows `position`.
+    pub fn action(&self, position: usize) -> Option<&Action> {
+        self.history.action(position)
+    }
+
+    /// The action that led to the position.
+    pub fn last_action(&self) -> Option<&Action> {
+        self.action(self.position.checked_sub(1)?)
+    }
+
+    /// Whether [`starting_with`](Run::starting_with) set any actions.
+    pub fn starts_with_requests(&self) -> bool {
+        self.requests > 0
+    }
+
+    /// The next position at which the clock has moved, or the end.
+    pub fn next_due(&self) -> usize {
+        let now = self.times()[self.position.min(self.length())];
+        self.times()
+            .partition_point(|&time| time <= now)
+            .min(self.length())
+    }
+
+    /// The position after each scenario action that has been simulated.
+    pub fn action_positions(&self) -> Vec<usize> {
+        let after = |number| {
+            self.track()
+                .cursors
+                .partition_point(|cursor| cursor.acted <= number)
+        };
+        (0..self.actions_done(self.length())).map(after).collect()
+    }
+
+    /// If the next step is a whole sync, the action that starts it and stops before its first request.
+    pub fn step_into(&self) -> Option<Action> {
+        match self.action(self.position)? {
+            Action::Attempt(worker) => Some(Action::Take(*worker)),
+            _ => None,
+        }
+    }
+
+    /// The position after the sync that is in progress or starts with the next step; otherwise the next position.
+    pub fn step_over(&self) -> usize {
+        // Other steps can come between the requests of one sync.
+        let mut work = (self.position..self.length()).filter_map(|position| match self.action(position)? {
+            Action::Attempt(worker) | Action::Take(worker) => Some((position, worker, true)),
+            Action::Call { worker, .. } => Some((position, worker, false)),
+            _ => None,
+        });
+        let Some((first, worker, _)) = work
+            .next()
+            .filter(|&(at, _, starts)| at == self.position || !starts)
+        else {
+            return self.position + 1;
+        };
+        let calls = work
+            .filter(|step| step.1 == worker)
+            .take_while(|&(_, _, starts)| !starts);
+        calls.last().map_or(first, |(at, ..)| at) + 1
+    }
+
+    /// The steps that the user can choose at the position. `#v1/` links depend on their order.
+    pub fn choices(&self) -> Vec<Action> {
+        if let Some(request) = self
+            .action(self.position)
+            .filter(|_| self.position < self.requests)
+        {
+            return vec![request.clone()];
+        }
+        let cursor = self
+            .track()
+            .cursors
+            .get(self.position)
+            .filter(|cursor| !cursor.ended);
+        let scripted = cursor
+            .and_then(|cursor| self.scenario.as_ref()?.actions.get(cursor.acted))
+            .map(|timed| {
+                if timed.at <= self.world().now() {
+                    timed.action.clone()
+                } else {
+                    Action::Fault(Fault::Sleep(timed.at))
+                }
+            });
+        let enabled = self.world().enabled();
+        let losses = enabled.iter().filter_map(|action| match action {
+            Action::Deliver(informer) => Some(Action::Drop(*informer)),
+            _ => None,
+        });
+        let choices = scripted.into_iter().chain(enabled.iter().cloned()).chain(losses);
+        choices
+            .chain([Action::Fault(Fault::RestartControllers)])
+            .collect()
+    }
+
+    /// The user's requests and repairs on the current branch, with their times. `initial` includes those of
+    /// [`starting_with`](Run::starting_with).
+    pub fn interventions(&self, initial: bool) -> impl Iterator<Item = (Time, &Action)> {
+        (if initial { 0 } else { self.kept_requests() }..self.length())
+            .filter(|&position| self.actions_done(position) == self.actions_done(position + 1))
+            .filter_map(|position| Some((self.times()[position], self.action(position)?)))
+            .filter(|(_, action)| matches!(action, Action::Client(_) | Action::Fault(Fault::Discovery(_))))
+    }
+
+    /// Visits the steps up to the position that `schedule` would not have taken, each with the run just before it.
+    /// Together with the schedule, they reproduce the position.
+    pub fn deviations<T>(
+        &self,
+        schedule: Schedule,
+        describe: impl Fn(&Run<()>, &Action) -> Option<T>,
+    ) -> Option<Vec<(usize, T)>> {
+        let mut copy = self.rewound().ok()?;
+        copy.schedule = schedule;
+        let mut deviations = Vec::new();
+        for position in self.kept_requests()..self.position {
+            copy.history.seek(position).ok()?;
+            copy.position = position;
+            let action = self.action(position)?;
+            if position < self.requests || copy.scheduled().0.as_ref() != Some(action) {
+                deviations.push((position, describe(&copy, action)?));
+            }
+        }
+        Some(deviations)
+    }
+
+    /// A copy at position 0, without the recorder.
+    pub fn rewound(&self) -> Result<Run<()>, HistoryError> {
+        let mut history = self.history.clone();
+        history.seek(0)?;
+        Ok(Run {
+            recorder: (),
+            schedule: self.schedule,
+            call_by_call: self.call_by_call,
+            max_steps: self.max_steps,
+            history,
+            keeps_history: self.keeps_history,
+            scenario: self.scenario.clone(),
+            tracks: self.tracks.clone(),
+            position: 0,
+            ahead: self.ahead,
+            requests: self.requests,
+            effects: Vec::new(),
+        })
+    }
+
+    /// How many of the initial requests the current branch shares with the first.
+    fn kept_requests(&self) -> usize {
+        let parent = |branch: BranchId| self.history.branches().nth(branch.0)?.1;
+        let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));
+        ancestors
+            .map(|(_, shared)| shared)
+            .fold(self.requests, usize::min)
+    }
+}

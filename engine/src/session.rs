@@ -1,0 +1,140 @@
+use crate::recorder::Recorder;
+use crate::run::Run;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::HistoryError;
+
+/// One or more runs on a common timeline, such as a cluster with and without a feature.
+///
+/// The timeline orders all steps by virtual time. At equal times, the runs take their first steps together, then their
+/// second steps. With one run, positions are that run's own.
+#[derive(Clone, Debug)]
+pub struct Session<R> {
+    runs: Vec<Run<R>>,
+    /// For each run, its own position at each position of the timeline. Empty if there is one run.
+    timeline: Vec<Vec<usize>>,
+    position: usize,
+}
+
+impl<R: Recorder> Session<R> {
+    /// A session with one run.
+    pub fn new(run: Run<R>) -> Self {
+        Session {
+            runs: vec![run],
+            timeline: Vec::new(),
+            position: 0,
+        }
+    }
+
+    /// Adds a run for comparison. Call this before seeking.
+    #[must_use]
+    pub fn with(mut self, run: Run<R>) -> Self {
+        self.runs.push(run);
+        self.timeline = vec![vec![0]; self.runs.len()];
+        self
+    }
+
+    /// The first run.
+    pub fn primary(&self) -> &Run<R> {
+        &self.runs[0]
+    }
+
+    /// All runs.
+    pub fn runs(&self) -> &[Run<R>] {
+        &self.runs
+    }
+
+    /// All runs. If there are several, call [`truncate`](Session::truncate) before changing their steps.
+    pub fn runs_mut(&mut self) -> &mut [Run<R>] {
+        &mut self.runs
+    }
+
+    /// Simulates up to `steps` further steps of the run that is furthest behind. Returns whether all runs have ended.
+    /// Call [`seek`](Session::seek) before reading a world.
+    pub fn advance(&mut self, steps: u32) -> Result<bool, HistoryError> {
+        if let [run] = &mut self.runs[..] {
+            return run.advance(steps);
+        }
+        let unfinished = self.runs.iter_mut().filter(|run| !run.is_complete());
+        let mut waits_for_user = false;
+        if let Some(run) = unfinished.min_by_key(|run| run.horizon()) {
+            waits_for_user = run.advance(steps)? && !run.is_complete();
+        }
+        self.extend_timeline();
+        Ok(waits_for_user || self.is_complete())
+    }
+
+    /// Moves every run to a position of the timeline, or to its end.
+    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
+        self.position = position.min(self.length());
+        for index in 0..self.runs.len() {
+            let own = self.run_position(index, self.position);
+            self.runs[index].seek(own)?;
+        }
+        Ok(())
+    }
+
+    /// Discards the steps after the position.
+    pub fn truncate(&mut self) -> Result<(), HistoryError> {
+        for positions in &mut self.timeline {
+            positions.truncate(self.position + 1);
+        }
+        self.runs.iter_mut().try_for_each(Run::truncate)
+    }
+
+    /// Whether all runs have been simulated to their ends.
+    pub fn is_complete(&self) -> bool {
+        self.runs.iter().all(Run::is_complete)
+    }
+
+    /// The position that the user sees.
+    pub fn position(&self) -> usize {
+        if self.timeline.is_empty() {
+            self.primary().position()
+        } else {
+            self.position
+        }
+    }
+
+    /// The last known position.
+    pub fn length(&self) -> usize {
+        self.timeline
+            .first()
+            .map_or(self.primary().length(), |positions| positions.len() - 1)
+    }
+
+    /// How many steps the run at `index` has taken at a position of the timeline.
+    pub fn run_position(&self, index: usize, position: usize) -> usize {
+        let position = position.min(self.length());
+        self.timeline
+            .get(index)
+            .map_or(position, |positions| positions[position])
+    }
+
+    /// The virtual time at a position.
+    pub fn time(&self, position: usize) -> Time {
+        let times = self
+            .runs
+            .iter()
+            .enumerate()
+            .map(|(index, run)| run.times()[self.run_position(index, position)]);
+        times.max().unwrap_or_default()
+    }
+
+    fn extend_timeline(&mut self) {
+        loop {
+            let end = self.length();
+            let next = |run: &Run<R>, positions: &[usize]| run.times().get(positions[end] + 1).copied();
+            let runs = || self.runs.iter().zip(&self.timeline);
+            // A step that is not simulated yet could be the earliest.
+            if runs().any(|(run, positions)| next(run, positions).is_none() && !run.is_complete()) {
+                return;
+            }
+            let Some(time) = runs().filter_map(|(run, positions)| next(run, positions)).min() else {
+                return;
+            };
+            for (run, positions) in self.runs.iter().zip(&mut self.timeline) {
+                positions.push(positions[end] + usize::from(next(run, positions) == Some(time)));
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+//! Runs and sessions agree with the scenario runner, however they are sliced, rewound or combined.
+
+use kubeloupe_core::sim::{Action, BranchId, Fault, Schedule};
+use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
+use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_scenario};
+use kubeloupe_formats::{Source, limits::Limits};
+use std::sync::Arc;
+
+/// Deletes an owner with one dependent at the given time.
+fn deletion(at: &str) -> Arc<Scenario> {
+    let text = r#"{"kubeloupe": "v1", "objects": [
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "n", "name": "a", "uid": "a"}},
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "n", "name": "b", "uid": "b",
+         "ownerReferences": [{"apiVersion": "v1", "kind": "ConfigMap", "name": "a", "uid": "a"}]}}],
+        "actions": [{"at": "AT", "delete": {"kind": "ConfigMap", "namespace": "n", "name": "a"}}]}"#
+        .replace("AT", at);
+    let source = Source {
+        name: "test.json",
+        bytes: text.as_bytes(),
+    };
+    read_scenario(source, &mut |_| Ok(Vec::new()), Limits::default())
+        .unwrap()
+        .into()
+}
+
+#[derive(Default, PartialEq, Debug)]
+struct Digests(Vec<u128>);
+
+impl Recorder for Digests {
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        self.0.push(step.world.digest());
+        assert_eq!(self.0.len(), step.position);
+    }
+
+    fn truncate(&mut self, _: BranchId, length: usize) {
+        self.0.truncate(length);
+    }
+}
+
+fn run(at: &str) -> Run<Digests> {
+    Run::from_scenario(deletion(at), Digests::default())
+}
+
+fn finished<R: Recorder>(mut run: Run<R>) -> Run<R> {
+    while !run.advance(3).unwrap() {}
+    run
+}
+
+#[test]
+fn every_way_of_playing_matches_the_scenario_runner() {
+    let scenario = deletion("5s");
+    let mut runner = ScenarioRun::new(&scenario, RunOptions::default());
+    assert!(runner.advance(1000));
+    let mut played = finished(run("5s"));
+    assert_eq!(played.recorder.0.last(), Some(&runner.world().digest()));
+    for position in (1..=played.length()).rev() {
+        played.seek(position).unwrap();
+        assert_eq!(played.world().digest(), played.recorder.0[position - 1]);
+    }
+    let sampled = Run::without_history(scenario.world(scenario.seed), Digests::default());
+    assert_eq!(
+        finished(sampled.playing(scenario.clone())).recorder,
+        played.recorder
+    );
+    let mut stepped = run("5s");
+    while stepped.step(scenario.until).unwrap() {}
+    assert_eq!(stepped.recorder, played.recorder);
+}
+
+#[test]
+fn the_timeline_is_ordered_by_time_and_independent_of_slicing() {
+    let timeline = |slice| {
+        let mut session = Session::new(run("5s")).with(run("2s"));
+        while !session.advance(slice).unwrap() {}
+        session.seek(usize::MAX).unwrap();
+        assert!(session.runs().iter().all(|run| run.position() == run.length()));
+        let row = |at| {
+            (
+                session.time(at),
+                session.run_position(0, at),
+                session.run_position(1, at),
+            )
+        };
+        (0..=session.length()).map(row).collect::<Vec<_>>()
+    };
+    assert_eq!(timeline(1), timeline(1000));
+    assert!(timeline(1).is_sorted());
+}
+
+#[test]
+fn deviations_reproduce_a_branch() {
+    let restart = Action::Fault(Fault::RestartControllers);
+    let mut run = finished(Run::from_scenario(deletion("5s"), ()));
+    let position = run.action_positions()[0];
+    run.seek(position).unwrap();
+    run.act(&restart).unwrap();
+    let mut run = finished(run);
+    run.seek(usize::MAX).unwrap();
+    assert_eq!(
+        run.branches().last().unwrap().parent,
+        Some((BranchId(0), position))
+    );
+    assert_eq!(
+        run.deviations(Schedule::Fair, |_, action| Some(action.clone())),
+        Some(vec![(position, restart)])
+    );
+}

@@ -1,0 +1,118 @@
+use super::touch::{Rules, Touches};
+use super::{Catalog, Label, Source, ThingLog};
+use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
+use kubeloupe_engine::{RecordedStep, Recorder};
+use std::borrow::Cow;
+use std::rc::Rc;
+
+/// Indexes the steps of a run by object, rule and queue, for the inspector and for breakpoints.
+#[derive(Clone, Debug)]
+pub struct DeletionRecorder {
+    /// Supplies the ids of objects.
+    pub(super) source: Rc<Source>,
+    /// The catalog with newly created objects, until it is merged into the source.
+    pub(super) extended: Option<Catalog>,
+    /// The time at which the run starts.
+    pub(super) origin: Time,
+    pub(super) branches: Vec<BranchRecord>,
+    pub(super) rules: Rules,
+    next_label: Option<Label>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct BranchRecord {
+    pub(super) log: ThingLog,
+    pub(super) tags: Touches,
+    pub(super) label: Option<Label>,
+}
+
+impl DeletionRecorder {
+    pub(super) fn new(source: Rc<Source>, origin: Time) -> Self {
+        DeletionRecorder {
+            source,
+            extended: None,
+            origin,
+            branches: vec![BranchRecord::default()],
+            rules: Rules::default(),
+            next_label: None,
+        }
+    }
+
+    /// Gives ids to the objects that a step created, so that the log can refer to them.
+    fn add_created(&mut self, step: &RecordedStep<'_>) {
+        for effect in step.effects {
+            if let Effect::Written {
+                change: Change::Added,
+                after,
+                ..
+            } = effect
+                && !self.source.catalog.contains(after)
+            {
+                let extended = self.extended.get_or_insert_with(|| self.source.catalog.clone());
+                // Sharing the names at every step would make the world copy them for each new one.
+                if step.world.cluster().kinds.len() > extended.kinds().len() {
+                    extended.extend_names(step.world.cluster());
+                }
+                extended.add_uncounted(after);
+            }
+        }
+    }
+}
+
+impl Recorder for DeletionRecorder {
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        self.add_created(step);
+        let catalog = self.extended.as_ref().unwrap_or(&self.source.catalog);
+        let time = Time::START + (step.world.now() - self.origin);
+        let branch = &mut self.branches[step.branch.0];
+        branch
+            .log
+            .record(catalog, step.position, time, &relative(self.origin, step.effects));
+        branch.tags.record(catalog, &mut self.rules, step.effects);
+    }
+
+    fn truncate(&mut self, branch: BranchId, length: usize) {
+        let branch = &mut self.branches[branch.0];
+        branch.tags.truncate(length);
+        branch.log = branch.log.up_to(length);
+    }
+
+    fn diverging(&mut self, world: &World, action: &Action, schedule: Option<Schedule>) {
+        self.next_label = Some(Label::of(world, self.origin, action, schedule));
+    }
+
+    fn branched(&mut self, parent: BranchId, length: usize) {
+        let parent = &self.branches[parent.0];
+        let mut tags = parent.tags.clone();
+        tags.truncate(length);
+        self.branches.push(BranchRecord {
+            log: parent.log.up_to(length),
+            tags,
+            label: self.next_label.take(),
+        });
+    }
+
+    fn removed(&mut self, branch: BranchId) {
+        self.branches.remove(branch.0);
+    }
+}
+
+/// Makes the times in `effects` relative to `origin`.
+pub(super) fn relative(origin: Time, effects: &[Effect]) -> Cow<'_, [Effect]> {
+    let mut shifted = Cow::Borrowed(effects);
+    if effects.iter().any(|effect| {
+        matches!(
+            effect,
+            Effect::ClockMoved { .. } | Effect::Enqueued { due: Some(_), .. }
+        )
+    }) {
+        for effect in shifted.to_mut() {
+            if let Effect::ClockMoved { to: time } | Effect::Enqueued { due: Some(time), .. } = effect {
+                *time = Time::START + (*time - origin);
+            }
+        }
+    }
+    shifted
+}

@@ -1,0 +1,78 @@
+use gloo_timers::future::TimeoutFuture;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// How long work runs before it yields to the browser, in milliseconds.
+const SLICE_MS: f64 = 14.0;
+
+/// Splits long work into slices, so that the page stays responsive.
+pub struct TimeSlicer {
+    since: f64,
+}
+
+impl TimeSlicer {
+    /// Starts the first slice.
+    pub fn new() -> Self {
+        TimeSlicer { since: now_ms() }
+    }
+
+    /// Yields to the browser if the slice is over. Returns whether it did.
+    pub async fn take(&mut self) -> bool {
+        if now_ms() - self.since < SLICE_MS {
+            return false;
+        }
+        TimeoutFuture::new(0).await;
+        self.since = now_ms();
+        true
+    }
+}
+
+/// Long work that was started by [`use_job`].
+pub struct Job {
+    slicer: TimeSlicer,
+    cancelled: Rc<Cell<bool>>,
+}
+
+impl Job {
+    /// Like [`TimeSlicer::take`], but returns `None` once the job is cancelled: `job.checkpoint().await?`.
+    pub async fn checkpoint(&mut self) -> Option<bool> {
+        let yielded = self.slicer.take().await;
+        (!self.cancelled.get()).then_some(yielded)
+    }
+}
+
+/// Runs `work` in the background. It is cancelled and restarted when `inputs` change, and cancelled on unmount.
+#[hook]
+pub fn use_job<I, W>(inputs: I, work: W)
+where
+    I: Clone + PartialEq + 'static,
+    W: AsyncFnOnce(I, Job) -> Option<()> + 'static,
+{
+    use_effect_with(inputs, move |inputs| {
+        let (inputs, cancelled) = (inputs.clone(), Rc::new(Cell::new(false)));
+        let job = Job {
+            slicer: TimeSlicer::new(),
+            cancelled: cancelled.clone(),
+        };
+        spawn_local(async move {
+            if !job.cancelled.get() {
+                work(inputs, job).await;
+            }
+        });
+        move || cancelled.set(true)
+    });
+}
+
+/// Lets the browser paint before work that cannot be split.
+pub async fn paint() {
+    TimeoutFuture::new(20).await;
+}
+
+/// Milliseconds since the page was loaded.
+pub fn now_ms() -> f64 {
+    web_sys::window()
+        .and_then(|window| window.performance())
+        .map_or(0.0, |performance| performance.now())
+}
