@@ -65,6 +65,8 @@ pub mod scenario;
 pub mod snapshot;
 pub mod template;
 pub mod text;
+#[cfg(test)]
+mod typescript;
 pub mod versions;
 pub mod wire;
 

@@ -18,6 +18,7 @@ const NAMED: usize = 12;
 /// The root cause of one or more findings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RootCause"))]
 pub struct CauseReport {
     /// The kind of cause, such as `finalizer`, `node-down` or `claim-in-use`.
     pub id: &'static str,
@@ -36,8 +37,10 @@ pub struct CauseReport {
 /// One step towards removing a cause.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AdviceStep"))]
 pub struct StepReport {
     /// `confirm` only reads, `fix` removes the cause, and `force` bypasses it.
+    #[cfg_attr(test, ts(type = "'confirm' | 'fix' | 'force'"))]
     pub step: &'static str,
     /// The instruction.
     pub what: String,
@@ -57,6 +60,7 @@ pub struct StepReport {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AdviceEffects"))]
 pub struct EffectsReport {
     /// The stuck objects that this step alone removes.
     pub frees: Vec<String>,

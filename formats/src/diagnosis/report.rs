@@ -12,79 +12,85 @@ use kubeloupe_core::object::{Object, OwnerReference};
 use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 
-/// A diagnosis for programs. Keys never change their meaning; new ones may come.
+/// The findings of a diagnosis. Later releases may add keys.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "DiagnosisFindings", concrete(F = AdvisedFix)))]
 pub struct Report<F = FixReport> {
     /// Version of the format.
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour is simulated, such as `1.37`.
     pub kubernetes: String,
-    /// How many objects were looked at.
+    /// The number of objects checked.
     pub objects: usize,
-    /// How many of them are being deleted.
+    /// The number of terminating objects.
     pub deleting: usize,
-    /// How many owner references were looked at.
+    /// The number of owner references checked.
     pub references: usize,
-    /// The cluster comes to rest when nobody does anything.
+    /// Whether the cluster reaches a steady state without intervention.
     pub quiescent: bool,
-    /// When it does, counted from the moment of the dump; otherwise up to when it was followed.
+    /// The time from the snapshot to the end of the simulation.
     pub time: String,
-    /// The collector never begins to collect, since its lists of these resources do not come (GC-73).
-    #[serde(rename = "collectorWaitsFor", skip_serializing_if = "Vec::is_empty")]
+    /// Resources that cannot be listed and so prevent garbage collection from starting (GC-73).
+    #[serde(rename = "collectorWaitsFor", default, skip_serializing_if = "Vec::is_empty")]
     pub collector_waits_for: Vec<String>,
-    /// How many findings have which outcome.
+    /// The number of findings per outcome.
     #[serde(serialize_with = "in_order")]
+    #[cfg_attr(test, ts(type = "Readonly<Record<string, number>>"))]
     pub counts: SortedMap<&'static str, usize>,
-    /// The findings, the gravest first.
+    /// The findings, the most severe first.
     pub findings: Vec<FindingReport<F>>,
-    /// What is known of the finalizers that the findings name.
+    /// Descriptions of the finalizers in the findings.
     #[serde(serialize_with = "in_order")]
+    #[cfg_attr(test, ts(type = "Readonly<Record<string, KnownFinalizer>>"))]
     pub finalizers: SortedMap<String, FinalizerReport>,
 }
 
-/// One thing that is wrong with one object.
+/// A problem with one object.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Finding", concrete(F = AdvisedFix)))]
 pub struct FindingReport<F = FixReport> {
-    /// What is wrong, as a word: `terminating`, `owner-absent`, …
+    /// The type of problem, such as `terminating` or `owner-absent`.
     pub id: &'static str,
-    /// What comes of it: `stuck`, `will be deleted`, `slow`, `uncollectable`, `loses reference`, `stays`, `cannot verify`.
+    /// `stuck`, `will be deleted`, `slow`, `uncollectable`, `loses reference`, `stays` or `cannot verify`.
     pub outcome: &'static str,
     /// The object, `Kind namespace/name`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its uid.
+    /// The object's UID.
     pub uid: String,
-    /// Rule of the specification.
+    /// The rule id, for `kubeloupe explain`.
     pub rule: &'static str,
-    /// What is wrong, in words.
+    /// A description of the problem.
     pub what: String,
-    /// How long ago its deletion was asked for; `null` for what nobody deletes.
+    /// How long the object has been terminating, or `null` if it is not.
     pub deleted_for: Option<String>,
-    /// When the outcome comes, counted from the moment of the dump; `null` where it does not, or is not known.
+    /// The time from the snapshot to the outcome, or `null` if never or unknown.
     pub at: Option<String>,
-    /// The other objects that it is about, the look-alike owner first.
+    /// Related objects. An object that resembles the missing owner comes first.
     pub others: Vec<String>,
-    /// The owner reference that it is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The owner reference that has the problem.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub owner_reference: Option<OwnerReport>,
-    /// What the object waits for: each object's own waiting is below it.
+    /// The tree of blockers, in depth-first order.
     pub waits_for: Vec<LinkReport>,
-    /// How many more things it waits for than are listed.
+    /// The number of blockers that are not listed.
     pub waits_for_more: usize,
-    /// What happens to it, then why its owner goes, and so on.
+    /// The chain of causes, from the object up through its owners.
+    #[cfg_attr(test, ts(type = "Array<ReasonGiven>"))]
     pub why: Vec<WhyReport>,
     /// The commands of its causes that concern this object. The causes also have the manual repairs, which come first.
     pub fixes: Vec<F>,
-    /// What is taken for granted.
+    /// The assumptions behind the finding.
     pub assumes: Vec<String>,
-    /// What the dump would have to hold, where nothing can be said without it.
+    /// What to add to the dump to verify the finding.
     pub missing: Option<String>,
 }
 
-/// An owner reference as it stands in the object.
+/// The identifying fields of an owner reference.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OwnerCoordinates"))]
 pub struct OwnerReport {
     /// `apiVersion`.
     pub api_version: String,
@@ -96,68 +102,73 @@ pub struct OwnerReport {
     pub uid: String,
 }
 
-/// One thing that an object waits for.
+/// Something that blocks the deletion of an object.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Waiting"))]
 pub struct LinkReport {
-    /// Who waits.
+    /// The blocked object.
     pub of: String,
-    /// How far down, from 0.
+    /// The depth in the tree of blockers, from 0.
     pub depth: u32,
-    /// What for, as a word: `finalizer`, `dependent`, …
+    /// The type of blocker, such as `finalizer` or `dependent`.
     pub blocker: &'static str,
-    /// The object that is waited for.
-    #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    /// The blocking object.
+    #[serde(rename = "ref", default, skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The finalizer that is waited for.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The blocking finalizer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub finalizer: Option<String>,
-    /// In words.
+    /// A description for users.
     pub what: String,
-    /// Nothing else is behind it: this is what has to be dealt with.
+    /// Whether this is a root cause.
     pub cause: bool,
-    /// When it is over, counted from the moment of the dump; `null` where nothing ends it.
+    /// The time from the snapshot until the blocker clears, or `null` if it never does.
     pub at: Option<String>,
 }
 
-/// A way to put something right.
+/// A fix for a finding.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Fix"))]
 pub struct FixReport {
-    /// What it is good for: `frees` (the object goes), `keeps` (it stays), `repairs`.
+    /// `frees` lets the deletion finish, `keeps` prevents it, and `repairs` corrects the object.
     pub aim: &'static str,
-    /// What to do, in order; all of it.
+    /// The edits to apply, in order. All are required.
     pub edits: Vec<EditReport>,
 }
 
-/// One edit.
+/// One edit of a fix.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Edit"))]
 pub struct EditReport {
-    /// What sort of edit: `remove-finalizers`, `change-references`, `delete`, …
+    /// The type of edit, such as `remove-finalizers`, `change-references` or `delete`.
     pub edit: &'static str,
     /// The object that is edited.
-    #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "ref", default, skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The command that does it, or what to do where none does.
+    /// The command to run, or instructions if there is none.
     pub command: String,
 }
 
-/// What is known of a finalizer.
+/// A description of a well-known finalizer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "KnownFinalizer"))]
 pub struct FinalizerReport {
-    /// Whose it is.
+    /// The project that defines the finalizer.
     pub owner: String,
-    /// Who takes it off.
+    /// The controller that removes it.
     pub by: String,
-    /// When.
+    /// The condition for its removal.
     pub when: String,
-    /// What usually stands in the way.
+    /// The usual reason why it is not removed.
     pub obstacle: String,
-    /// Where that is written.
+    /// The source of this information.
     pub source: String,
 }
 
 /// A fix with what to check before running it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AdvisedFix {
     /// Read-only commands to run first.
     pub confirm: Vec<String>,
@@ -173,6 +184,7 @@ pub struct AdvisedFix {
 /// A diagnosis with its root causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Diagnosis"))]
 pub struct FullReport {
     /// The findings.
     #[serde(flatten)]

@@ -27,7 +27,8 @@ struct Document {
 /// A forecast with its summary and its second stage.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct ImpactReport {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ImpactForecast"))]
+pub(super) struct ImpactReport {
     #[serde(flatten)]
     forecast: ForecastReport,
     /// The headline.

@@ -13,73 +13,86 @@ use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// Answers to one question, for programs: one forecast for each policy asked for.
+/// The forecasts for a deletion, one per requested cascading policy.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastReport"))]
 pub struct Report {
     /// Version of the format.
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour is simulated, such as `1.37`.
     pub kubernetes: String,
-    /// The switches that stand otherwise than that version has them.
-    #[serde(skip_serializing_if = "SortedMap::is_empty", serialize_with = "in_order")]
+    /// The switches that differ from that version's defaults.
+    #[serde(
+        default,
+        skip_serializing_if = "SortedMap::is_empty",
+        serialize_with = "in_order"
+    )]
+    #[cfg_attr(test, ts(type = "Readonly<Record<string, boolean>>"))]
     pub switches: SortedMap<&'static str, bool>,
-    /// What is deleted, in order.
+    /// The targets, in order of deletion.
     pub delete: Vec<String>,
     /// One for each policy.
+    #[cfg_attr(test, ts(as = "Vec<super::impact_report::ImpactReport>"))]
     pub forecasts: Vec<ForecastReport>,
-    /// What was assumed, made up or left out.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    /// Assumptions and warnings about the input.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
-    /// What was in the dump and is not among the objects.
-    #[serde(rename = "leftOut", skip_serializing_if = "Vec::is_empty")]
+    /// The parts of the input that were skipped.
+    #[serde(rename = "leftOut", default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<LeftOut>,
 }
 
-/// One forecast.
+/// The forecast for one cascading policy.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Forecast"))]
 pub struct ForecastReport {
     /// The policy.
+    #[cfg_attr(test, ts(type = "Cascade"))]
     pub cascade: &'static str,
-    /// The cluster came to rest.
+    /// Whether the cluster reached a steady state.
     pub quiescent: bool,
-    /// When it did, counted from the question.
+    /// The time from the delete request to the end of the simulation.
     pub time: String,
-    /// How many steps that took.
+    /// The number of steps.
     pub steps: u64,
     /// Digest of the final state.
     pub digest: String,
-    /// How many objects have which fate.
+    /// The number of objects per outcome.
     #[serde(serialize_with = "in_order")]
+    #[cfg_attr(test, ts(type = "Readonly<Record<string, number>>"))]
     pub counts: SortedMap<&'static str, usize>,
-    /// What of the objects to delete the API server does not let go.
+    /// The delete requests that the API server rejects.
     pub refused: Vec<String>,
-    /// What is being deleted already, so that this deletion changes nothing of it.
+    /// Targets that are already terminating and are not changed by the request.
     pub unchanged: Vec<String>,
-    /// Every object that is not untouched.
+    /// The affected objects.
     pub objects: Vec<ObjectReport>,
 }
 
-/// The fate of one object with its reasons.
+/// The outcome for one object, with its causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ObjectForecast"))]
 pub struct ObjectReport {
     /// `Kind namespace/name`, with `#uid` where that is ambiguous.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its uid.
+    /// The object's UID.
     pub uid: String,
-    /// Its fate.
+    /// The outcome.
+    #[cfg_attr(test, ts(type = "Fate"))]
     pub fate: &'static str,
-    /// When that is settled, counted from the question; `null` for what never moves.
+    /// The time until the outcome, or `null` if the object does not change.
     pub at: Option<String>,
-    /// What happened to it, then why its owner went, and so on.
+    /// The chain of causes, from the object up through its owners.
+    #[cfg_attr(test, ts(type = "Array<ReasonGiven>"))]
     pub why: Vec<WhyReport>,
-    /// What it waits for at the end.
+    /// What still blocks the deletion at the end.
     pub waits_for: Vec<String>,
-    /// What is taken for granted.
+    /// The assumptions behind the outcome.
     pub assumes: Vec<String>,
-    /// The same happens without the deletion.
+    /// Whether the same happens without the deletion.
     pub anyway: bool,
 }
 

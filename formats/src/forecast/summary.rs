@@ -13,6 +13,7 @@ const NAMED: usize = 3;
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastTotals"))]
 pub struct Totals {
     /// PersistentVolumes whose data is destroyed.
     pub volumes_destroyed: Vec<String>,
@@ -64,6 +65,7 @@ impl Totals {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastSummary"))]
 pub struct Summary {
     /// What the built-in controllers do.
     #[serde(flatten)]

@@ -7,41 +7,45 @@ use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::sim::{Actor, Call};
 use serde::Serialize;
 
-/// One request with its answer.
+/// An API request and its response.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CallResult {
-    /// When.
+    /// The virtual time.
     pub at: String,
-    /// Who asked.
+    /// The caller.
+    #[cfg_attr(test, ts(type = "Actor"))]
     pub by: &'static str,
-    /// What for.
+    /// The API verb.
     pub verb: &'static str,
     /// The object, or the resource and its namespace.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Propagation policy of a deletion.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub policy: Option<String>,
-    /// Preconditions: of a deletion its own, of a patch what its body pins.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The preconditions of a DELETE, or the UID and resourceVersion in the body of a patch.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub preconditions: Option<Preconditions>,
     /// HTTP status code.
     pub code: u16,
-    /// The reason of a refusal.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The status reason of a failed request.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "Reason"))]
     pub reason: Option<&'static str>,
 }
 
-/// What must hold for a request to be carried out.
+/// The preconditions of a request.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Preconditions {
-    /// uid.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The required UID.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub uid: Option<String>,
-    /// resourceVersion.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The required resourceVersion.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub resource_version: Option<String>,
 }
 

@@ -9,18 +9,20 @@ use serde::Serialize;
 
 /// An Event that a controller recorded.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventResult {
-    /// When.
+    /// The virtual time.
     pub at: String,
     /// `Warning` or `Normal`.
     #[serde(rename = "type")]
+    #[cfg_attr(test, ts(type = "'Normal' | 'Warning'"))]
     pub event_type: &'static str,
-    /// Its reason.
+    /// The Event's reason.
     pub reason: &'static str,
-    /// The object that it is about.
+    /// The involved object.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its message.
+    /// The Event's message.
     pub message: String,
 }
 

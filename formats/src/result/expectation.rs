@@ -5,17 +5,18 @@ use kubeloupe_core::analyse::{Fate, Observer, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use serde::Serialize;
 
-/// One expectation, and what there is.
+/// The result of one check under a scenario's `expect`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ExpectationResult {
-    /// It is as expected.
+    /// Whether the check passed.
     pub ok: bool,
     /// The object.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// What was expected.
+    /// The expected outcome.
     pub expected: String,
-    /// What there is.
+    /// The simulated outcome.
     pub actual: String,
 }
 

@@ -4,27 +4,28 @@ use crate::text::{Lang, describe_error, describe_note};
 use kubeloupe_core::apiserver::Cluster;
 use serde::Serialize;
 
-/// Something that was in the input and is not among the objects, for programs.
+/// A part of the input that was skipped.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LeftOut {
-    /// The file; empty where the number of things is all that is known.
+    /// The file name. Empty if only a count is known.
     pub source: String,
-    /// The document in it, from 1.
-    #[serde(skip_serializing_if = "is_zero")]
+    /// The document number, from 1.
+    #[serde(default, skip_serializing_if = "is_zero")]
     pub document: u32,
     /// The line, from 1.
-    #[serde(skip_serializing_if = "is_zero_line")]
+    #[serde(default, skip_serializing_if = "is_zero_line")]
     pub line: u64,
-    /// Which element of a list, from 0.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The index in a list, from 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub item: Option<u32>,
-    /// Why: `scalar`, `list`, `noKind`, `noApiVersion`, `noName` for a part of a file; `text` for lines that are no
-    /// document and `message` for those of kubectl; `file` for a whole file, `name`, `link`, `special`, `unreadable` for
-    /// files that were not looked into; `more` for what is not listed one by one.
+    /// For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (stray lines) or `message`
+    /// (a kubectl message). For a whole file: `file`, or if it was not opened, `name`, `link`, `special` or
+    /// `unreadable`. `more` counts the parts that are not listed individually.
     pub reason: &'static str,
-    /// For how many such things this stands.
+    /// The number of skipped parts that this entry covers.
     pub count: u64,
-    /// The same as a sentence.
+    /// A description for users.
     pub text: String,
 }
 

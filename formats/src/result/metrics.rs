@@ -5,10 +5,11 @@ use kubeloupe_core::object::Names;
 use kubeloupe_core::sim::{Metrics, QueueMetrics, World};
 use serde::Serialize;
 
-/// What the controllers' metrics say at the end (GC-61). The first two members have the names of the real metrics.
+/// Controller metrics (GC-61). Keys in snake_case are the names of the real metrics.
 #[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Metrics"))]
 pub struct MetricsResult {
-    /// How often discovery found nothing, or monitors could not be brought in.
+    /// How often discovery returned no resources or monitors failed to sync.
     #[serde(rename = "garbagecollector_controller_resources_sync_error_total")]
     pub resources_sync_errors: u64,
     /// The queues.
@@ -18,16 +19,17 @@ pub struct MetricsResult {
     /// The absent-owner cache.
     #[serde(rename = "absentOwnerCache")]
     pub absent_owner_cache: CacheResult,
-    /// Resources that the collector watches.
+    /// The number of resources that the garbage collector watches.
     pub monitors: u64,
     /// The rate limit of the collector's client.
     pub client: ClientResult,
-    /// The node lifecycle controller's, one entry for each zone that it ever saw, where it runs.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// One entry per zone. Present if the node lifecycle controller runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node_collector: Option<Vec<ZoneMetricsResult>>,
-    /// Pods that taint eviction deleted (ME-7), where it runs.
+    /// The number of evicted Pods (ME-7). Present if the taint eviction controller runs.
     #[serde(
         rename = "taint_eviction_controller_pod_deletions_total",
+        default,
         skip_serializing_if = "Option::is_none"
     )]
     pub pod_deletions: Option<u64>,
@@ -35,64 +37,69 @@ pub struct MetricsResult {
 
 /// The `node_collector_*` metrics of one zone (ME-1 to ME-4).
 #[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ZoneMetricsResult {
     /// The zone: `region::zone`, empty for nodes without labels.
     pub zone: String,
-    /// Counted nodes.
+    /// The number of nodes that count towards zone health.
     pub zone_size: u32,
-    /// The share of them that is healthy, in percent.
+    /// The percentage of healthy nodes.
     pub zone_health: f64,
-    /// Those that are not.
+    /// The number of unhealthy nodes.
     pub unhealthy_nodes_in_zone: u32,
-    /// Nodes that were tainted when their turn came.
+    /// The number of nodes tainted through the rate-limited queue.
     pub evictions_total: u64,
 }
 
 /// The `workqueue_*` metrics of one queue.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QueueMetrics"))]
 pub struct QueueResult {
-    /// `name`.
+    /// The `name` label.
     pub name: &'static str,
     /// `workqueue_depth`.
     pub depth: u64,
-    /// Items that are put off.
+    /// The number of items requeued with a delay.
     pub delayed: u64,
     /// `workqueue_adds_total`.
     pub adds: u64,
     /// `workqueue_retries_total`.
     pub retries: u64,
-    /// Items that a worker took.
+    /// The number of items dequeued by workers.
     pub attempts: u64,
 }
 
-/// The size of the graph.
+/// The size of the garbage collector's graph.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "GraphMetrics"))]
 pub struct GraphResult {
-    /// Nodes.
+    /// The number of nodes.
     pub nodes: u64,
-    /// Those of them that nobody has observed.
+    /// The number of nodes known only from owner references.
     #[serde(rename = "virtual")]
     pub virtual_nodes: u64,
 }
 
-/// How the absent-owner cache does.
+/// Statistics of the absent-owner cache.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "CacheMetrics"))]
 pub struct CacheResult {
-    /// Entries.
+    /// The number of cached owners.
     pub entries: u64,
     /// Look-ups that found the owner.
     pub hits: u64,
-    /// Look-ups that did not.
+    /// Look-ups that did not find the owner.
     pub misses: u64,
 }
 
-/// What the rate limit cost.
+/// Delays caused by client-side rate limiting.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClientMetrics"))]
 pub struct ClientResult {
-    /// Calls that had to wait.
+    /// The number of throttled requests.
     pub delayed_calls: u64,
-    /// How long they waited, all together.
+    /// The total delay.
     pub delay: String,
 }
 

@@ -5,54 +5,62 @@ use kubeloupe_core::object::{Facts, Name, NamespacePhase, Object, Time};
 use kubeloupe_core::sim::{Decision, Effect, Item, NamespaceDecision, QueueName, World};
 use serde::Serialize;
 
-/// A namespace that is being deleted, or was: what the passes over it found (NS-11 to NS-15).
+/// The progress of a namespace deletion (NS-11 to NS-15).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NamespaceResult {
     /// `Namespace name`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its phase at the end; nothing for one that is gone.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The final phase. Absent if the namespace was removed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "null | 'Active' | 'Terminating'"))]
     pub phase: Option<&'static str>,
     /// `spec.finalizers` at the end.
     #[serde(rename = "specFinalizers")]
     pub spec_finalizers: Vec<String>,
     /// `status.conditions` at the end.
     pub conditions: Vec<ConditionResult>,
-    /// The passes over it, in order; no more than the first hundred.
+    /// The namespace controller's first 100 syncs.
     pub passes: Vec<PassResult>,
 }
 
-/// One condition, as `kubectl` shows it.
+/// A status condition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ConditionResult {
-    /// Its type.
+    /// The condition type.
     #[serde(rename = "type")]
     pub condition: String,
     /// `True`, `False` or `Unknown`.
     pub status: String,
-    /// Its reason.
+    /// The machine-readable reason.
     pub reason: String,
-    /// Its message.
+    /// The human-readable message.
     pub message: String,
 }
 
-/// How one pass over a namespace ended.
+/// The result of one sync of a terminating namespace.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PassResult {
-    /// When.
+    /// The virtual time.
     pub at: String,
     /// `podsFirst`, `contentRemains`, `contentFails`, `discoveryIncomplete` or `finalize`.
+    #[cfg_attr(
+        test,
+        ts(type = "'podsFirst' | 'contentRemains' | 'contentFails' | 'discoveryIncomplete' | 'finalize'")
+    )]
     pub outcome: &'static str,
-    /// How many pods, objects or resources that is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The number of Pods, objects or resources that remain or failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// How long the content may still take, in seconds (NS-13).
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The estimated time until the contents are deleted (NS-13).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub estimate_seconds: Option<i64>,
-    /// When the next pass is due.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The time of the next sync.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<String>,
 }
 

@@ -8,39 +8,44 @@ use kubeloupe_core::object::{ConditionStatus, Facts, Name, Names, NodeFacts, Obj
 use kubeloupe_core::sim::Effect;
 use serde::Serialize;
 
-/// One change of a node.
+/// A change to a node's Ready condition or taints.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeResult {
-    /// When.
+    /// The virtual time.
     pub at: String,
     /// The node.
     pub node: String,
     /// What changed: `ready`, `taint`, `untaint`.
+    #[cfg_attr(test, ts(type = "'ready' | 'taint' | 'untaint'"))]
     pub change: &'static str,
-    /// The taint, where it is one.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The taint that was added or removed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub taint: Option<String>,
-    /// The new status of Ready, where it is that.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The new status of the Ready condition.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "ConditionStatus"))]
     pub status: Option<&'static str>,
 }
 
-/// One change of a zone.
+/// A change to a zone's state.
 #[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ZoneResult {
-    /// When.
+    /// The virtual time.
     pub at: String,
     /// The zone: `region::zone`, empty for nodes without labels.
     pub zone: String,
-    /// Its new state; `null` where it is forgotten.
+    /// The new state, or `null` if the controller stopped tracking the zone.
+    #[cfg_attr(test, ts(type = "ZoneState | null"))]
     pub state: Option<&'static str>,
-    /// Evictions per second from then on.
+    /// The new eviction rate, in nodes per second.
     pub qps: f64,
-    /// Counted nodes that are not ready, where the state was judged.
-    #[serde(rename = "notReady", skip_serializing_if = "Option::is_none")]
+    /// The number of nodes that are not ready, if the state was computed.
+    #[serde(rename = "notReady", default, skip_serializing_if = "Option::is_none")]
     pub not_ready: Option<u32>,
-    /// Counted nodes, where the state was judged.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The number of nodes, if the state was computed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub size: Option<u32>,
 }
 

@@ -1,40 +1,43 @@
 use crate::forecast::{ObjectReport, WhyReport};
 use serde::Serialize;
 
-/// The fate of one object with its reasons.
+/// The outcome for one object, with its causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ObjectResult {
     /// `Kind namespace/name`, with `#uid` where that is ambiguous.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its uid.
+    /// The object's UID.
     pub uid: String,
-    /// Its fate.
+    /// The outcome.
+    #[cfg_attr(test, ts(type = "Fate"))]
     pub fate: &'static str,
-    /// When that was settled; `null` for what never moves.
+    /// The time until the outcome, or `null` if the object does not change.
     pub at: Option<String>,
-    /// What happened to it, then why its owner went, and so on.
+    /// The chain of causes, from the object up through its owners.
     pub why: Vec<ReasonResult>,
-    /// What it waits for at the end.
+    /// What still blocks the deletion at the end.
     pub waits_for: Vec<String>,
-    /// What is taken for granted.
+    /// The assumptions behind the outcome.
     pub assumes: Vec<String>,
 }
 
-/// One link of the chain of reasons.
+/// One entry in a chain of causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ReasonGiven"))]
 pub struct ReasonResult {
-    /// Whose reason it is: an owner further up, or nothing for the object itself.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The owner that this entry describes. Absent for the object itself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub of: Option<String>,
-    /// Rule of the specification.
+    /// The rule id, for `kubeloupe explain`.
     pub rule: &'static str,
-    /// What happened, in words.
+    /// A description of the cause.
     pub because: &'static str,
-    /// The other objects that it is about.
+    /// Related objects.
     pub refs: Vec<String>,
-    /// When.
+    /// The virtual time.
     pub at: String,
 }
 

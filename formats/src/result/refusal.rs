@@ -5,24 +5,26 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Call;
 use serde::Serialize;
 
-/// An action of the scenario that the API server refused.
+/// A scenario action that the API server rejected.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RefusalResult {
-    /// When.
+    /// The virtual time.
     pub at: String,
-    /// What was asked for.
+    /// The API verb.
     pub verb: &'static str,
     /// The object, or the resource and its namespace.
     #[serde(rename = "ref")]
     pub reference: String,
     /// HTTP status code.
     pub code: u16,
-    /// Its reason; nothing for a path that does not exist.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The status reason. Absent if the path does not exist.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "Reason"))]
     pub reason: Option<&'static str>,
-    /// The API server's words.
+    /// The API server's message.
     pub message: String,
-    /// The rule behind it.
+    /// The rule id.
     pub rule: &'static str,
 }
 

@@ -16,30 +16,37 @@ use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use serde_json::Value;
 
-/// What a scenario comes to.
+/// The result of running a scenario.
 #[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ScenarioResult {
     /// Version of the format.
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour was simulated, such as `1.37`.
     pub kubernetes: String,
-    /// The switches that stand otherwise than that version has them.
-    #[serde(skip_serializing_if = "SortedMap::is_empty", serialize_with = "in_order")]
+    /// The switches that differ from that version's defaults.
+    #[serde(
+        default,
+        skip_serializing_if = "SortedMap::is_empty",
+        serialize_with = "in_order"
+    )]
+    #[cfg_attr(test, ts(type = "Readonly<Record<string, boolean>>"))]
     pub switches: SortedMap<&'static str, bool>,
-    /// What the scenario is about.
+    /// The scenario's title.
     pub title: String,
-    /// Nothing would change any more.
+    /// Whether the cluster reached a steady state.
     pub quiescent: bool,
-    /// When the cluster came to rest, or the run was cut.
+    /// The virtual time at the end of the run.
     pub time: String,
-    /// How many steps that took.
+    /// The number of steps.
     pub steps: u64,
     /// Digest of the final state.
     pub digest: String,
-    /// Every object that is not untouched.
+    /// The affected objects.
     pub objects: Vec<ObjectResult>,
-    /// What is stored at the end.
+    /// The objects that exist at the end.
     #[serde(rename = "final")]
+    #[cfg_attr(test, ts(type = "Array<KubernetesObject>"))]
     pub stored: Vec<Value>,
     /// Every request, in order.
     pub calls: Vec<CallResult>,
@@ -49,21 +56,21 @@ pub struct ScenarioResult {
     pub events: Vec<EventResult>,
     /// Namespaces that were being deleted.
     pub namespaces: Vec<NamespaceResult>,
-    /// What the controllers' metrics say at the end.
+    /// The controller metrics at the end.
     pub metrics: MetricsResult,
-    /// What happened to nodes, where their controllers run.
+    /// Changes to nodes, if a node controller runs.
     pub nodes: Vec<NodeResult>,
-    /// What happened to zones, where the node lifecycle controller runs.
+    /// Changes to zones, if the node lifecycle controller runs.
     pub zones: Vec<ZoneResult>,
-    /// What was expected, and what there is.
+    /// The results of the checks under `expect`.
     pub expectations: Vec<ExpectationResult>,
-    /// What was assumed, made up or left out.
+    /// Assumptions and warnings about the input.
     pub notes: Vec<String>,
-    /// What was in the files and is not among the objects.
+    /// The parts of the input that were skipped.
     #[serde(rename = "leftOut")]
     pub left_out: Vec<LeftOut>,
-    /// Every step, where that was asked for.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// Every step, if a trace was requested.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace: Option<Vec<StepResult>>,
 }
 

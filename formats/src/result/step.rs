@@ -10,33 +10,36 @@ use serde::Serialize;
 
 /// One step of a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TraceStep"))]
 pub struct StepResult {
-    /// Its number, from 0.
+    /// The step number, from 0.
     pub step: u64,
-    /// Virtual time after it.
+    /// The virtual time after the step.
     pub at: String,
-    /// What was done.
+    /// A description of the action.
     pub action: String,
-    /// What happened.
+    /// The effects of the action.
     pub effects: Vec<EffectResult>,
 }
 
-/// One thing that happened.
+/// One effect of a step in a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TraceEffect"))]
 pub struct EffectResult {
-    /// What kind of thing.
+    /// The type of effect.
     #[serde(rename = "type")]
     pub effect_type: &'static str,
-    /// The rule that it follows, where it follows one.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The rule id, if a rule applies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rule: Option<&'static str>,
-    /// The object that it is about.
-    #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    /// The affected object.
+    #[serde(rename = "ref", default, skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// Who did it.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The component that caused the effect.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "Actor"))]
     pub by: Option<&'static str>,
-    /// It in a sentence.
+    /// A description for users.
     pub text: String,
 }
 

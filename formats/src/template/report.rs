@@ -25,68 +25,79 @@ pub struct HashQuestion {
     pub most: i32,
 }
 
-/// What is told about templates. Keys never change their meaning; new ones may come.
+/// The hashes of pod templates. Later releases may add keys.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct HashReport {
+    /// The version of the format.
     pub(super) kubeloupe: &'static str,
+    /// One entry per object with a pod template.
     pub(super) templates: Vec<TemplateReport>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// With `explain`, the differences between two templates.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) comparison: Option<Comparison>,
     /// With `explain`, the changes between the revisions of each controller that has a ReplicaSet in the input.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) histories: Vec<RevisionHistory>,
 }
 
-/// About one object.
+/// The hashes of one object's pod template.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateHashes"))]
 pub(super) struct TemplateReport {
     #[serde(rename = "ref")]
     pub(super) reference: String,
+    /// The file name.
     pub(super) source: String,
     pub(super) form: &'static str,
     pub(super) collision_count: Option<i32>,
+    /// Why the template cannot be hashed.
     #[serde(skip)]
     pub(super) error: Option<HashError>,
-    #[serde(skip_serializing_if = "Option::is_none", rename = "error")]
+    #[serde(default, skip_serializing_if = "Option::is_none", rename = "error")]
     pub(super) error_text: Option<String>,
     pub(super) hashes: Vec<HashRow>,
     /// The ReplicaSet in the input that has this Deployment's template.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) current_replica_set: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) label: Option<LabelReport>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) dump: Option<Dump>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    /// With `explain`, how the hashed text differs between Kubernetes versions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) versions_differ: Vec<Comparison>,
 }
 
-/// One hash.
+/// The hash of a template in one Kubernetes version.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateHash"))]
 pub(super) struct HashRow {
     pub(super) kubernetes: String,
     #[serde(skip)]
     pub(super) minor: u32,
     pub(super) hash: String,
     pub(super) label: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) name: Option<String>,
+    /// The 32-bit FNV sum, before encoding.
     pub(super) sum: u32,
     pub(super) certain: bool,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) depends_on_zone: bool,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) unknown_fields: Vec<String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) dropped_fields: Vec<String>,
 }
 
-/// Who made a ReplicaSet's label.
+/// The versions and collision counts that reproduce a ReplicaSet's label.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HashLabel"))]
 pub(super) struct LabelReport {
     pub(super) label: String,
     pub(super) tried_counts: i32,
@@ -96,6 +107,7 @@ pub(super) struct LabelReport {
 /// A version and a collisionCount.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HashMaker"))]
 pub(super) struct MakerRow {
     pub(super) kubernetes: String,
     pub(super) collision_count: Option<i32>,
@@ -103,18 +115,20 @@ pub(super) struct MakerRow {
     pub(super) minor: u32,
 }
 
-/// The dumped text, and which field contributes what.
+/// The text that is hashed, and each field's part of it.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateDump"))]
 pub(super) struct Dump {
     pub(super) kubernetes: String,
     pub(super) text: String,
     pub(super) parts: Vec<PartRow>,
 }
 
-/// A piece of a dump.
+/// The range of the hashed text that one field produces.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplatePart"))]
 pub(super) struct PartRow {
     pub(super) field: String,
     pub(super) go: String,
@@ -125,28 +139,30 @@ pub(super) struct PartRow {
     pub(super) is_leaf: bool,
 }
 
-/// Two dumps side by side.
+/// The differences between two hashed texts.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateComparison"))]
 pub(super) struct Comparison {
     pub(super) first: String,
     pub(super) second: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) same_hash: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) equal_for_api: Option<bool>,
     pub(super) differences: Vec<DifferenceRow>,
 }
 
-/// A field that makes two dumps differ.
+/// A field whose hashed text differs.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateDifference"))]
 pub(super) struct DifferenceRow {
     pub(super) field: String,
     pub(super) go: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) first: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) second: Option<String>,
 }
 

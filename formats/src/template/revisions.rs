@@ -9,6 +9,7 @@ use serde::Serialize;
 
 /// The revisions of one Deployment, or of another controller of ReplicaSets.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct RevisionHistory {
     /// The controller, which need not be in the input.
     #[serde(rename = "ref")]
@@ -20,45 +21,49 @@ pub(super) struct RevisionHistory {
 /// What changed from one revision to the next.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RevisionComparison {
     /// The older revision.
     pub from: TemplateRevision,
     /// The newer revision.
     pub to: TemplateRevision,
     /// Empty if the templates are equal. Absent if one of them has invalid or unknown fields.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changes: Option<Vec<TemplateChange>>,
 }
 
 /// One side of a comparison of revisions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TemplateRevision {
     /// `ReplicaSet`, or `Deployment` for a template that matches no ReplicaSet.
     pub kind: String,
     /// The name of the object.
     pub name: String,
     /// The `deployment.kubernetes.io/revision` annotation of a ReplicaSet.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revision: Option<i64>,
 }
 
 /// A changed field of a pod template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TemplateChange {
     /// The JSON path. Indexes refer to the newer template, except the index of a removed element.
     pub field: String,
     /// The name of the innermost named list element on the path, such as a container or an environment variable.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// `added`, `removed`, `changed` or `reordered`.
+    #[cfg_attr(test, ts(type = "'added' | 'removed' | 'changed' | 'reordered'"))]
     pub change: &'static str,
     /// The older value as JSON text. A reordered list of named elements is given by their names.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub before: Option<String>,
     /// The newer value, in the same format.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
 }
 

@@ -12,6 +12,7 @@ const REPLICA_SETS_EXAMINED: usize = 3;
 /// A Kubernetes version that was inferred from objects, which may be older than their control plane.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct InferredVersion {
     /// The version that the objects indicate, such as `1.31`. The nearest supported version is simulated.
     pub kubernetes: String,
