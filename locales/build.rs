@@ -57,7 +57,7 @@ fn generate() -> Result<()> {
             }
             let fields: String = variables
                 .iter()
-                .map(|name| format!("pub(crate) r#{name}: (), "))
+                .map(|name| format!("#[allow(dead_code)] pub(crate) r#{name}: (), "))
                 .collect();
             writeln!(
                 code,
