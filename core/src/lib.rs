@@ -67,6 +67,7 @@ pub mod gc;
 pub mod hash;
 pub mod hashed;
 pub mod informer;
+mod interface;
 pub mod model;
 pub mod namespace;
 pub mod nodes;

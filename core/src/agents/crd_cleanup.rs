@@ -1,5 +1,6 @@
-use super::{Ask, finalizer_controller::without};
-use crate::apiserver::{Body, Cluster, DeleteOptions, Request, Target, Verb};
+use super::Ask;
+use super::finalizer_controller::without;
+use crate::model::{Body, Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey};
 use crate::sorted::SortedSet;
 

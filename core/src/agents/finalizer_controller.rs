@@ -1,5 +1,5 @@
 use super::Ask;
-use crate::apiserver::{Cluster, Patch, Request, Target, Verb};
+use crate::model::{Cluster, Patch, Request, Target, Verb};
 use crate::object::{Name, ObjectKey};
 use alloc::boxed::Box;
 

@@ -1,7 +1,6 @@
 use super::Agents;
-use crate::apiserver::WatchEvent;
-use crate::controllers::{Context, Controller};
-use crate::model::{Action, DueReason, Item};
+use crate::interface::{Context, Controller};
+use crate::model::{Action, DueReason, Item, WatchEvent};
 use crate::object::Time;
 use alloc::vec::Vec;
 

@@ -1,6 +1,5 @@
 use super::Ask;
-use crate::apiserver::{Cluster, DeleteOptions, Request, Target, Verb};
-use crate::model::Config;
+use crate::model::{Cluster, Config, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
 
 /// When the kubelet has stopped a terminating pod: it uses the whole grace period, counted from its seeing the

@@ -1,5 +1,5 @@
 use super::Ask;
-use crate::apiserver::{Cluster, Request, Target, Verb};
+use crate::model::{Cluster, Request, Target, Verb};
 use crate::object::{
     ConditionStatus, Facts, List, Name, Object, ObjectKey, PodCondition, PodDetail, PodFacts, PodPhase, Time,
 };

@@ -1,4 +1,4 @@
-use crate::apiserver::{Change, Cluster};
+use crate::model::{Change, Cluster};
 use crate::nodes::{comparing, tolerates};
 use crate::object::{Facts, List, Name, Names, Object, PodFacts, Taint};
 use alloc::vec::Vec;

@@ -5,10 +5,9 @@ use super::operators::{abandoned, removed_operators};
 use super::subject::Subject;
 use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
 use crate::Map;
-use crate::apiserver::Cluster;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::model::Rule;
+use crate::model::{Cluster, Rule};
 use crate::object::Name;
 use alloc::vec::Vec;
 

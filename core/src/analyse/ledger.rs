@@ -1,8 +1,7 @@
 use super::subject::Subject;
 use super::{Because, Reason, Refusal};
 use crate::Map;
-use crate::apiserver::{Change, Verb};
-use crate::gc::Identity;
+use crate::model::{Change, Identity, Verb};
 use crate::object::{Kinds, Name, Object, OwnerReference, Time};
 use crate::sim::{Actor, Call, ClassReason, Decision, Effect, ReferenceClass, Rule};
 use alloc::sync::Arc;

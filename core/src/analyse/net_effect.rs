@@ -3,8 +3,7 @@
 use super::subject::Subject;
 use super::{Baseline, Because, Fate, Reason, Verdict, WaitsFor};
 use crate::Set;
-use crate::gc::Identity;
-use crate::model::Rule;
+use crate::model::{Identity, Rule};
 use crate::object::{KindId, Name, Object};
 use crate::sim::World;
 use crate::workloads::controller_of;

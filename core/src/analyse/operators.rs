@@ -3,9 +3,9 @@
 
 use super::island::owner_of;
 use super::{Caveat, Fate, Forecast, Impact};
-use crate::apiserver::Cluster;
 use crate::controllers::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
 use crate::controllers::operators::is_operator_finalizer;
+use crate::model::Cluster;
 use crate::object::{CrdFacts, Facts, KindId, Name, Object};
 use crate::sim::World;
 use crate::{Map, Set};

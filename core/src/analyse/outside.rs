@@ -1,5 +1,5 @@
 use crate::Set;
-use crate::apiserver::Cluster;
+use crate::model::Cluster;
 use crate::object::{Duration, Facts, KindId, List, Name, Object, ObjectMeta, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -4,7 +4,7 @@ use super::ledger::Ledger;
 use super::net_effect::{Origin, origin};
 use super::subject::Subject;
 use super::{Fate, Forecast, Question};
-use crate::apiserver::{Cluster, DeleteOptions, Request, Target, Verb};
+use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
 use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
 use crate::{Map, Set};

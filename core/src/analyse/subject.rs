@@ -1,4 +1,4 @@
-use crate::gc::Identity;
+use crate::model::Identity;
 use crate::object::{Kinds, Name, Object, ObjectKey};
 
 /// One object of a run: where it is stored and with which uid. Neither alone tells objects apart: a namesake may come

@@ -1,6 +1,5 @@
-use crate::apiserver::{Cause, Policy};
-use crate::gc::Identity;
-use crate::object::{KindId, Name, Object, ObjectKey, Time};
+use crate::model::{Identity, Policy};
+use crate::object::{Cause, KindId, Name, Object, ObjectKey, Time};
 use crate::sim::Rule;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,7 +1,7 @@
+use super::ApiServer;
 use super::server::Context;
 use super::store::Link;
-use super::{ApiServer, DeleteOptions};
-use crate::model::Actor;
+use crate::model::{Actor, DeleteOptions};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 

@@ -1,10 +1,9 @@
 use super::server::{Answer, Context};
-use super::{ApiServer, Cause, CauseReason, Create, Field, Reason, Response, Target};
-use super::{labels, namespace, references, tolerations, validation};
-use crate::model::Rule;
+use super::{ApiServer, labels, namespace, references, tolerations, validation};
+use crate::model::{Create, Response, Rule, Target};
 use crate::object::{
-    DeploymentStatus, Facts, Kind, List, Name, Names, NamespacePhase, Object, ObjectMeta, PodFacts, PodPhase,
-    ReplicaSetStatus, RevisedSetStatus,
+    Cause, CauseReason, DeploymentStatus, Facts, Field, Kind, List, Name, Names, NamespacePhase, Object,
+    ObjectMeta, PodFacts, PodPhase, Reason, ReplicaSetStatus, RevisedSetStatus,
 };
 use crate::versions::Switch;
 use alloc::sync::Arc;

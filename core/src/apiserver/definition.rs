@@ -1,8 +1,8 @@
+use super::ApiServer;
 use super::server::{Answer, Context};
 use super::store::Link;
-use super::{ApiServer, DeleteOptions, Reason, Response};
-use crate::model::Rule;
-use crate::object::{Facts, KindId, Name, Object};
+use crate::model::{DeleteOptions, Response, Rule};
+use crate::object::{Facts, KindId, Name, Object, Reason};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

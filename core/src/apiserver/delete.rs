@@ -1,7 +1,9 @@
 use super::server::{Answer, Context};
-use super::{ApiServer, Body, DeleteOptions, Policy, Reason, Response, Target, namespace, validation};
-use crate::model::Rule;
-use crate::object::{DefaultPolicy, Duration, Facts, Kind, List, Name, Object, ObjectKey, ObjectMeta};
+use super::{ApiServer, namespace, validation};
+use crate::model::{Body, DeleteOptions, Policy, Response, Rule, Target};
+use crate::object::{
+    DefaultPolicy, Duration, Facts, Kind, List, Name, Object, ObjectKey, ObjectMeta, Reason,
+};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,6 +1,6 @@
+use super::ApiServer;
 use super::server::Context;
-use super::{ApiServer, Cluster};
-use crate::model::{Actor, Effects, Rule};
+use crate::model::{Actor, Cluster, Effects, Rule};
 use crate::object::{
     ConditionStatus, Facts, KindId, LeaseFacts, List, Name, NodeCondition, NodeFacts, Object, ObjectKey,
     ObjectMeta, OwnerReference, Time,

@@ -1,7 +1,7 @@
 //! Requests that are known to fail in the cluster that a snapshot shows, for a reason that is not simulated.
 
-use super::{ApiServer, Cluster, Request, Verb};
-use crate::model::Actor;
+use super::ApiServer;
+use crate::model::{Actor, Cluster, Request, Verb};
 use crate::object::{Name, ObjectKey};
 
 /// The requests about an object that fail.

@@ -1,9 +1,7 @@
 use super::server::{Answer, Context};
-use super::{
-    ApiServer, Cluster, DeleteOptions, Finalize, NamespaceStatus, Policy, Reason, Response, Target, labels,
-};
-use crate::model::Rule;
-use crate::object::{Facts, KindId, List, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey};
+use super::{ApiServer, labels};
+use crate::model::{Cluster, DeleteOptions, Finalize, NamespaceStatus, Policy, Response, Rule, Target};
+use crate::object::{Facts, KindId, List, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey, Reason};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

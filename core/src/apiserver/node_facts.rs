@@ -1,4 +1,4 @@
-use super::Patch;
+use crate::model::Patch;
 use crate::object::{Facts, List, NodeCondition, NodeFacts, PodCondition, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,7 +1,7 @@
 use super::server::{Answer, Context};
-use super::{ApiServer, Reason, Response, Target, node_facts, references, validation};
-use crate::model::Rule;
-use crate::object::{DeploymentFacts, Facts, Name, Object, ReplicaSetFacts, RevisedSetFacts};
+use super::{ApiServer, node_facts, references, validation};
+use crate::model::{Response, Rule, Target};
+use crate::object::{DeploymentFacts, Facts, Name, Object, Reason, ReplicaSetFacts, RevisedSetFacts};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 

@@ -1,6 +1,7 @@
+use super::ApiServer;
 use super::server::{Answer, Context};
-use super::{ApiServer, Reason, Response};
-use crate::object::{Facts, Name, Object};
+use crate::model::Response;
+use crate::object::{Facts, Name, Object, Reason};
 use crate::versions::Switch;
 use alloc::string::String;
 

@@ -1,5 +1,5 @@
-use super::{Cluster, OwnerDirective, OwnerPatch};
 use crate::Set;
+use crate::model::{Cluster, OwnerDirective, OwnerPatch};
 use crate::object::{List, Name, OwnerReference};
 use crate::sorted::sort_by_key;
 use crate::versions::Switch;

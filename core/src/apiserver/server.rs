@@ -1,7 +1,9 @@
+use super::namespace;
 use super::store::Store;
-use super::{Change, Cluster, Reason, Request, Response, Target, Verb, WatchEvent, namespace};
-use crate::model::{Actor, Effect, Effects, Rule};
-use crate::object::{KindId, Name, Names, Object, ObjectKey, Time};
+use crate::model::{
+    Actor, Change, Cluster, Effect, Effects, Request, Response, Rule, Target, Verb, WatchEvent,
+};
+use crate::object::{KindId, Name, Names, Object, ObjectKey, Reason, Time};
 use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,10 +1,7 @@
 use super::server::{Answer, Context};
-use super::{
-    ApiServer, Patch, PatchForm, Reason, Response, Target, labels, namespace, node_facts, references,
-    validation,
-};
-use crate::model::Rule;
-use crate::object::{Facts, List, Name, Object};
+use super::{ApiServer, labels, namespace, node_facts, references, validation};
+use crate::model::{Patch, PatchForm, Response, Rule, Target};
+use crate::object::{Facts, List, Name, Object, Reason};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

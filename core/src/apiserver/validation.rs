@@ -1,5 +1,5 @@
-use super::{Cause, CauseReason, Cluster, DeleteOptions, Field, Policy};
-use crate::object::{KindId, Name, Names, Object, ObjectMeta, OwnerReference};
+use crate::model::{Cluster, DeleteOptions, Policy};
+use crate::object::{Cause, CauseReason, Field, KindId, Name, Names, Object, ObjectMeta, OwnerReference};
 use crate::versions::Switch;
 use alloc::vec::Vec;
 

@@ -1,8 +1,8 @@
-use super::{Controller, Reconcilers, Workers};
+use super::Reconcilers;
 use crate::agents::Agents;
-use crate::apiserver::Cluster;
 use crate::gc::GarbageCollector;
-use crate::model::{Config, QueueName, Watcher};
+use crate::interface::{Controller, Workers};
+use crate::model::{Cluster, Config, QueueName, Watcher};
 use crate::namespace::NamespaceController;
 use crate::nodes::Nodes;
 use crate::object::Time;

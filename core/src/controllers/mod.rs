@@ -4,7 +4,6 @@
 //! they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
 
 mod builtin;
-mod interface;
 mod manager;
 mod reconcile;
 mod set;
@@ -12,7 +11,6 @@ mod set;
 pub use builtin::operators::is_operator_finalizer;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_removed_by, operators, stateful_set, volumes};
-pub(crate) use interface::{Context, Controller, Workers};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, attach_fields, kinds, reconciler_of};
 pub(crate) use reconcile::{Reconcilers, Sync, detach_fields};

@@ -80,7 +80,7 @@ impl Config {
     /// Runs exactly these controllers, starting from a snapshot or from a complete cluster.
     pub fn select(&mut self, controllers: ControllerSet, snapshot: bool) {
         let on = |name| controllers.contains(name);
-        self.overrides.controllers = Some(controllers);
+        self.overrides.controllers = Some(controllers.0);
         self.overrides.snapshot = snapshot;
         self.garbage_collector = on("garbagecollector");
         self.namespace_controller = on("namespace");
@@ -98,7 +98,7 @@ impl Config {
 
     /// The argument of the last [`Config::select`], if there was one.
     pub fn selected(&self) -> Option<ControllerSet> {
-        self.overrides.controllers
+        self.overrides.controllers.map(ControllerSet)
     }
 
     /// Whether the initial objects are a snapshot of a running cluster, such as a dump.

@@ -1,5 +1,5 @@
-use super::Identity;
 use crate::Map;
+use crate::model::Identity;
 use alloc::vec::Vec;
 
 const NONE: u32 = u32::MAX;

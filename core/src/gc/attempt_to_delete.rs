@@ -1,8 +1,10 @@
 use super::collector::{Outcome, Shared};
 use super::patches::{FinalizerRemoval, NoTarget, Progress, ReferenceChange, ReferencePatch, target};
-use super::{GcContext, Graph, Identity, NodeId};
-use crate::apiserver::{Cluster, DeleteOptions, Policy, Request, Response, Verb};
-use crate::model::{ClassReason, Decision, Digester, Effect, QueueName, ReferenceClass, Rule, Why};
+use super::{GcContext, Graph};
+use crate::model::{
+    ClassReason, Cluster, Decision, DeleteOptions, Digester, Effect, Identity, NodeId, Policy, QueueName,
+    ReferenceClass, Request, Response, Rule, Verb, Why,
+};
 use crate::object::{Name, Object, OwnerReference, Time};
 use crate::versions::{Switch, Switches};
 use alloc::sync::Arc;

@@ -1,9 +1,11 @@
+use super::GcContext;
 use super::collector::{Outcome, Shared};
 use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch};
-use super::{GcContext, Identity, NodeId, RestMapper};
 use crate::Map;
-use crate::apiserver::{Cluster, Request, Response};
-use crate::model::{Decision, Digester, Effect, QueueName, Rule, Why};
+use crate::model::{
+    Cluster, Decision, Digester, Effect, Identity, NodeId, QueueName, Request, Response, RestMapper, Rule,
+    Why,
+};
 use crate::object::{Name, Time};
 use alloc::vec::Vec;
 

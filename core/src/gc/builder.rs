@@ -1,8 +1,9 @@
 use super::collector::Shared;
-use super::{GcContext, Graph, GraphChange, Identity, Node, NodeId};
+use super::{GcContext, Graph, Node};
 use crate::Map;
-use crate::apiserver::Change;
-use crate::model::{Effect, EventReason, EventRecord, Item, QueueName, Rule, Why};
+use crate::model::{
+    Change, Effect, EventReason, EventRecord, GraphChange, Identity, Item, NodeId, QueueName, Rule, Why,
+};
 use crate::object::{Name, Names, Object, OwnerReference};
 use core::cmp::Ordering;
 

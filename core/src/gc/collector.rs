@@ -1,9 +1,12 @@
 use super::attempt_to_delete::DeleteWorker;
 use super::attempt_to_orphan::OrphanWorker;
-use super::{AbsentOwnerCache, BrokenGraph, Graph, GraphChange, Identity, NodeId, RestMapper};
-use crate::apiserver::{Change, Cluster, Request, Response};
-use crate::model::{Config, Digester, Effect, Effects, Item, QueueName, Rule, Why, WorkerId};
-use crate::object::{Object, ObjectKey, Time};
+use super::{AbsentOwnerCache, BrokenGraph, Graph};
+use crate::informer::MonitorStores;
+use crate::model::{
+    Change, Cluster, Config, Digester, Effect, Effects, GraphChange, Identity, Item, NodeId, QueueName,
+    Request, Response, RestMapper, Rule, Why, WorkerId,
+};
+use crate::object::{Object, Time};
 use crate::queue::{Added, QueueConfig, QueueCounts, WorkQueue};
 use crate::versions::Switches;
 use alloc::collections::VecDeque;
@@ -22,12 +25,6 @@ pub struct GcContext<'a> {
     pub mapper: &'a RestMapper,
     /// The stores of its monitors.
     pub monitors: &'a dyn MonitorStores,
-}
-
-/// The stores of the collector's monitors, which reference patches of custom resources read (GC-58).
-pub trait MonitorStores {
-    /// What the monitor of the kind holds under `key`; `None` also where there is no such monitor.
-    fn monitored(&self, key: &ObjectKey) -> Option<&Arc<Object>>;
 }
 
 /// The garbage collector: graph builder, two queues, and their workers.

@@ -1,3 +1,4 @@
+use crate::model::Round;
 use crate::object::{Duration, Name, Names, Time};
 use crate::sorted::{SortedMap, SortedSet};
 use crate::versions::{Switch, Switches};
@@ -156,25 +157,6 @@ fn is_ignored(names: &Names, resource: Resource) -> bool {
     let api_version = names.text(resource.api_version);
     let group = api_version.split_once('/').map_or("", |(group, _)| group);
     names.text(resource.resource) == "events" && matches!(group, "" | "events.k8s.io")
-}
-
-/// How a round of [`ResourceSync`] went.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Round {
-    /// Discovery found nothing: the monitors stay (step 1).
-    NothingFound,
-    /// The set is the accepted one (step 3).
-    Unchanged,
-    /// Some resource got no monitor; the next round tries again (step 4).
-    MonitorsFailed,
-    /// The monitors are not all synced yet (step 5).
-    Waiting,
-    /// They were not synced in time, and the round is repeated: up to 1.31.
-    TimedOut,
-    /// The set was accepted (step 6).
-    Accepted,
-    /// It is not time for a round.
-    Resting,
 }
 
 /// The collector's periodic look at discovery (GC-71), a machine without a clock: whoever drives it asks

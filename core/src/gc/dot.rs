@@ -1,4 +1,5 @@
-use super::{Graph, Identity};
+use super::Graph;
+use crate::model::Identity;
 use crate::object::{List, Name, Names, OwnerReference};
 use crate::sorted::sort_by;
 use crate::{Map, Set};

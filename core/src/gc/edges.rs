@@ -1,4 +1,4 @@
-use super::NodeId;
+use crate::model::NodeId;
 use alloc::vec::Vec;
 
 const NONE: u32 = u32::MAX;

@@ -1,10 +1,9 @@
+use super::Node;
 use super::edges::Edges;
 use super::slab::Slab;
 use super::uid_index::UidIndex;
-use super::{Identity, Node, NodeId};
 use crate::Map;
-use crate::apiserver::Cluster;
-use crate::model::Digester;
+use crate::model::{Cluster, Digester, Identity, NodeId};
 use crate::object::Name;
 use alloc::boxed::Box;
 use alloc::vec::Vec;

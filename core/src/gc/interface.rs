@@ -1,8 +1,7 @@
 use super::{GarbageCollector, GcContext};
-use crate::apiserver::{Request, Response};
-use crate::controllers::{Context, Controller, Workers};
 use crate::informer::Delivery;
-use crate::model::{Actor, Config, DueReason, InformerId, Item, QueueName, WorkerId};
+use crate::interface::{Context, Controller, Workers};
+use crate::model::{Actor, Config, DueReason, InformerId, Item, QueueName, Request, Response, WorkerId};
 use crate::object::Time;
 
 impl<'a> From<&'a mut Context<'_>> for GcContext<'a> {

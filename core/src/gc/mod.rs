@@ -11,24 +11,20 @@ mod discovery;
 mod dot;
 mod edges;
 mod graph;
-mod graph_change;
-mod identity;
 mod interface;
 mod node;
 mod patches;
-mod rest_mapper;
 mod slab;
 mod uid_index;
 
+pub use crate::informer::MonitorStores;
+pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
 pub use absent_owner_cache::AbsentOwnerCache;
-pub use collector::{GarbageCollector, GcContext, MonitorStores};
+pub use collector::{GarbageCollector, GcContext};
 pub use discovery::{
-    Deletable, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync, Round, SYNC_PERIOD,
+    Deletable, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync, SYNC_PERIOD,
     StartGate, deletable_resources,
 };
 pub use dot::{DotForm, DotNode, dot_nodes, reached_from, write_dot};
 pub use graph::{BrokenGraph, Graph};
-pub use graph_change::{GraphChange, GraphChangeKind};
-pub use identity::{Identity, NodeId};
 pub use node::Node;
-pub use rest_mapper::RestMapper;

@@ -1,5 +1,5 @@
-use super::Identity;
 use super::edges::Links;
+use crate::model::Identity;
 use crate::object::{List, OwnerReference};
 
 /// A node of the collector's graph (GC-1).

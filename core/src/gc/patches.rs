@@ -1,6 +1,8 @@
-use super::{GcContext, Identity, RestMapper};
-use crate::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm, Request, Response, Target, Verb};
-use crate::model::{Actor, Effect, Rule};
+use super::GcContext;
+use crate::model::{
+    Actor, Effect, Identity, OwnerDirective, OwnerPatch, Patch, PatchForm, Request, Response, RestMapper,
+    Rule, Target, Verb,
+};
 use crate::object::{Duration, List, Name, Object, ObjectKey, OwnerReference};
 use alloc::boxed::Box;
 use alloc::vec::Vec;

@@ -1,4 +1,5 @@
-use super::{Node, NodeId};
+use super::Node;
+use crate::model::NodeId;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

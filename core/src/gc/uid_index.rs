@@ -1,4 +1,4 @@
-use super::NodeId;
+use crate::model::NodeId;
 use crate::object::Name;
 use alloc::vec::Vec;
 

@@ -1,8 +1,7 @@
 use super::EventLoss;
+use super::monitor_stores::MonitorStores;
 use super::reflector::{Delivery, Informer, Intake, Pending};
-use crate::apiserver::{Change, Cluster, WatchEvent};
-use crate::gc::MonitorStores;
-use crate::model::{Digester, InformerId, Watcher};
+use crate::model::{Change, Cluster, Digester, InformerId, WatchEvent, Watcher};
 use crate::object::{Duration, KindId, Object, ObjectKey, Time};
 use crate::sorted::{SortedMap, SortedSet};
 use alloc::sync::Arc;

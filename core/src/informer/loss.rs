@@ -1,7 +1,6 @@
 //! Drops watch events by what they report.
 
-use crate::apiserver::{Change, WatchEvent};
-use crate::model::{Digester, Fault};
+use crate::model::{Change, Digester, Fault, WatchEvent};
 use crate::object::{KindId, Name, Names};
 use alloc::vec::Vec;
 

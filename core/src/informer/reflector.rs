@@ -1,11 +1,9 @@
 use super::loss::{EventLoss, LossFilter};
-use crate::Map;
-use crate::Set;
-use crate::apiserver::{Change, WatchEvent};
-use crate::model::InformerId;
+use crate::model::{Change, InformerId, WatchEvent};
 use crate::object::{Duration, Object, ObjectKey, Time};
 use crate::sorted::sort_by_key;
 use crate::versions::{Switch, Switches};
+use crate::{Map, Set};
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,6 +1,6 @@
-use crate::apiserver::{Reason, Request};
-use crate::nodes::{NodeAction, NodeFault};
-use crate::object::{DiscoveryFailure, Duration, KindId, Name, ObjectKey, Time};
+use super::api::Request;
+use super::nodes::{NodeAction, NodeFault};
+use crate::object::{DiscoveryFailure, Duration, KindId, Name, ObjectKey, Reason, Time};
 use alloc::boxed::Box;
 
 /// One step of the world. The UI, scenario files, tests, recordings and permalinks all speak in these.

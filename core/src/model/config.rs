@@ -1,5 +1,5 @@
+use super::nodes::NodesConfig;
 use crate::Set;
-use crate::nodes::NodesConfig;
 use crate::object::{Duration, KindId, Name};
 use crate::versions::{Overrides, Switches};
 use alloc::vec::Vec;

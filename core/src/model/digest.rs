@@ -1,4 +1,4 @@
-use crate::apiserver::Cluster;
+use super::api::Cluster;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Names, Object, ObjectKey, OwnerReference};
 
 /// Hashes a state to 128 bits: the same for equal states on every machine, whatever order names were interned in.

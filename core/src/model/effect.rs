@@ -1,8 +1,8 @@
 use super::action::{InformerId, QueueName};
-use crate::apiserver::{Change, Request, Response};
-use crate::gc::{GraphChangeKind, Identity, NodeId, Round};
+use super::api::{Change, Request, Response};
+use super::gc::{GraphChangeKind, Identity, NodeId, Round};
+use super::workloads::WorkloadEffect;
 use crate::object::{Duration, KindId, Name, Object, OwnerReference, Time};
-use crate::workloads::WorkloadEffect;
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -244,7 +244,7 @@ pub enum Effect {
     /// Something happened in the nodes' controllers.
     Nodes {
         /// What.
-        effect: crate::nodes::NodeEffect,
+        effect: super::nodes::NodeEffect,
         /// The rule.
         rule: Rule,
     },
@@ -443,7 +443,7 @@ pub enum Decision {
         uids: Vec<Name>,
     },
     /// No owner is solid: the object is deleted.
-    Delete(crate::apiserver::Policy),
+    Delete(super::api::Policy),
     /// A circle of waiting objects is broken: the object's blocking references are unblocked.
     Unblock,
     /// A waiting object has no blocking dependents left: its finalizer is taken off.

@@ -1,9 +1,9 @@
 use super::controller::{NamespaceContext, Settings};
 use super::resources::{Resource, discover};
-use crate::apiserver::{Body, Cluster, DeleteOptions, Policy, Reason, Request, Response, Verb};
-use crate::model::Digester;
+use crate::model::{Body, Cluster, DeleteOptions, Digester, Policy, Request, Response, Verb};
 use crate::object::{
-    ContentFailure, ContentFault, DiscoveryFailure, Duration, Facts, Name, Object, ResourceCount, Time,
+    ContentFailure, ContentFault, DiscoveryFailure, Duration, Facts, Name, Object, Reason, ResourceCount,
+    Time,
 };
 use crate::sorted::SortedMap;
 use alloc::collections::VecDeque;

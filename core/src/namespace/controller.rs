@@ -1,10 +1,11 @@
 use super::pass::{Outcome, Pass, Turn};
-use crate::apiserver::{Change, Cluster, Request, Response};
-use crate::model::{Config, Digester, Effect, Effects, Item, QueueName, Rule, Why, WorkerId};
+use crate::model::{
+    Change, Cluster, Config, Digester, Effect, Effects, Item, QueueName, Request, Response, Rule, Why,
+    WorkerId,
+};
 use crate::object::{Duration, KindId, Name, Object, Time};
 use crate::queue::{Added, QueueConfig, WorkQueue};
-use crate::sorted::sort_by;
-use crate::sorted::{SortedMap, SortedSet};
+use crate::sorted::{SortedMap, SortedSet, sort_by};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,10 +1,11 @@
 use super::conditions::updated;
 use super::content::{Content, Findings};
 use super::controller::{NamespaceContext, Settings};
-use crate::apiserver::{Cluster, Finalize, NamespaceStatus, Reason, Request, Response, Target, Verb};
-use crate::gc::Identity;
-use crate::model::{Decision, Digester, Effect, NamespaceDecision, Rule};
-use crate::object::{Facts, Name, NamespaceFacts, NamespacePhase, Object};
+use crate::model::{
+    Cluster, Decision, Digester, Effect, Finalize, Identity, NamespaceDecision, NamespaceStatus, Request,
+    Response, Rule, Target, Verb,
+};
+use crate::object::{Facts, Name, NamespaceFacts, NamespacePhase, Object, Reason};
 use crate::sorted::{dedup, sort_by};
 use alloc::boxed::Box;
 use alloc::sync::Arc;

@@ -1,5 +1,5 @@
 use super::controller::{NamespaceContext, Settings};
-use crate::apiserver::{Request, Target, Verb};
+use crate::model::{Request, Target, Verb};
 use crate::object::{KindId, Name, ServedVersion};
 use alloc::collections::VecDeque;
 

@@ -1,8 +1,7 @@
 use super::room::{Stores, Surroundings, Written};
-use super::{NodeAction, NodeLifecycle, Nodes, PodId, RefusedVerb, TaintEviction, ZoneKey, ZoneOrder};
-use crate::apiserver::Cluster;
+use super::{NodeLifecycle, Nodes, TaintEviction};
 use crate::informer::Informers;
-use crate::model::Watcher;
+use crate::model::{Cluster, NodeAction, NodeChoice, RefusedVerb, Watcher, ZoneKey, ZoneOrder};
 use crate::object::{Name, Names, Object, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -16,38 +15,6 @@ const NODE_WORKERS: usize = 8;
 const POD_WORKERS: usize = 4;
 /// Zones that may be missing from a pass for every order of their visit to be offered (ND-3).
 const MOST_ABSENT: usize = 4;
-
-/// One thing out of what a step of the nodes' controllers does in a fixed order. Which comes first is open in reality
-/// (spec nodes, section 8).
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NodeChoice {
-    /// One kubelet renews and posts, before the others that are due (ND-7).
-    Beat(Name),
-    /// One node that changed gets its NoSchedule taints and labels (NL-19).
-    Node(Name),
-    /// One pod that was bound is looked at (NL-18).
-    Pod(PodId),
-    /// One node whose NoExecute taints changed is looked at by taint eviction (TE-2).
-    EvictionNode(Name),
-    /// One pod that changed is looked at by taint eviction, for the node that it was on (TE-3).
-    EvictionPod(PodId, Name),
-    /// One deletion that was started runs (TE-4).
-    Deletion(PodId),
-    /// One timer of taint eviction that is due fires (TE-7).
-    Timer(PodId),
-    /// The taint loop serves this zone, before the others (ND-3).
-    Zone(ZoneKey),
-    /// A pass begins; anything may happen before it ends (ND-4).
-    BeginPass,
-    /// A worker of the pass takes up a node and is past the breaker when another one trips it (ND-8).
-    TakeUp(Name),
-    /// A node of the pass is evaluated, before the others (ND-1).
-    Evaluate(Name),
-    /// The same with one try less (ND-5).
-    EvaluateBriefly(Name),
-    /// The pass ends, visiting the zones in this order (ND-3).
-    EndPass(ZoneOrder),
-}
 
 impl Nodes {
     /// The alternatives to the fixed orders of what can be done now.

@@ -1,11 +1,7 @@
-use crate::apiserver::{Cluster, Request, Response, Target, Verb};
-use crate::model::{Effects, Rule};
+use crate::model::{Cluster, Effect, Effects, NodeEffect, Request, Response, Rule, Target, Verb};
 use crate::object::{KindId, Name, Object, ObjectKey, Time};
 use alloc::string::String;
 use alloc::sync::Arc;
-
-use super::NodeEffect;
-use crate::model::Effect;
 
 /// What the nodes' controllers see of their informers' stores.
 pub trait NodeStores {

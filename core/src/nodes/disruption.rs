@@ -1,7 +1,6 @@
 use super::lifecycle::{Pass, rate_of};
-use super::{
-    Crash, NodeContext, NodeEffect, NodeLifecycle, Rate, ZoneKey, ZoneMetrics, ZoneOrder, ZoneState,
-};
+use super::{Crash, NodeContext, NodeLifecycle, ZoneMetrics};
+use crate::model::{NodeEffect, Rate, ZoneKey, ZoneOrder, ZoneState};
 use crate::object::Name;
 use crate::sorted::{sort_by, sort_by_key};
 use alloc::vec::Vec;

@@ -1,10 +1,7 @@
 use super::health::SeenLease;
 use super::lifecycle::Pass;
-use super::{
-    Health, NodeContext, NodeEffect, NodeLifecycle, NodeStores, Owner, SkipReason, ZoneKey, pods, taints,
-};
-use crate::apiserver::Verb;
-use crate::model::EventReason;
+use super::{Health, NodeContext, NodeLifecycle, NodeStores, Owner, pods, taints};
+use crate::model::{EventReason, NodeEffect, SkipReason, Verb, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, Time};
 use alloc::boxed::Box;
 use alloc::format;

@@ -1,8 +1,7 @@
 use super::Nodes;
-use crate::apiserver::{Cluster, WatchEvent};
-use crate::controllers::{Context, Controller};
 use crate::informer::Delivery;
-use crate::model::{Action, Config, DueReason, InformerId, Item};
+use crate::interface::{Context, Controller};
+use crate::model::{Action, Cluster, Config, DueReason, InformerId, Item, WatchEvent};
 use crate::object::Time;
 use alloc::boxed::Box;
 use alloc::vec::Vec;

@@ -1,7 +1,6 @@
-use super::{NodeFault, ZoneKey};
 use crate::Set;
-use crate::apiserver::{ApiServer, Change, Cluster, Heartbeat, WatchEvent};
-use crate::model::{Config, Digester, Effects, Random};
+use crate::apiserver::{ApiServer, Heartbeat};
+use crate::model::{Change, Cluster, Config, Digester, Effects, NodeFault, Random, WatchEvent, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Facts, KindId, Name, Object, ObjectKey, Time};
 use crate::sorted::SortedMap;
 use crate::versions::Switch;

@@ -1,11 +1,12 @@
 use super::pod_queue::PodQueue;
 use super::{
-    ConsistencyStore, Health, Limiter, NodeContext, NodeEffect, NodeFlags, NodeSwitches, PodId, QueueEntry,
-    Rate, RateLimitedQueue, SkipReason, Zone, ZoneKey, ZoneMetrics, ZoneOrder, ZoneState, no_schedule,
-    taints,
+    ConsistencyStore, Health, Limiter, NodeContext, QueueEntry, RateLimitedQueue, Zone, ZoneMetrics,
+    no_schedule, taints,
 };
-use crate::apiserver::{Change, Cluster};
-use crate::model::{Digester, EventReason};
+use crate::model::{
+    Change, Cluster, Digester, EventReason, NodeEffect, NodeFlags, NodeSwitches, PodId, Rate, SkipReason,
+    ZoneKey, ZoneOrder, ZoneState,
+};
 use crate::object::{Facts, Name, Names, Object, ObjectKey};
 use crate::sorted::sort_by;
 use crate::{Map, Set};

@@ -1,5 +1,6 @@
 use super::evaluate::ready_of;
-use super::{Crash, NodeContext, NodeEffect, NodeLifecycle, Turn, ZoneKey, taints};
+use super::{Crash, NodeContext, NodeLifecycle, Turn, taints};
+use crate::model::{NodeEffect, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Name, Time};
 
 /// How long a node that cannot be judged is put off (K-12).

@@ -1,6 +1,5 @@
-use super::NodeContext;
-use super::taints;
-use crate::apiserver::{Patch, PatchForm, Verb};
+use super::{NodeContext, taints};
+use crate::model::{Patch, PatchForm, Verb};
 use crate::object::{ConditionStatus, Name, NodeFacts, Taint};
 use alloc::boxed::Box;
 use alloc::vec::Vec;

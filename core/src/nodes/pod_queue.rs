@@ -1,6 +1,6 @@
-use super::{NodeContext, NodeLifecycle, PodId, lifecycle, pods};
+use super::{NodeContext, NodeLifecycle, lifecycle, pods};
 use crate::Map;
-use crate::model::Digester;
+use crate::model::{Digester, PodId};
 use crate::object::{ConditionStatus, Names, Time};
 use crate::queue::{QueueConfig, WorkQueue};
 use alloc::vec::Vec;

@@ -1,7 +1,6 @@
 use super::lifecycle::node_of;
-use super::{NodeContext, PodId, taints};
-use crate::apiserver::Verb;
-use crate::model::EventReason;
+use super::{NodeContext, taints};
+use crate::model::{EventReason, PodId, Verb};
 use crate::object::{ConditionStatus, Facts, Name, Object, PodCondition, PodDetail, PodFacts};
 use alloc::boxed::Box;
 use alloc::sync::Arc;

@@ -1,11 +1,11 @@
 use super::kubelets::Beats;
-use super::{
-    Kubelets, NodeAction, NodeClient, NodeContext, NodeEffect, NodeFault, NodeKinds, NodeLifecycle,
-    NodeStores, NodeSwitches, NodesConfig, RefusedCalls, TaintEviction, ZoneKey,
-};
-use crate::apiserver::{ApiServer, Cluster, Request, Response, WatchEvent};
+use super::{Kubelets, NodeClient, NodeContext, NodeKinds, NodeLifecycle, NodeStores, TaintEviction};
+use crate::apiserver::ApiServer;
 use crate::informer::{Delivery, Informer, Informers};
-use crate::model::{Actor, Call, Config, Digester, Effect, Effects, InformerId, Rule, Watcher};
+use crate::model::{
+    Actor, Call, Cluster, Config, Digester, Effect, Effects, InformerId, NodeAction, NodeEffect, NodeFault,
+    NodeSwitches, NodesConfig, RefusedCalls, Request, Response, Rule, WatchEvent, Watcher, ZoneKey,
+};
 use crate::object::{Duration, KindId, Name, Object, ObjectKey, Time};
 use alloc::boxed::Box;
 use alloc::string::{String, ToString};
@@ -59,7 +59,7 @@ pub(super) struct UnderWay {
     start: Time,
     spent: Duration,
     /// The zones as they were before it.
-    before: Vec<(ZoneKey, Option<super::ZoneState>)>,
+    before: Vec<(ZoneKey, Option<crate::model::ZoneState>)>,
 }
 
 impl UnderWay {
@@ -429,7 +429,7 @@ impl Nodes {
         written
     }
 
-    fn zone_states(&self) -> Vec<(ZoneKey, Option<super::ZoneState>)> {
+    fn zone_states(&self) -> Vec<(ZoneKey, Option<crate::model::ZoneState>)> {
         let zones = self.lifecycle.iter().flat_map(|lifecycle| lifecycle.zones());
         zones.map(|zone| (zone.key, zone.state)).collect()
     }

@@ -1,32 +1,23 @@
 use super::lifecycle::bring_forward;
-use super::{NodeContext, NodeEffect, NodeSwitches, comparing, taints, tolerated_for};
-use crate::apiserver::{Change, Cluster, DeleteOptions, Patch, PatchForm, Verb};
-use crate::model::{Digester, EventReason};
+use super::{NodeContext, comparing, taints, tolerated_for};
+use crate::model::{
+    Change, Cluster, DeleteOptions, Digester, EventReason, NodeEffect, NodeSwitches, Patch, PatchForm, PodId,
+    Verb,
+};
 use crate::object::{
     ConditionStatus, Duration, Facts, List, Name, Names, Object, ObjectKey, PodCondition, Taint, Time,
     Toleration,
 };
-use crate::sorted::SortedMap;
-use crate::sorted::sort_by;
+use crate::sorted::{SortedMap, sort_by};
 use crate::{Map, Set};
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
-use core::cmp::Ordering;
 
 /// How often a deletion is tried (K-14).
 const DELETE_TRIES: u32 = 5;
 /// Between two tries (K-14).
 const PAUSE: Duration = Duration::from_millis(10);
-/// A pod, by its place.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct PodId {
-    /// Its namespace.
-    pub namespace: Name,
-    /// Its name.
-    pub name: Name,
-}
-
 /// A pod's place in the map of work: at most one, whatever timers there are.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Place {
@@ -68,23 +59,6 @@ pub struct TaintEviction {
     /// At this time, when it looks at what there is, it was running before: timers of taints that it finds began with
     /// them.
     pub(super) found_running: Option<Time>,
-}
-
-impl PodId {
-    /// The place of this pod.
-    pub fn of(pod: &Object) -> Self {
-        PodId {
-            namespace: pod.meta.namespace,
-            name: pod.meta.name,
-        }
-    }
-
-    /// Compares two pods by the texts of namespace and name.
-    pub fn compare(self, other: Self, names: &Names) -> Ordering {
-        names
-            .compare(self.namespace, other.namespace)
-            .then_with(|| names.compare(self.name, other.name))
-    }
 }
 
 impl TaintEviction {

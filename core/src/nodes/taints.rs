@@ -1,8 +1,6 @@
 use super::NodeContext;
-use crate::apiserver::{Patch, PatchForm, Reason, Response, Verb};
-use crate::gc::Identity;
-use crate::model::{Effect, EventReason, EventRecord};
-use crate::object::{Facts, List, Name, NodeFacts, Object, ObjectKey, Taint, Time};
+use crate::model::{Effect, EventReason, EventRecord, Identity, Patch, PatchForm, Response, Verb};
+use crate::object::{Facts, List, Name, NodeFacts, Object, ObjectKey, Reason, Taint, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

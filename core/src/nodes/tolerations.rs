@@ -1,4 +1,4 @@
-use crate::apiserver::Cluster;
+use crate::model::Cluster;
 use crate::object::{Duration, Name, Names, Taint, Toleration, TolerationOperator};
 use crate::versions::Switch;
 use alloc::string::ToString;

@@ -1,5 +1,5 @@
+use super::api_status::Reason;
 use super::{DiscoveryFailure, List, Name, Time};
-use crate::apiserver::Reason;
 
 /// One entry of a namespace's `status.conditions`.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,5 +1,6 @@
 //! Metadata-only objects, their kinds, and the few facts that the controllers read.
 
+mod api_status;
 mod builtin;
 mod condition;
 mod deployment;
@@ -18,10 +19,12 @@ mod replica_set;
 mod revised_set;
 mod selector;
 mod status;
+mod sync_error;
 mod time;
 mod timestamp;
 mod workload_condition;
 
+pub use api_status::{Cause, CauseReason, Field, Reason, Status};
 pub use builtin::builtin_kinds;
 pub use condition::{
     ConditionFact, ConditionMessage, ContentFailure, ContentFault, FinalizerCount, ResourceCount,
@@ -44,6 +47,7 @@ pub use replica_set::{ReplicaSetFacts, ReplicaSetSpec, ReplicaSetStatus};
 pub use revised_set::{RevisedSetFacts, RevisedSetSpec, RevisedSetStatus, RevisionFacts};
 pub use selector::{Expression, LabelSelector, Operator};
 pub use status::ConditionStatus;
+pub use sync_error::{ApiError, CannotAdopt, Stale, SyncError};
 pub use time::{Duration, Time};
 pub(crate) use timestamp::parse_api_time;
 pub use timestamp::{Timestamp, format_api_time};

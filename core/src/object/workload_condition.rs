@@ -1,5 +1,5 @@
+use super::sync_error::SyncError;
 use super::{ConditionStatus, Name, Time};
-use crate::workloads::SyncError;
 use alloc::sync::Arc;
 
 /// One entry of `status.conditions` of a ReplicaSet or Deployment.

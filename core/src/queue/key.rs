@@ -1,3 +1,4 @@
+use crate::model::NodeId;
 use crate::object::Name;
 use alloc::vec::Vec;
 use core::hash::Hash;
@@ -6,6 +7,12 @@ use core::hash::Hash;
 pub trait QueueKey: Copy + Eq + Hash {
     /// Its number. Numbers should be small: a queue takes memory for all below the largest that it ever held.
     fn index(self) -> usize;
+}
+
+impl QueueKey for NodeId {
+    fn index(self) -> usize {
+        self.0 as usize
+    }
 }
 
 impl QueueKey for Name {

@@ -1,12 +1,9 @@
-use super::Watcher;
 use super::world::Tried;
 use super::{
     Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Injected, Item, QueueName, Rejected,
-    Rule, Step, WorkerId, World,
+    Rule, Step, Watcher, WorkerId, World,
 };
-use crate::apiserver::{Request, Response};
-use crate::gc::GraphChange;
-use crate::nodes::NodeEffect;
+use crate::model::{GraphChange, NodeEffect, Request, Response};
 use crate::object::{Duration, Name, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;

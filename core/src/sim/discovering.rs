@@ -1,6 +1,6 @@
 use super::{DueReason, Effect, Effects, InformerId, Rejected, Rule, Watcher, World};
-use crate::apiserver::Cluster;
-use crate::gc::{Deletable, Resource, ResourceSync, RestMapper, Round, SYNC_PERIOD, StartGate};
+use crate::gc::{Deletable, Resource, ResourceSync, SYNC_PERIOD, StartGate};
+use crate::model::{Cluster, RestMapper, Round};
 use crate::object::{DiscoveryFailure, KindId, Name, Time};
 use crate::sorted::{SortedMap, SortedSet};
 use crate::versions::{Switch, Switches};

@@ -386,7 +386,7 @@ impl History {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::apiserver::{Cluster, Create, Request, Target, Verb};
+    use crate::model::{Cluster, Create, Request, Target, Verb};
     use crate::object::{
         CrdFacts, DefaultPolicy, Facts, Kind, KindId, KnownFrom, Name, Object, ObjectMeta, Scope,
         ServedVersion, Time, builtin_kinds,

@@ -1,7 +1,8 @@
 //! Starts and ends the holds of the API server.
 
 use super::World;
-use crate::apiserver::{Change, Held, Hold, WatchEvent};
+use crate::apiserver::{Held, Hold};
+use crate::model::{Change, WatchEvent};
 use crate::object::ObjectKey;
 use alloc::sync::Arc;
 

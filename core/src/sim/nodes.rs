@@ -1,5 +1,6 @@
 use super::{Action, Config, Effects, InformerId, Rejected, World};
-use crate::nodes::{NodeAction, NodeFault, Nodes, Surroundings, Written};
+use crate::model::{NodeAction, NodeFault};
+use crate::nodes::{Nodes, Surroundings, Written};
 use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
 

@@ -2,8 +2,8 @@
 
 use super::{Actor, Agent, Effect, Effects, World};
 use crate::Set;
-use crate::apiserver::Request;
 use crate::controllers::{Gaps, Sync, detach_fields, kinds};
+use crate::model::Request;
 use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

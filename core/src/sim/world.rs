@@ -1,11 +1,12 @@
-use super::Item;
-use super::{Config, Digester, Discovering, Effects, QueueName, Throttle, Watcher, WorkerId};
+use super::{Config, Digester, Discovering, Effects, Item, QueueName, Throttle, Watcher, WorkerId};
 use crate::Set;
 use crate::agents::Agents;
-use crate::apiserver::{ApiServer, Change, Cluster, WatchEvent};
-use crate::controllers::{Context, Controller, Manager};
-use crate::gc::{GarbageCollector, Identity, Node};
+use crate::apiserver::ApiServer;
+use crate::controllers::Manager;
+use crate::gc::{GarbageCollector, Node};
 use crate::informer::{Delivery, Informers, Intake};
+use crate::interface::{Context, Controller};
+use crate::model::{Change, Cluster, Identity, WatchEvent};
 use crate::namespace::NamespaceController;
 use crate::object::{KindId, Name, Object, Time};
 use crate::sorted::{SortedMap, SortedSet};

@@ -6,7 +6,8 @@ pub struct Overrides {
     on: Switches,
     off: Switches,
     pub(crate) step_by_request: bool,
-    pub(crate) controllers: Option<crate::controllers::ControllerSet>,
+    /// The bits of the `ControllerSet` that `Config::select` stored.
+    pub(crate) controllers: Option<u64>,
     pub(crate) snapshot: bool,
 }
 

@@ -204,23 +204,23 @@ switches! {
 
     /// `--node-monitor-grace-period` is 50 s by default; before, 40 s.
     NodeGrace50s = Row::new("node_grace_50s", Since(32), Outcome, Nodes, &["K-2"])
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// NoExecute follows the Ready condition just found, instead of the one at the evaluation's beginning.
     NodeNoexecuteByCurrentCondition = Row::new("node_noexecute_by_current_condition", Since(34), Outcome, Nodes, &["NL-7", "NT-4", "NT-5", "NT-6", "CL-15"])
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// Leases that all seem old at once are read again before a node is marked.
     NodeLeaseCircuitBreaker = Row::new("node_lease_circuit_breaker", Since(37), Outcome, Nodes, &["CB-1", "NL-7", "NL-12", "ZN-17"])
         .gate(Gate::NodeControllerLeaseCircuitBreaker)
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// A node without a Ready condition is looked at again after 50 ms; before, the controller crashes.
     NodeMissingReadyRetries = Row::new("node_missing_ready_retries", Since(30), Requests, Nodes, &["NT-8"])
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// A pod whose deletion was asked for is forgotten at once, so that a change of taints starts a new timer.
     TaintEvictionForgetsDoneWork = Row::new("taint_eviction_forgets_done_work", Since(33), Requests, TaintEviction, &["TE-4", "TE-8"])
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// A cancellation beats a timer that has fired and whose function has not begun.
     TaintEvictionCancelBeatsFiredTimer = Row::new("taint_eviction_cancel_beats_fired_timer", Since(35), Requests, TaintEviction, &["TE-8"])
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// Tolerations may compare numbers with Lt and Gt.
     TolerationComparisonOperators = Row::new("toleration_comparison_operators", OnIn::None, Outcome, TaintEviction, &["TE-10"])
         .gate(Gate::TaintTolerationComparisonOperators)
@@ -228,7 +228,7 @@ switches! {
     /// The condition DisruptionTarget carries the pod's generation.
     ConditionObservedGeneration = Row::new("condition_observed_generation", Since(34), Requests, TaintEviction, &["TE-7"])
         .gate(Gate::PodObservedGenerationTracking)
-        .read_in("core/src/nodes/flags.rs");
+        .read_in("core/src/model/nodes/flags.rs");
     /// A kubelet shifts its first report of status by up to half a period.
     KubeletStatusOffset = Row::new("kubelet_status_offset", Since(34), Outcome, Nodes, &["KL-3"])
         .read_in("core/src/nodes/kubelets.rs");

@@ -1,6 +1,5 @@
 use super::controller_of;
-use crate::apiserver::Cluster;
-use crate::model::Digester;
+use crate::model::{Cluster, Digester};
 use crate::object::{LabelSelector, List, Name, Object};
 use crate::sorted::{SortedMap, SortedSet};
 use alloc::sync::Arc;

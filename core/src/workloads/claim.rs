@@ -1,6 +1,8 @@
-use super::{ApiError, CannotAdopt, Pending, Script, SyncError};
-use crate::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm, Reason, Verb};
-use crate::object::{KindId, LabelSelector, List, Name, Object, OwnerReference};
+use super::{Pending, Script};
+use crate::model::{OwnerDirective, OwnerPatch, Patch, PatchForm, Verb};
+use crate::object::{
+    ApiError, CannotAdopt, KindId, LabelSelector, List, Name, Object, OwnerReference, Reason, SyncError,
+};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -191,7 +193,7 @@ impl Claimer<'_> {
 }
 
 /// The reference by which a controller owns what it creates or adopts.
-pub fn controller_reference(cluster: &crate::apiserver::Cluster, controller: &Object) -> OwnerReference {
+pub fn controller_reference(cluster: &crate::model::Cluster, controller: &Object) -> OwnerReference {
     let kind = cluster.kinds.get(controller.kind);
     OwnerReference {
         api_version: kind.preferred(),

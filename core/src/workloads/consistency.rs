@@ -1,7 +1,6 @@
-use super::{Stale, WorkloadCache};
+use super::WorkloadCache;
 use crate::model::Digester;
-use crate::object::Names;
-use crate::object::{KindId, Name};
+use crate::object::{KindId, Name, Names, Stale};
 use crate::sorted::SortedMap;
 
 /// Versions that are no plain positive numbers cannot be compared (RS-30).

@@ -1,8 +1,9 @@
 use super::{WorkloadContext, Workloads};
-use crate::apiserver::{Cluster, Request, Response};
-use crate::controllers::{Context, Controller, Workers};
 use crate::informer::Delivery;
-use crate::model::{Actor, Config, DueReason, InformerId, Item, QueueName, Watcher, WorkerId};
+use crate::interface::{Context, Controller, Workers};
+use crate::model::{
+    Actor, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, Watcher, WorkerId,
+};
 use crate::object::Time;
 use alloc::vec::Vec;
 

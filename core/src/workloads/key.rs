@@ -1,4 +1,4 @@
-use crate::apiserver::Cluster;
+use crate::model::Cluster;
 use crate::object::Name;
 use alloc::format;
 use alloc::sync::Arc;

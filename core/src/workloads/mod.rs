@@ -5,8 +5,6 @@ mod cache;
 mod claim;
 mod consistency;
 pub mod deployment;
-mod effect;
-mod error;
 mod expectations;
 pub mod history;
 mod interface;
@@ -19,12 +17,14 @@ mod slow_start;
 #[expect(clippy::module_inception, reason = "the room's noun")]
 mod workloads;
 
+pub use crate::model::{
+    EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict, WorkloadEffect, WorkloadEvent, WorkloadWhat,
+};
+pub use crate::object::{ApiError, CannotAdopt, Stale, SyncError};
 pub use cache::{Collection, WorkloadCache};
 pub use claim::{Claim, Claimed, Claimer, controller_of, controller_reference, release_patch};
 pub use consistency::{ConsistencyStore, Written};
-pub use effect::{WorkloadEffect, WorkloadEvent, WorkloadWhat};
-pub use error::{ApiError, CannotAdopt, Stale, SyncError};
-pub use expectations::{EXPECTATIONS_TIMEOUT, Expectations, Expected, PodKey, TrackingExpectations, Verdict};
+pub use expectations::{Expectations, TrackingExpectations};
 pub use key::{key_of, split_key};
 pub use payload::Payload;
 pub use ranking::{RankedPod, Ranking, bucket, is_active, is_terminating, ranks, ready_since, sort};

@@ -1,5 +1,4 @@
-use super::SyncError;
-use crate::object::{KindId, Object};
+use crate::object::{KindId, Object, SyncError};
 use alloc::sync::Arc;
 
 /// What an informer hands to a handler.

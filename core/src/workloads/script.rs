@@ -1,6 +1,5 @@
-use super::{ApiError, SyncError};
-use crate::apiserver::{Cluster, Request, Response, Target, Verb};
-use crate::object::{KindId, Name, Object, Time};
+use crate::model::{Cluster, Request, Response, Target, Verb};
+use crate::object::{ApiError, KindId, Name, Object, SyncError, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

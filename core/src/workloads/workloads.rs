@@ -1,13 +1,13 @@
-use super::Payload;
 use super::deployment::{self, DeploymentConfig, DeploymentController};
-use super::effect::{WorkloadEffect, WorkloadEvent, WorkloadWhat};
 use super::history::{self, HistoryConfig, HistoryController};
 use super::replica_set::{self, ReplicaSetConfig, ReplicaSetController};
-use super::{SyncError, WorkloadCache};
-use crate::apiserver::{Change, Cluster, Request, Response};
+use super::{Payload, WorkloadCache};
 use crate::informer::Delivery;
-use crate::model::{Actor, Config, Digester, Effect, Effects, Item, QueueName, Rule, Why, WorkerId};
-use crate::object::{KindId, Name, Object, Time};
+use crate::model::{
+    Actor, Change, Cluster, Config, Digester, Effect, Effects, Item, QueueName, Request, Response, Rule, Why,
+    WorkerId, WorkloadEffect, WorkloadEvent, WorkloadWhat,
+};
+use crate::object::{KindId, Name, Object, SyncError, Time};
 use crate::queue::{Added, Delayed, QueueConfig, WorkQueue};
 use crate::versions::Switch;
 use alloc::boxed::Box;

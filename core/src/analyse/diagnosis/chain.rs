@@ -4,7 +4,7 @@ use crate::Set;
 use crate::analyse::ledger::Ledger;
 use crate::analyse::run::since;
 use crate::analyse::subject::Subject;
-use crate::gc::Identity;
+use crate::model::Identity;
 use crate::object::{
     ConditionMessage, DiscoveryFailure, Facts, Name, NamespaceFacts, Object, OwnerReference, Time,
 };

@@ -1,6 +1,6 @@
 use super::{Fix, Link};
 use crate::analyse::{Assumption, Because, Reason};
-use crate::gc::Identity;
+use crate::model::Identity;
 use crate::object::{KindId, Name, Object, OwnerReference, Time};
 use crate::sim::Rule;
 use alloc::sync::Arc;

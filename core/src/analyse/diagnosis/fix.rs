@@ -1,5 +1,5 @@
 use crate::analyse::diagnosis::live;
-use crate::apiserver::{Create, DeleteOptions, Finalize, OwnerPatch, Patch, Policy, Request, Target, Verb};
+use crate::model::{Create, DeleteOptions, Finalize, OwnerPatch, Patch, Policy, Request, Target, Verb};
 use crate::object::{DiscoveryFailure, Facts, GroupFailure, List, Name, Object, ObjectKey, OwnerReference};
 use crate::sim::{Action, Fault, World};
 use alloc::boxed::Box;

@@ -1,6 +1,5 @@
 use super::Coverage;
-use crate::apiserver::Cluster;
-use crate::gc::Identity;
+use crate::model::{Cluster, Identity};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey, OwnerReference};
 use crate::{Map, Set};
 use alloc::sync::Arc;

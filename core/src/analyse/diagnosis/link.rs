@@ -1,6 +1,5 @@
-use crate::apiserver::Cause;
-use crate::gc::Identity;
-use crate::object::{ConditionFact, GroupFailure, Name, Time};
+use crate::model::Identity;
+use crate::object::{Cause, ConditionFact, GroupFailure, Name, Time};
 use alloc::vec::Vec;
 
 /// One thing that an object waits for.

@@ -24,7 +24,7 @@ use super::fates::verdicts;
 use super::run::{ForecastRun, since};
 use super::subject::Subject;
 use super::{Fate, Reason, Verdict};
-use crate::gc::Identity;
+use crate::model::Identity;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Object, Time};
 use crate::sim::{Rule, Watcher, World};
 use crate::sorted::sort_by_key;

@@ -1,8 +1,7 @@
 use super::chain::Chain;
 use super::index::Index;
 use super::{Aim, Blocker, Edit, Fix, Link, ReferenceChange};
-use crate::apiserver::Policy;
-use crate::gc::Identity;
+use crate::model::{Identity, Policy};
 use crate::object::{Facts, Name, Object, ObjectKey, OwnerReference};
 use crate::sorted::{dedup, sort_by_key};
 use alloc::sync::Arc;

@@ -3,8 +3,7 @@
 use super::{Aim, Edit, Fix, live};
 use crate::analyse::ForecastRun;
 use crate::analyse::subject::Subject;
-use crate::apiserver::Policy;
-use crate::model::{Effect, Rule};
+use crate::model::{Effect, Policy, Rule};
 use crate::object::{Object, ObjectKey};
 use crate::{Map, Set};
 use alloc::sync::Arc;

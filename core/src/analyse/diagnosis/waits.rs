@@ -27,7 +27,7 @@ pub struct Wait {
 
 impl Blocker {
     /// The object that is waited for.
-    pub fn target(&self) -> Option<&crate::gc::Identity> {
+    pub fn target(&self) -> Option<&crate::model::Identity> {
         match self {
             Blocker::Dependent(object)
             | Blocker::UnmappedKind {

@@ -2,9 +2,9 @@
 //! (`finalizeApplicationDeletion`, `shouldBeDeleted`) or Flux (`finalizerShouldDeleteResources`, `deleteObjects`)
 //! would delete. It only runs in the second stage of a forecast.
 
-use crate::apiserver::{DeleteOptions, Policy};
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
-use crate::model::Rule;
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Reconciler, Sync, items, text};
+use crate::model::{DeleteOptions, Policy, Rule};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;

@@ -1,9 +1,9 @@
 //! `podgc`: `gcOrphaned` and `gcTerminating`.
 
 use super::{placement, pods};
-use crate::apiserver::DeleteOptions;
-use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
-use crate::model::Rule;
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Reconciler, Sync};
+use crate::model::{DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
 

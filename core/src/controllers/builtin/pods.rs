@@ -1,9 +1,9 @@
 //! What the controllers that own pods have in common.
 
 use super::placement;
-use crate::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm};
-use crate::controllers::reconcile::{Sync, kinds::*, text};
-use crate::model::Rule;
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Sync, text};
+use crate::model::{OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{ConditionStatus, Facts, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase};
 use crate::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
 use alloc::format;

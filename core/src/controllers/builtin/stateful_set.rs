@@ -2,9 +2,9 @@
 //! `workloads::history`.
 
 use super::{pods, volumes};
-use crate::apiserver::{OwnerPatch, Patch};
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
-use crate::model::{Actor, Rule};
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Reconciler, Sync, items, text};
+use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::sorted::SortedMap;
 use crate::workloads::controller_reference;

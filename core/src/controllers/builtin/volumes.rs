@@ -1,9 +1,9 @@
 //! `volume/pvcprotection` (`podUsesPVC`), `volume/pvprotection` (`isBeingUsed`) and `volume/ephemeral` (`handleVolume`).
 
 use super::pods;
-use crate::apiserver::Patch;
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
-use crate::model::Rule;
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Reconciler, Sync, items, text};
+use crate::model::{Patch, Rule};
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use crate::workloads::controller_reference;
 use alloc::format;

@@ -3,7 +3,7 @@
 //! Fields are looked up by uid, and a request body has no uid of its own. So the body gets a placeholder uid, which the
 //! world replaces by the original before the API server sees it.
 
-use crate::apiserver::{Request, Verb};
+use crate::model::{Request, Verb};
 use crate::object::{Name, Names, Object};
 use alloc::format;
 

@@ -1,7 +1,6 @@
 use super::cache::{Cache, Gaps};
 use super::kinds::{GroupKind, NAMESPACE};
-use crate::apiserver::{Cluster, Create, DeleteOptions, Patch, Request, Target, Verb};
-use crate::model::Rule;
+use crate::model::{Cluster, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
 use crate::{Map, Set};

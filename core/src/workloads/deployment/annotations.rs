@@ -1,4 +1,4 @@
-use crate::apiserver::Cluster;
+use crate::model::Cluster;
 use crate::object::{List, Name};
 use crate::sorted::sort_by;
 use crate::workloads::key::intern;

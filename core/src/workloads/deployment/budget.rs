@@ -1,5 +1,4 @@
-use crate::object::{DeploymentSpec, IntOrPercent, Name, Names, StrategyKind};
-use crate::workloads::SyncError;
+use crate::object::{DeploymentSpec, IntOrPercent, Name, Names, StrategyKind, SyncError};
 
 /// How many pods may be there beyond, and may be missing below, the size wanted (DP-7).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
 use super::annotations;
 use super::sync::{Work, older, set_facts, size};
-use crate::apiserver::{DeleteOptions, Reason, Verb};
-use crate::object::Object;
+use crate::model::{DeleteOptions, Verb};
+use crate::object::{Object, Reason};
 use crate::sorted::sort_by;
 use crate::workloads::Stop;
 use alloc::sync::Arc;

@@ -1,12 +1,11 @@
 use super::names::{pod_template_hash, replica_set_name};
 use super::sync::{Deed, View, sync};
-use crate::apiserver::{Cluster, Request, Response};
-use crate::object::{Duration, Facts, KindId, Name, Object, StrategyKind, Time};
+use crate::model::{Cluster, Request, Response};
+use crate::object::{Duration, Facts, KindId, Name, Object, StrategyKind, SyncError, Time};
 use crate::queue::{QueueConfig, WorkQueue};
-use crate::sorted::SortedMap;
-use crate::sorted::sort_by_key;
+use crate::sorted::{SortedMap, sort_by_key};
 use crate::workloads::key::intern;
-use crate::workloads::{Answered, Script, SyncError, WorkloadCache, key_of, split_key};
+use crate::workloads::{Answered, Script, WorkloadCache, key_of, split_key};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -1,15 +1,14 @@
-use super::annotations;
 use super::budget::new_replicas;
-use super::conditions;
 use super::names::{pod_template_hash, replica_set_name};
-use super::sync::{Deed, DeploymentEvent, Work, is_controlled_by, set_facts, sizes};
-use crate::apiserver::{Create, Reason, Verb};
+use super::sync::{Deed, Work, is_controlled_by, set_facts, sizes};
+use super::{annotations, conditions};
+use crate::model::{Create, DeploymentEvent, Verb};
 use crate::object::{
     ConditionStatus, Facts, LabelSelector, List, Message, Name, Names, Object, ObjectMeta, PodTemplate,
-    ReplicaSetFacts, ReplicaSetSpec, ReplicaSetStatus,
+    Reason, ReplicaSetFacts, ReplicaSetSpec, ReplicaSetStatus, SyncError,
 };
 use crate::sorted::sort_by;
-use crate::workloads::{Stop, SyncError, controller_reference};
+use crate::workloads::{Stop, controller_reference};
 use alloc::boxed::Box;
 use alloc::string::ToString;
 use alloc::sync::Arc;

@@ -1,6 +1,6 @@
 use super::controller::{DeploymentController, Told};
 use super::sync::set_facts;
-use crate::apiserver::Cluster;
+use crate::model::Cluster;
 use crate::object::{Facts, Name, Object, OwnerReference, StrategyKind};
 use crate::workloads::{Payload, WorkloadCache, controller_of};
 use alloc::sync::Arc;

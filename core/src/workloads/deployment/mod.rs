@@ -15,6 +15,7 @@ mod scale;
 mod status;
 mod sync;
 
+pub use crate::model::DeploymentEvent;
 pub use controller::{DeploymentConfig, DeploymentController, Told};
 pub use names::{pod_template_hash, replica_set_name};
-pub use sync::{Deed, DeploymentEvent, View};
+pub use sync::{Deed, View};

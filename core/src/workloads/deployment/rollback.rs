@@ -1,7 +1,7 @@
 use super::annotations;
 use super::find::HASH_LABEL;
-use super::sync::{Deed, DeploymentEvent, Work, set_facts};
-use crate::apiserver::Verb;
+use super::sync::{Deed, Work, set_facts};
+use crate::model::{DeploymentEvent, Verb};
 use crate::object::{Object, PodTemplate, ReplicaSetFacts};
 use crate::workloads::Stop;
 use alloc::boxed::Box;

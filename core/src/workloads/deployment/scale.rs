@@ -1,5 +1,6 @@
 use super::annotations;
-use super::sync::{Deed, DeploymentEvent, Work, available, older, set_facts, size, sizes};
+use super::sync::{Deed, Work, available, older, set_facts, size, sizes};
+use crate::model::DeploymentEvent;
 use crate::object::{Object, StrategyKind};
 use crate::sorted::sort_by;
 use crate::workloads::Stop;

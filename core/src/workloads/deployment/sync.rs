@@ -1,13 +1,13 @@
 use super::budget::{Budget, budget};
 use super::controller::DeploymentConfig;
 use super::{annotations, conditions};
-use crate::apiserver::Verb;
+use crate::model::{DeploymentEvent, Verb};
 use crate::object::{
     ConditionStatus, DeploymentFacts, DeploymentSpec, Duration, Facts, List, Message, Name, Object,
-    ReplicaSetFacts, StrategyKind,
+    ReplicaSetFacts, StrategyKind, SyncError,
 };
 use crate::sorted::sort_by;
-use crate::workloads::{Claimer, Script, Stop, SyncError, controller_of, controller_reference, split_key};
+use crate::workloads::{Claimer, Script, Stop, controller_of, controller_reference, split_key};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -53,32 +53,6 @@ pub enum Deed {
     EnqueuesRateLimited,
     /// The sync is over.
     Ends(Option<SyncError>),
-}
-
-/// An Event that the controller records about a Deployment.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum DeploymentEvent {
-    /// Normal `ScalingReplicaSet`.
-    Scaled {
-        /// The ReplicaSet.
-        set: Name,
-        /// Its size before.
-        from: i32,
-        /// Its size now.
-        to: i32,
-    },
-    /// Warning `ReplicaSetCreateError`.
-    CreateFailed(Name, Arc<SyncError>),
-    /// Warning `SelectingAll` (DP-1).
-    SelectingAll,
-    /// Normal `DeploymentRollback` (DP-17).
-    RolledBack(i64),
-    /// Warning `DeploymentRollbackTemplateUnchanged` (DP-17).
-    RollbackUnchanged,
-    /// Warning `DeploymentRollbackRevisionNotFound`: there is no last revision (DP-17).
-    NoLastRevision,
-    /// Warning `DeploymentRollbackRevisionNotFound`: there is no such revision (DP-17).
-    NoSuchRevision,
 }
 
 /// A sync under way: the one copy of the Deployment that it works on, and the ReplicaSets as claimed (DP-1).

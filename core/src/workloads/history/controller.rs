@@ -3,12 +3,12 @@ use super::revision::{LabelledPod, Parent, Revision};
 use super::stateful_set::{Chosen, adopt_orphans, choose, list, next_status, truncate};
 use super::translate::{self, Copies};
 use super::{clean_up, construct};
-use crate::apiserver::{Change, Cluster, Request, Response};
 use crate::informer::Delivery;
-use crate::object::{Duration, Facts, KindId, Name, Object, OwnerReference};
+use crate::model::{Change, Cluster, Request, Response};
+use crate::object::{ApiError, Duration, Facts, KindId, Name, Object, OwnerReference, SyncError};
 use crate::queue::{QueueConfig, WorkQueue};
 use crate::sorted::SortedMap;
-use crate::workloads::{ApiError, Collection, SyncError, WorkloadCache, controller_of, key_of, split_key};
+use crate::workloads::{Collection, WorkloadCache, controller_of, key_of, split_key};
 use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -394,7 +394,7 @@ fn daemon_set(view: &View, calls: &mut Calls<'_>, told: &mut Option<Revision>) -
 
 fn sync_error(answered: &[Option<ApiError>], copies: &Copies, error: HistoryError) -> SyncError {
     use super::CannotAdopt as Why;
-    use crate::workloads::CannotAdopt;
+    use crate::object::CannotAdopt;
     let of_call = |call: usize| answered.get(call).cloned().flatten();
     let set = &copies.set;
     let meta = &set.meta;

@@ -3,14 +3,14 @@
 use super::call::{Answer, HistoryCall, LiveParent, Refusal};
 use super::controller::HistoryConfig;
 use super::revision::{Controller, LabelledPod, Parent, Revision};
-use crate::apiserver::{
-    Cluster, Create, DeleteOptions, OwnerDirective, OwnerPatch, Patch, PatchForm, Reason, Request, Response,
-    Target, Verb,
-};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
+use crate::model::{
+    Cluster, Create, DeleteOptions, OwnerDirective, OwnerPatch, Patch, PatchForm, Request, Response, Target,
+    Verb,
+};
 use crate::object::{
-    ConditionStatus, Facts, List, Name, Object, ObjectMeta, RevisedSetFacts, RevisedSetStatus, RevisionFacts,
-    Time,
+    ConditionStatus, Facts, List, Name, Object, ObjectMeta, Reason, RevisedSetFacts, RevisedSetStatus,
+    RevisionFacts, Time,
 };
 use crate::workloads::deployment::pod_template_hash;
 use crate::workloads::key::intern;

@@ -1,13 +1,12 @@
 use super::sync::{Deed, View, facts, sync};
 use crate::Map;
-use crate::apiserver::{Cluster, Request, Response};
-use crate::object::{Duration, KindId, Name, Object, Time};
+use crate::model::{Cluster, PodKey, Request, Response};
+use crate::object::{Duration, KindId, Name, Object, Stale, SyncError, Time};
 use crate::queue::{QueueConfig, WorkQueue};
-use crate::sorted::SortedMap;
-use crate::sorted::sort_by_key;
+use crate::sorted::{SortedMap, sort_by_key};
 use crate::workloads::{
-    Answered, ConsistencyStore, PodKey, Script, Stale, SyncError, TrackingExpectations, WorkloadCache,
-    controller_of, is_active, key_of, split_key,
+    Answered, ConsistencyStore, Script, TrackingExpectations, WorkloadCache, controller_of, is_active,
+    key_of, split_key,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -320,7 +319,7 @@ impl ReplicaSetController {
             key,
             stale: None,
             set: None,
-            verdict: crate::workloads::Verdict::NothingExpected,
+            verdict: crate::model::Verdict::NothingExpected,
             pods: Vec::new(),
             related: None,
         };

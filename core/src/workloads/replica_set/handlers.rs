@@ -1,8 +1,8 @@
 use super::controller::{ReplicaSetController, Told};
 use super::sync::facts;
-use crate::apiserver::Cluster;
-use crate::object::{Duration, Name, Object, OwnerReference, Time};
-use crate::workloads::{Payload, PodKey, SyncError, WorkloadCache, controller_of, ready_since};
+use crate::model::{Cluster, PodKey};
+use crate::object::{Duration, Name, Object, OwnerReference, SyncError, Time};
+use crate::workloads::{Payload, WorkloadCache, controller_of, ready_since};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -1,10 +1,9 @@
 use super::ReplicaSetConfig;
-use super::sync::{Deed, PodEvent, View};
-use crate::apiserver::{Create, DeleteOptions, Reason, Request, Target, Verb};
-use crate::object::{Facts, List, Name, Object, ObjectMeta, ReplicaSetFacts};
+use super::sync::{Deed, View};
+use crate::model::{Create, DeleteOptions, PodEvent, PodKey, Request, Target, Verb};
+use crate::object::{ApiError, Facts, List, Name, Object, ObjectMeta, Reason, ReplicaSetFacts, SyncError};
 use crate::workloads::{
-    ApiError, PodKey, RankedPod, Ranking, SLOW_START_INITIAL_BATCH, Script, SlowStart, Stop, SyncError,
-    controller_reference, sort,
+    RankedPod, Ranking, SLOW_START_INITIAL_BATCH, Script, SlowStart, Stop, controller_reference, sort,
 };
 use alloc::boxed::Box;
 use alloc::sync::Arc;

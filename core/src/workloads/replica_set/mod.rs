@@ -6,5 +6,6 @@ mod manage;
 mod status;
 mod sync;
 
+pub use crate::model::PodEvent;
 pub use controller::{ReplicaSetConfig, ReplicaSetController, Told};
-pub use sync::{Deed, PodEvent, View};
+pub use sync::{Deed, View};

@@ -1,11 +1,11 @@
 use super::ReplicaSetConfig;
 use super::sync::Deed;
-use crate::apiserver::Verb;
+use crate::model::Verb;
 use crate::object::{
-    ConditionStatus, Duration, Facts, List, Message, Object, ReplicaSetFacts, ReplicaSetStatus, Time,
-    WorkloadCondition,
+    ConditionStatus, Duration, Facts, List, Message, Object, ReplicaSetFacts, ReplicaSetStatus, SyncError,
+    Time, WorkloadCondition,
 };
-use crate::workloads::{Script, Stop, SyncError, ready_since};
+use crate::workloads::{Script, Stop, ready_since};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

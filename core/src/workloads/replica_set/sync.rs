@@ -2,10 +2,12 @@ use super::ReplicaSetConfig;
 use super::manage::manage_replicas;
 use super::status::{next_availability, update_status};
 use crate::Map;
-use crate::object::{Duration, Facts, KindId, LabelSelector, Name, Object, ReplicaSetFacts};
+use crate::model::{PodEvent, PodKey, Verdict};
+use crate::object::{
+    Duration, Facts, KindId, LabelSelector, Name, Object, ReplicaSetFacts, Stale, SyncError,
+};
 use crate::workloads::{
-    Claimer, PodKey, Script, Stale, Stop, SyncError, Verdict, controller_of, controller_reference, is_active,
-    is_terminating, split_key,
+    Claimer, Script, Stop, controller_of, controller_reference, is_active, is_terminating, split_key,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -75,19 +77,6 @@ pub enum Deed {
     EnqueuesAfter(Duration),
     /// The sync is over.
     Ends(Option<SyncError>),
-}
-
-/// An Event that the controller records about a ReplicaSet (RS-19a).
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum PodEvent {
-    /// Normal `SuccessfulCreate`.
-    Created(Name),
-    /// Normal `SuccessfulDelete`.
-    Deleted(Name),
-    /// Warning `FailedCreate`.
-    CreateFailed(Arc<SyncError>),
-    /// Warning `FailedDelete`.
-    DeleteFailed(Arc<SyncError>),
 }
 
 /// `syncReplicaSet` (RS-11). Its end is a [`Deed::Ends`], unless it waits for answers.

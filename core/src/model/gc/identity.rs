@@ -1,18 +1,11 @@
-use crate::apiserver::Cluster;
-use crate::model::Digester;
+use crate::model::api::Cluster;
+use crate::model::digest::Digester;
 use crate::object::{Name, Names, Object, OwnerReference};
-use crate::queue::QueueKey;
 
 /// One node object of the graph. A node that was replaced by a clone, or removed, keeps its number and never gets it
 /// back, as a pointer would in Go (WQ-1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct NodeId(pub u32);
-
-impl QueueKey for NodeId {
-    fn index(self) -> usize {
-        self.0 as usize
-    }
-}
 
 /// What the collector calls an object by: coordinates and namespace (GC-1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -61,7 +54,7 @@ impl Identity {
             && self.api_version == other.api_version
     }
 
-    pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
+    pub(crate) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         for name in [self.api_version, self.kind, self.namespace, self.name, self.uid] {
             digester.name(&cluster.names, name);
         }

@@ -1,8 +1,9 @@
-use super::deployment::DeploymentEvent;
-use super::replica_set::PodEvent;
-use super::{Expected, PodKey, SyncError, Verdict};
-use crate::model::{Actor, QueueName, Rule};
-use crate::object::Name;
+use super::deployment_event::DeploymentEvent;
+use super::expected::{Expected, PodKey, Verdict};
+use super::pod_event::PodEvent;
+use crate::model::action::QueueName;
+use crate::model::effect::{Actor, Rule};
+use crate::object::{Name, SyncError};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -1,4 +1,4 @@
-use super::{NodeFlags, ZoneOrder};
+use super::flags::{NodeFlags, ZoneOrder};
 use crate::object::Duration;
 
 /// Which controllers of nodes run in a world, and with which flags. All of them are off unless they are asked for.
@@ -19,7 +19,7 @@ pub struct NodesConfig {
     pub most_at_once: u32,
     /// The controllers were running when the objects were found, and know of them what such ones would know: which nodes
     /// there are, since when they are silent, which are tainted, and how long their pods have been tolerating that.
-    /// Otherwise they start, as after [`Fault::RestartControllers`](crate::model::Fault::RestartControllers) (NT-10, TE-6).
+    /// Otherwise they start, as after [`Fault::RestartControllers`](crate::model::action::Fault::RestartControllers) (NT-10, TE-6).
     pub found_running: bool,
     /// How often a kubelet renews its lease (KL-1).
     pub renew_interval: Duration,

@@ -1,5 +1,5 @@
-use super::Identity;
-use crate::apiserver::{Change, Cluster};
+use super::identity::Identity;
+use crate::model::api::{Change, Cluster};
 use crate::object::{Name, Object, ObjectMeta};
 use alloc::sync::Arc;
 
@@ -35,7 +35,7 @@ pub enum GraphChangeKind {
 }
 
 impl GraphChange {
-    pub(super) fn observed(change: Change, old: Option<&Object>, object: Arc<Object>) -> Self {
+    pub(crate) fn observed(change: Change, old: Option<&Object>, object: Arc<Object>) -> Self {
         let starts = |finalizer: Name| {
             let has = |meta: &ObjectMeta| meta.is_deleting() && meta.has_finalizer(finalizer);
             has(&object.meta) && !old.is_some_and(|old| has(&old.meta))

@@ -1,5 +1,5 @@
-use crate::apiserver::Cluster;
-use crate::model::Digester;
+use crate::model::api::Cluster;
+use crate::model::digest::Digester;
 use crate::object::{DiscoveryFailure, KindId, Kinds, Name};
 use alloc::sync::Arc;
 

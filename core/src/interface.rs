@@ -1,7 +1,8 @@
-use crate::apiserver::{Cluster, Request, Response, WatchEvent};
-use crate::gc::RestMapper;
 use crate::informer::{Delivery, Informers};
-use crate::model::{Action, Actor, Config, DueReason, Effects, InformerId, Item, QueueName, WorkerId};
+use crate::model::{
+    Action, Actor, Cluster, Config, DueReason, Effects, InformerId, Item, QueueName, Request, Response,
+    RestMapper, WatchEvent, WorkerId,
+};
 use crate::object::Time;
 use alloc::vec::Vec;
 

@@ -1,6 +1,6 @@
-use super::ZoneKey;
-use crate::apiserver::{Reason, Request, Verb};
-use crate::object::{ConditionStatus, Duration, KindId, Name};
+use super::zone_key::ZoneKey;
+use crate::model::api::{Request, Verb};
+use crate::object::{ConditionStatus, Duration, KindId, Name, Reason};
 
 /// What goes wrong with nodes, and how it is put right.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -88,7 +88,7 @@ pub enum RefusedVerb {
 
 impl RefusedCalls {
     /// Whether it is meant.
-    pub(super) fn fits(&self, request: &Request) -> bool {
+    pub(crate) fn fits(&self, request: &Request) -> bool {
         let verb = matches!(
             (self.verb, &request.verb),
             (RefusedVerb::Get, Verb::Get)

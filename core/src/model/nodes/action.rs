@@ -1,5 +1,5 @@
-use super::NodeChoice;
-use crate::model::InformerId;
+use super::work_item::NodeChoice;
+use crate::model::action::InformerId;
 
 /// One step of the nodes' controllers or kubelets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

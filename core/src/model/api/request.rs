@@ -1,7 +1,6 @@
-use crate::object::ConditionFact;
 use crate::object::{
-    KindId, List, Name, NamespacePhase, Object, ObjectKey, OwnerReference, PodCondition, PodPhase, Taint,
-    Time,
+    ConditionFact, KindId, List, Name, NamespacePhase, Object, ObjectKey, OwnerReference, PodCondition,
+    PodPhase, Taint, Time,
 };
 use alloc::boxed::Box;
 use alloc::vec::Vec;

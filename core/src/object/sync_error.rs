@@ -1,5 +1,9 @@
-use crate::apiserver::{CauseReason, Reason, Response, Status};
-use crate::object::{IntOrPercent, KindId, List, Name, Time};
+use super::api_status::{CauseReason, Reason, Status};
+use super::deployment::IntOrPercent;
+use super::kind::KindId;
+use super::list::List;
+use super::name::Name;
+use super::time::Time;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
@@ -53,7 +57,7 @@ pub enum SyncError {
         /// Name of the controller.
         name: Name,
         /// The first expression that does not parse.
-        expression: crate::object::Expression,
+        expression: super::selector::Expression,
     },
     /// A stand-alone ReplicaSet has no related pods (RS-21).
     NoController {
@@ -138,23 +142,6 @@ pub struct Stale {
 }
 
 impl ApiError {
-    /// The error of a refusal; `None` for a success.
-    pub fn of(response: &Response, kind: KindId, namespace: Name, name: Name) -> Option<ApiError> {
-        if response.is_success() {
-            return None;
-        }
-        let status = response.as_status().cloned().unwrap_or_else(|| Status {
-            code: response.code,
-            ..Status::default()
-        });
-        Some(ApiError {
-            kind,
-            namespace,
-            name,
-            status,
-        })
-    }
-
     /// Whether the answer has this reason.
     pub fn is(&self, reason: Reason) -> bool {
         self.status.reason == Some(reason)

@@ -1,4 +1,5 @@
-use super::{Rate, ZoneKey, ZoneState};
+use super::rate::Rate;
+use super::zone_key::{ZoneKey, ZoneState};
 use crate::object::{ConditionStatus, Duration, Name, Time};
 
 /// What happened in the nodes' controllers.

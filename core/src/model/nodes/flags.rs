@@ -1,4 +1,4 @@
-use super::Rate;
+use super::rate::Rate;
 use crate::object::Duration;
 use crate::versions::{Switch, Switches};
 

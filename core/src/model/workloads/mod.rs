@@ -1,0 +1,11 @@
+//! The effects of the workload controllers.
+
+mod deployment_event;
+mod effect;
+mod expected;
+mod pod_event;
+
+pub use deployment_event::DeploymentEvent;
+pub use effect::{WorkloadEffect, WorkloadEvent, WorkloadWhat};
+pub use expected::{EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict};
+pub use pod_event::PodEvent;
