@@ -17,7 +17,7 @@ async function askForecast(page: Page, query: string): Promise<void> {
   await field.fill(query);
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
 }
 
 export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: string): Checks {

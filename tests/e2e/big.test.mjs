@@ -15,7 +15,7 @@ const manyBoxes = (page, least) =>
   page.waitForFunction((least) => Number(document.querySelector("#picture .canvas").dataset.boxes) >= least, least);
 
 async function find(page, words) {
-  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or uid" });
+  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or UID" });
   await field.fill(words);
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
@@ -37,7 +37,7 @@ test("20,000 objects: groups, a canvas, the map, the keyboard, and a jump into a
   await dropCluster(page, { objects: 20_000 });
   await opened(page);
   // Nothing is asked yet, so everything is there to be seen, in few boxes.
-  assert.equal(await page.getByRole("radio", { name: "Everything" }).getAttribute("aria-checked"), "true");
+  assert.equal(await page.getByRole("radio", { name: "All objects" }).getAttribute("aria-checked"), "true");
   const first = await boxes(page);
   assert.ok(first >= 8 && first <= 300, `${first} boxes`);
   await assertAccessible(page);
@@ -48,11 +48,11 @@ test("20,000 objects: groups, a canvas, the map, the keyboard, and a jump into a
   assert.match(await page.locator(".inspector .title").innerText(), /app-123-5d8f-7/);
 
   // All groups: more boxes than elements would bear.
-  await page.getByRole("button", { name: "Open all groups" }).click();
+  await page.getByRole("button", { name: "Expand all groups" }).click();
   await manyBoxes(page, 10_000);
   await page.waitForFunction(() => document.querySelector(".arranging") === null);
   assert.equal(await picture(page).getAttribute("data-painter"), "canvas");
-  await page.getByRole("button", { name: "Show everything" }).click();
+  await page.getByRole("button", { name: "Zoom to fit" }).click();
   await page.waitForFunction(() => document.querySelector(".map").hidden);
   await painted(page, 0.1);
 
@@ -73,7 +73,7 @@ test("20,000 objects: groups, a canvas, the map, the keyboard, and a jump into a
   await page.waitForFunction((part) => document.querySelector(".map-part").style.left !== part, part);
   await assertAccessible(page);
 
-  await page.getByRole("button", { name: "Close all groups" }).click();
+  await page.getByRole("button", { name: "Collapse all groups" }).click();
   // Eight namespaces, and the cluster-scoped group with their implied Namespace objects.
   await page.waitForFunction(() => Number(document.querySelector("#picture .canvas").dataset.boxes) <= 9);
 });
@@ -83,7 +83,7 @@ test("the picture on a canvas is saved as SVG, with what the boxes are like", as
   await opened(page, "shop-cluster");
   await dropCluster(page, { objects: 600, namespaces: 2 });
   await opened(page);
-  await page.getByRole("button", { name: "Open all groups" }).click();
+  await page.getByRole("button", { name: "Expand all groups" }).click();
   await manyBoxes(page, 590);
   assert.equal(await picture(page).getAttribute("data-painter"), "canvas");
   await page.keyboard.press("s");
@@ -111,7 +111,7 @@ test("a group is a box with a count that opens in place and closes again", async
   await dropCluster(page, { objects: 600, pods: 198, namespaces: 1 });
   await opened(page);
   await find(page, "kind:deployment app-1");
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
   await page.waitForFunction(() => document.querySelectorAll("[data-policy] .count").length >= 4);
   const group = page.locator(".node.group", { hasText: "198 × Pod" });
   await group.waitFor();
@@ -163,7 +163,7 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
     await opened(page);
     await onCanvas(page);
     await find(page, "kind:deployment app-1");
-    await page.getByRole("button", { name: "What if I delete this?" }).click();
+    await page.getByRole("button", { name: "Preview deletion" }).click();
     await page.waitForFunction(() => document.querySelectorAll("[data-policy] .count").length >= 4);
     await page.locator('#picture .canvas[data-boxes="3"][data-painter="canvas"]').waitFor();
     await toGroup(page);
@@ -201,7 +201,7 @@ test("two fingers zoom and move the picture, on a screen and on a trackpad", asy
       await page.keyboard.press("g");
     }
     await page.locator(`#picture .canvas[data-painter="${painter}"]`).waitFor();
-    await page.getByRole("button", { name: "Show everything" }).click();
+    await page.getByRole("button", { name: "Zoom to fit" }).click();
     await page.waitForFunction(() => !(document.getAnimations().some(({ playState }) => playState === "running")));
     const { x, y, width, height } = await picture(page).boundingBox();
     const [left, top] = [x + width / 2, y + height / 2];

@@ -32,11 +32,11 @@ const notes = async (page) => {
 };
 
 async function forecast(page, name) {
-  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or uid" });
+  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or UID" });
   await field.fill(name);
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
   await page.waitForFunction(() => document.querySelector('[data-policy="background"] .count') !== null);
   await atRest(page);
   return page.locator('[data-policy="background"] .count').allInnerTexts();
@@ -45,7 +45,7 @@ async function forecast(page, name) {
 test("the cluster behind the page is read when asked for, page by page, and metadata alone", async (t) => {
   const cluster = await startCluster(t, { ...SHOP, page: 5 });
   const page = await openApp(browser, t, { url: cluster.url, ...WIDE });
-  await page.getByText("kubectl proxy seems to serve this page.").waitFor();
+  await page.getByText("This page appears to be served by kubectl proxy.").waitFor();
   await atRest(page);
   assert.deepEqual(cluster.requests, [], "nothing is asked of the cluster before the button is pressed");
   await assertAccessible(page);
@@ -102,7 +102,7 @@ test("an older server, another path, an expired page, and what may not be read",
   const page = await openApp(browser, t, { url: cluster.url, expected: /status of (403|410|429|500|503)/, ...WIDE });
   await atRest(page);
   await page.locator(".source").click();
-  await page.getByLabel("Path of the API").fill("k8s/clusters/c-1/");
+  await page.getByLabel("API path prefix").fill("k8s/clusters/c-1/");
   await read(page, cluster.host);
   // 2 secrets, 3 jobs and 1 disruption budget are missing.
   assert.match(await page.locator(".source").innerText(), /133 objects/);
@@ -114,7 +114,7 @@ test("an older server, another path, an expired page, and what may not be read",
   assert.equal(first.length, 2, "an expired page begins the list anew");
   // The place of the API is remembered.
   await page.locator(".source").click();
-  assert.equal(await page.getByLabel("Path of the API").inputValue(), "k8s/clusters/c-1/");
+  assert.equal(await page.getByLabel("API path prefix").inputValue(), "k8s/clusters/c-1/");
 });
 
 test("reading can be cancelled, and what was open stays", async (t) => {
@@ -144,11 +144,11 @@ test("a place without an API says so", async (t) => {
   const page = await openApp(browser, t, { url: cluster.url, expected: /status of 404/, ...WIDE });
   await atRest(page);
   await readButton(page).click();
-  await page.getByText("There is no Kubernetes API at that path").waitFor();
+  await page.getByText("There is no Kubernetes API at this path").waitFor();
   await page.locator(".source").click();
-  await page.getByLabel("Path of the API").fill("https://other.example/");
+  await page.getByLabel("API path prefix").fill("https://other.example/");
   await readButton(page).click();
-  await page.getByText("has to be a plain path at this address").waitFor();
+  await page.getByText("must be a plain path on this host").waitFor();
   assert.equal(cluster.requests.length, 1);
 });
 
@@ -158,7 +158,7 @@ test("whoever may read one namespace reads that one, and is told what is not kno
   await atRest(page);
   await page.getByLabel("Namespace", { exact: true }).fill("Shop/..");
   await readButton(page).click();
-  await page.getByText("That cannot be the name of a namespace").waitFor();
+  await page.getByText("Invalid namespace name").waitFor();
   assert.deepEqual(cluster.requests, []);
   await page.getByLabel("Namespace", { exact: true }).fill("shop");
   await assertAccessible(page);

@@ -20,7 +20,7 @@ test("the collector's metrics are shown, and its graph is saved and compared", a
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
   await page.getByRole("button", { name: "Metrics" }).click();
-  const sheet = page.getByRole("dialog", { name: "The collector: metrics and graph" });
+  const sheet = page.getByRole("dialog", { name: "Garbage collector metrics" });
   await sheet.waitFor();
   await assertAccessible(page);
   const queues = await sheet.locator("tbody th").allInnerTexts();
@@ -29,14 +29,14 @@ test("the collector's metrics are shown, and its graph is saved and compared", a
 
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    sheet.getByRole("button", { name: "Save as DOT, corrected" }).click(),
+    sheet.getByRole("button", { name: "Save as DOT (corrected)" }).click(),
   ]);
   assert.equal(download.suggestedFilename(), "graph-corrected.dot");
   const text = await readFile(await download.path(), "utf8");
   assert.match(text, /^strict digraph full \{/);
 
   const compare = async (name, content) => {
-    await sheet.getByLabel("Compare with a real one").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
+    await sheet.getByLabel("Compare with a cluster's graph").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
   };
   const lines = text.split("\n");
   const edge = lines.findIndex((line) => line.includes("->"));

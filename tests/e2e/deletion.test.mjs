@@ -46,11 +46,11 @@ async function open(page, ...paths) {
 }
 
 async function ask(page, name) {
-  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or uid" });
+  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or UID" });
   await field.fill(name);
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
   await atRest(page);
 }
 
@@ -64,7 +64,7 @@ test("the page opens on a cluster with a question that is answered", async (t) =
   assert.deepEqual(await counts(page, "foreground"), { deleted: 6 });
   assert.deepEqual(await counts(page, "orphan"), { deleted: 1, orphaned: 3 });
   assert.deepEqual(await counts(page, "default"), { deleted: 6 });
-  await page.getByText("is Background here").waitFor();
+  await page.getByText("same as Background").waitFor();
 });
 
 for (const [what, paths, name] of [
@@ -84,7 +84,7 @@ for (const [what, paths, name] of [
     const end = await step(page);
     assert.equal(end.complete, "true");
     assert.notEqual(end.digest, start.digest);
-    assert.match(await page.locator(".say p").innerText(), /at rest/);
+    assert.match(await page.locator(".say p").innerText(), /simulation is complete/);
     await page.getByRole("button", { name: "Rewind" }).click();
     await page.locator('.transport[data-step="0"][data-digest]').waitFor();
     assert.equal((await step(page)).digest, start.digest);
@@ -136,8 +136,8 @@ test("in manual mode each step is chosen, faults too", async (t) => {
   await atRest(page);
   await watch(page);
   await page.getByRole("button", { name: "Step", exact: true }).click();
-  await page.getByRole("radio", { name: "I choose" }).click();
-  const choices = page.getByRole("list", { name: "What happens next?" }).getByRole("button");
+  await page.getByRole("radio", { name: "Manual" }).click();
+  const choices = page.getByRole("list", { name: "Choose the next step" }).getByRole("button");
   await choices.filter({ hasText: "The controllers crash" }).click();
   await page.locator('.transport[data-step="2"]').waitFor();
 });
@@ -153,8 +153,8 @@ test("a file can be dropped, and text pasted", async (t) => {
   }, text);
   await page.locator(".source b", { hasText: "dropped.yaml" }).waitFor();
   await page.locator(".source").click();
-  await page.getByLabel("Or paste it here").fill(text);
-  await page.getByRole("button", { name: "Open what was pasted" }).click();
+  await page.getByLabel("Or paste JSON or YAML").fill(text);
+  await page.getByRole("button", { name: "Open pasted text" }).click();
   await page.locator(".source b", { hasText: "pasted" }).waitFor();
 });
 
@@ -289,10 +289,10 @@ test("what the question's picker proposes is seen and can be clicked, on small s
 test("another version answers the same question, says what is different, and is remembered", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
-  await page.getByRole("button", { name: /Version of Kubernetes|Kubernetes 1\./ }).click();
-  await page.getByText("Choose another version to see what it does differently.").waitFor();
+  await page.getByRole("button", { name: /Kubernetes version|Kubernetes 1\./ }).click();
+  await page.getByText("Select another version to see the differences.").waitFor();
   await page.getByRole("radio", { name: "1.32" }).click();
-  await page.getByText("Coming from 1.37, 1.32 does this differently").waitFor();
+  await page.getByText("Changes from 1.37 to 1.32").waitFor();
   assert.match(await page.locator(".changes").first().innerText(), /pods/i);
   await atRest(page);
   await assertAccessible(page);
@@ -320,7 +320,7 @@ test("forecasts that are cancelled are no longer announced, and can be gone on w
   }));
   await drop(page, [["many.json", JSON.stringify({ kind: "List", apiVersion: "v1", items: [owner, ...items] })]]);
   await page.locator(".source b", { hasText: "many.json" }).waitFor();
-  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or uid" });
+  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or UID" });
   await field.fill("top");
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
@@ -335,10 +335,10 @@ test("forecasts that are cancelled are no longer announced, and can be gone on w
       }
     }).observe(document.body, { childList: true, subtree: true, characterData: true });
   });
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
-  await page.locator(".policies small", { hasText: "cancelled" }).first().waitFor();
-  assert.equal(await page.locator(".policies small", { hasText: "computing" }).count(), 0);
-  await page.locator(".policies [role=radio]", { hasText: "cancelled" }).first().click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
+  await page.locator(".policies small", { hasText: "Cancelled" }).first().waitFor();
+  assert.equal(await page.locator(".policies small", { hasText: "Simulating" }).count(), 0);
+  await page.locator(".policies [role=radio]", { hasText: "Cancelled" }).first().click();
   await page.waitForFunction(() => document.querySelectorAll("[data-policy] .count").length >= 4);
   await atRest(page);
   assert.deepEqual(await counts(page, "background"), { deleted: 12_001 });
@@ -378,7 +378,7 @@ test("the objects are filtered and walked by keyboard", async (t) => {
   await page.keyboard.type("kind:pod fate:deleted");
   await page.waitForFunction(() => document.querySelectorAll(".row .mark.deleted").length >= 3);
   assert.equal(await page.locator(".objects footer").innerText(), "3 of 139 objects");
-  await page.getByRole("button", { name: "Clear the filter" }).click();
+  await page.getByRole("button", { name: "Clear filter" }).click();
   const tree = page.getByRole("tree", { name: "Objects" });
   await tree.focus();
   await page.keyboard.press("Home");
@@ -418,9 +418,9 @@ test("keys go through the history and choose the policy", async (t) => {
   await page.keyboard.press("ArrowRight");
   await page.locator('.transport[data-step="1"]').waitFor();
   await page.keyboard.press("End");
-  await page.locator(".say p", { hasText: "at rest" }).waitFor();
+  await page.locator(".say p", { hasText: "simulation is complete" }).waitFor();
   await page.keyboard.press("?");
-  await page.getByRole("dialog", { name: "Keys and shapes" }).waitFor();
+  await page.getByRole("dialog", { name: "Keyboard shortcuts and symbols" }).waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
 });
@@ -448,6 +448,6 @@ test("everything is said in Chinese too", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
   await page.getByRole("button", { name: "中文" }).click();
-  await page.getByRole("button", { name: "观看过程" }).waitFor();
+  await page.getByRole("button", { name: "播放删除过程" }).waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
 });

@@ -44,7 +44,7 @@ test("after a fix, outcomes and findings are recomputed, and exports include it"
   ]) {
     await page.getByRole("radio", { name: new RegExp(`^Findings.*${count}`) }).click();
     await expand(page, cause);
-    await page.getByRole("button", { name: "Apply and watch" }).first().click();
+    await page.getByRole("button", { name: "Simulate this fix" }).first().click();
     await page.locator(".aftermath", { hasText: summary }).waitFor();
   }
   await page.getByRole("button", { name: "To the end" }).click();
@@ -66,14 +66,14 @@ test("after a fix, outcomes and findings are recomputed, and exports include it"
 test("command and report can be copied, and other things are reached by their names", async (t) => {
   const page = await openApp(browser, t, { ...WIDE, permissions: ["clipboard-read", "clipboard-write"] });
   await openStuck(page);
-  await page.getByRole("button", { name: "Copy the report (Markdown)" }).click();
+  await page.getByRole("button", { name: "Copy report (Markdown)" }).click();
   await copied(page, /^# /);
   await expand(page, "example.com/backup");
-  await page.locator(".finding-details").getByRole("button", { name: "Copy the command" }).first().click();
+  await page.locator(".finding-details").getByRole("button", { name: "Copy command" }).first().click();
   await copied(page, /^kubectl /);
   // From an object back to what is found about it.
   await page.keyboard.press("g");
-  await page.getByRole("button", { name: /finding.* about it/ }).click();
+  await page.getByRole("button", { name: /related finding/ }).click();
   await page.locator(".finding-details").waitFor();
 });
 

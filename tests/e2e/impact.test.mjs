@@ -29,7 +29,7 @@ async function ask(page, query) {
   await field.fill(query);
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
   await page.locator(".impact-totals").waitFor();
 }
 
@@ -62,7 +62,7 @@ test("created objects appear in the answer and in playback, and leave with it", 
   await shows(page, ".verdicts tr", /changed.*Pod/);
   await choose(page, /^Background/);
   await eventuallyEqual(() => page.locator(".verdicts .mark.created").count(), 4);
-  for (const leave of ["Watch again", "Stop watching"]) {
+  for (const leave of ["Replay", "Exit playback"]) {
     await page.locator("button.watch").click();
     await page.getByRole("button", { name: "Pause" }).click();
     await page.keyboard.press("Home");

@@ -307,7 +307,7 @@ test("time is gone through by keys, by the charts and by playing", async (t) => 
   });
   assert.equal(await cursor(page), paused);
   await page.keyboard.press("?");
-  assert.match(await page.getByRole("dialog").innerText(), /next turn: a fault/);
+  assert.match(await page.getByRole("dialog").innerText(), /Next fault or zone/);
 });
 
 test("arrows go from node to node", async (t) => {

@@ -33,14 +33,14 @@ async function picture(boxes, limits) {
     requestAnimationFrame(tick);
     window.begun = performance.now();
   });
-  await page.getByRole("button", { name: "Open all groups" }).click();
+  await page.getByRole("button", { name: "Expand all groups" }).click();
   await page.waitForFunction(
     (boxes) => Number(document.querySelector(".canvas").dataset.boxes) >= boxes * 0.9 && document.querySelector(".arranging") === null,
     boxes,
     { timeout: 120_000, polling: 20 },
   );
   const made = await page.evaluate(() => ({ ms: performance.now() - window.begun, slowest: window.slowest }));
-  await page.getByRole("button", { name: "Show everything" }).click();
+  await page.getByRole("button", { name: "Zoom to fit" }).click();
   await page.waitForTimeout(600);
   return { page, made };
 }
@@ -82,7 +82,7 @@ async function glides(page) {
     await page.keyboard.press(presses % 4 === 3 ? "ArrowRight" : "ArrowDown");
     await page.waitForTimeout(50);
   }
-  await page.getByRole("button", { name: "Show everything" }).click();
+  await page.getByRole("button", { name: "Zoom to fit" }).click();
   await page.waitForTimeout(600);
   const times = [];
   for (const _ of [1, 2, 3, 4]) {

@@ -83,15 +83,15 @@ test("answers that a broken file interrupts come all the same", async (t) => {
   await atRest(page);
   await page.waitForFunction(() => document.querySelectorAll("[data-policy] .count").length >= 4);
   // Both happen before the page has its turn again.
-  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or uid" });
+  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or UID" });
   await field.fill("deploy api");
   await page.locator("#find-list [role=option]").first().waitFor();
   await field.press("Enter");
-  await page.getByRole("button", { name: "What if I delete this?" }).waitFor();
+  await page.getByRole("button", { name: "Preview deletion" }).waitFor();
   await page.locator(".source").click();
   const input = page.getByLabel("Choose files");
   await input.waitFor({ state: "attached" });
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
+  await page.getByRole("button", { name: "Preview deletion" }).click();
   await input.setInputFiles(file("broken.json", "{"));
   await page.locator(".problem").waitFor();
   await atRest(page);
@@ -109,7 +109,7 @@ test("what reads YAML is loaded once there is some; where it cannot be, that is 
   assert.deepEqual(asked, []);
   await page.route(/yaml.*\.wasm/, (route) => route.abort());
   await choose(page, file("mine.yaml", YAML));
-  await page.locator(".problem", { hasText: "What reads YAML could not be loaded." }).waitFor();
+  await page.locator(".problem", { hasText: "The YAML parser could not be loaded." }).waitFor();
   assert.equal(await page.locator(".source b").innerText(), "mine.json");
   await page.unroute(/yaml.*\.wasm/);
   // YAML behind JSON, and compressed, is noticed on the way.
@@ -157,7 +157,7 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
     if (lens === "deletion") {
       await assertAccessible(page);
     }
-    await notice.getByRole("button", { name: "Start again with it" }).click();
+    await notice.getByRole("button", { name: "Restart and restore" }).click();
     await page.waitForFunction(() => document.getElementById("crash") === null);
     await atRest(page);
     assert.match(await page.locator(".pill").innerText(), /Deployment\s*shop\/\s*web/);
@@ -169,7 +169,7 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
 
 test("links of newer versions and addresses of nothing are said to be that", async (t) => {
   const page = await openApp(browser, t, { ...WIDE, hash: "#v3/abc" });
-  await page.getByText("This link was made by a newer kubeloupe (version 3 of links).").waitFor();
+  await page.getByText("This link requires a newer kubeloupe (link format 3).").waitFor();
   await atRest(page);
   assert.equal(await page.locator(".source b").innerText(), "shop-cluster");
   const go = (hash) =>
@@ -177,7 +177,7 @@ test("links of newer versions and addresses of nothing are said to be that", asy
       location.hash = hash;
     }, hash);
   await go("#/elsewhere");
-  await page.getByText("There is nothing at #/elsewhere on this page.").waitFor();
+  await page.getByText("Page not found: #/elsewhere").waitFor();
   await page.keyboard.press("Escape");
   await page.locator(".problem").waitFor({ state: "detached" });
   // What names a lens or a part of the page is no mistake.

@@ -16,10 +16,10 @@ const LENSES = {
     await search.fill("kind:statefulset redis");
     await page.locator("#find-list [role=option]").first().waitFor();
     await search.press("Enter");
-    await page.getByRole("button", { name: "What if I delete this?" }).click();
+    await page.getByRole("button", { name: "Preview deletion" }).click();
     await page.locator(".data-loss .impact-totals").waitFor();
     await idle(page);
-    await page.getByRole("button", { name: "Watch it happen" }).click();
+    await page.getByRole("button", { name: "Play deletion" }).click();
     await page.locator(".deck:not(.empty)").waitFor();
     await idle(page);
     // Stop while the garbage collector is deleting the dependents.

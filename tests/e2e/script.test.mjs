@@ -58,11 +58,11 @@ test("a scenario is told before it is played: what is done and when, and what it
     (await acts(page).allInnerTexts()).map((text) => text.replace(/\s+/g, " ")),
     ["5 s DELETE pods/early", "20 s DELETE deployments/web, Foreground"],
   );
-  assert.equal(await bar(page).locator(".outcome").innerText(), "as expected");
+  assert.equal(await bar(page).locator(".outcome").innerText(), "1 of 1 check passed");
   assert.equal(await shown(page), 0);
   // What its controllers will make has its place, and is not there yet.
   await page.locator('#picture [data-live="later"]').nth(2).waitFor();
-  assert.match(await page.locator(".objects footer").innerText(), /1 object, 3 more come into being/);
+  assert.match(await page.locator(".objects footer").innerText(), /1 object, 3 more created during playback/);
   await assertAccessible(page);
 });
 
@@ -82,10 +82,10 @@ test("what is done can be gone to, forwards and back", async (t) => {
 test("what is expected is compared with what there is", async (t) => {
   const page = await play(t, ROLLOUT.replace("fate: deleted", "fate: orphaned"));
   const outcome = bar(page).locator(".outcome");
-  assert.equal(await outcome.innerText(), "not as expected");
+  assert.equal(await outcome.innerText(), "0 of 1 check passed");
   await outcome.click();
   const row = page.getByRole("dialog").locator("tbody tr");
-  assert.match(await row.innerText(), /Deployment shop\/web[^]*orphaned[^]*deleted[^]*not so/);
+  assert.match(await row.innerText(), /Deployment shop\/web[^]*orphaned[^]*deleted[^]*failed/);
   await assertAccessible(page);
   await page.keyboard.press("Escape");
   assert.equal(await page.getByRole("dialog").count(), 0);
@@ -98,7 +98,7 @@ test("a link shows the same step of the same scenario in a fresh profile", async
   await page.keyboard.press("ArrowRight");
   const there = await page.locator(".transport").evaluate(({ dataset }) => ({ step: dataset.step, digest: dataset.digest }));
   await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByRole("button", { name: "Copy the link" }).click();
+  await page.getByRole("button", { name: "Copy link" }).click();
   await page.getByRole("button", { name: "Copied" }).waitFor();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
   const fresh = await openApp(browser, t, { ...WIDE, hash });
@@ -108,7 +108,7 @@ test("a link shows the same step of the same scenario in a fresh profile", async
 
 test("something else can be asked of its objects, and the scenario is still there", async (t) => {
   const page = await play(t);
-  await bar(page).getByRole("button", { name: "Ask something else" }).click();
+  await bar(page).getByRole("button", { name: "Try a deletion" }).click();
   await page.locator("#pick").fill("web");
   await page.locator("#pick-list [role=option]", { hasText: "deploy" }).first().click();
   await page.locator(".pill", { hasText: "web" }).waitFor();
@@ -131,7 +131,7 @@ test("a scenario takes the files that it names; one that cannot be read leaves w
   const named = "kubeloupe: v1\ntitle: with a file\nfiles: [one.yaml]\nactions:\n- { at: 1s, delete: { kind: ConfigMap, namespace: a, name: one } }\n";
   await openFiles(page, [["s.yaml", named]]);
   await page.locator(".problem", { hasText: "files[0]" }).waitFor();
-  assert.match(await page.locator(".problem").innerText(), /together with the files that it names/);
+  assert.match(await page.locator(".problem").innerText(), /together with the files it references/);
   assert.equal(await page.locator(".source b").innerText(), before);
   await page.locator(".problem button").first().click();
   await openFiles(page, [
@@ -146,7 +146,7 @@ test("a scenario takes the files that it names; one that cannot be read leaves w
 
 test("on a phone, in Chinese and in the dark it is all there", async (t) => {
   const page = await play(t, ROLLOUT, { locale: "zh-CN", colorScheme: "dark", viewport: { width: 360, height: 780 } });
-  assert.equal(await bar(page).locator(".outcome").innerText(), "符合预期");
+  assert.equal(await bar(page).locator(".outcome").innerText(), "1 项检查中 1 项通过");
   assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= 360);
   await acts(page).last().scrollIntoViewIfNeeded();
   await acts(page).last().click();

@@ -21,7 +21,7 @@ const step = (page) => page.locator(".transport").evaluate(({ dataset }) => ({ .
 /** Opens the sheet and copies the link. */
 async function link(page) {
   await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByRole("button", { name: "Copy the link" }).click();
+  await page.getByRole("button", { name: "Copy link" }).click();
   const address = await copied(page, /#v2\//);
   await page.keyboard.press("Escape");
   return new URL(address);
@@ -44,7 +44,7 @@ test("a link shows the same step in a fresh profile, on a branch too", async (t)
     await page.locator(`.transport[data-step="${steps}"]`).waitFor();
   }
   // A choice that the schedule would not make begins a branch.
-  await page.getByRole("radio", { name: "I choose" }).click();
+  await page.getByRole("radio", { name: "Manual" }).click();
   const choices = page.locator(".choices button");
   await choices.last().click();
   await page.locator('.transport[data-step="6"][data-digest]').waitFor();
@@ -59,10 +59,10 @@ test("a link shows the same step in a fresh profile, on a branch too", async (t)
 
 test("a damaged link is said to be damaged, and the page is usable", async (t) => {
   const page = await openApp(browser, t, { ...WIDE, hash: "#v1/notalink" });
-  await page.getByText("This link is cut off or damaged.").waitFor();
+  await page.getByText("This link is incomplete or damaged.").waitFor();
   await atRest(page);
   // Opening the sample in its place does not take the message away.
-  assert.equal(await page.getByText("This link is cut off or damaged.").isVisible(), true);
+  assert.equal(await page.getByText("This link is incomplete or damaged.").isVisible(), true);
 });
 
 test("a link that is followed on another lens leads to what it shows", async (t) => {

@@ -97,28 +97,28 @@ test("rules, queues and kinds of effects have breakpoints too, in one list", asy
   const rule = page.locator(".say .rule").first();
   const id = await rule.innerText();
   await rule.click();
-  await page.getByRole("dialog", { name: `Rule ${id}` }).getByRole("button", { name: "Set a breakpoint on Breakpoint" }).click();
+  await page.getByRole("dialog", { name: `Rule ${id}` }).getByRole("button", { name: /^Set a breakpoint on Rule / }).click();
   await page.keyboard.press("Escape");
   await page.keyboard.press("b");
   const list = page.getByRole("list", { name: "Breakpoints" }).getByRole("listitem");
   assert.deepEqual((await list.allInnerTexts()).map((text) => text.replace(/\s+/g, " ")), ["Queue attemptToDelete", `Rule Rule ${id}`]);
-  await sheet(page, "Breakpoints").getByRole("button", { name: "Set a breakpoint on an object goes" }).click();
-  await page.getByLabel("A rule, such as GC-41").fill("gc-41");
+  await sheet(page, "Breakpoints").getByRole("button", { name: "Set a breakpoint on object deleted" }).click();
+  await page.getByLabel("Rule ID, such as GC-41").fill("gc-41");
   await page.keyboard.press("Enter");
-  await page.getByRole("checkbox", { name: "Breakpoint on Rule GC-41 counts" }).waitFor();
+  await page.getByRole("checkbox", { name: "Enable the breakpoint on Rule GC-41" }).waitFor();
   assert.equal(await list.count(), 4);
-  await page.getByLabel("A rule, such as GC-41").fill("XX-4711");
+  await page.getByLabel("Rule ID, such as GC-41").fill("XX-4711");
   await page.keyboard.press("Enter");
-  await page.getByText("There is no rule XX-4711.").waitFor();
+  await page.getByText("Unknown rule XX-4711.").waitFor();
   await assertAccessible(page);
   // Only what an object's end hits counts from here on.
-  await named(page, "All off").click();
-  await page.getByRole("checkbox", { name: "Breakpoint on an object goes counts" }).check();
+  await named(page, "Disable all").click();
+  await page.getByRole("checkbox", { name: "Enable the breakpoint on object deleted" }).check();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
   const gone = await moved(page, "End");
   assert.ok(gone > queued);
-  assert.match(await page.locator(".stopped").innerText(), /^breakpoint: an object goes$/);
+  assert.match(await page.locator(".stopped").innerText(), /^breakpoint: object deleted$/);
   await page.keyboard.press("b");
   await named(page, "Remove all").click();
   await page.keyboard.press("Escape");
@@ -129,8 +129,8 @@ test("rules, queues and kinds of effects have breakpoints too, in one list", asy
 test("decisions of an object, attempts from outside and from inside, and the next due thing", async (t) => {
   const page = await watch(t);
   await page.keyboard.press("m");
-  const ways = sheet(page, "Ways through time");
-  await ways.getByRole("button", { name: /^To the next decision about Deployment web/ }).waitFor();
+  const ways = sheet(page, "Jump to");
+  await ways.getByRole("button", { name: /^Next decision about Deployment web/ }).waitFor();
   await assertAccessible(page);
   await page.keyboard.press("Escape");
   const decided = await moved(page, "j");
@@ -140,7 +140,7 @@ test("decisions of an object, attempts from outside and from inside, and the nex
   assert.ok(later > decided);
   // Where the next step is an attempt, its calls are steps once it is gone into.
   await page.keyboard.press("m");
-  const into = ways.getByRole("button", { name: /^Into the attempt/ });
+  const into = ways.getByRole("button", { name: /^Step into/ });
   while (await into.isDisabled()) {
     await forward(page, 1);
   }
@@ -157,10 +157,10 @@ test("decisions of an object, attempts from outside and from inside, and the nex
   // What is left of the way that was asked for is still there.
   assert.equal(await page.getByRole("combobox", { name: "Branch" }).locator("option").count(), 2);
   // The clock says where it goes and why.
-  const due = await ways.getByRole("button", { name: /^Until the clock moves/ }).innerText();
-  assert.match(due, /To [\d.]+ s: .*(event|worker|kubelet|collector)/);
+  const due = await ways.getByRole("button", { name: /^Next timer/ }).innerText();
+  assert.match(due, /At [\d.]+ s: .*(event|worker|kubelet|collector)/);
   const time = Number((await step(page)).time);
-  await ways.getByRole("button", { name: /^Until the clock moves/ }).click();
+  await ways.getByRole("button", { name: /^Next timer/ }).click();
   await page.waitForFunction((time) => Number(document.querySelector(".transport").dataset.time) > time, time);
 });
 
@@ -171,10 +171,10 @@ test("acting in the past begins a branch with a name; it is renamed, compared, l
   // Past the random order, which leaves nothing behind.
   await page.keyboard.press("r");
   await page.keyboard.press("r");
-  await page.locator('.schedule [aria-checked="true"]', { hasText: "I choose" }).waitFor();
+  await page.locator('.schedule [aria-checked="true"]', { hasText: "Manual" }).waitFor();
   await at(page, 1);
-  const choices = page.getByRole("list", { name: "What happens next?" }).getByRole("button");
-  const lost = choices.filter({ hasText: "never hears of Deployment web" });
+  const choices = page.getByRole("list", { name: "Choose the next step" }).getByRole("button");
+  const lost = choices.filter({ hasText: "misses the watch event for Deployment web" });
   while ((await lost.count()) === 0) {
     await forward(page, 1);
   }
@@ -194,29 +194,29 @@ test("acting in the past begins a branch with a name; it is renamed, compared, l
   await page.keyboard.press("y");
   const rows = page.getByRole("list", { name: "Branches" }).getByRole("listitem");
   assert.equal(await rows.count(), 2);
-  assert.match(await rows.nth(0).innerText(), /As it was asked/);
-  assert.match(await rows.nth(1).innerText(), new RegExp(`never hears of[\\s\\S]*leaves at step ${left},`));
+  assert.match(await rows.nth(0).innerText(), /Original run/);
+  assert.match(await rows.nth(1).innerText(), new RegExp(`misses the watch event for[\\s\\S]*forks at step ${left},`));
   await assertAccessible(page);
   await rows.nth(1).getByRole("button", { name: /^Rename/ }).click();
-  await page.getByLabel("Name of the branch").fill("event lost");
+  await page.getByLabel("Branch name").fill("event lost");
   await page.keyboard.press("Enter");
   await rows.filter({ hasText: "event lost" }).waitFor();
   assert.equal(await page.getByRole("combobox", { name: "Branch" }).locator("option:checked").innerText(), "event lost");
 
   await rows.nth(0).getByRole("button", { name: /^Compare/ }).click();
-  await page.getByRole("heading", { name: "What ends differently on “As it was asked”" }).waitFor();
+  await page.getByRole("heading", { name: "Differences from “Original run”" }).waitFor();
   const web = page.locator(".differences li").filter({ has: page.getByRole("button", { name: "Deployment web", exact: true }) });
   const [here, other] = await web.locator(".end").allInnerTexts();
-  assert.match(other, /is gone/);
-  assert.doesNotMatch(here, /is gone/);
+  assert.match(other, /^deleted$/m);
+  assert.doesNotMatch(here, /^deleted$/m);
   // Each side has its reasons with rules.
   assert.ok((await web.locator(".end").nth(1).locator(".because .rule").count()) > 0);
   await assertAccessible(page);
-  await named(page, "Back to the tree").click();
+  await named(page, "Back to branches").click();
   await rows.first().waitFor();
 
-  await rows.nth(0).getByRole("button", { name: /^As it was asked/ }).click();
-  await page.locator(".branch-tree li.shown").filter({ hasText: "As it was asked" }).waitFor();
+  await rows.nth(0).getByRole("button", { name: /^Original run/ }).click();
+  await page.locator(".branch-tree li.shown").filter({ hasText: "Original run" }).waitFor();
   await rows.nth(1).getByRole("button", { name: /^event lost/ }).click();
   await page.locator(".branch-tree li.shown").filter({ hasText: "event lost" }).waitFor();
   assert.equal((await step(page)).digest, there.digest);
@@ -224,7 +224,7 @@ test("acting in the past begins a branch with a name; it is renamed, compared, l
 
   // The address of the branch opens at the same step.
   await page.keyboard.press("s");
-  await page.getByRole("button", { name: "Copy the link" }).click();
+  await page.getByRole("button", { name: "Copy link" }).click();
   const { hash } = new URL(await copied(page, /#v2\//));
   await page.keyboard.press("Escape");
   const fresh = await openApp(browser, t, { ...WIDE, hash });
@@ -261,7 +261,7 @@ test("every way through time has a key, and the sheet of keys names it", async (
   await page.keyboard.press("r");
   await page.locator('.schedule [aria-checked="true"]', { hasText: "Random" }).waitFor();
   await page.keyboard.press("r");
-  await page.locator('.schedule [aria-checked="true"]', { hasText: "I choose" }).waitFor();
+  await page.locator('.schedule [aria-checked="true"]', { hasText: "Manual" }).waitFor();
   await page.keyboard.press("q");
   await page.locator(".time.folded").waitFor();
   await page.keyboard.press("c");

@@ -1,7 +1,7 @@
 //! Where the visualizer lives: it may have a page of its own, or an element of somebody else's page.
 
 use crate::state::{Lens, Theme};
-use crate::text::Language;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, ShadowRoot};
@@ -25,7 +25,7 @@ struct Embedded {
 #[derive(Clone, Debug, Default)]
 pub struct Wishes {
     /// In this language; `None` for the browser's.
-    pub language: Option<Language>,
+    pub language: Option<Lang>,
     /// Light or dark.
     pub theme: Theme,
     /// Through this lens.

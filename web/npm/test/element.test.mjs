@@ -145,7 +145,7 @@ test("a scenario is played, whether it stands inside, is fetched, or comes with 
   await page.locator("#one .script h2", { hasText: "one owner, one dependent" }).waitFor();
   const { objects } = await heard(page, "one", "verdict");
   assert.deepEqual(objects.map(({ fate }) => fate), ["deleted"]);
-  assert.equal(await page.locator("#one .script .outcome").innerText(), "as expected");
+  assert.equal(await page.locator("#one .script .outcome").innerText(), "1 of 1 check passed");
   await page.locator("#two").scrollIntoViewIfNeeded();
   await page.waitForFunction(() => globalThis.heard?.some(({ id, type, detail }) => id === "two" && type === "step" && detail.step === 3));
   assert.match(await page.locator("#two .script .acts").innerText(), /PATCH configmaps\/ledger/);

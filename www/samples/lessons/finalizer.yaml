@@ -1,5 +1,5 @@
 kubeloupe: v1
-title: A finalizer holds an object until somebody removes it
+title: A finalizer blocks deletion until it is removed
 objects:
 - apiVersion: v1
   kind: ConfigMap

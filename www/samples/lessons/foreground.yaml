@@ -1,5 +1,5 @@
 kubeloupe: v1
-title: Foreground deletion waits for what blocks it
+title: Foreground deletion waits for blocking dependents
 objects:
 - apiVersion: apps/v1
   kind: Deployment

@@ -1,5 +1,5 @@
 kubeloupe: v1
-title: A namespace waits for what is in it
+title: A namespace is deleted only when it is empty
 objects:
 - apiVersion: v1
   kind: Namespace

@@ -1,5 +1,5 @@
 kubeloupe: v1
-title: "A node falls silent: its Pod is evicted, and waits for a kubelet"
+title: A Pod evicted from an unreachable node stays in Terminating
 controllers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction]
 objects:
 - { apiVersion: v1, kind: Node, metadata: { name: node-1, uid: u-n1, labels: { topology.kubernetes.io/zone: a } } }

@@ -1,5 +1,5 @@
 kubeloupe: v1
-title: An owner that comes back under its name is another owner
+title: A re-created owner has a different UID
 objects:
 - apiVersion: v1
   kind: ConfigMap

@@ -1,5 +1,5 @@
 kubeloupe: v1
-title: A Deployment makes its Pods, is scaled down, and goes
+title: A Deployment is rolled out, scaled down and deleted
 controllers: [garbagecollector, namespace, kubelet, deployment, replicaset]
 objects:
 - apiVersion: apps/v1

@@ -2,7 +2,6 @@ use super::workbench::Workbench;
 use crate::embed::{Listener, Opening, use_listener};
 use crate::hooks::{Desk, use_theme, use_view};
 use crate::host::Host;
-use crate::text::Words;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -30,12 +29,10 @@ pub fn App(
     use_theme(host, view.theme, view.language);
     use_listener(listener.as_ref(), &view, &desk);
     html! {
-        <ContextProvider<&'static Words> context={view.language.words()}>
-            <ContextProvider<Desk> context={desk}>
-                <ContextProvider<Lang> context={view.language.formats()}>
-                    <Workbench view={view.clone()} opening={opening.clone()} />
-                </ContextProvider<Lang>>
-            </ContextProvider<Desk>>
-        </ContextProvider<&'static Words>>
+        <ContextProvider<Desk> context={desk}>
+            <ContextProvider<Lang> context={view.language}>
+                <Workbench view={view.clone()} opening={opening.clone()} />
+            </ContextProvider<Lang>>
+        </ContextProvider<Desk>>
     }
 }

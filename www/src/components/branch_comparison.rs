@@ -1,8 +1,9 @@
 use super::rule_link::RuleLink;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Difference, Differences, EndOf, Frame, Source, Subject, call, rule_of};
-use crate::text::{Language, Words, moment, tell};
+use crate::text::{moment, tell};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,8 +20,6 @@ pub struct Props {
     pub differences: Rc<Differences>,
     /// Both branches were followed to their ends.
     pub complete: bool,
-    /// The language of sentences.
-    pub language: Language,
     /// Back to the tree.
     pub on_close: Callback<()>,
 }
@@ -28,39 +27,38 @@ pub struct Props {
 /// Which objects end differently on two branches, each with what happened to it on either.
 #[component]
 pub fn BranchComparison(props: &Props) -> Html {
-    let words = use_words();
-    let time = words.time_words;
+    let lang = use_lang();
     let differences = &props.differences;
     let differ = differences.list.len() + differences.left_out - differences.later;
     let (otherwise, later): (Vec<&Difference>, Vec<&Difference>) =
         differences.list.iter().partition(|one| !one.only_time());
-    let row = |one: &Difference| html! { <DifferenceRow source={props.source.clone()} frame={props.frame.clone()} difference={one.clone()} language={props.language} /> };
+    let row = |one: &Difference| html! { <DifferenceRow source={props.source.clone()} frame={props.frame.clone()} difference={one.clone()} /> };
     let close = props.on_close.reform(|_: MouseEvent| ());
     html! {
         <div class="comparison">
-            <p><button type="button" class="ghost" onclick={close}>{time.compare_close}</button></p>
-            <h3>{(time.compare_title)(&props.name)}</h3>
+            <p><button type="button" class="ghost" onclick={close}>{tr!(lang, compare_close)}</button></p>
+            <h3>{tr!(lang, compare_title, name = props.name)}</h3>
             if differences.list.is_empty() {
-                <p>{time.compare_none}</p>
+                <p>{tr!(lang, compare_none)}</p>
             } else {
-                <p class="counts-line">{(time.compare_counts)(differ, differences.later, differences.alike)}</p>
+                <p class="counts-line">{tr!(lang, compare_counts, count = differ, later = differences.later, same = differences.alike)}</p>
             }
             if !props.complete {
-                <p class="note">{time.compare_open}</p>
+                <p class="note">{tr!(lang, compare_incomplete)}</p>
             }
             <ul class="differences">
                 for one in otherwise { {row(one)} }
             </ul>
             if !later.is_empty() {
                 <details>
-                    <summary>{(time.compare_later)(differences.later)}</summary>
+                    <summary>{tr!(lang, compare_later, count = differences.later)}</summary>
                     <ul class="differences">
                         for one in later { {row(one)} }
                     </ul>
                 </details>
             }
             if differences.left_out > 0 {
-                <p class="more">{(time.compare_left_out)(differences.left_out)}</p>
+                <p class="more">{tr!(lang, app_more, count = differences.left_out)}</p>
             }
         </div>
     }
@@ -72,13 +70,11 @@ struct RowProps {
     source: Rc<Source>,
     frame: Rc<Frame>,
     difference: Difference,
-    language: Language,
 }
 
 #[component]
 fn DifferenceRow(props: &RowProps) -> Html {
-    let (words, desk) = (use_words(), use_desk());
-    let time = words.time_words;
+    let (lang, desk) = (use_lang(), use_desk());
     let catalog = &props.source.catalog;
     let name = match props.difference.subject {
         Subject::Thing(thing) => call(catalog, &catalog.get(thing).identity),
@@ -96,7 +92,7 @@ fn DifferenceRow(props: &RowProps) -> Html {
         }
         Subject::Created { .. } => html! { <b>{name}</b> },
     };
-    let sides = [time.compare_here, time.compare_other]
+    let sides = [tr!(lang, compare_current), tr!(lang, compare_other)]
         .into_iter()
         .zip(&props.difference.ends);
     html! {
@@ -106,7 +102,7 @@ fn DifferenceRow(props: &RowProps) -> Html {
                 for (side, end) in sides {
                     <div class="end">
                         <small>{side}</small>
-                        {side_of(words, &props.frame.cluster, &props.difference, end.as_ref(), props.language)}
+                        {side_of(lang, &props.frame.cluster, &props.difference, end.as_ref())}
                     </div>
                 }
             </div>
@@ -114,16 +110,9 @@ fn DifferenceRow(props: &RowProps) -> Html {
     }
 }
 
-fn side_of(
-    words: &'static Words,
-    cluster: &Cluster,
-    difference: &Difference,
-    end: Option<&EndOf>,
-    language: Language,
-) -> Html {
-    let time = words.time_words;
+fn side_of(lang: Lang, cluster: &Cluster, difference: &Difference, end: Option<&EndOf>) -> Html {
     let Some(end) = end else {
-        return html! { <p class="what">{time.end_never_made}</p> };
+        return html! { <p class="what">{tr!(lang, compare_never_created)}</p> };
     };
     let [one, other] = &difference.ends;
     let differs = |part: fn(&EndOf, &EndOf) -> bool| match (one, other) {
@@ -138,33 +127,33 @@ fn side_of(
         .map(|&(kind, name)| format!("{} {}", names.text(kind), names.text(name)))
         .collect();
     let owners = if owners.is_empty() {
-        time.end_no_owners.to_owned()
+        tr!(lang, compare_no_owners).to_owned()
     } else {
-        (time.end_owners)(&owners.join(", "))
+        tr!(lang, compare_owners, list = owners.join(", "))
     };
     let here = end.live != crate::state::Live::Gone;
     html! {
         <>
-            <p class="what" data-live={end.live.word()}><b>{(time.end_live)(end.live)}</b></p>
+            <p class="what" data-live={end.live.word()}><b>{end.live.label(lang)}</b></p>
             <p class="facts">
                 if let Some(at) = end.at {
-                    <span>{(time.end_at)(&moment(&words.spans, at))}</span>
+                    <span>{tr!(lang, compare_last_written, time = moment(lang, at))}</span>
                 }
                 if here && differs(|one, other| one.finalizers != other.finalizers) {
-                    <span>{(time.end_finalizers)(&if finalizers.is_empty() { "[]".to_owned() } else { finalizers.join(", ") })}</span>
+                    <span>{tr!(lang, compare_finalizers, list = if finalizers.is_empty() { "[]".to_owned() } else { finalizers.join(", ") })}</span>
                 }
                 if here && differs(|one, other| one.owners != other.owners) {
                     <span>{owners}</span>
                 }
             </p>
             if end.reasons.is_empty() {
-                <p class="none">{time.end_nothing_happened}</p>
+                <p class="none">{tr!(lang, compare_unchanged)}</p>
             } else {
                 <ol class="because">
                     for one in &end.reasons {
                         <li>
-                            <span class="when">{moment(&words.spans, one.at)}</span>
-                            <span>{tell(&one.effect, names, kinds, language)}</span>
+                            <span class="when">{moment(lang, one.at)}</span>
+                            <span>{tell(&one.effect, names, kinds, lang)}</span>
                             if let Some(rule) = rule_of(&one.effect) {
                                 <RuleLink {rule} />
                             }

@@ -1,21 +1,30 @@
 use crate::state::BranchView;
-use crate::text::{Language, Words};
 use kubeloupe_core::sim::Schedule;
+use kubeloupe_formats::text::Lang;
 
 /// What a branch is called: as it was named, or after what was done where it began.
-pub fn branch_name(words: &Words, language: Language, branch: &BranchView) -> String {
-    let time = words.time_words;
+pub fn branch_name(lang: Lang, branch: &BranchView) -> String {
     let Some(label) = &branch.label else {
-        return time.branch_first.to_owned();
+        return tr!(lang, branch_first).to_owned();
     };
     if let Some(given) = label.given() {
         return given.to_owned();
     }
-    let deed = label.deed(language);
+    let deed = label.deed(lang);
     match label.by {
-        _ if branch.parent.is_none() => time.branch_first.to_owned(),
-        Some(Schedule::Random) => (time.branch_by)(words.random, deed),
-        Some(Schedule::Fair) => (time.branch_by)(words.fair, deed),
+        _ if branch.parent.is_none() => tr!(lang, branch_first).to_owned(),
+        Some(Schedule::Random) => tr!(
+            lang,
+            branch_by,
+            schedule = tr!(lang, schedule_random),
+            action = deed
+        ),
+        Some(Schedule::Fair) => tr!(
+            lang,
+            branch_by,
+            schedule = tr!(lang, schedule_fair),
+            action = deed
+        ),
         Some(Schedule::Manual) | None => deed.to_owned(),
     }
 }

@@ -1,6 +1,7 @@
 use super::icon::{Icon, Shape};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{BranchView, LONGEST_NAME};
+use crate::text::format_clock;
 use kubeloupe_core::sim::BranchId;
 use web_sys::{HtmlInputElement, SubmitEvent};
 use yew::prelude::*;
@@ -33,8 +34,7 @@ enum Doing {
 /// A branch: where it left, how it ends, and what can be done with it.
 #[component]
 pub fn BranchRow(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
-    let time = words.time_words;
+    let (lang, desk) = (use_lang(), use_desk());
     let doing = use_state_eq(|| Doing::Nothing);
     let field = use_node_ref();
     let (id, name) = (props.branch.id, props.name.clone());
@@ -83,45 +83,45 @@ pub fn BranchRow(props: &Props) -> Html {
     let branch = &props.branch;
     let own = branch.parent.map_or(branch.length, |(_, at)| branch.length - at);
     let begins = match branch.parent {
-        Some((_, at)) => (time.branch_from)(at, own),
-        None => (time.branch_length)(own),
+        Some((_, at)) => tr!(lang, branch_from, step = at, count = own),
+        None => tr!(lang, branch_length, count = own),
     };
-    let end = words.spans.clock(branch.end);
+    let end = format_clock(lang, branch.end);
     let ends = if branch.complete {
-        (time.branch_rests)(&end)
+        tr!(lang, branch_complete, time = end)
     } else {
-        (time.branch_open)(branch.length, &end)
+        tr!(lang, branch_incomplete, step = branch.length, time = end)
     };
     let indent = format!("--depth:{}", props.depth.min(6));
     html! {
         <li class={classes!(props.shown.then_some("shown"))} data-branch={id.0.to_string()} ~style={indent}>
             if *doing == Doing::Renaming {
                 <form class="rename" onsubmit={on_name}>
-                    <input ref={field} type="text" maxlength={LONGEST_NAME.to_string()} value={name.clone()} aria-label={time.branch_name} autocomplete="off" />
-                    <button type="submit" class="ghost">{time.branch_keep_name}</button>
+                    <input ref={field} type="text" maxlength={LONGEST_NAME.to_string()} value={name.clone()} aria-label={tr!(lang, branch_name)} autocomplete="off" />
+                    <button type="submit" class="ghost">{tr!(lang, branch_rename_confirm)}</button>
                 </form>
             } else {
-                <button type="button" class="way" aria-current={props.shown.then_some("true")} title={(!props.shown).then(|| (time.branch_show)(&name))} disabled={props.shown} onclick={on_show}>
+                <button type="button" class="way" aria-current={props.shown.then_some("true")} title={(!props.shown).then(|| tr!(lang, branch_show, name = name))} disabled={props.shown} onclick={on_show}>
                     <Icon shape={Shape::Branch} /><b>{name.clone()}</b>
                     <small>{begins}{" · "}{ends}</small>
                 </button>
             }
             if *doing == Doing::Deleting {
                 <span class="sure" role="group">
-                    <span>{(time.branch_delete_with)(props.with)}</span>
-                    <button type="button" class="ghost danger" onclick={on_delete}>{time.branch_delete_yes}</button>
-                    <button type="button" class="ghost" onclick={begin(Doing::Nothing)}>{time.branch_delete_no}</button>
+                    <span>{tr!(lang, branch_delete_with, count = props.with)}</span>
+                    <button type="button" class="ghost danger" onclick={on_delete}>{tr!(lang, branch_delete_yes)}</button>
+                    <button type="button" class="ghost" onclick={begin(Doing::Nothing)}>{tr!(lang, branch_delete_no)}</button>
                 </span>
             } else {
                 <span class="row-deeds">
                     if !props.shown {
-                        <button type="button" class="ghost" aria-label={(time.branch_compare)(&name)} title={(time.branch_compare)(&name)} onclick={on_compare}>{time.compare_word}</button>
+                        <button type="button" class="ghost" aria-label={tr!(lang, branch_compare, name = name)} title={tr!(lang, branch_compare, name = name)} onclick={on_compare}>{tr!(lang, compare_button)}</button>
                     } else {
-                        <small class="here">{time.branch_shown}</small>
+                        <small class="here">{tr!(lang, branch_current)}</small>
                     }
-                    <button type="button" class="ghost square" aria-label={(time.branch_rename)(&name)} title={(time.branch_rename)(&name)} onclick={begin(Doing::Renaming)}><Icon shape={Shape::Pen} /></button>
+                    <button type="button" class="ghost square" aria-label={tr!(lang, branch_rename, name = name)} title={tr!(lang, branch_rename, name = name)} onclick={begin(Doing::Renaming)}><Icon shape={Shape::Pen} /></button>
                     if branch.parent.is_some() {
-                        <button type="button" class="ghost square" aria-label={(time.branch_delete)(&name)} title={(time.branch_delete)(&name)} onclick={begin(Doing::Deleting)}><Icon shape={Shape::Cross} /></button>
+                        <button type="button" class="ghost square" aria-label={tr!(lang, branch_delete, name = name)} title={tr!(lang, branch_delete, name = name)} onclick={begin(Doing::Deleting)}><Icon shape={Shape::Cross} /></button>
                     }
                 </span>
             }

@@ -2,9 +2,8 @@ use super::branch_comparison::BranchComparison;
 use super::branch_name::branch_name;
 use super::branch_row::BranchRow;
 use super::sheet_frame::SheetFrame;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Differences, Frame, Source, descendants, in_order};
-use crate::text::Language;
 use kubeloupe_core::sim::BranchId;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -16,8 +15,6 @@ pub struct Props {
     pub source: Option<Rc<Source>>,
     /// The present step.
     pub frame: Option<Rc<Frame>>,
-    /// The language.
-    pub language: Language,
 }
 
 /// A comparison as it was asked for: with which branch, of how many steps each then was, and what came of it.
@@ -32,11 +29,10 @@ struct Compared {
 /// The branches as a tree: to switch, rename, delete, and to compare the ends of two.
 #[component]
 pub fn BranchesSheet(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
-    let time = words.time_words;
+    let (lang, desk) = (use_lang(), use_desk());
     let compared = use_state_eq(|| None::<Compared>);
     let Some(frame) = &props.frame else {
-        return html! { <SheetFrame title={time.branches} class="branches"><p>{time.branches_not_watched}</p></SheetFrame> };
+        return html! { <SheetFrame title={tr!(lang, branch_title)} class="branches"><p>{tr!(lang, branch_hint)}</p></SheetFrame> };
     };
     let branches = &frame.branches;
     let on_compare = {
@@ -62,23 +58,23 @@ pub fn BranchesSheet(props: &Props) -> Html {
         .as_ref()
         .and_then(|compared| branches.iter().find(|branch| branch.id == compared.other));
     if let (Some(compared), Some(other), Some(source)) = (&shown, other, &props.source) {
-        let name = branch_name(words, props.language, other);
+        let name = branch_name(lang, other);
         return html! {
-            <SheetFrame title={time.branches} class="branches comparing">
-                <BranchComparison source={source.clone()} frame={frame.clone()} {name} differences={compared.differences.clone()} complete={compared.complete} language={props.language} {on_close} />
+            <SheetFrame title={tr!(lang, branch_title)} class="branches comparing">
+                <BranchComparison source={source.clone()} frame={frame.clone()} {name} differences={compared.differences.clone()} complete={compared.complete} {on_close} />
             </SheetFrame>
         };
     }
     html! {
-        <SheetFrame title={time.branches} class="branches">
-            <p class="about">{time.branches_about}</p>
-            <ul class="branch-tree" aria-label={time.branches}>
+        <SheetFrame title={tr!(lang, branch_title)} class="branches">
+            <p class="about">{tr!(lang, branch_about)}</p>
+            <ul class="branch-tree" aria-label={tr!(lang, branch_title)}>
                 for (depth, branch) in in_order(branches) {
                     <BranchRow
                         key={branch.id.0}
                         branch={branch.clone()}
                         {depth}
-                        name={branch_name(words, props.language, branch)}
+                        name={branch_name(lang, branch)}
                         shown={branch.id == frame.branch}
                         with={descendants(branches, branch.id)}
                         on_compare={on_compare.clone()}

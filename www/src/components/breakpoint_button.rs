@@ -1,5 +1,5 @@
 use super::icon::{Icon, Shape};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Breakpoints, Touch};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -22,14 +22,14 @@ pub type SharedBreakpoints = Rc<Breakpoints>;
 /// A round mark that sets a breakpoint, or takes it away.
 #[component]
 pub fn BreakpointButton(Props { on, name, told }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let breakpoints = use_context::<SharedBreakpoints>().unwrap_or_default();
-    let (time, on) = (words.time_words, *on);
+    let on = *on;
     let set = breakpoints.on(on);
     let label = if set.is_some() {
-        (time.break_gone)(name)
+        tr!(lang, breakpoint_remove, target = name)
     } else {
-        (time.break_here)(name)
+        tr!(lang, breakpoint_set, target = name)
     };
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
@@ -42,9 +42,9 @@ pub fn BreakpointButton(Props { on, name, told }: &Props) -> Html {
         set.is_some_and(|one| !one.enabled).then_some("off"),
     );
     html! {
-        <button type="button" {class} aria-label={label.clone()} title={label} aria-pressed={set.is_some().to_string()} {onclick}>
+        <button type="button" {class} aria-label={label.clone()} title={label.clone()} aria-pressed={set.is_some().to_string()} {onclick}>
             <Icon shape={Shape::Dot} />
-            if *told { <span>{name}</span> }
+            if *told { <span>{if matches!(on, Touch::Rule(_)) { label } else { name.to_string() }}</span> }
         </button>
     }
 }

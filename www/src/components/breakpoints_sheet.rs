@@ -2,11 +2,12 @@ use super::breakpoint_button::BreakpointButton;
 use super::icon::{Icon, Shape};
 use super::sheet_frame::SheetFrame;
 use super::touch_name::touch_name;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{
     Act, Breakpoint, BreakpointAct, Breakpoints, EffectKind, STOPPABLE_QUEUES, Source, ThingId, Touch,
 };
 use crate::text::{queue_name, rule_id};
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, SubmitEvent};
 use yew::prelude::*;
@@ -25,8 +26,7 @@ pub struct Props {
 /// All breakpoints in one list, and more to set.
 #[component]
 pub fn BreakpointsSheet(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
-    let time = words.time_words;
+    let (lang, desk) = (use_lang(), use_desk());
     let source = props.source.as_deref();
     let rule = use_node_ref();
     let list = props.breakpoints.list();
@@ -35,15 +35,15 @@ pub fn BreakpointsSheet(props: &Props) -> Html {
         move |_: MouseEvent| desk.act(Act::Breakpoint(act))
     };
     let row = |&Breakpoint { on, enabled }: &Breakpoint| {
-        let name = touch_name(words, source, on);
+        let name = touch_name(lang, source, on);
         html! {
             <li class={classes!((!enabled).then_some("off"))}>
                 <label>
-                    <input type="checkbox" checked={enabled} aria-label={(time.break_count)(&name)} onclick={act(BreakpointAct::Enable(on, !enabled))} />
-                    <small>{sort(words, on)}</small>
+                    <input type="checkbox" checked={enabled} aria-label={tr!(lang, breakpoint_enable, target = name)} onclick={act(BreakpointAct::Enable(on, !enabled))} />
+                    <small>{sort(lang, on)}</small>
                     <span>{name.clone()}</span>
                 </label>
-                <button type="button" class="ghost square" aria-label={(time.break_remove)(&name)} title={(time.break_remove)(&name)} onclick={act(BreakpointAct::Toggle(on))}><Icon shape={Shape::Cross} /></button>
+                <button type="button" class="ghost square" aria-label={tr!(lang, breakpoint_remove, target = name)} title={tr!(lang, breakpoint_remove, target = name)} onclick={act(BreakpointAct::Toggle(on))}><Icon shape={Shape::Cross} /></button>
             </li>
         }
     };
@@ -63,58 +63,59 @@ pub fn BreakpointsSheet(props: &Props) -> Html {
                         desk.toggle_breakpoint(Touch::Rule(known));
                     }
                 }
-                None => desk.act(Act::Problem(Some((time.break_no_rule)(typed.trim()).into()))),
+                None => desk.act(Act::Problem(Some(
+                    tr!(lang, breakpoint_unknown_rule, rule = typed.trim()).into(),
+                ))),
             }
         }
     };
     html! {
-        <SheetFrame title={time.breakpoints} class="breakpoints">
-            <p class="about">{time.breakpoints_about}</p>
+        <SheetFrame title={tr!(lang, breakpoint_title)} class="breakpoints">
+            <p class="about">{tr!(lang, breakpoint_about)}</p>
             if list.is_empty() {
-                <p class="none">{time.breakpoints_none}</p>
+                <p class="none">{tr!(lang, breakpoint_none)}</p>
             } else {
-                <ul class="break-list" aria-label={time.breakpoints}>
+                <ul class="break-list" aria-label={tr!(lang, breakpoint_title)}>
                     for one in list { {row(one)} }
                 </ul>
                 <p class="deeds">
-                    <button type="button" class="ghost" onclick={act(BreakpointAct::EnableAll(true))}>{time.break_all_on}</button>
-                    <button type="button" class="ghost" onclick={act(BreakpointAct::EnableAll(false))}>{time.break_all_off}</button>
-                    <button type="button" class="ghost" onclick={act(BreakpointAct::Clear)}>{time.break_clear}</button>
+                    <button type="button" class="ghost" onclick={act(BreakpointAct::EnableAll(true))}>{tr!(lang, breakpoint_enable_all)}</button>
+                    <button type="button" class="ghost" onclick={act(BreakpointAct::EnableAll(false))}>{tr!(lang, breakpoint_disable_all)}</button>
+                    <button type="button" class="ghost" onclick={act(BreakpointAct::Clear)}>{tr!(lang, breakpoint_remove_all)}</button>
                 </p>
             }
             if let Some(thing) = props.selected {
-                <h3>{time.break_objects}</h3>
-                <div class="offers"><BreakpointButton on={Touch::Thing(thing)} name={touch_name(words, source, Touch::Thing(thing))} told={true} /></div>
+                <h3>{tr!(lang, breakpoint_object)}</h3>
+                <div class="offers"><BreakpointButton on={Touch::Thing(thing)} name={touch_name(lang, source, Touch::Thing(thing))} told={true} /></div>
             }
-            <h3>{time.break_queues}</h3>
+            <h3>{tr!(lang, breakpoint_queue)}</h3>
             <div class="offers">
                 for queue in STOPPABLE_QUEUES {
                     <BreakpointButton on={Touch::Queue(queue)} name={queue_name(queue)} told={true} />
                 }
             </div>
-            <h3>{time.break_kinds}</h3>
+            <h3>{tr!(lang, breakpoint_step_type)}</h3>
             <div class="offers">
                 for kind in EffectKind::ALL {
-                    <BreakpointButton on={Touch::Kind(kind)} name={(time.kind)(kind)} told={true} />
+                    <BreakpointButton on={Touch::Kind(kind)} name={kind.label(lang)} told={true} />
                 }
             </div>
-            <h3>{time.break_rules}</h3>
+            <h3>{tr!(lang, breakpoint_rule)}</h3>
             <form class="add-rule" onsubmit={on_rule}>
-                <input ref={rule} type="text" autocomplete="off" autocapitalize="characters" spellcheck="false" aria-label={time.break_add_rule} placeholder={time.break_add_rule} />
-                <button type="submit" class="ghost">{time.break_add}</button>
+                <input ref={rule} type="text" autocomplete="off" autocapitalize="characters" spellcheck="false" aria-label={tr!(lang, breakpoint_rule_id)} placeholder={tr!(lang, breakpoint_rule_id)} />
+                <button type="submit" class="ghost">{tr!(lang, breakpoint_add)}</button>
             </form>
-            <p class="note">{time.break_add_rule_about}</p>
+            <p class="note">{tr!(lang, breakpoint_rule_hint)}</p>
         </SheetFrame>
     }
 }
 
 /// What sort of thing a breakpoint is on.
-fn sort(words: &crate::text::Words, touch: Touch) -> &'static str {
-    let time = words.time_words;
+fn sort(lang: Lang, touch: Touch) -> &'static str {
     match touch {
-        Touch::Thing(_) | Touch::Decision(_) => time.break_objects,
-        Touch::Rule(_) => time.break_rules,
-        Touch::Queue(_) => time.break_queues,
-        Touch::Kind(_) => time.break_kinds,
+        Touch::Thing(_) | Touch::Decision(_) => tr!(lang, breakpoint_object),
+        Touch::Rule(_) => tr!(lang, breakpoint_rule),
+        Touch::Queue(_) => tr!(lang, breakpoint_queue),
+        Touch::Kind(_) => tr!(lang, breakpoint_step_type),
     }
 }

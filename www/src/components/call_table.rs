@@ -1,4 +1,4 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::CallRow;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ pub struct Props {
 /// The API calls of the present step, with their answers.
 #[component]
 pub fn CallTable(Props { calls }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let path = |call: &CallRow| match call.thing {
         None => html! { {call.path.clone()} },
         Some(thing) => {
@@ -23,10 +23,10 @@ pub fn CallTable(Props { calls }: &Props) -> Html {
         }
     };
     html! {
-        <div class="card calls" tabindex="0" role="group" aria-label={words.calls}>
-            <h3>{words.calls}</h3>
+        <div class="card calls" tabindex="0" role="group" aria-label={tr!(lang, queue_calls)}>
+            <h3>{tr!(lang, queue_calls)}</h3>
             if calls.is_empty() {
-                <span class="empty">{words.calls_none}</span>
+                <span class="empty">{tr!(lang, queue_calls_none)}</span>
             } else {
                 <table>
                     <tbody>

@@ -2,9 +2,8 @@ use super::copy_button::CopyButton;
 use super::fate_mark::FateMark;
 use super::rule_link::RuleLink;
 use super::thing_name::ThingName;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Diagnosed, Source, mark_of};
-use crate::text::Language;
 use kubeloupe_formats::diagnosis::{CauseReport, StepReport};
 use kubeloupe_formats::text::outcome;
 use std::rc::Rc;
@@ -24,8 +23,6 @@ pub struct Props {
     pub number: usize,
     /// The cause, in `language`.
     pub cause: Rc<CauseReport>,
-    /// The language.
-    pub language: Language,
 }
 
 /// The evidence for a cause, the objects that it affects, and the steps that remove it.
@@ -36,10 +33,9 @@ pub fn CauseDetails(
         diagnosed,
         number,
         cause,
-        language,
     }: &Props,
 ) -> Html {
-    let (words, desk, lang) = (use_words(), use_desk(), language.formats());
+    let (lang, desk) = (use_lang(), use_desk());
     let thing = |index: usize| source.catalog.by_key(&diagnosed.list()[index].object.key());
     let finding = |index: usize| {
         let (finding, desk) = (&diagnosed.list()[index], desk.clone());
@@ -60,7 +56,7 @@ pub fn CauseDetails(
         let commands = step.commands.join("\n");
         let apply = diagnosed.findings.fix(*number, index).map(|fix| {
             let (desk, focus) = (desk.clone(), thing(cause.findings[0]));
-            html! { <button type="button" class="ghost" onclick={move |_| desk.apply_fix(&fix, focus)}>{words.apply_fix}</button> }
+            html! { <button type="button" class="ghost" onclick={move |_| desk.apply_fix(&fix, focus)}>{tr!(lang, findings_simulate_fix)}</button> }
         });
         html! {
             <li key={index} class="fix" data-step={step.step}>
@@ -72,11 +68,11 @@ pub fn CauseDetails(
                     <p class="effects">{step.notes.join(" ")}</p>
                 }
                 if !commands.is_empty() {
-                    <pre tabindex="0" aria-label={words.commands}><code>{commands.clone()}</code></pre>
+                    <pre tabindex="0" aria-label={tr!(lang, findings_commands)}><code>{commands.clone()}</code></pre>
                 }
                 <p class="deeds">
                     if !commands.is_empty() {
-                        <CopyButton label={words.copy_command} text={Callback::from(move |()| commands.clone())} />
+                        <CopyButton label={tr!(lang, findings_copy_command)} text={Callback::from(move |()| commands.clone())} />
                     }
                     {apply}
                 </p>
@@ -94,7 +90,7 @@ pub fn CauseDetails(
                 }
             </ul>
             if cause.findings.len() > SHOWN {
-                <p>{(words.more)(cause.findings.len() - SHOWN)}</p>
+                <p>{tr!(lang, app_more, count = cause.findings.len() - SHOWN)}</p>
             }
             <ol class="fixes">
                 for numbered in cause.steps.iter().enumerate() {

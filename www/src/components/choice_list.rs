@@ -1,4 +1,4 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::Frame;
 use crate::text::{describe_action, why_possible};
 use kubeloupe_core::sim::{Action, Schedule};
@@ -18,13 +18,13 @@ const SHOWN: usize = 60;
 /// Every step that is possible now, and the faults; choosing one takes it.
 #[component]
 pub fn ChoiceList(Props { frame }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let choice = |action: &Action| {
         let told = desk.with_player(|player| {
             let fair = player.world().next(Schedule::Fair).as_ref() == Some(action);
             (
-                describe_action(words, player, action),
-                why_possible(words, player, action),
+                describe_action(lang, player.world(), &|time| player.since_start(time), action),
+                why_possible(lang, player.world(), &|time| player.since_start(time), action),
                 fair,
             )
         });
@@ -33,14 +33,14 @@ pub fn ChoiceList(Props { frame }: &Props) -> Html {
         let fault = matches!(action, Action::Drop(_) | Action::Fault(_));
         let onclick = move |_: MouseEvent| desk.choose(&taken);
         html! { <li><button type="button" class={classes!("ghost", fault.then_some("fault"))} {onclick}>
-            <span>{text}if fair { <em title={words.fair_about}>{words.time_words.choice_fair}</em> }</span>
+            <span>{text}if fair { <em title={tr!(lang, schedule_fair_about)}>{tr!(lang, choice_default)}</em> }</span>
             <small>{why}</small>
         </button></li> }
     };
     html! {
         <div class="choices">
-            <h3>{words.choices}</h3>
-            <ul tabindex="0" aria-label={words.choices}>
+            <h3>{tr!(lang, choice_title)}</h3>
+            <ul tabindex="0" aria-label={tr!(lang, choice_title)}>
                 for action in frame.choices.iter().take(SHOWN) {
                     {choice(action)}
                 }

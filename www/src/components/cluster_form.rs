@@ -1,4 +1,4 @@
-use crate::hooks::{behind_proxy, keep_cluster, kept_base, kept_namespace, use_desk, use_words};
+use crate::hooks::{behind_proxy, keep_cluster, kept_base, kept_namespace, use_desk, use_lang};
 use crate::state::Act;
 use kubeloupe_formats::live::{Base, Namespace};
 use web_sys::HtmlInputElement;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 /// Reading the cluster whose API is on the page's own origin. Nothing is asked of it before the button is pressed.
 #[component]
 pub fn ClusterForm() -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let (base, namespace, metadata_only) = (use_node_ref(), use_node_ref(), use_node_ref());
     let on_read = {
         let (desk, base, namespace, metadata_only) = (
@@ -31,24 +31,24 @@ pub fn ClusterForm() -> Html {
                     desk.act(Act::Sheet(None));
                     desk.read_cluster(base, namespace, !metadata_only);
                 }
-                (Err(_), _) => desk.act(Act::Problem(Some(words.cluster_bad_base.into()))),
-                (_, Err(_)) => desk.act(Act::Problem(Some(words.cluster_bad_namespace.into()))),
+                (Err(_), _) => desk.act(Act::Problem(Some(tr!(lang, cluster_bad_base).into()))),
+                (_, Err(_)) => desk.act(Act::Problem(Some(tr!(lang, cluster_bad_namespace).into()))),
             }
         }
     };
     html! {
         <section class="cluster" aria-labelledby="cluster-title">
-            <h3 id="cluster-title">{words.cluster_title}</h3>
+            <h3 id="cluster-title">{tr!(lang, cluster_title)}</h3>
             if behind_proxy() {
-                <p><b>{words.cluster_here}</b>{" "}{words.cluster_lead}</p>
+                <p><b>{tr!(lang, cluster_here)}</b>{" "}{tr!(lang, cluster_lead)}</p>
             } else {
-                <p>{words.cluster_lead}</p>
+                <p>{tr!(lang, cluster_lead)}</p>
                 <p><code>{"kubectl proxy --www=dist/app --www-prefix=/loupe/"}</code></p>
             }
-            <p class="choice"><input id="cluster-metadata-only" type="checkbox" ref={metadata_only} /><label for="cluster-metadata-only">{words.cluster_metadata_only}<small>{words.cluster_metadata_only_about}</small></label></p>
-            <p class="choice noted"><label for="cluster-namespace">{words.cluster_namespace}</label><input id="cluster-namespace" type="text" ref={namespace} value={kept_namespace()} placeholder={words.cluster_namespace_all} aria-describedby="cluster-namespace-about" autocomplete="off" autocapitalize="none" spellcheck="false" /><small id="cluster-namespace-about">{words.cluster_namespace_about}</small></p>
-            <p class="choice"><label for="cluster-base">{words.cluster_base}</label><input id="cluster-base" type="text" ref={base} value={kept_base()} autocomplete="off" spellcheck="false" /></p>
-            <p><button type="button" class="primary" onclick={on_read}>{words.cluster_read}</button></p>
+            <p class="choice"><input id="cluster-metadata-only" type="checkbox" ref={metadata_only} /><label for="cluster-metadata-only">{tr!(lang, cluster_metadata_only)}<small>{tr!(lang, cluster_metadata_only_about)}</small></label></p>
+            <p class="choice noted"><label for="cluster-namespace">{tr!(lang, cluster_namespace)}</label><input id="cluster-namespace" type="text" ref={namespace} value={kept_namespace()} placeholder={tr!(lang, cluster_namespace_all)} aria-describedby="cluster-namespace-about" autocomplete="off" autocapitalize="none" spellcheck="false" /><small id="cluster-namespace-about">{tr!(lang, cluster_namespace_about)}</small></p>
+            <p class="choice"><label for="cluster-base">{tr!(lang, cluster_base)}</label><input id="cluster-base" type="text" ref={base} value={kept_base()} autocomplete="off" spellcheck="false" /></p>
+            <p><button type="button" class="primary" onclick={on_read}>{tr!(lang, cluster_read)}</button></p>
         </section>
     }
 }

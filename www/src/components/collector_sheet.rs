@@ -1,12 +1,12 @@
 use super::sheet_frame::SheetFrame;
-use crate::hooks::{download, read_text, use_desk, use_words};
+use crate::hooks::{download, read_text, use_desk, use_lang};
 use crate::state::Source;
-use crate::text::{Language, Words};
+use crate::text::format_duration;
 use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::sim::{Metrics, World};
 use kubeloupe_formats::dot::{DotGraph, diff, read};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::text::describe_error;
+use kubeloupe_formats::text::{Lang, describe_error};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -17,8 +17,6 @@ use yew::prelude::*;
 pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
-    /// The language.
-    pub language: Language,
     /// Grows when the world that is shown changes.
     pub revision: u64,
 }
@@ -28,8 +26,8 @@ const SHOWN: usize = 200;
 
 /// The collector's metrics at the present step (GC-61), and its graph: saved as DOT, or compared with a real one (GC-62).
 #[component]
-pub fn CollectorSheet(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+pub fn CollectorSheet(_props: &Props) -> Html {
+    let (lang, desk) = (use_lang(), use_desk());
     let compared = use_state(|| None::<Vec<AttrValue>>);
     let save = |form: DotForm, name: &'static str| {
         let desk = desk.clone();
@@ -40,7 +38,7 @@ pub fn CollectorSheet(props: &Props) -> Html {
         }
     };
     let on_compare = {
-        let (desk, compared, language) = (desk.clone(), compared.clone(), props.language);
+        let (desk, compared) = (desk.clone(), compared.clone());
         Callback::from(move |event: Event| {
             let field = event.target_dyn_into::<HtmlInputElement>();
             let file = field
@@ -50,25 +48,25 @@ pub fn CollectorSheet(props: &Props) -> Html {
             let (desk, compared) = (desk.clone(), compared.clone());
             spawn_local(async move {
                 let text = read_text(&file).await;
-                let lines = desk.with_world(|world| compare(world, &file.name(), &text, language));
+                let lines = desk.with_world(|world| compare(world, &file.name(), &text, lang));
                 compared.set(lines);
             });
         })
     };
     let metrics = desk.with_world(World::metrics);
     html! {
-        <SheetFrame title={words.collector_title} class="notes collector">
+        <SheetFrame title={tr!(lang, metrics_title)} class="notes collector">
             if let Some(metrics) = metrics {
-                {queues(words, &metrics)}
-                {figures(words, &metrics)}
+                {queues(lang, &metrics)}
+                {figures(lang, &metrics)}
             }
-            <h3>{words.collector_graph}</h3>
-            <p>{words.collector_graph_about}</p>
+            <h3>{tr!(lang, metrics_graph)}</h3>
+            <p>{tr!(lang, metrics_graph_about)}</p>
             <p class="saves">
-                <button type="button" class="ghost" onclick={save(DotForm::Upstream, "graph.dot")}>{words.collector_save_upstream}</button>
-                <button type="button" class="ghost" onclick={save(DotForm::Corrected, "graph-corrected.dot")}>{words.collector_save_corrected}</button>
+                <button type="button" class="ghost" onclick={save(DotForm::Upstream, "graph.dot")}>{tr!(lang, metrics_save_upstream)}</button>
+                <button type="button" class="ghost" onclick={save(DotForm::Corrected, "graph-corrected.dot")}>{tr!(lang, metrics_save_corrected)}</button>
             </p>
-            <p class="saves"><label class="file ghost">{words.collector_compare}<input type="file" accept=".dot,.txt,text/plain" onchange={on_compare} /></label></p>
+            <p class="saves"><label class="file ghost">{tr!(lang, metrics_compare)}<input type="file" accept=".dot,.txt,text/plain" onchange={on_compare} /></label></p>
             <div role="status">
                 if let Some(lines) = &*compared {
                     <ul class="facts">
@@ -76,7 +74,7 @@ pub fn CollectorSheet(props: &Props) -> Html {
                             <li key={number}>{line}</li>
                         }
                         if lines.len() > SHOWN {
-                            <li class="more">{(words.more)(lines.len() - SHOWN)}</li>
+                            <li class="more">{tr!(lang, app_more, count = lines.len() - SHOWN)}</li>
                         }
                     </ul>
                 }
@@ -85,14 +83,14 @@ pub fn CollectorSheet(props: &Props) -> Html {
     }
 }
 
-fn queues(words: &Words, metrics: &Metrics) -> Html {
+fn queues(lang: Lang, metrics: &Metrics) -> Html {
     html! {
-        <div class="scroll" tabindex="0" role="region" aria-label={words.collector_queue}>
+        <div class="scroll" tabindex="0" role="region" aria-label={tr!(lang, metrics_queue)}>
             <table class="metrics">
                 <thead><tr>
-                    <th scope="col">{words.collector_queue}</th>
-                    for head in words.collector_counts {
-                        <th scope="col">{*head}</th>
+                    <th scope="col">{tr!(lang, metrics_queue)}</th>
+                    for head in [tr!(lang, metrics_depth), tr!(lang, metrics_delayed), tr!(lang, metrics_adds), tr!(lang, metrics_retries), tr!(lang, metrics_dequeued)] {
+                        <th scope="col">{head}</th>
                     }
                 </tr></thead>
                 <tbody>
@@ -108,26 +106,44 @@ fn queues(words: &Words, metrics: &Metrics) -> Html {
     }
 }
 
-fn figures(words: &Words, metrics: &Metrics) -> Html {
-    let [nodes, absent, monitors, errors, client] = words.collector_figures;
+fn figures(lang: Lang, metrics: &Metrics) -> Html {
+    let [nodes, absent, monitors, errors, client] = [
+        tr!(lang, metrics_graph_size),
+        tr!(lang, metrics_absent_cache),
+        tr!(lang, metrics_monitors),
+        tr!(lang, metrics_discovery_errors),
+        tr!(lang, metrics_throttling),
+    ];
     let rows = [
         (
             nodes,
-            (words.collector_nodes)(metrics.graph_nodes, metrics.virtual_nodes),
+            tr!(
+                lang,
+                metrics_nodes,
+                count = metrics.graph_nodes,
+                unobserved = metrics.virtual_nodes
+            ),
         ),
         (
             absent,
-            (words.collector_absent)(
-                metrics.absent_owners,
-                metrics.absent_owner_hits,
-                metrics.absent_owner_misses,
+            tr!(
+                lang,
+                metrics_cache_counts,
+                entries = metrics.absent_owners,
+                hits = metrics.absent_owner_hits,
+                misses = metrics.absent_owner_misses
             ),
         ),
         (monitors, metrics.monitors.to_string()),
         (errors, metrics.resources_sync_errors.to_string()),
         (
             client,
-            (words.collector_client)(metrics.delayed_calls, &words.spans.of(metrics.call_delay)),
+            tr!(
+                lang,
+                metrics_throttled,
+                count = metrics.delayed_calls,
+                duration = format_duration(lang, metrics.call_delay)
+            ),
         ),
     ];
     html! {
@@ -146,8 +162,7 @@ fn dot(world: &World, form: DotForm) -> String {
 }
 
 /// What tells a real graph from the present one, a line each.
-fn compare(world: &World, name: &str, real: &str, language: Language) -> Vec<AttrValue> {
-    let lang = language.formats();
+fn compare(world: &World, name: &str, real: &str, lang: Lang) -> Vec<AttrValue> {
     let real = match read(name, real, &Limits::default()) {
         Ok(real) => real,
         Err(error) => return vec![describe_error(&error, lang).into()],

@@ -1,4 +1,4 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use kubeloupe_core::controllers::ControllerSet;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ pub struct Props {
 /// Selects the controllers that run on the open cluster.
 #[component]
 pub fn ControllerPicker(props: &Props) -> Html {
-    let (words, desk) = (use_words().impact, use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let requested = use_state_eq(|| None);
     {
         let requested = requested.setter();
@@ -50,14 +50,14 @@ pub fn ControllerPicker(props: &Props) -> Html {
     };
     html! {
         <details class="controller-picker">
-            <summary>{(words.controllers)(count, names.len())}</summary>
-            <p class="note">{words.controllers_about}</p>
+            <summary>{tr!(lang, controllers_selected, selected = count, total = names.len())}</summary>
+            <p class="note">{tr!(lang, controllers_about)}</p>
             <div>
                 for &name in &names {
                     <label key={name}><input type="checkbox" checked={is_on(name)} onchange={toggle(name)} />{name}</label>
                 }
             </div>
-            <button type="button" class="ghost" disabled={count == names.len()} onclick={select.reform(|_| ControllerSet::all())}>{words.select_all}</button>
+            <button type="button" class="ghost" disabled={count == names.len()} onclick={select.reform(|_| ControllerSet::all())}>{tr!(lang, controllers_select_all)}</button>
         </details>
     }
 }

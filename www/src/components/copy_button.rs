@@ -1,4 +1,4 @@
-use crate::hooks::{copy, use_desk, use_words};
+use crate::hooks::{copy, use_desk, use_lang};
 use crate::state::Act;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -19,7 +19,7 @@ const SAID_MS: u32 = 2_000;
 /// Copies a text, and says for a moment that it did.
 #[component]
 pub fn CopyButton(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let done = use_state_eq(|| false);
     {
         let setter = done.setter();
@@ -37,12 +37,12 @@ pub fn CopyButton(props: &Props) -> Html {
                 if copy(&text).await {
                     done.set(true);
                 } else {
-                    desk.act(Act::Problem(Some(words.copy_failed.into())));
+                    desk.act(Act::Problem(Some(tr!(lang, app_copy_failed).into())));
                 }
             });
         }
     };
     html! {
-        <button type="button" class="ghost copy" {onclick}><span aria-live="polite">{if *done { words.copied.into() } else { props.label.clone() }}</span></button>
+        <button type="button" class="ghost copy" {onclick}><span aria-live="polite">{if *done { tr!(lang, app_copied).into() } else { props.label.clone() }}</span></button>
     }
 }

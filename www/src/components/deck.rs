@@ -2,7 +2,7 @@ use super::inspector::Inspector;
 use super::object_panel::ObjectPanel;
 use super::splitter::Splitter;
 use super::stage_panel::StagePanel;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::{Panel, Sheet, View};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ impl PartialEq for Props {
 /// The objects, the picture, and the chosen thing, side by side; the outer two can be resized and folded.
 #[component]
 pub fn Deck(Props { view }: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let Some(source) = &view.source else {
         return html! { <div class="deck empty" aria-busy="true"></div> };
     };
@@ -58,9 +58,9 @@ pub fn Deck(Props { view }: &Props) -> Html {
                 folded={left.folded}
                 {revision}
             />
-            <Splitter panel={Panel::Objects} place={left} name={words.objects_title} />
+            <Splitter panel={Panel::Objects} place={left} name={tr!(lang, objects_title)} />
             <StagePanel view={view.clone()} source={source.clone()} {revision} />
-            <Splitter panel={Panel::Inspector} place={right} name={words.inspector} />
+            <Splitter panel={Panel::Inspector} place={right} name={tr!(lang, inspector_title)} />
             <Inspector
                 source={source.clone()}
                 thing={view.selected}
@@ -71,7 +71,6 @@ pub fn Deck(Props { view }: &Props) -> Html {
                 frame={view.frame.clone()}
                 folded={right.folded}
                 editing={view.editing}
-                language={view.language}
             />
         </div>
     }

@@ -1,5 +1,5 @@
 use super::sheet_frame::SheetFrame;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::Told;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -14,19 +14,19 @@ pub struct Props {
 /// What a scenario expects of each object, and what there is, in the words of scenario files.
 #[component]
 pub fn ExpectedSheet(Props { told }: &Props) -> Html {
-    let words = use_words().script_words;
+    let lang = use_lang();
     html! {
-        <SheetFrame title={(words.as_expected)(told.as_expected(), told.expectations.len())} class="expected">
-            <div class="scroll" tabindex="0" role="region" aria-label={words.expectations}>
+        <SheetFrame title={tr!(lang, scenario_checks_passed, passed = told.as_expected(), count = told.expectations.len())} class="expected">
+            <div class="scroll" tabindex="0" role="region" aria-label={tr!(lang, scenario_checks)}>
                 <table>
-                    <thead><tr><th scope="col">{words.object}</th><th scope="col">{words.expected}</th><th scope="col">{words.actual}</th><th scope="col"><span class="unseen">{words.verdict}</span></th></tr></thead>
+                    <thead><tr><th scope="col">{tr!(lang, scenario_object)}</th><th scope="col">{tr!(lang, scenario_expected)}</th><th scope="col">{tr!(lang, scenario_actual)}</th><th scope="col"><span class="unseen">{tr!(lang, scenario_result)}</span></th></tr></thead>
                     <tbody>
                         for (number, one) in told.expectations.iter().enumerate() {
                             <tr key={number} class={if one.ok { "ok" } else { "bad" }}>
                                 <th scope="row">{one.reference.clone()}</th>
                                 <td>{one.expected.clone()}</td>
                                 <td>{one.actual.clone()}</td>
-                                <td>{if one.ok { words.holds } else { words.fails }}</td>
+                                <td>{if one.ok { tr!(lang, scenario_passed) } else { tr!(lang, scenario_failed) }}</td>
                             </tr>
                         }
                     </tbody>

@@ -1,5 +1,5 @@
 use super::thing_picker::ThingPicker;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Source, ThingId};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -14,11 +14,11 @@ pub struct Props {
 /// Finds an object anywhere and chooses it.
 #[component]
 pub fn FindBox(Props { source }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let on_pick = Callback::from(move |thing: ThingId| desk.find(thing));
     html! {
         <div class="find">
-            <ThingPicker id="find" source={source.clone()} label={words.find_label} placeholder={words.find} {on_pick} />
+            <ThingPicker id="find" source={source.clone()} label={tr!(lang, app_find_label)} placeholder={tr!(lang, app_find)} {on_pick} />
             <kbd aria-hidden="true">{"/"}</kbd>
         </div>
     }

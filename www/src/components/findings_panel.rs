@@ -1,9 +1,8 @@
 use super::cause_details::CauseDetails;
 use super::copy_button::CopyButton;
 use super::fate_mark::FateMark;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Diagnosed, Source, mark_of};
-use crate::text::Language;
 use kubeloupe_formats::diagnosis::CauseReport;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -17,8 +16,6 @@ pub struct Props {
     pub diagnosed: Option<Rc<Diagnosed>>,
     /// The index of the expanded cause.
     pub cause: Option<usize>,
-    /// The language.
-    pub language: Language,
 }
 
 /// How many causes are listed.
@@ -27,7 +24,7 @@ const SHOWN: usize = 100;
 /// The root causes, the most urgent first. One of them can be expanded.
 #[component]
 pub fn FindingsPanel(props: &Props) -> Html {
-    let (words, desk, lang) = (use_words(), use_desk(), props.language.formats());
+    let (lang, desk) = (use_lang(), use_desk());
     let causes = use_memo((props.diagnosed.clone(), lang), |(diagnosed, lang)| {
         let causes = diagnosed
             .iter()
@@ -35,7 +32,7 @@ pub fn FindingsPanel(props: &Props) -> Html {
         causes.take(SHOWN).map(Rc::new).collect::<Vec<_>>()
     });
     let Some(diagnosed) = &props.diagnosed else {
-        return html! { <div class="findings"><p class="nothing">{words.computing}</p></div> };
+        return html! { <div class="findings"><p class="nothing">{tr!(lang, progress_computing)}</p></div> };
     };
     let row = |(number, cause): (usize, &Rc<CauseReport>)| {
         let (open, desk) = (props.cause == Some(number), desk.clone());
@@ -52,10 +49,10 @@ pub fn FindingsPanel(props: &Props) -> Html {
                 <button type="button" class="finding" aria-expanded={open.to_string()} {onclick}>
                     <FateMark mark={mark_of(first.outcome)} />
                     <span>{cause.what.clone()}</span>
-                    <span class="when">{(words.finding_count)(cause.findings.len())}</span>
+                    <span class="when">{tr!(lang, findings_count, count = cause.findings.len())}</span>
                 </button>
                 if open {
-                    <CauseDetails source={props.source.clone()} diagnosed={diagnosed.clone()} {number} cause={cause.clone()} language={props.language} />
+                    <CauseDetails source={props.source.clone()} diagnosed={diagnosed.clone()} {number} cause={cause.clone()} />
                 }
             </li>
         }
@@ -66,11 +63,11 @@ pub fn FindingsPanel(props: &Props) -> Html {
     };
     let hidden = diagnosed.findings.causes(lang).len() - causes.len();
     html! {
-        <div class="findings" tabindex="0" role="region" aria-label={words.findings}>
+        <div class="findings" tabindex="0" role="region" aria-label={tr!(lang, findings_title)}>
             <div class="findings-head">
                 <p>{diagnosed.findings.summary(lang).join(" ")}</p>
                 if !causes.is_empty() {
-                    <CopyButton label={words.copy_report} text={report} />
+                    <CopyButton label={tr!(lang, findings_copy_report)} text={report} />
                 }
             </div>
             <ul class="finding-list">
@@ -79,7 +76,7 @@ pub fn FindingsPanel(props: &Props) -> Html {
                 }
             </ul>
             if hidden > 0 {
-                <p class="nothing">{(words.more)(hidden)}</p>
+                <p class="nothing">{tr!(lang, app_more, count = hidden)}</p>
             }
         </div>
     }

@@ -1,7 +1,8 @@
 use super::fate_mark::FateMark;
 use super::sheet_frame::SheetFrame;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::{Lens, Mark};
+use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// Whose keys are listed.
@@ -14,12 +15,7 @@ pub struct Props {
 /// The keys and the shapes.
 #[component]
 pub fn HelpSheet(Props { lens }: &Props) -> Html {
-    let words = use_words();
-    let of_time = if *lens == Lens::Deletion {
-        words.time_words.keys
-    } else {
-        &[]
-    };
+    let lang = use_lang();
     let marks = [
         Mark::Deleted,
         Mark::Waiting,
@@ -31,21 +27,80 @@ pub fn HelpSheet(Props { lens }: &Props) -> Html {
         Mark::Untouched,
     ];
     html! {
-        <SheetFrame title={words.keys} class="help">
+        <SheetFrame title={tr!(lang, help_title)} class="help">
             <dl class="keys">
-                for &(keys, about) in (words.keys_of)(*lens).iter().chain(of_time).chain(words.keys_everywhere) {
+                for (keys, about) in shortcuts(lang, *lens) {
                     <dt>{keys.split(' ').map(|key| html! { <kbd>{key}</kbd> }).collect::<Html>()}</dt>
                     <dd>{about}</dd>
                 }
             </dl>
             if *lens == Lens::Deletion {
-                <h3>{words.shapes_title}</h3>
+                <h3>{tr!(lang, help_symbols)}</h3>
                 <ul class="shapes">
                     for mark in marks {
-                        <li><FateMark {mark} />{(words.mark)(mark)}</li>
+                        <li><FateMark {mark} />{mark.label(lang)}</li>
                     }
                 </ul>
             }
         </SheetFrame>
     }
+}
+
+fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
+    let mut keys = match lens {
+        Lens::Deletion => vec![
+            ("Space", tr!(lang, help_play)),
+            ("← →", tr!(lang, help_step)),
+            ("Home End", tr!(lang, help_run)),
+            ("N", tr!(lang, jump_timer)),
+            ("W", tr!(lang, deletion_play)),
+            ("1 2 3 4", tr!(lang, help_policy)),
+            ("G T L D", tr!(lang, help_tabs)),
+            ("S", tr!(lang, help_share)),
+            ("E A", tr!(lang, help_edit)),
+            ("Ctrl+Z Ctrl+Y", tr!(lang, help_undo)),
+            ("/", tr!(lang, app_find)),
+            ("F", tr!(lang, objects_filter_label)),
+            ("↑ ↓ ← →", tr!(lang, help_list)),
+            ("↑ ↓ ← →", tr!(lang, help_graph)),
+            ("Enter", tr!(lang, help_group)),
+            ("+ − 0", tr!(lang, help_zoom)),
+            ("I", tr!(lang, jump_into_about)),
+            ("V", tr!(lang, jump_over_about)),
+            ("J Shift+J", tr!(lang, help_decision)),
+            ("X", tr!(lang, help_breakpoint)),
+            ("B", tr!(lang, breakpoint_title)),
+            ("Y", tr!(lang, help_branches)),
+            ("M", tr!(lang, help_jump)),
+            ("R", tr!(lang, help_schedule)),
+            (", .", tr!(lang, help_speed)),
+            ("C", tr!(lang, metrics_title)),
+            ("Q", tr!(lang, help_queues)),
+            ("Tab", tr!(lang, help_focus)),
+        ],
+        Lens::Hash => vec![
+            ("← →", tr!(lang, help_version)),
+            ("1 2 3 4 5", tr!(lang, help_hash_tabs)),
+            ("↑ ↓", tr!(lang, help_field)),
+        ],
+        Lens::Expectations => vec![
+            ("Space", tr!(lang, help_play)),
+            ("← →", tr!(lang, help_step)),
+            ("Home End", tr!(lang, help_ends)),
+        ],
+        Lens::Nodes => vec![
+            ("Space", tr!(lang, help_play)),
+            ("← →", tr!(lang, help_change)),
+            ("N", tr!(lang, help_zone_event)),
+            ("Home End", tr!(lang, help_ends)),
+            ("↑ ↓ ← →", tr!(lang, help_nodes)),
+        ],
+    };
+    keys.extend([
+        ("[ ]", tr!(lang, help_views)),
+        ("O", tr!(lang, help_open)),
+        ("Esc", tr!(lang, help_close)),
+        ("?", tr!(lang, help_show)),
+    ]);
+    keys
 }

@@ -1,7 +1,8 @@
 use super::fate_mark::FateMark;
 use super::thing_name::verdict_object;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Answer, Mark, Source, Stage};
+use crate::text::outcome_name;
 use kubeloupe_formats::forecast::{Summary, assumptions, headline, warnings};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -23,13 +24,13 @@ pub struct Props {
 /// The headline of a forecast, data loss first, followed by its warnings and what happens behind finalizers.
 #[component]
 pub fn ImpactSummary(Props { source, answer }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let show_assumptions = use_state_eq(|| false);
     let Some(answer) = answer else {
         // Reserves the space, so that the graph does not move when the answer arrives.
         return html! { <div class="impact"></div> };
     };
-    let (impact, lang) = (&answer.impact, words.impact.lang);
+    let impact = &answer.impact;
     let assumptions = assumptions(impact, lang);
     let mut finalized: Vec<_> = impact.if_finalized.iter().collect();
     finalized.sort_by_key(|one| (!one.destroys_data(), Mark::of(one.fate), one.at));
@@ -38,7 +39,7 @@ pub fn ImpactSummary(Props { source, answer }: &Props) -> Html {
             if !sentences.is_empty() {
                 <ul {class}>
                     for sentence in sentences.iter().take(SENTENCES) { <li>{sentence.clone()}</li> }
-                    if sentences.len() > SENTENCES { <li>{(words.more)(sentences.len() - SENTENCES)}</li> }
+                    if sentences.len() > SENTENCES { <li>{tr!(lang, app_more, count = sentences.len() - SENTENCES)}</li> }
                 </ul>
             }
         }
@@ -52,13 +53,13 @@ pub fn ImpactSummary(Props { source, answer }: &Props) -> Html {
         move |_| desk.act(Act::Stage(Stage::List))
     };
     html! {
-        <section class={classes!("impact", Summary::of(impact).loses_data().then_some("data-loss"))} aria-label={words.impact.summary} tabindex="0">
+        <section class={classes!("impact", Summary::of(impact).loses_data().then_some("data-loss"))} aria-label={tr!(lang, forecast_summary)} tabindex="0">
             <div class="impact-totals">
                 for (label, value) in headline(impact, lang) {
                     <p class={classes!((value == "0").then_some("zero"))}>{label}{" "}<b>{value.clone()}</b></p>
                 }
                 if !assumptions.is_empty() {
-                    <button type="button" class="impact-more" aria-expanded={show_assumptions.to_string()} onclick={toggle}>{(words.impact.assumptions)(assumptions.len())}</button>
+                    <button type="button" class="impact-more" aria-expanded={show_assumptions.to_string()} onclick={toggle}>{tr!(lang, forecast_assumptions, count = assumptions.len())}</button>
                 }
             </div>
             {list("impact-warnings", &warnings(impact, lang))}
@@ -67,16 +68,16 @@ pub fn ImpactSummary(Props { source, answer }: &Props) -> Html {
             }
             if !finalized.is_empty() {
                 <div class="impact-finalized">
-                    <h3>{words.impact.if_finalized}</h3>
+                    <h3>{tr!(lang, forecast_if_finalized)}</h3>
                     for verdict in finalized.iter().take(NAMED) {
                         <p>
                             <FateMark mark={Mark::of(verdict.fate)} />
                             {verdict_object(&desk, source, answer, verdict)}
-                            <span class="unseen">{(words.fate)(verdict.fate)}</span>
+                            <span class="unseen">{outcome_name(lang, verdict.fate)}</span>
                         </p>
                     }
                     if finalized.len() > NAMED {
-                        <button type="button" class="impact-more" onclick={show_all}>{(words.impact.show_all)(finalized.len())}</button>
+                        <button type="button" class="impact-more" onclick={show_all}>{tr!(lang, forecast_show_all, count = finalized.len())}</button>
                     }
                 </div>
             }

@@ -6,9 +6,8 @@ use super::thing_history::ThingHistory;
 use super::thing_name::ThingName;
 use super::verdict_box::VerdictBox;
 use crate::draw::{DeedPanel, ObjectEditor};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Answer, Diagnosed, Frame, Scope, Source, Stage, ThingId, Touch};
-use crate::text::Language;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -33,25 +32,23 @@ pub struct Props {
     pub folded: bool,
     /// What is open can be changed.
     pub editing: bool,
-    /// The language of sentences.
-    pub language: Language,
 }
 
 /// The chosen thing: what becomes of it and why, its owners, and what it is.
 #[component]
 pub fn Inspector(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let revision = props.frame.as_ref().map_or(0, |frame| frame.revision);
     let close = {
         let desk = desk.clone();
         move |_| desk.act(Act::Sheet(None))
     };
     let close = html! {
-        <button type="button" class="close-sheet" aria-label={words.close} onclick={close}><Icon shape={Shape::Cross} /></button>
+        <button type="button" class="close-sheet" aria-label={tr!(lang, app_close)} onclick={close}><Icon shape={Shape::Cross} /></button>
     };
     let class = classes!("inspector", props.folded.then_some("folded"));
     let Some(thing) = props.thing else {
-        return html! { <section {class} aria-label={words.inspector}>{close}<p class="nothing">{words.choose_something}</p></section> };
+        return html! { <section {class} aria-label={tr!(lang, inspector_title)}>{close}<p class="nothing">{tr!(lang, inspector_empty)}</p></section> };
     };
     let asked = props.question.contains(&thing);
     let absent = props.source.catalog.is_absent(thing);
@@ -91,21 +88,21 @@ pub fn Inspector(props: &Props) -> Html {
         (log.of(thing).to_vec(), log.left_out(thing))
     });
     html! {
-        <section {class} aria-label={words.inspector} tabindex="0">
+        <section {class} aria-label={tr!(lang, inspector_title)} tabindex="0">
             {close}
             <h2 class="title"><ThingName source={props.source.clone()} {thing} /><BreakpointButton on={Touch::Thing(thing)} name={desk.called(thing)} /></h2>
             <VerdictBox source={props.source.clone()} {thing} answer={props.answer.clone()} stopped={props.stopped} />
             if !absent {
                 <div class="deeds">
                     if !asked && !props.source.catalog.is_created(thing) {
-                        <button type="button" class="ghost" onclick={ask}>{words.ask_this}</button>
+                        <button type="button" class="ghost" onclick={ask}>{tr!(lang, inspector_preview)}</button>
                         if !props.question.is_empty() {
-                            <button type="button" class="ghost" onclick={ask_too}>{words.ask_this_too}</button>
+                            <button type="button" class="ghost" onclick={ask_too}>{tr!(lang, inspector_add_target)}</button>
                         }
                     }
-                    <button type="button" class="ghost" onclick={around}>{words.show_neighbours}</button>
+                    <button type="button" class="ghost" onclick={around}>{tr!(lang, inspector_show_related)}</button>
                     if let Some(&number) = findings.first() {
-                        <button type="button" class="ghost" onclick={to_finding(number)}>{(words.findings_about)(findings.len())}</button>
+                        <button type="button" class="ghost" onclick={to_finding(number)}>{tr!(lang, findings_related, count = findings.len())}</button>
                     }
                 </div>
             }
@@ -122,7 +119,6 @@ pub fn Inspector(props: &Props) -> Html {
                     source={props.source.clone()}
                     log={log.map(Rc::new)}
                     position={props.frame.as_ref().map_or(0, |frame| frame.position)}
-                    language={props.language}
                 />
             }
         </section>

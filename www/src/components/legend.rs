@@ -1,12 +1,12 @@
 use super::fate_mark::FateMark;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::Mark;
 use yew::prelude::*;
 
 /// What the shapes and lines of the picture mean.
 #[component]
 pub fn Legend() -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let marks = [
         Mark::Deleted,
         Mark::Waiting,
@@ -15,13 +15,13 @@ pub fn Legend() -> Html {
         Mark::Kept,
     ];
     html! {
-        <ul class="legend" aria-label={words.legend}>
+        <ul class="legend" aria-label={tr!(lang, graph_legend)}>
             for mark in marks {
-                <li key={mark.word()}><FateMark {mark} />{(words.mark)(mark)}</li>
+                <li key={mark.word()}><FateMark {mark} />{mark.label(lang)}</li>
             }
-            <li class="box-virtual">{words.is_virtual}</li>
-            <li class="line blocking">{words.blocks}</li>
-            <li class="line">{words.blocks_not}</li>
+            <li class="box-virtual">{tr!(lang, graph_virtual)}</li>
+            <li class="line blocking">{tr!(lang, graph_blocking)}</li>
+            <li class="line">{tr!(lang, graph_non_blocking)}</li>
         </ul>
     }
 }

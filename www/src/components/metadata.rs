@@ -1,8 +1,9 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Source, ThingId};
-use crate::text::{Words, short_uid};
+use crate::text::{format_duration, short_uid};
 use kubeloupe_core::object::{Duration, Facts, KnownFrom, Name, Object, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
@@ -21,7 +22,7 @@ pub struct Props {
 /// Finalizers with who removes them, and the rest of the metadata as it is at the present step.
 #[component]
 pub fn Metadata(Props { source, thing, .. }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let Some(read) = source.catalog.get(*thing).object.clone() else {
         return html! { <div class="metadata-box"></div> };
     };
@@ -30,7 +31,7 @@ pub fn Metadata(Props { source, thing, .. }: &Props) -> Html {
             .api()
             .get(&read.key())
             .filter(|stored| stored.meta.uid == read.meta.uid);
-        Shown::new(words, world, stored.unwrap_or(&read))
+        Shown::new(lang, world, stored.unwrap_or(&read))
     });
     let Some(shown) = shown else {
         return html! { <div class="metadata-box"></div> };
@@ -38,14 +39,14 @@ pub fn Metadata(Props { source, thing, .. }: &Props) -> Html {
     html! {
         <div class="metadata-box">
             if !shown.finalizers.is_empty() {
-                <h3>{words.finalizers}</h3>
+                <h3>{tr!(lang, finalizer_title)}</h3>
                 <ul class="finalizers">
                     for (finalizer, about) in &shown.finalizers {
                         <li><code>{finalizer.clone()}</code><small>{*about}</small></li>
                     }
                 </ul>
             }
-            <h3>{words.metadata}</h3>
+            <h3>{tr!(lang, meta_title)}</h3>
             <dl class="metadata">
                 for (name, value, title) in &shown.rows {
                     <dt>{*name}</dt><dd title={title.clone()}>{value.clone()}</dd>
@@ -62,7 +63,7 @@ struct Shown {
 }
 
 impl Shown {
-    fn new(words: &'static Words, world: &World, object: &Arc<Object>) -> Self {
+    fn new(lang: Lang, world: &World, object: &Arc<Object>) -> Self {
         let names = &world.cluster().names;
         let meta = &object.meta;
         let kind = world.cluster().kinds.get(object.kind);
@@ -84,37 +85,39 @@ impl Shown {
         }
         if let Some(created) = meta.creation_timestamp {
             rows.push((
-                words.meta_age,
-                relative(words, created, world.now()),
+                tr!(lang, meta_created),
+                relative(lang, created, world.now()),
                 String::new(),
             ));
         }
         if let Some(deleted) = meta.deletion_timestamp {
             rows.push((
-                words.meta_deleting,
-                relative(words, deleted, world.now()),
+                tr!(lang, meta_deleting),
+                relative(lang, deleted, world.now()),
                 String::new(),
             ));
         }
         if let Some(grace) = meta.deletion_grace_period_s {
             rows.push((
-                words.meta_grace,
-                words.spans.of(Duration::from_secs(grace)),
+                tr!(lang, meta_grace),
+                format_duration(lang, Duration::from_secs(grace)),
                 String::new(),
             ));
         }
         if let Facts::Pod(pod) = &object.facts {
             let node = names.text(pod.node);
             if !node.is_empty() {
-                rows.push((words.meta_node, node.to_owned(), String::new()));
+                rows.push((tr!(lang, meta_node), node.to_owned(), String::new()));
             }
         }
-        if kind.known_from != KnownFrom::BuiltIn {
-            rows.push((
-                words.meta_kind_from,
-                format!("{:?}", kind.known_from),
-                String::new(),
-            ));
+        let kind_source = match kind.known_from {
+            KnownFrom::BuiltIn => None,
+            KnownFrom::Crd => Some("CRD"),
+            KnownFrom::Stated => Some(tr!(lang, meta_kind_declared)),
+            KnownFrom::Objects => Some(tr!(lang, meta_kind_inferred)),
+        };
+        if let Some(source) = kind_source {
+            rows.push((tr!(lang, meta_kind_from), source.to_owned(), String::new()));
         }
         if !meta.labels.is_empty() {
             let labels: Vec<String> = meta
@@ -122,7 +125,7 @@ impl Shown {
                 .iter()
                 .map(|(key, value)| format!("{}={}", names.text(*key), names.text(*value)))
                 .collect();
-            rows.push((words.meta_labels, labels.join("\n"), String::new()));
+            rows.push((tr!(lang, meta_labels), labels.join("\n"), String::new()));
         }
         let finalizers = meta
             .finalizers
@@ -130,7 +133,7 @@ impl Shown {
             .map(|&finalizer| {
                 (
                     names.text(finalizer).to_owned(),
-                    remover(words, finalizer, names.text(finalizer)),
+                    remover(lang, finalizer, names.text(finalizer)),
                 )
             })
             .collect();
@@ -138,23 +141,27 @@ impl Shown {
     }
 }
 
-fn remover(words: &'static Words, finalizer: Name, text: &str) -> &'static str {
+fn remover(lang: Lang, finalizer: Name, text: &str) -> &'static str {
     match finalizer {
-        Name::FOREGROUND_DELETION => words.finalizer_foreground,
-        Name::ORPHAN => words.finalizer_orphan,
-        Name::KUBERNETES => words.finalizer_kubernetes,
-        Name::CUSTOM_RESOURCE_CLEANUP => words.finalizer_crd,
+        Name::FOREGROUND_DELETION => tr!(lang, finalizer_foreground),
+        Name::ORPHAN => tr!(lang, finalizer_orphan),
+        Name::KUBERNETES => tr!(lang, finalizer_kubernetes),
+        Name::CUSTOM_RESOURCE_CLEANUP => tr!(lang, finalizer_crd),
         _ if text.starts_with("kubernetes.io/") && text.ends_with("-protection") => {
-            words.finalizer_protection
+            tr!(lang, finalizer_protection)
         }
-        _ => words.finalizer_custom,
+        _ => tr!(lang, finalizer_custom),
     }
 }
 
-fn relative(words: &Words, time: Time, now: Time) -> String {
+fn relative(lang: Lang, time: Time, now: Time) -> String {
     if time > now {
-        (words.from_now)(&words.spans.of(time - now))
+        tr!(
+            lang,
+            duration_from_now,
+            duration = format_duration(lang, time - now)
+        )
     } else {
-        (words.ago)(&words.spans.of(now - time))
+        tr!(lang, duration_ago, duration = format_duration(lang, now - time))
     }
 }

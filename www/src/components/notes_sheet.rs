@@ -1,7 +1,6 @@
 use super::sheet_frame::SheetFrame;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::Source;
-use crate::text::Language;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::text::describe_note;
 use std::rc::Rc;
@@ -12,8 +11,6 @@ use yew::prelude::*;
 pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
-    /// The language.
-    pub language: Language,
 }
 
 /// More notes of one sort than these are counted.
@@ -21,8 +18,8 @@ const SHOWN: usize = 200;
 
 /// What was left out while reading, per file and with the reason; and what was assumed or made up.
 #[component]
-pub fn NotesSheet(Props { source, language }: &Props) -> Html {
-    let words = use_words();
+pub fn NotesSheet(Props { source }: &Props) -> Html {
+    let lang = use_lang();
     let (left_out, assumed): (Vec<&Note>, Vec<&Note>) =
         source.notes.iter().partition(|note| is_left_out(note));
     let list = |title: &'static str, notes: &[&Note]| {
@@ -31,20 +28,20 @@ pub fn NotesSheet(Props { source, language }: &Props) -> Html {
                 <h3>{title}<span class="count-of">{notes.len()}</span></h3>
                 <ul class="facts">
                     for (number, note) in notes.iter().take(SHOWN).enumerate() {
-                        <li key={number}>{describe_note(note, &source.cluster, language.formats())}</li>
+                        <li key={number}>{describe_note(note, &source.cluster, lang)}</li>
                     }
                     if notes.len() > SHOWN {
-                        <li class="more">{(words.more)(notes.len() - SHOWN)}</li>
+                        <li class="more">{tr!(lang, app_more, count = notes.len() - SHOWN)}</li>
                     }
                 </ul>
             }
         }
     };
     html! {
-        <SheetFrame title={words.notes_title} class="notes">
-            <p><b>{source.name.clone()}</b>{" "}{(words.objects)(source.catalog.object_count())}</p>
-            {list(words.notes_left_out, &left_out)}
-            {list(words.notes_assumed, &assumed)}
+        <SheetFrame title={tr!(lang, notes_title)} class="notes">
+            <p><b>{source.name.clone()}</b>{" "}{tr!(lang, app_objects, count = source.catalog.object_count())}</p>
+            {list(tr!(lang, notes_skipped), &left_out)}
+            {list(tr!(lang, notes_assumed), &assumed)}
         </SheetFrame>
     }
 }

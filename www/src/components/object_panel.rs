@@ -1,7 +1,7 @@
 use super::icon::{Icon, Shape};
 use super::object_row::ObjectRow;
 use super::segments::{Segment, Segments};
-use crate::hooks::{use_desk, use_size, use_words};
+use crate::hooks::{use_desk, use_lang, use_size};
 use crate::state::{Act, Answer, Filter, Grouping, Opened, Outline, Row, RowId, Source, ThingId};
 use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
@@ -42,7 +42,7 @@ const SPARE: usize = 8;
 /// All objects, in the arrangement and with the filter that the user wants. Only the rows in sight are on the page.
 #[component]
 pub fn ObjectPanel(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let scroller = use_node_ref();
     let top = use_state_eq(|| 0.0_f64);
     let size = use_size(scroller.clone());
@@ -195,9 +195,9 @@ pub fn ObjectPanel(props: &Props) -> Html {
         move |_| desk.act(Act::Sheet(None))
     };
     let groupings = vec![
-        Segment::word(words.by_owners),
-        Segment::word(words.by_namespace),
-        Segment::word(words.by_kind),
+        Segment::word(tr!(lang, objects_by_owners)),
+        Segment::word(tr!(lang, objects_by_namespace)),
+        Segment::word(tr!(lang, objects_by_kind)),
     ];
     let active_place = active.and_then(|id| outline.rows[first..last].iter().position(|row| row.id == id));
     let active_id = active_place.map(|place| row_id(first + place));
@@ -207,23 +207,23 @@ pub fn ObjectPanel(props: &Props) -> Html {
         move |_| desk.act(Act::Stage(crate::state::Stage::Findings))
     };
     html! {
-        <section class={classes!("objects", props.folded.then_some("folded"))} aria-label={words.objects_title}>
+        <section class={classes!("objects", props.folded.then_some("folded"))} aria-label={tr!(lang, objects_title)}>
             <div class="filter">
                 <div class="field">
-                    <input id="filter" type="text" autocomplete="off" spellcheck="false" aria-label={words.filter_label} placeholder={words.filter} value={props.filter.to_string()} {oninput} />
+                    <input id="filter" type="text" autocomplete="off" spellcheck="false" aria-label={tr!(lang, objects_filter_label)} placeholder={tr!(lang, objects_filter)} value={props.filter.to_string()} {oninput} />
                     if !props.filter.is_empty() {
-                        <button type="button" class="clear" aria-label={words.filter_clear} title={words.filter_clear} onclick={clear}><Icon shape={Shape::Cross} /></button>
+                        <button type="button" class="clear" aria-label={tr!(lang, objects_filter_clear)} title={tr!(lang, objects_filter_clear)} onclick={clear}><Icon shape={Shape::Cross} /></button>
                     }
-                    <button type="button" class="close-sheet" aria-label={words.close} onclick={close}><Icon shape={Shape::Cross} /></button>
+                    <button type="button" class="close-sheet" aria-label={tr!(lang, app_close)} onclick={close}><Icon shape={Shape::Cross} /></button>
                 </div>
-                <Segments label={words.grouping} choices={groupings} chosen={props.grouping as usize} on_choose={on_group} />
+                <Segments label={tr!(lang, objects_grouping)} choices={groupings} chosen={props.grouping as usize} on_choose={on_group} />
             </div>
             <div
                 ref={scroller}
                 class="tree"
                 role="tree"
                 tabindex="0"
-                aria-label={words.objects_title}
+                aria-label={tr!(lang, objects_title)}
                 aria-activedescendant={active_id}
                 {onscroll} {onkeydown}
             >
@@ -247,19 +247,19 @@ pub fn ObjectPanel(props: &Props) -> Html {
                     </div>
                 </div>
                 if outline.rows.is_empty() {
-                    <p class="nothing">{words.no_match}</p>
+                    <p class="nothing">{tr!(lang, objects_no_match)}</p>
                 }
             </div>
             <footer>
                 if !props.filter.is_empty() {
-                    <span>{(words.matches)(outline.matches, props.source.catalog.objects().count())}</span>
+                    <span>{tr!(lang, objects_matches, count = outline.matches, total = props.source.catalog.objects().count())}</span>
                 } else if props.scripted {
-                    <span>{(words.script_words.objects)(opened, props.source.catalog.created().len())}</span>
+                    <span>{match props.source.catalog.created().len() { 0 => tr!(lang, app_objects, count = opened), created => tr!(lang, objects_with_created, count = opened, created = created) }}</span>
                 } else if props.findings > 0 {
-                    <span class="lint">{(words.finding_count)(props.findings)}</span>
-                    <button type="button" class="link" onclick={show_findings}>{words.show_them}</button>
+                    <span class="lint">{tr!(lang, findings_count, count = props.findings)}</span>
+                    <button type="button" class="link" onclick={show_findings}>{tr!(lang, objects_show_findings)}</button>
                 } else {
-                    <span>{words.nothing_anyway}</span>
+                    <span>{tr!(lang, objects_no_findings)}</span>
                 }
             </footer>
         </section>

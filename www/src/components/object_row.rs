@@ -1,10 +1,11 @@
 use super::fate_mark::FateMark;
 use super::name_text::NameText;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::{Answer, Live, Mark, Row, RowId, Source, ThingId};
-use crate::text::{Words, moment, short_kind};
+use crate::text::{moment, short_kind};
 use kubeloupe_core::analyse::Fate;
 use kubeloupe_core::object::Name;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,7 +37,7 @@ pub struct Props {
 /// A namespace, a kind, or an object with its fate and the time of it.
 #[component]
 pub fn ObjectRow(props: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let row = props.row;
     let onclick = props.on_choose.reform(move |_| row);
     let on_twist = props.on_unfold.reform(move |event: MouseEvent| {
@@ -50,9 +51,9 @@ pub fn ObjectRow(props: &Props) -> Html {
         },
     };
     let content = match row.id {
-        RowId::Namespace(name) => heading(words, &props.source, name, row.below),
-        RowId::Kind(name) => heading(words, &props.source, name, row.below),
-        RowId::Thing(thing) => thing_row(words, props, thing),
+        RowId::Namespace(name) => heading(lang, &props.source, name, row.below),
+        RowId::Kind(name) => heading(lang, &props.source, name, row.below),
+        RowId::Thing(thing) => thing_row(lang, props, thing),
     };
     let class = classes!(
         "row",
@@ -79,26 +80,26 @@ pub fn ObjectRow(props: &Props) -> Html {
     }
 }
 
-fn heading(words: &Words, source: &Source, name: Name, below: u32) -> Html {
+fn heading(lang: Lang, source: &Source, name: Name, below: u32) -> Html {
     let text = if name == Name::EMPTY {
-        words.cluster_scoped
+        tr!(lang, objects_cluster_scoped)
     } else {
         source.catalog.text(name)
     };
     html! { <><span class="name">{text.to_owned()}</span><small>{below}</small></> }
 }
 
-fn thing_row(words: &Words, props: &Props, thing: ThingId) -> Html {
+fn thing_row(lang: Lang, props: &Props, thing: ThingId) -> Html {
     let catalog = &props.source.catalog;
     let answer = props.answer.as_deref();
     let mark = answer.map_or(Mark::Untouched, |answer| answer.mark(thing));
     let verdict = answer.and_then(|answer| answer.verdict(thing));
     let note = match (verdict, props.row.below) {
-        (Some(verdict), _) if verdict.fate == Fate::Stuck => words.stays.to_owned(),
-        (Some(verdict), _) if verdict.fate == Fate::Uncollectable => words.never.to_owned(),
+        (Some(verdict), _) if verdict.fate == Fate::Stuck => tr!(lang, outcome_stuck).to_owned(),
+        (Some(verdict), _) if verdict.fate == Fate::Uncollectable => tr!(lang, outcome_never).to_owned(),
         (Some(verdict), below) if verdict.fate != Fate::Kept || below == 0 => match verdict.at {
-            Some(at) if at.0 <= 0 => words.now.to_owned(),
-            Some(at) if verdict.fate != Fate::Kept => moment(&words.spans, at),
+            Some(at) if at.0 <= 0 => tr!(lang, outcome_now).to_owned(),
+            Some(at) if verdict.fate != Fate::Kept => moment(lang, at),
             _ => String::new(),
         },
         (_, 0) => String::new(),
@@ -110,7 +111,7 @@ fn thing_row(words: &Words, props: &Props, thing: ThingId) -> Html {
             <em class="kind">{short_kind(catalog.kind_of(thing))}</em>
             <NameText name={catalog.name_of(thing).to_owned()} />
             if mark != Mark::Untouched {
-                <span class="unseen">{(words.mark)(mark)}</span>
+                <span class="unseen">{mark.label(lang)}</span>
             }
             <small>{note}</small>
         </>

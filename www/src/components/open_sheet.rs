@@ -1,7 +1,6 @@
 use super::cluster_form::ClusterForm;
 use super::sheet_frame::SheetFrame;
-use crate::draw::use_say;
-use crate::hooks::{behind_proxy, open_list, use_desk, use_words};
+use crate::hooks::{behind_proxy, open_list, use_desk, use_lang};
 use crate::state::{Inputs, Lesson, Sample};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -9,8 +8,7 @@ use yew::prelude::*;
 /// Opening files, a folder, a sample, pasted text, or the cluster behind the page.
 #[component]
 pub fn OpenSheet() -> Html {
-    let (words, desk) = (use_words(), use_desk());
-    let say = use_say();
+    let (lang, desk) = (use_lang(), use_desk());
     let on_blank = {
         let desk = desk.clone();
         move |_: MouseEvent| desk.draw_blank()
@@ -33,7 +31,7 @@ pub fn OpenSheet() -> Html {
                 .map(|field| field.value())
                 .unwrap_or_default();
             if !pasted.trim().is_empty() {
-                desk.open_files(Inputs::one(words.open_pasted_name, pasted.into_bytes()));
+                desk.open_files(Inputs::one(tr!(lang, open_pasted_name), pasted.into_bytes()));
             }
         }
     };
@@ -42,41 +40,40 @@ pub fn OpenSheet() -> Html {
         let onclick = move |_: MouseEvent| desk.open_sample(sample);
         html! { <li><button type="button" class="ghost" {onclick}><b>{sample.name}</b><small>{about}</small></button></li> }
     };
-    let language = desk.view().language;
     let lesson = |lesson: Lesson| {
         let desk = desk.clone();
         move |_: MouseEvent| desk.open_lesson(lesson)
     };
     html! {
-        <SheetFrame title={words.open_title} class="open">
+        <SheetFrame title={tr!(lang, open_title)} class="open">
             if behind_proxy() {
                 <ClusterForm />
             }
-            <p>{words.open_lead}</p>
-            <p><code>{words.open_command}</code></p>
+            <p>{tr!(lang, open_lead)}</p>
+            <p><code>{"kubectl get all,cm,secret,pvc -A -o json > dump.json"}</code></p>
             <p>
-                <label class="file primary">{words.open_file}<input type="file" multiple=true accept=".json,.yaml,.yml,.txt,.gz,.tgz,.tar,.dot,application/json" onchange={on_files.clone()} /></label>
+                <label class="file primary">{tr!(lang, open_file)}<input type="file" multiple=true accept=".json,.yaml,.yml,.txt,.gz,.tgz,.tar,.dot,application/json" onchange={on_files.clone()} /></label>
                 {" "}
-                <label class="file ghost">{words.open_folder}<input type="file" webkitdirectory=true onchange={on_files} /></label>
+                <label class="file ghost">{tr!(lang, open_folder)}<input type="file" webkitdirectory=true onchange={on_files} /></label>
             </p>
             <ul class="samples drawing">
-                <li><button type="button" class="ghost draw-blank" onclick={on_blank}><b>{say.draw()}</b><small>{say.draw_about()}</small></button></li>
+                <li><button type="button" class="ghost draw-blank" onclick={on_blank}><b>{tr!(lang, editor_draw)}</b><small>{tr!(lang, editor_draw_about)}</small></button></li>
             </ul>
-            <h3>{words.open_samples}</h3>
+            <h3>{tr!(lang, open_samples)}</h3>
             <ul class="samples">
-                {sample(Sample::SHOP, words.sample_shop)}
-                {sample(Sample::STUCK, words.sample_stuck)}
+                {sample(Sample::SHOP, tr!(lang, open_sample_shop))}
+                {sample(Sample::STUCK, tr!(lang, open_sample_stuck))}
             </ul>
-            <h3>{words.script_words.lessons}</h3>
+            <h3>{tr!(lang, scenario_examples)}</h3>
             <ul class="samples lessons">
                 for one in Lesson::ALL {
-                    <li key={one.slug}><button type="button" class="ghost" data-lesson={one.slug} onclick={lesson(one)}><b>{one.title(language)}</b><small>{one.about(language)}</small></button></li>
+                    <li key={one.slug}><button type="button" class="ghost" data-lesson={one.slug} onclick={lesson(one)}><b>{one.title(lang)}</b><small>{one.about(lang)}</small></button></li>
                 }
             </ul>
-            <h3><label for="paste">{words.open_paste}</label></h3>
+            <h3><label for="paste">{tr!(lang, open_paste)}</label></h3>
             <textarea id="paste" ref={text} rows="7" spellcheck="false" placeholder="apiVersion: v1" />
-            <p><button type="button" class="primary" onclick={on_pasted}>{words.open_pasted}</button></p>
-            <p class="note">{words.open_private}</p>
+            <p><button type="button" class="primary" onclick={on_pasted}>{tr!(lang, open_pasted)}</button></p>
+            <p class="note">{tr!(lang, open_private)}</p>
             if !behind_proxy() {
                 <ClusterForm />
             }

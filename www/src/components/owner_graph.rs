@@ -7,10 +7,10 @@ use crate::graph::{
     Size, Subject, Wish, carried, depth, edge_pieces, loop_pieces, path_data,
 };
 use crate::hooks::{
-    Board, Desk, Painter, Places, use_colours, use_desk, use_scene, use_size, use_wheel, use_words,
+    Board, Desk, Painter, Places, use_colours, use_desk, use_lang, use_scene, use_size, use_wheel,
 };
 use crate::state::{Act, Answer, Dress, Frame, Live, Scope, Source, Theme, ThingId, current};
-use crate::text::Words;
+use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -105,7 +105,7 @@ struct Plan {
 /// box.
 #[component]
 pub fn OwnerGraph(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let board = use_memo((), |()| Board::new(Places::default()));
     let places = board.places();
     let screen = use_size(places.host.clone());
@@ -153,7 +153,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
     } else {
         Painter::Svg
     };
-    let (looks, broken) = use_looks(props, words, &desk, &scene, &drawn_of);
+    let (looks, broken) = use_looks(props, lang, &desk, &scene, &drawn_of);
     let selected = cursor
         .as_ref()
         .and_then(|node| scene.index_of(node))
@@ -253,7 +253,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
                 if let Some(at) = next {
                     choose.emit(at);
                     board.bring(at, true);
-                    said.set(describe(words, &scene, at, looks.get(at)));
+                    said.set(describe(lang, &scene, at, looks.get(at)));
                 }
             };
             match (event.key().as_str(), event.shift_key()) {
@@ -381,7 +381,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
                 class="canvas"
                 tabindex="0"
                 role="group"
-                aria-label={(words.graph_about)(scene.picture.nodes.len(), scene.picture.edges.len())}
+                aria-label={tr!(lang, graph_about, objects = scene.picture.nodes.len(), references = scene.picture.edges.len())}
                 aria-describedby="graph-keys"
                 data-painter={painter.word()}
                 data-boxes={scene.rects.len().to_string()}
@@ -390,38 +390,38 @@ pub fn OwnerGraph(props: &Props) -> Html {
                 if painter == Painter::Canvas {
                     <canvas ref={places.canvas.clone()} aria-hidden="true"></canvas>
                 } else {
-                    {svg(&drawn_of, words, (&board, &scene), (&looks, &broken), selected)}
+                    {svg(&drawn_of, lang, (&board, &scene), (&looks, &broken), selected)}
                 }
             </div>
             <p class="unseen" aria-live="polite">{(*said).clone()}</p>
             if let Some((done, all)) = progress {
                 <div class="arranging">
-                    <progress max={all.max(1).to_string()} value={done.to_string()} aria-label={(words.arranging)(done, all)} />
-                    <span>{(words.arranging)(done, all)}</span>
-                    <button type="button" class="link" onclick={cancel.reform(|_| ())}>{words.cancel}</button>
+                    <progress max={all.max(1).to_string()} value={done.to_string()} aria-label={tr!(lang, graph_arranging, done = done, total = all)} />
+                    <span>{tr!(lang, graph_arranging, done = done, total = all)}</span>
+                    <button type="button" class="link" onclick={cancel.reform(|_| ())}>{tr!(lang, app_cancel)}</button>
                 </div>
             } else if prepared.is_some() && scene.picture.nodes.is_empty() {
-                <p class="nothing">{words.choose_something}</p>
+                <p class="nothing">{tr!(lang, inspector_empty)}</p>
             }
             if scene.picture.full {
-                <p class="full">{(words.picture_full)(MOST_NODES)}</p>
+                <p class="full">{tr!(lang, graph_full, limit = MOST_NODES)}</p>
             }
             if let Some(camera) = over {
                 <LinkLayer source={props.source.clone()} things={things_in_sight(&board, &scene)} {camera} watching={props.frame.is_some()} />
             }
-            <p id="graph-keys" class="unseen">{words.graph_keys}</p>
-            <div class="map" aria-hidden="true" title={words.map} hidden=true onpointerdown={on_map.clone()} onpointermove={on_map}>
+            <p id="graph-keys" class="unseen">{tr!(lang, graph_keys)}</p>
+            <div class="map" aria-hidden="true" title={tr!(lang, graph_map)} hidden=true onpointerdown={on_map.clone()} onpointermove={on_map}>
                 <canvas ref={places.map.clone()}></canvas>
                 <div ref={places.map_part.clone()} class="map-part"></div>
             </div>
-            <div class="zoom" role="group" aria-label={words.zoom_fit}>
+            <div class="zoom" role="group" aria-label={tr!(lang, graph_zoom_fit)}>
                 if has_groups {
-                    <button type="button" aria-label={words.open_all} title={words.open_all} onclick={all(Change::OpenAll)}><Icon shape={Shape::Unfold} /></button>
-                    <button type="button" aria-label={words.close_all} title={words.close_all} onclick={all(Change::CloseAll)}><Icon shape={Shape::FoldAll} /></button>
+                    <button type="button" aria-label={tr!(lang, graph_expand_all)} title={tr!(lang, graph_expand_all)} onclick={all(Change::OpenAll)}><Icon shape={Shape::Unfold} /></button>
+                    <button type="button" aria-label={tr!(lang, graph_collapse_all)} title={tr!(lang, graph_collapse_all)} onclick={all(Change::CloseAll)}><Icon shape={Shape::FoldAll} /></button>
                 }
-                <button type="button" aria-label={words.zoom_in} title={words.zoom_in} onclick={zoom(ZOOM)}><Icon shape={Shape::Plus} /></button>
-                <button type="button" aria-label={words.zoom_out} title={words.zoom_out} onclick={zoom(1.0 / ZOOM)}><Icon shape={Shape::Minus} /></button>
-                <button type="button" aria-label={words.zoom_fit} title={words.zoom_fit} onclick={fit}><Icon shape={Shape::Fit} /></button>
+                <button type="button" aria-label={tr!(lang, graph_zoom_in)} title={tr!(lang, graph_zoom_in)} onclick={zoom(ZOOM)}><Icon shape={Shape::Plus} /></button>
+                <button type="button" aria-label={tr!(lang, graph_zoom_out)} title={tr!(lang, graph_zoom_out)} onclick={zoom(1.0 / ZOOM)}><Icon shape={Shape::Minus} /></button>
+                <button type="button" aria-label={tr!(lang, graph_zoom_fit)} title={tr!(lang, graph_zoom_fit)} onclick={fit}><Icon shape={Shape::Fit} /></button>
             </div>
         </div>
     }
@@ -486,7 +486,7 @@ enum Change {
 #[hook]
 fn use_looks(
     props: &Props,
-    words: &'static Words,
+    lang: Lang,
     desk: &Desk,
     scene: &Rc<Scene>,
     drawn_of: &Rc<Source>,
@@ -499,7 +499,7 @@ fn use_looks(
         props.question.clone(),
     );
     let desk = desk.clone();
-    let (source, drawn_of, tag) = (props.source.clone(), drawn_of.clone(), words.waiting_tag);
+    let (source, drawn_of, tag) = (props.source.clone(), drawn_of.clone(), tr!(lang, graph_waiting));
     let both = use_memo(deps, move |(scene, answer, _, frame, question)| {
         let now = frame
             .as_deref()
@@ -648,7 +648,7 @@ fn use_finding(
 /// The picture as elements of the page.
 fn svg(
     source: &Source,
-    words: &'static Words,
+    lang: Lang,
     (board, scene): (&Board, &Scene),
     (looks, broken): (&[Look], &[bool]),
     selected: Option<usize>,
@@ -689,7 +689,7 @@ fn svg(
                         node={picture.nodes[at]}
                         label={scene.labels[at].clone()}
                         look={look(at)}
-                        title={title(source, words, scene, at, looks.get(at))}
+                        title={title(source, lang, scene, at, looks.get(at))}
                         live={looks.get(at).and_then(|look| look.live).map(Live::word)}
                     />
                 }
@@ -700,24 +700,24 @@ fn svg(
 }
 
 /// The whole name of a thing, or what a group says of itself.
-fn title(source: &Source, words: &Words, scene: &Scene, at: usize, look: Option<&Look>) -> AttrValue {
+fn title(source: &Source, lang: Lang, scene: &Scene, at: usize, look: Option<&Look>) -> AttrValue {
     match scene.picture.nodes[at] {
         Node::Thing(thing) => source.catalog.name_of(thing).to_owned().into(),
-        Node::Group(_) => describe(words, scene, at, look).into(),
+        Node::Group(_) => describe(lang, scene, at, look).into(),
     }
 }
 
 /// A box in words.
-fn describe(words: &Words, scene: &Scene, at: usize, look: Option<&Look>) -> String {
+fn describe(lang: Lang, scene: &Scene, at: usize, look: Option<&Look>) -> String {
     let label = &scene.labels[at];
     let mut said = vec![format!("{} {}", label.kind, label.name)];
     if matches!(scene.picture.nodes[at], Node::Group(_)) {
         let open = scene.picture.open[at];
         said.push(
             if open {
-                words.group_open
+                tr!(lang, graph_group_expanded)
             } else {
-                words.group_closed
+                tr!(lang, graph_group_collapsed)
             }
             .to_owned(),
         );
@@ -728,11 +728,11 @@ fn describe(words: &Words, scene: &Scene, at: usize, look: Option<&Look>) -> Str
                 said.extend(
                     tally
                         .shown()
-                        .map(|(mark, count)| format!("{count} {}", (words.mark)(mark))),
+                        .map(|(mark, count)| format!("{count} {}", mark.label(lang))),
                 );
-                said.extend((tally.gone > 0).then(|| (words.is_gone)(tally.gone)));
+                said.extend((tally.gone > 0).then(|| tr!(lang, graph_removed, count = tally.gone)));
             }
-            None => said.extend(look.mark.map(|mark| (words.mark)(mark).to_owned())),
+            None => said.extend(look.mark.map(|mark| mark.label(lang).to_owned())),
         }
     }
     said.join(", ")

@@ -1,9 +1,10 @@
 use super::fate_mark::FateMark;
 use super::segments::{Segment, Segments};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Answer, Mark, Policies, Source};
-use crate::text::{Words, moment};
+use crate::text::{moment, policy_description, policy_name};
 use kubeloupe_core::analyse::{Cascade, Fate, Reason};
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -33,7 +34,7 @@ pub fn PolicyChoice(
         stopped,
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let on_choose = Callback::from(move |number: usize| desk.choose_policy(Cascade::ALL[number]));
     let choices = Cascade::ALL
         .into_iter()
@@ -41,16 +42,16 @@ pub fn PolicyChoice(
             let answer = answers[one as usize].as_deref();
             let about = match answer {
                 _ if !asked => String::new(),
-                None if *stopped => words.stopped.to_owned(),
-                None => words.computing.to_owned(),
-                Some(answer) => in_a_few_words(words, source, one, answer, answers),
+                None if *stopped => tr!(lang, progress_cancelled).to_owned(),
+                None => tr!(lang, progress_computing).to_owned(),
+                Some(answer) => in_a_few_words(lang, source, one, answer, answers),
             };
             let content = html! {
                 <>
-                    <b>{(words.cascade)(one)}</b>
+                    <b>{policy_name(lang, one)}</b>
                     <span class="counts" data-policy={plain(one)}>
                         if let Some(answer) = answer.filter(|_| *asked) {
-                            {counts(words, answer)}
+                            {counts(lang, answer)}
                         }
                     </span>
                     <small>{about}</small>
@@ -58,12 +59,12 @@ pub fn PolicyChoice(
             };
             Segment {
                 content,
-                about: (words.cascade_about)(one).into(),
+                about: policy_description(lang, one).into(),
             }
         })
         .collect::<Vec<_>>();
     html! {
-        <Segments class="policies" label={words.policy} {choices} chosen={*cascade as usize} {on_choose} />
+        <Segments class="policies" label={tr!(lang, policy_title)} {choices} chosen={*cascade as usize} {on_choose} />
     }
 }
 
@@ -78,27 +79,21 @@ fn plain(cascade: Cascade) -> &'static str {
 }
 
 /// How many objects meet which fate.
-pub(super) fn counts(words: &'static Words, answer: &Answer) -> Html {
+pub(super) fn counts(lang: Lang, answer: &Answer) -> Html {
     html! {
         for mark in Mark::COUNTED.into_iter().filter(|&mark| answer.counts.of(mark) > 0) {
-            <span class={classes!("count", mark.word())} title={(words.mark)(mark)}>
-                <FateMark {mark} />{answer.counts.of(mark)}<span class="unseen">{format!(" {}", (words.mark)(mark))}</span>
+            <span class={classes!("count", mark.word())} title={mark.label(lang)}>
+                <FateMark {mark} />{answer.counts.of(mark)}<span class="unseen">{format!(" {}", mark.label(lang))}</span>
             </span>
         }
     }
 }
 
 /// What is most worth knowing about an answer in half a line.
-fn in_a_few_words(
-    words: &Words,
-    source: &Source,
-    cascade: Cascade,
-    answer: &Answer,
-    all: &Policies,
-) -> String {
+fn in_a_few_words(lang: Lang, source: &Source, cascade: Cascade, answer: &Answer, all: &Policies) -> String {
     let destroyed = answer.impact.caused().filter(|one| one.destroys_data()).count();
     if destroyed > 0 {
-        return (words.impact.volumes_destroyed)(destroyed);
+        return tr!(lang, policy_volumes_destroyed, count = destroyed);
     }
     if cascade == Cascade::ApiDefault {
         let same = |other: &Cascade| {
@@ -110,7 +105,7 @@ fn in_a_few_words(
             .iter()
             .find(|other| same(other))
         {
-            return (words.is_same_as)((words.cascade)(*other));
+            return tr!(lang, policy_same_as, policy = policy_name(lang, *other));
         }
     }
     let refused = answer.impact.forecast.verdicts.iter().any(|verdict| {
@@ -120,13 +115,13 @@ fn in_a_few_words(
             .is_some_and(|because| because.reason == Reason::Refused)
     });
     if refused {
-        return words.refused.to_owned();
+        return tr!(lang, policy_rejected).to_owned();
     }
     if !answer.impact.forecast.quiescent {
-        return words.never_ends.to_owned();
+        return tr!(lang, policy_never_ends).to_owned();
     }
     if Mark::COUNTED.iter().all(|&mark| answer.counts.of(mark) == 0) {
-        return words.nothing_happens.to_owned();
+        return tr!(lang, forecast_no_changes).to_owned();
     }
     let later = answer
         .impact
@@ -135,18 +130,18 @@ fn in_a_few_words(
         .filter(|one| one.fate == Fate::Deleted)
         .count();
     if later > 0 {
-        return (words.impact.deleted_later)(later);
+        return tr!(lang, policy_deleted_later, count = later);
     }
     let stuck = answer.counts.of(Mark::Stuck);
     if stuck > 0 {
-        return (words.stay)(stuck);
+        return tr!(lang, policy_stuck, count = stuck);
     }
     let end = answer.impact.forecast.end;
     let time = match answer.settled() {
-        Some(at) if at.0 > 0 => moment(&words.spans, at),
+        Some(at) if at.0 > 0 => moment(lang, at),
         // What goes on anyway may be what ends later.
-        _ if end.0 > 0 && answer.counts.anyway == 0 => moment(&words.spans, end),
-        _ => words.at_once.to_owned(),
+        _ if end.0 > 0 && answer.counts.anyway == 0 => moment(lang, end),
+        _ => tr!(lang, policy_immediate).to_owned(),
     };
     let pods = answer
         .impact
@@ -160,7 +155,7 @@ fn in_a_few_words(
         .count();
     let waits = cascade == Cascade::Foreground && pods > 0;
     if waits {
-        format!("{time}, {}", (words.waits_for_pods)(pods))
+        format!("{time}, {}", tr!(lang, policy_waits_for_pods, count = pods))
     } else {
         time
     }

@@ -2,7 +2,7 @@ use super::icon::{Icon, Shape};
 use super::policy_choice::PolicyChoice;
 use super::thing_name::ThingName;
 use super::thing_picker::ThingPicker;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Policies, Source, ThingId};
 use kubeloupe_core::analyse::Cascade;
 use std::rc::Rc;
@@ -30,10 +30,10 @@ pub struct Props {
 /// "If I delete these with this policy", and what would happen under each policy.
 #[component]
 pub fn QuestionBar(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let picking = use_state_eq(|| false);
     let Some(source) = &props.source else {
-        return html! { <section class="question" aria-label={words.question}><span class="lead">{words.computing}</span></section> };
+        return html! { <section class="question" aria-label={tr!(lang, deletion_targets)}><span class="lead">{tr!(lang, progress_computing)}</span></section> };
     };
     let on_watch = {
         let desk = desk.clone();
@@ -71,34 +71,34 @@ pub fn QuestionBar(props: &Props) -> Html {
         move |_| picking.set(true)
     };
     html! {
-        <section class="question" aria-label={words.question}>
+        <section class="question" aria-label={tr!(lang, deletion_targets)}>
             <div class="subjects">
-                <h2 class="lead">{words.if_i_delete}</h2>
+                <h2 class="lead">{tr!(lang, deletion_lead)}</h2>
                 <span class="pills">
                 for &thing in props.question.iter() {
                     <span class="pill" key={thing.0}>
                         <ThingName source={source.clone()} {thing} />
-                        <button type="button" aria-label={(words.take_away)(source.catalog.name_of(thing))} title={(words.take_away)(source.catalog.name_of(thing))} onclick={without(thing)}><Icon shape={Shape::Cross} /></button>
+                        <button type="button" aria-label={tr!(lang, deletion_deselect, object = source.catalog.name_of(thing))} title={tr!(lang, deletion_deselect, object = source.catalog.name_of(thing))} onclick={without(thing)}><Icon shape={Shape::Cross} /></button>
                     </span>
                 }
                 </span>
                 if *picking || props.question.is_empty() {
-                    <ThingPicker id="pick" source={source.clone()} label={words.pick_object} placeholder={words.pick_object} eager={*picking} on_pick={picked} on_leave={left} />
+                    <ThingPicker id="pick" source={source.clone()} label={tr!(lang, deletion_select)} placeholder={tr!(lang, deletion_select)} eager={*picking} on_pick={picked} on_leave={left} />
                 } else {
-                    <button type="button" class="add" aria-label={format!("+ {}", words.another)} onclick={start_picking}>{"+ "}<span>{words.another}</span></button>
+                    <button type="button" class="add" aria-label={format!("+ {}", tr!(lang, deletion_another))} onclick={start_picking}>{"+ "}<span>{tr!(lang, deletion_another)}</span></button>
                 }
             </div>
             <PolicyChoice source={source.clone()} cascade={props.cascade} answers={props.answers.clone()} asked={!props.question.is_empty()} stopped={props.stopped} />
             <div class="grow"></div>
             <div class="go">
                 if props.has_script {
-                    <button type="button" class="ghost" onclick={on_script}>{words.script_words.back}</button>
+                    <button type="button" class="ghost" onclick={on_script}>{tr!(lang, scenario_back)}</button>
                 }
                 if props.watching {
-                    <button type="button" class="ghost" onclick={on_leave_watching}>{words.stop_watching}</button>
+                    <button type="button" class="ghost" onclick={on_leave_watching}>{tr!(lang, deletion_exit_playback)}</button>
                 }
                 <button type="button" class="primary watch" disabled={props.question.is_empty()} onclick={on_watch}>
-                    {if props.watching { words.watch_again } else { words.watch }}
+                    {if props.watching { tr!(lang, deletion_replay) } else { tr!(lang, deletion_play) }}
                 </button>
             </div>
         </section>

@@ -1,9 +1,10 @@
 use super::breakpoint_button::BreakpointButton;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{ItemList, QueueItem, QueueView, STOPPABLE_QUEUES, ThingId, Touch};
-use crate::text::{Words, queue_name, short_kind, shorten};
+use crate::text::{format_duration, queue_name, short_kind, shorten};
 use kubeloupe_core::gc::GraphChangeKind;
 use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// One queue.
@@ -61,7 +62,7 @@ const NAME: usize = 20;
 /// A queue with what is in it: waiting, in a worker's hands, put off until later.
 #[component]
 pub fn QueueCard(props: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let lists = &props.lists;
     let about = props
         .about
@@ -76,15 +77,15 @@ pub fn QueueCard(props: &Props) -> Html {
         <div class="card" data-queue={props.name} tabindex="0" role="group" aria-label={format!("{} {about}", props.name)}>
             <h3><code>{props.name}</code><small>{about.clone()}</small>{stop}</h3>
             if empty {
-                <span class="empty">{words.empty}</span>
+                <span class="empty">{tr!(lang, queue_empty)}</span>
             }
             <Items list={lists.listed.clone()} dim={lists.dim} now={props.now} selected={props.selected} />
             if lists.at_work.count > 0 {
-                <h4>{words.queue_at_work}</h4>
+                <h4>{tr!(lang, queue_processing)}</h4>
                 <Items list={lists.at_work.clone()} dim=false now={props.now} selected={props.selected} />
             }
             if lists.later.count > 0 {
-                <h4>{words.queue_later}</h4>
+                <h4>{tr!(lang, queue_delayed)}</h4>
                 <Items list={lists.later.clone()} dim=true now={props.now} selected={props.selected} />
             }
         </div>
@@ -101,7 +102,7 @@ struct ItemsProps {
 
 #[component]
 fn Items(props: &ItemsProps) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let item = |item: &QueueItem| {
         let (desk, thing) = (desk.clone(), item.thing);
         let onclick = move |_: MouseEvent| {
@@ -118,7 +119,7 @@ fn Items(props: &ItemsProps) -> Html {
             <button type="button" {class} {onclick} title={format!("{} {}", item.kind, item.name)}>
                 if let Some(change) = item.change { <em>{change_word(change)}</em> }
                 <em class="kind">{short_kind(&item.kind)}</em>{shorten(&item.name, NAME)}
-                if let Some(due) = item.due { <small>{later(words, due, props.now, item.failures)}</small> }
+                if let Some(due) = item.due { <small>{later(lang, due, props.now, item.failures)}</small> }
             </button>
         }
     };
@@ -126,7 +127,7 @@ fn Items(props: &ItemsProps) -> Html {
     html! {
         <div class="items">
             for one in &props.list.items { {item(one)} }
-            if left_out > 0 { <span class="more">{(words.more)(left_out)}</span> }
+            if left_out > 0 { <span class="more">{tr!(lang, app_more, count = left_out)}</span> }
         </div>
     }
 }
@@ -141,11 +142,10 @@ fn change_word(change: GraphChangeKind) -> &'static str {
     }
 }
 
-fn later(words: &Words, due: Time, now: Time, failures: u32) -> String {
-    let in_time = (words.due_in)(&words.spans.of(due - now));
-    if failures == 0 {
-        in_time
-    } else {
-        format!("{in_time}, {}", (words.nth_try)(failures))
+fn later(lang: Lang, due: Time, now: Time, failures: u32) -> String {
+    let duration = format_duration(lang, due - now);
+    match failures {
+        0 => tr!(lang, duration_from_now, duration = duration),
+        _ => tr!(lang, queue_retry, duration = duration, attempt = failures + 1),
     }
 }

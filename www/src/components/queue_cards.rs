@@ -1,6 +1,6 @@
 use super::call_table::CallTable;
 use super::queue_card::{Lists, QueueCard};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Frame, Source, ThingId};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,7 +25,7 @@ pub fn QueueCards(
         selected,
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     // Before anything is watched, the queues are those of the cluster as it was found.
     let found = use_memo((source.clone(), frame.is_some()), |_| desk.queues());
     let queues = frame
@@ -40,7 +40,7 @@ pub fn QueueCards(
         |name: &'static str, lists: Lists| html! { <QueueCard {name} {lists} {now} selected={*selected} /> };
     let namespaces = !queues.namespaces.is_empty();
     html! {
-        <div class={classes!("queues", namespaces.then_some("with-namespaces"))} role="group" aria-label={words.queues}>
+        <div class={classes!("queues", namespaces.then_some("with-namespaces"))} role="group" aria-label={tr!(lang, queue_title)}>
             {card("graphChanges", Lists::plain(&queues.graph_changes))}
             {card("attemptToDelete", Lists::queue(&queues.delete))}
             {card("attemptToOrphan", Lists::queue(&queues.orphan))}
@@ -49,8 +49,8 @@ pub fn QueueCards(
             }
             <CallTable {calls} />
             <QueueCard
-                name={words.absent}
-                about={(words.absent_of)(queues.absent.count, queues.absent_most)}
+                name={tr!(lang, queue_absent)}
+                about={tr!(lang, queue_absent_of, count = queues.absent.count, limit = queues.absent_most)}
                 lists={Lists { dim: true, ..Lists::plain(&queues.absent) }}
                 {now}
                 selected={*selected}

@@ -1,8 +1,9 @@
 use super::rule_link::RuleLink;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Catalog, OwnerState, Ownership, Source, ThingId, ownerships};
-use crate::text::Words;
+use crate::text::reference_class;
 use kubeloupe_core::sim::ReferenceClass;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,7 +33,7 @@ pub fn ReferenceList(
         ..
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let entry = source.catalog.get(*thing);
     let owners = entry.object.as_ref().map_or_else(Vec::new, |read| {
         desk.with_world(|world| {
@@ -58,20 +59,20 @@ pub fn ReferenceList(
     html! {
         <div class="ownership">
             if entry.object.is_some() && !edited {
-                <h3>{words.references}</h3>
+                <h3>{tr!(lang, owner_references)}</h3>
                 if owners.is_empty() {
-                    <p class="none">{words.no_references}</p>
+                    <p class="none">{tr!(lang, owner_no_references)}</p>
                 }
                 <ul class="references">
                     for owner in &owners {
                         <li>
-                            {owner_class(words, owner)}
+                            {owner_class(lang, owner)}
                             <div>
                                 <button type="button" class="thing" onclick={choose(owner.thing)}>
                                     <em class="kind">{source.catalog.text(owner.reference.kind).to_owned()}</em><b>{source.catalog.text(owner.reference.name).to_owned()}</b>
                                 </button>
-                                <small>{owner_because(words, &source.catalog, owner)}</small>
-                                <small class="flags">{flags(words, owner)}</small>
+                                <small>{owner_because(lang, &source.catalog, owner)}</small>
+                                <small class="flags">{flags(owner)}</small>
                             </div>
                             <RuleLink rule={owner.rule} />
                         </li>
@@ -79,7 +80,7 @@ pub fn ReferenceList(
                 </ul>
             }
             if !dependents.is_empty() {
-                <h3>{(words.dependents)(dependents.len())}</h3>
+                <h3>{tr!(lang, owner_dependents, count = dependents.len())}</h3>
                 <ul class="dependents">
                     for &dependent in dependents.iter().take(DEPENDENTS) {
                         <li key={dependent.0}>
@@ -89,7 +90,7 @@ pub fn ReferenceList(
                         </li>
                     }
                     if dependents.len() > DEPENDENTS {
-                        <li class="more">{(words.more)(dependents.len() - DEPENDENTS)}</li>
+                        <li class="more">{tr!(lang, app_more, count = dependents.len() - DEPENDENTS)}</li>
                     }
                 </ul>
             }
@@ -107,32 +108,36 @@ fn class_word(class: Option<ReferenceClass>) -> &'static str {
 }
 
 /// The class of a reference, as a badge.
-pub fn owner_class(words: &Words, owner: &Ownership) -> Html {
-    html! { <span class={classes!("class", class_word(owner.class))}>{owner.class.map_or(words.class_unknown, words.class)}</span> }
+pub fn owner_class(lang: Lang, owner: &Ownership) -> Html {
+    html! { <span class={classes!("class", class_word(owner.class))}>{owner.class.map_or(tr!(lang, owner_class_unknown), |class| reference_class(lang, class))}</span> }
 }
 
 /// Why a reference is of its class.
-pub fn owner_because(words: &Words, catalog: &Catalog, owner: &Ownership) -> String {
+pub fn owner_because(lang: Lang, catalog: &Catalog, owner: &Ownership) -> String {
     match owner.because {
-        OwnerState::Lives => words.owner_lives.to_owned(),
-        OwnerState::Assumed => words.owner_not_asked.to_owned(),
-        OwnerState::Waits => words.owner_waits.to_owned(),
-        OwnerState::Deleting => words.owner_deleting.to_owned(),
-        OwnerState::Gone => words.owner_gone.to_owned(),
-        OwnerState::OtherUid => words.owner_other_uid.to_owned(),
-        OwnerState::Elsewhere(namespace) => (words.owner_elsewhere)(catalog.text(namespace)),
-        OwnerState::UnknownKind => (words.owner_kind_unknown)(catalog.text(owner.reference.api_version)),
-        OwnerState::WrongScope => words.owner_scope.to_owned(),
+        OwnerState::Lives => tr!(lang, owner_exists).to_owned(),
+        OwnerState::Assumed => tr!(lang, owner_assumed).to_owned(),
+        OwnerState::Waits => tr!(lang, owner_waits).to_owned(),
+        OwnerState::Deleting => tr!(lang, owner_deleting).to_owned(),
+        OwnerState::Gone => tr!(lang, owner_missing).to_owned(),
+        OwnerState::OtherUid => tr!(lang, owner_other_uid).to_owned(),
+        OwnerState::Elsewhere(namespace) => tr!(lang, owner_elsewhere, namespace = catalog.text(namespace)),
+        OwnerState::UnknownKind => tr!(
+            lang,
+            owner_kind_unknown,
+            kind = catalog.text(owner.reference.api_version)
+        ),
+        OwnerState::WrongScope => tr!(lang, owner_scope).to_owned(),
     }
 }
 
-fn flags(words: &Words, owner: &Ownership) -> String {
+fn flags(owner: &Ownership) -> String {
     let mut flags = Vec::new();
     if owner.reference.controller == Some(true) {
-        flags.push(words.controller);
+        flags.push("controller");
     }
     if owner.reference.blocks() {
-        flags.push(words.blocking);
+        flags.push("blockOwnerDeletion");
     }
     flags.join(", ")
 }

@@ -1,4 +1,4 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Sheet};
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ pub struct Props {
 /// The id of a rule, which opens what the rule says.
 #[component]
 pub fn RuleLink(Props { rule }: &Props) -> Html {
-    let (words, desk, rule) = (use_words(), use_desk(), *rule);
+    let (lang, desk, rule) = (use_lang(), use_desk(), *rule);
     let onclick = move |_| desk.act(Act::Sheet(Some(Sheet::Rule(rule))));
-    html! { <button type="button" class="rule" aria-label={(words.rule)(rule)} {onclick}>{rule}</button> }
+    html! { <button type="button" class="rule" aria-label={tr!(lang, rule_title, rule = rule)} {onclick}>{rule}</button> }
 }

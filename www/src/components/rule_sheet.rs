@@ -1,8 +1,8 @@
 use super::breakpoint_button::BreakpointButton;
 use super::sheet_frame::SheetFrame;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::Touch;
-use crate::text::{Language, rule_entry};
+use crate::text::rule_entry;
 use yew::prelude::*;
 
 /// Which rule.
@@ -10,30 +10,28 @@ use yew::prelude::*;
 pub struct Props {
     /// Its id.
     pub rule: &'static str,
-    /// The language.
-    pub language: Language,
 }
 
 /// Shows a rule's title, explanation and upstream source.
 #[component]
-pub fn RuleSheet(Props { rule, language }: &Props) -> Html {
-    let words = use_words();
+pub fn RuleSheet(Props { rule }: &Props) -> Html {
+    let lang = use_lang();
     html! {
-        <SheetFrame title={(words.rule)(rule)} class="rule-text">
-            if let Some(entry) = rule_entry(rule, *language) {
+        <SheetFrame title={tr!(lang, rule_title, rule = rule)} class="rule-text">
+            if let Some(entry) = rule_entry(rule, lang) {
                 <h3>{entry.title}</h3>
                 <p>{entry.explanation}</p>
                 <p class="rule-source">
                     if let Some(source) = entry.upstream {
-                        {(words.rule_upstream)(source.version)}
+                        {tr!(lang, rule_upstream, version = source.version)}
                         <code>{for source.file.split_inclusive('/').map(|part| html! { <>{part}<wbr /></> })}</code>
                         <code>{source.symbol}</code>
                     } else {
-                        {words.rule_simulator}
+                        {tr!(lang, rule_simulator)}
                     }
                 </p>
             }
-            <p><BreakpointButton on={Touch::Rule(rule)} name={words.time_words.break_word} told={true} /></p>
+            <p><BreakpointButton on={Touch::Rule(rule)} name={tr!(lang, rule_title, rule = rule)} told={true} /></p>
         </SheetFrame>
     }
 }

@@ -1,7 +1,7 @@
 use super::policy_choice::counts;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Frame, Sheet, Source, Told, call_detail};
-use crate::text::{describe_in, moment};
+use crate::text::{describe_action, moment};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
 use std::rc::Rc;
@@ -26,8 +26,7 @@ const SHOWN: usize = 200;
 /// What a scenario does and when, what it comes to, and whether that is as expected.
 #[component]
 pub fn ScriptBar(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
-    let script = words.script_words;
+    let (lang, desk) = (use_lang(), use_desk());
     let Props { source, told, .. } = props;
     let position = props.frame.as_ref().map_or(0, |frame| frame.position);
     let on_ask = {
@@ -53,7 +52,7 @@ pub fn ScriptBar(props: &Props) -> Html {
             }
         };
         let done = last.is_some_and(|last| number <= last);
-        let mut sentence = describe_in(words, &told.world, &|time| time, action);
+        let mut sentence = describe_action(lang, &told.world, &|time| time, action);
         if let Action::Client(request) = action {
             let detail = call_detail(&told.world.cluster().names, &request.verb);
             if !detail.is_empty() {
@@ -63,7 +62,7 @@ pub fn ScriptBar(props: &Props) -> Html {
         html! {
             <li key={number} class={if done { "done" } else { "ahead" }}>
                 <button type="button" disabled={after.is_none()} aria-current={(last == Some(number)).then_some("step")} {onclick}>
-                    <time>{moment(&words.spans, at)}</time><span>{sentence}</span>
+                    <time>{moment(lang, at)}</time><span>{sentence}</span>
                 </button>
             </li>
         }
@@ -71,31 +70,31 @@ pub fn ScriptBar(props: &Props) -> Html {
     let (holds, all) = (told.as_expected(), told.expectations.len());
     let actions = told.actions();
     html! {
-        <section class="question script" aria-label={script.scenario}>
+        <section class="question script" aria-label={tr!(lang, scenario_title)}>
             <div class="plot">
                 <h2 class="lead">{source.name.clone()}</h2>
-                <span class="counts" data-steps={told.answer.impact.forecast.steps.to_string()}>{counts(words, &told.answer)}</span>
+                <span class="counts" data-steps={told.answer.impact.forecast.steps.to_string()}>{counts(lang, &told.answer)}</span>
                 if all > 0 {
                     <button type="button" class={classes!("ghost", "outcome", if holds == all { "ok" } else { "bad" })} aria-expanded={(props.sheet == Some(Sheet::Expected)).to_string()} onclick={on_expected}>
-                        {(script.as_expected)(holds, all)}
+                        {tr!(lang, scenario_checks_passed, passed = holds, count = all)}
                     </button>
                 }
             </div>
             if actions.is_empty() {
-                <p class="acts none">{script.nothing_is_done}</p>
+                <p class="acts none">{tr!(lang, scenario_no_actions)}</p>
             } else {
-                <ol class="acts" aria-label={script.actions}>
+                <ol class="acts" aria-label={tr!(lang, scenario_actions)}>
                     for (number, timed) in actions.iter().take(SHOWN).enumerate() {
                         {act(number, timed.at, &timed.action)}
                     }
                     if actions.len() > SHOWN {
-                        <li class="more">{(words.more)(actions.len() - SHOWN)}</li>
+                        <li class="more">{tr!(lang, app_more, count = actions.len() - SHOWN)}</li>
                     }
                 </ol>
             }
             <div class="go">
-                <button type="button" class="ghost" title={script.ask_else_about} onclick={on_ask}>{script.ask_else}</button>
-                <button type="button" class="primary watch" onclick={on_play}>{script.play_from_start}</button>
+                <button type="button" class="ghost" title={tr!(lang, scenario_try_deletion_about)} onclick={on_ask}>{tr!(lang, scenario_try_deletion)}</button>
+                <button type="button" class="primary watch" onclick={on_play}>{tr!(lang, scenario_play)}</button>
             </div>
         </section>
     }

@@ -1,6 +1,6 @@
 use super::copy_button::CopyButton;
 use super::sheet_frame::SheetFrame;
-use crate::hooks::{Desk, copy, download, use_desk, use_words};
+use crate::hooks::{Desk, copy, download, use_desk, use_lang};
 use crate::state::{Act, LinkError};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub struct Props {
 /// The link to what is shown, and everything that can be saved of it.
 #[component]
 pub fn ShareSheet(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let copied = use_state_eq(|| false);
     let on_link = {
         let (desk, copied) = (desk.clone(), copied.setter());
@@ -31,10 +31,10 @@ pub fn ShareSheet(props: &Props) -> Html {
                 Ok(link) => link,
                 Err(error) => {
                     let why = match error {
-                        LinkError::TooLong => words.link_too_long,
-                        LinkError::Untold => words.link_untold,
-                        LinkError::OfCluster => words.link_of_cluster,
-                        LinkError::Broken | LinkError::Newer(_) => words.link_broken,
+                        LinkError::TooLong => tr!(lang, link_too_long),
+                        LinkError::Untold => tr!(lang, link_unsupported_step),
+                        LinkError::OfCluster => tr!(lang, link_live_cluster),
+                        LinkError::Broken | LinkError::Newer(_) => tr!(lang, link_broken),
                     };
                     return desk.act(Act::Problem(Some(why.into())));
                 }
@@ -43,7 +43,7 @@ pub fn ShareSheet(props: &Props) -> Html {
                 if copy(&link).await {
                     copied.set(true);
                 } else {
-                    desk.act(Act::Problem(Some(words.copy_failed.into())));
+                    desk.act(Act::Problem(Some(tr!(lang, app_copy_failed).into())));
                 }
             });
         }
@@ -52,7 +52,7 @@ pub fn ShareSheet(props: &Props) -> Html {
         let desk = desk.clone();
         move |_: MouseEvent| {
             if !download(name, media_type, &text(&desk)) {
-                desk.act(Act::Problem(Some(words.save_failed.into())));
+                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
             } else if name.contains("scenario") {
                 desk.note_saved();
             }
@@ -67,45 +67,45 @@ pub fn ShareSheet(props: &Props) -> Html {
         move |_: MouseEvent| desk.save_picture(png)
     };
     html! {
-        <SheetFrame title={words.share} class="share">
-            <p>{words.share_link_lead}</p>
-            <p><button type="button" class="primary" onclick={on_link}><span aria-live="polite">{if *copied { words.copied } else { words.share_link }}</span></button></p>
-            <p class="note">{if props.script.is_some() { words.script_words.share_private } else { words.share_private }}</p>
+        <SheetFrame title={tr!(lang, share_title)} class="share">
+            <p>{tr!(lang, share_link_lead)}</p>
+            <p><button type="button" class="primary" onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else { tr!(lang, share_copy_link) }}</span></button></p>
+            <p class="note">{if props.script.is_some() { tr!(lang, share_scenario_private) } else { tr!(lang, share_private) }}</p>
             <dl class="shares">
-                <dt>{words.share_picture}</dt>
+                <dt>{tr!(lang, share_image)}</dt>
                 <dd>
                     <button type="button" class="ghost" disabled={!props.graph} onclick={picture(false)}>{"SVG"}</button>
                     <button type="button" class="ghost" disabled={!props.graph} onclick={picture(true)}>{"PNG"}</button>
                     if !props.graph {
-                        <small>{words.share_needs_graph}</small>
+                        <small>{tr!(lang, share_needs_graph)}</small>
                     }
                 </dd>
-                <dt>{words.share_graph}</dt>
+                <dt>{tr!(lang, share_graph)}</dt>
                 <dd>
                     <button type="button" class="ghost" onclick={save("kubeloupe.mmd", "text/plain", Desk::mermaid_text)}>{"Mermaid"}</button>
-                    <CopyButton label={words.copy} text={text_of(Desk::mermaid_text)} />
+                    <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::mermaid_text)} />
                 </dd>
-                <dt>{words.share_report}</dt>
+                <dt>{tr!(lang, share_report)}</dt>
                 <dd>
                     <button type="button" class="ghost" disabled={!props.asked} onclick={save("kubeloupe.md", "text/markdown", Desk::report_text)}>{"Markdown"}</button>
                     if props.asked {
-                        <CopyButton label={words.copy} text={text_of(Desk::report_text)} />
+                        <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::report_text)} />
                     }
                 </dd>
-                <dt>{words.share_scenario}</dt>
+                <dt>{tr!(lang, share_scenario)}</dt>
                 <dd>
                     if props.script == Some(false) {
                         <button type="button" class="ghost" onclick={save("kubeloupe-scenario.yaml", "application/yaml", Desk::scenario_text)}>{"YAML"}</button>
                     } else {
                         <button type="button" class="ghost" onclick={save("kubeloupe-scenario.json", "application/json", Desk::scenario_text)}>{"JSON"}</button>
                     }
-                    <small>{words.share_scenario_about}</small>
+                    <small>{tr!(lang, share_scenario_about)}</small>
                 </dd>
-                <dt>{words.share_trace}</dt>
+                <dt>{tr!(lang, share_trace)}</dt>
                 <dd>
                     <button type="button" class="ghost" disabled={!props.watching} onclick={save("kubeloupe-trace.json", "application/json", Desk::trace_text)}>{"JSON"}</button>
                     if !props.watching {
-                        <small>{words.share_needs_watching}</small>
+                        <small>{tr!(lang, share_needs_playback)}</small>
                     }
                 </dd>
             </dl>

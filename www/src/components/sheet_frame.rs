@@ -1,5 +1,5 @@
 use super::icon::{Icon, Shape};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::Act;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -20,7 +20,7 @@ pub struct Props {
 /// back to where it was.
 #[component]
 pub fn SheetFrame(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let root = use_node_ref();
     {
         let root = root.clone();
@@ -41,7 +41,7 @@ pub fn SheetFrame(props: &Props) -> Html {
     let close = move |_| desk.act(Act::Sheet(None));
     html! {
         <section ref={root} class={classes!("sheet", props.class.clone())} role="dialog" aria-label={props.title.clone()} tabindex="-1">
-            <div class="sheet-head"><h2>{props.title.clone()}</h2><button type="button" class="ghost square" aria-label={words.close} title={words.close} onclick={close}><Icon shape={Shape::Cross} /></button></div>
+            <div class="sheet-head"><h2>{props.title.clone()}</h2><button type="button" class="ghost square" aria-label={tr!(lang, app_close)} title={tr!(lang, app_close)} onclick={close}><Icon shape={Shape::Cross} /></button></div>
             {props.children.clone()}
         </section>
     }

@@ -1,5 +1,5 @@
 use super::icon::{Icon, Shape};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Panel, Place};
 use web_sys::Element;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ const KEY_STEP: i32 = 24;
 /// The edge between a panel and the picture: drag it, move it with arrow keys, fold the panel.
 #[component]
 pub fn Splitter(Props { panel, place, name }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let grip = use_mut_ref(|| None::<(i32, i32)>);
     // To the right makes the left panel wider and the right one narrower.
     let sign = if *panel == Panel::Objects { 1 } else { -1 };
@@ -62,9 +62,9 @@ pub fn Splitter(Props { panel, place, name }: &Props) -> Html {
     };
     let fold = move |_| desk.act(Act::Fold(panel, !folded));
     let label = if folded {
-        (words.unfold)(name)
+        tr!(lang, app_expand, panel = name)
     } else {
-        (words.fold)(name)
+        tr!(lang, app_collapse, panel = name)
     };
     let points_left = (panel == Panel::Objects) != folded;
     html! {
@@ -75,7 +75,7 @@ pub fn Splitter(Props { panel, place, name }: &Props) -> Html {
                     role="separator"
                     tabindex="0"
                     aria-orientation="vertical"
-                    aria-label={(words.resize)(name)}
+                    aria-label={tr!(lang, app_resize, panel = name)}
                     aria-valuenow={size.to_string()}
                     aria-valuemin="120"
                     aria-valuemax="720"

@@ -8,7 +8,7 @@ use super::stage_tree::StageTree;
 use super::verdict_list::VerdictList;
 use crate::draw::{DrawBar, EditToggle, Invite};
 use crate::graph::{Subject, Way};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Grouping, MOST_HOPS, Scope, Source, Stage, ThingId, View};
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
@@ -47,14 +47,16 @@ pub fn StagePanel(
         revision,
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let plans = use_memo((), |()| Plans::default());
     let stages = vec![
-        Segment::word(words.stage_graph),
-        Segment::word(words.stage_tree),
-        Segment::word(words.stage_list),
-        Segment::word((words.stage_findings)(
-            view.findings().map_or(0, |diagnosed| diagnosed.list().len()),
+        Segment::word(tr!(lang, graph_tab)),
+        Segment::word(tr!(lang, graph_tab_tree)),
+        Segment::word(tr!(lang, graph_tab_list)),
+        Segment::word(tr!(
+            lang,
+            findings_tab,
+            count = view.findings().map_or(0, |diagnosed| diagnosed.list().len())
         )),
     ];
     let on_stage = {
@@ -66,9 +68,9 @@ pub fn StagePanel(
         })
     };
     let scopes = vec![
-        Segment::word(words.around_question),
-        Segment::word(words.around_selected),
-        Segment::word(words.around_all),
+        Segment::word(tr!(lang, graph_scope_targets)),
+        Segment::word(tr!(lang, graph_scope_selection)),
+        Segment::word(tr!(lang, graph_scope_all)),
     ];
     let on_scope = {
         let desk = desk.clone();
@@ -83,18 +85,18 @@ pub fn StagePanel(
     let subject = view.subject();
     let is_all = matches!(subject, Subject::All(_));
     let ways = vec![
-        Segment::word(words.way_both),
-        Segment::word(words.way_down),
-        Segment::word(words.way_up),
+        Segment::word(tr!(lang, graph_direction_both)),
+        Segment::word(tr!(lang, graph_direction_dependents)),
+        Segment::word(tr!(lang, graph_direction_owners)),
     ];
     let on_way = {
         let desk = desk.clone();
         Callback::from(move |number: usize| desk.act(Act::Follow([Way::Both, Way::Down, Way::Up][number])))
     };
     let arrangements = vec![
-        Segment::word(words.by_owners),
-        Segment::word(words.by_namespace),
-        Segment::word(words.by_kind),
+        Segment::word(tr!(lang, objects_by_owners)),
+        Segment::word(tr!(lang, objects_by_namespace)),
+        Segment::word(tr!(lang, objects_by_kind)),
     ];
     let on_arrange = {
         let desk = desk.clone();
@@ -135,26 +137,26 @@ pub fn StagePanel(
             html! { <StageTree source={source.clone()} stopped={view.stopped} answer={view.outcomes().cloned()} selected={view.selected} revision={*revision} /> }
         }
         Stage::Findings => html! {
-            <FindingsPanel source={source.clone()} diagnosed={view.findings().cloned()} cause={view.cause} language={view.language} />
+            <FindingsPanel source={source.clone()} diagnosed={view.findings().cloned()} cause={view.cause} />
         },
         Stage::List => {
             html! { <VerdictList source={source.clone()} stopped={view.stopped} answer={view.outcomes().cloned()} selected={view.selected} revision={*revision} /> }
         }
     };
     html! {
-        <section class="stage" id="picture" tabindex="-1" aria-label={words.stage}>
+        <section class="stage" id="picture" tabindex="-1" aria-label={tr!(lang, graph_results)}>
             <div class="stage-tools">
-                <Segments label={words.stage} choices={stages} chosen={view.stage as usize} on_choose={on_stage} />
+                <Segments label={tr!(lang, graph_results)} choices={stages} chosen={view.stage as usize} on_choose={on_stage} />
                 if view.stage == Stage::Graph {
-                    <Segments class="scope" label={words.around} choices={scopes} chosen={view.scope as usize} on_choose={on_scope} />
+                    <Segments class="scope" label={tr!(lang, graph_scope)} choices={scopes} chosen={view.scope as usize} on_choose={on_scope} />
                     if is_all {
-                        <Segments class="arrangement" label={words.grouping} choices={arrangements} chosen={view.arranged as usize} on_choose={on_arrange} />
+                        <Segments class="arrangement" label={tr!(lang, objects_grouping)} choices={arrangements} chosen={view.arranged as usize} on_choose={on_arrange} />
                     } else {
-                    <Segments class="way" label={words.way} choices={ways} chosen={view.way as usize} on_choose={on_way} />
-                    <div class="hops" role="group" aria-label={(words.hops)(view.hops)}>
-                        <button type="button" aria-label={words.fewer_hops} title={words.fewer_hops} disabled={view.hops <= 1} onclick={hops(-1)}><Icon shape={Shape::Minus} /></button>
-                        <span>{(words.hops)(view.hops)}</span>
-                        <button type="button" aria-label={words.more_hops} title={words.more_hops} disabled={view.hops >= MOST_HOPS} onclick={hops(1)}><Icon shape={Shape::Plus} /></button>
+                    <Segments class="way" label={tr!(lang, graph_direction)} choices={ways} chosen={view.way as usize} on_choose={on_way} />
+                    <div class="hops" role="group" aria-label={tr!(lang, graph_depth, depth = view.hops)}>
+                        <button type="button" aria-label={tr!(lang, graph_decrease_depth)} title={tr!(lang, graph_decrease_depth)} disabled={view.hops <= 1} onclick={hops(-1)}><Icon shape={Shape::Minus} /></button>
+                        <span>{tr!(lang, graph_depth, depth = view.hops)}</span>
+                        <button type="button" aria-label={tr!(lang, graph_increase_depth)} title={tr!(lang, graph_increase_depth)} disabled={view.hops >= MOST_HOPS} onclick={hops(1)}><Icon shape={Shape::Plus} /></button>
                     </div>
                     }
                 }
@@ -167,7 +169,7 @@ pub fn StagePanel(
                 <Invite />
             }
             if let Some(aftermath) = &view.aftermath {
-                <p class="aftermath" role="status">{aftermath.summary(words)}</p>
+                <p class="aftermath" role="status">{aftermath.summary(lang)}</p>
             }
             {picture}
             if let Some(frame) = view.frame.clone().filter(|_| view.schedule == Schedule::Manual) {

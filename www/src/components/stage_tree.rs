@@ -1,9 +1,9 @@
 use super::fate_mark::FateMark;
 use super::thing_name::verdict_object;
 use super::unanswered::Unanswered;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Answer, Grouping, Live, Mark, Opened, Outline, RowId, Source, ThingId, main_reason};
-use crate::text::{explain, moment};
+use crate::text::{explain, moment, outcome_name};
 use kubeloupe_core::analyse::{Fate, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -29,7 +29,7 @@ const SHOWN: usize = 400;
 /// What is affected, each thing below its owner, with the reason beside it.
 #[component]
 pub fn StageTree(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let outline = use_memo(
         (props.source.clone(), props.answer.clone()),
         |(source, answer)| {
@@ -65,9 +65,9 @@ pub fn StageTree(props: &Props) -> Html {
     let outcome = |verdict: &Verdict| {
         html! {
             <>
-                <span class="said">{(words.fate)(verdict.fate)}{verdict.at.map(|at| format!(", {}", moment(&words.spans, at)))}</span>
+                <span class="said">{outcome_name(lang, verdict.fate)}{verdict.at.map(|at| format!(", {}", moment(lang, at)))}</span>
                 if let Some(because) = main_reason(verdict) {
-                    <span class="note">{explain(words, &answer.impact.cluster.names, because)}</span>
+                    <span class="note">{explain(lang, &answer.impact.cluster.names, because)}</span>
                 }
             </>
         }
@@ -87,9 +87,9 @@ pub fn StageTree(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="verdicts" tabindex="0" role="region" aria-label={words.stage_tree}>
+        <div class="verdicts" tabindex="0" role="region" aria-label={tr!(lang, graph_tab_tree)}>
             if outline.rows.is_empty() {
-                <p class="nothing">{words.nothing_happens}</p>
+                <p class="nothing">{tr!(lang, forecast_no_changes)}</p>
             }
             <ul class="affected">
                 for row in outline.rows.iter().take(SHOWN) {
@@ -109,15 +109,15 @@ pub fn StageTree(props: &Props) -> Html {
                         }
                         RowId::Namespace(name) | RowId::Kind(name) => {
                             let text = catalog.text(name);
-                            html! { <li key={format!("{name:?}")} class="heading">{if text.is_empty() { words.cluster_scoped } else { text }.to_owned()}</li> }
+                            html! { <li key={format!("{name:?}")} class="heading">{if text.is_empty() { tr!(lang, objects_cluster_scoped) } else { text }.to_owned()}</li> }
                         }
                     }}
                 }
-                {section(words.impact.created, &created)}
-                {section(words.impact.if_finalized, &finalized)}
+                {section(tr!(lang, forecast_created), &created)}
+                {section(tr!(lang, forecast_if_finalized), &finalized)}
             </ul>
             if left_out > 0 {
-                <p class="nothing">{(words.more)(left_out)}</p>
+                <p class="nothing">{tr!(lang, app_more, count = left_out)}</p>
             }
         </div>
     }

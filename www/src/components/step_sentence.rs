@@ -2,9 +2,9 @@ use super::fate_mark::FateMark;
 use super::narrator::Narrator;
 use super::rule_link::RuleLink;
 use super::touch_name::touch_name;
-use crate::hooks::{use_desk, use_words};
-use crate::state::{Act, Breakpoints, Frame, Mark, Sheet, Source};
-use crate::text::{Language, Narration, narrate};
+use crate::hooks::{use_desk, use_lang};
+use crate::state::{Act, Breakpoints, Frame, Mark, Sheet, Source, narrate};
+use crate::text::Narration;
 use kubeloupe_core::sim::{Decision, Effect};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,8 +24,6 @@ pub struct Props {
     pub frame: Option<Rc<Frame>>,
     /// Steps follow each other, too fast to be read out.
     pub playing: bool,
-    /// The language.
-    pub language: Language,
 }
 
 /// One sentence that says what happens now, with the rules behind it. Its place is always as high as two lines.
@@ -38,18 +36,17 @@ pub fn StepSentence(
         asked,
         frame,
         playing,
-        language,
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let (mark, narration) = match frame.as_deref() {
-        None if *asked => (None, Narration::plain(words.say_not_watched)),
-        None => (None, Narration::plain(words.say_not_asked)),
+        None if *asked => (None, Narration::plain(tr!(lang, caption_not_started))),
+        None => (None, Narration::plain(tr!(lang, caption_no_target))),
         Some(frame) if frame.position == 0 => {
             let start = if *asked {
-                words.say_start
+                tr!(lang, caption_start)
             } else {
-                words.script_words.start
+                tr!(lang, scenario_start)
             };
             (None, Narration::plain(start))
         }
@@ -59,13 +56,13 @@ pub fn StepSentence(
                 && let Some(summary) = summary =>
         {
             let mut narration = Narration::plain(summary);
-            narration.add(words.say_rest);
+            narration.add(tr!(lang, caption_finished));
             (None, narration)
         }
         Some(frame) => {
-            let mut narration = narrate(frame, *language);
+            let mut narration = narrate(frame, lang);
             if frame.complete && frame.position == frame.length {
-                narration.add(words.say_rest);
+                narration.add(tr!(lang, caption_finished));
             }
             (Some(mark_of(frame)), narration)
         }
@@ -77,10 +74,9 @@ pub fn StepSentence(
     };
     let named: Vec<String> = hits
         .iter()
-        .map(|&hit| touch_name(words, source.as_deref(), hit))
+        .map(|&hit| touch_name(lang, source.as_deref(), hit))
         .collect();
-    let stopped =
-        (!named.is_empty()).then(|| format!("{}: {}", words.time_words.stopped_at, named.join(", ")));
+    let stopped = (!named.is_empty()).then(|| tr!(lang, breakpoint_hit, targets = named.join(lang.comma())));
     let read_out = stopped.iter().fold(narration.text.clone(), |text, stopped| {
         format!("{stopped}. {text}")
     });

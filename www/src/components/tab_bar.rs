@@ -1,4 +1,4 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Panel, Sheet};
 use yew::prelude::*;
 
@@ -12,14 +12,14 @@ pub struct Props {
 /// On narrow screens, the panels that have no place beside the picture.
 #[component]
 pub fn TabBar(Props { sheet }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let tabs = [
-        (Panel::Objects, words.objects_title),
-        (Panel::Inspector, words.inspector),
-        (Panel::Queues, words.queues),
+        (Panel::Objects, tr!(lang, objects_title)),
+        (Panel::Inspector, tr!(lang, inspector_title)),
+        (Panel::Queues, tr!(lang, queue_title)),
     ];
     html! {
-        <nav class="tabs" aria-label={words.objects_title}>
+        <nav class="tabs" aria-label={tr!(lang, objects_title)}>
             for (panel, name) in tabs {
                 {{
                     let desk = desk.clone();

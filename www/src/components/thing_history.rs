@@ -1,6 +1,6 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Happened, KEPT_AT_EACH_END, Source};
-use crate::text::{Language, moment, tell};
+use crate::text::{moment, tell};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -13,8 +13,6 @@ pub struct Props {
     pub log: Option<Rc<(Vec<Happened>, usize)>>,
     /// The present position.
     pub position: usize,
-    /// The language of sentences.
-    pub language: Language,
 }
 
 /// What happened to the chosen thing in the steps that are watched; a click goes there.
@@ -24,18 +22,19 @@ pub fn ThingHistory(
         source,
         log,
         position,
-        language,
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let list = match log.as_deref() {
-        None => html! { <p class="none">{words.happened_watch}</p> },
-        Some((happened, _)) if happened.is_empty() => html! { <p class="none">{words.happened_nothing}</p> },
+        None => html! { <p class="none">{tr!(lang, inspector_history_hint)}</p> },
+        Some((happened, _)) if happened.is_empty() => {
+            html! { <p class="none">{tr!(lang, inspector_history_empty)}</p> }
+        }
         Some((happened, left_out)) => html! {
             <ol class="happened">
                 for (number, one) in happened.iter().enumerate() {
                     if *left_out > 0 && number == KEPT_AT_EACH_END {
-                        <li class="more">{(words.more)(*left_out)}</li>
+                        <li class="more">{tr!(lang, app_more, count = left_out)}</li>
                     }
                     {{
                         let (desk, target) = (desk.clone(), one.position);
@@ -47,8 +46,8 @@ pub fn ThingHistory(
                         html! {
                             <li {class}>
                                 <button type="button" {onclick}>
-                                    <span class="when">{moment(&words.spans, one.at)}</span>
-                                    <span>{tell(&one.effect, source.catalog.names(), source.catalog.kinds(), *language)}</span>
+                                    <span class="when">{moment(lang, one.at)}</span>
+                                    <span>{tell(&one.effect, source.catalog.names(), source.catalog.kinds(), lang)}</span>
                                 </button>
                             </li>
                         }
@@ -57,5 +56,5 @@ pub fn ThingHistory(
             </ol>
         },
     };
-    html! { <div class="history"><h3>{words.happened}</h3>{list}</div> }
+    html! { <div class="history"><h3>{tr!(lang, inspector_history)}</h3>{list}</div> }
 }

@@ -1,4 +1,4 @@
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::{Filter, Source, ThingId};
 use crate::text::short_kind;
 use std::rc::Rc;
@@ -32,7 +32,7 @@ const PROPOSALS: usize = 9;
 /// A field that proposes objects while one types.
 #[component]
 pub fn ThingPicker(props: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let field = use_node_ref();
     let typed = use_state_eq(String::new);
     let active = use_state_eq(|| 0_usize);
@@ -147,7 +147,7 @@ pub fn ThingPicker(props: &Props) -> Html {
                     </li>
                 }
                 if open && proposals.is_empty() {
-                    <li class="nothing" role="option" aria-disabled="true" aria-selected="false">{words.found_nothing}</li>
+                    <li class="nothing" role="option" aria-disabled="true" aria-selected="false">{tr!(lang, app_found_nothing)}</li>
                 }
             </ul>
         </div>

@@ -1,7 +1,7 @@
 use super::queue_cards::QueueCards;
 use super::step_sentence::StepSentence;
 use super::transport::Transport;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use crate::state::{Panel, Sheet, Stage, View};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -22,16 +22,16 @@ impl PartialEq for Props {
 /// Time: where in the history one is, what happens now, and the queues behind it.
 #[component]
 pub fn TimePanel(Props { view }: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let folded = view.panels[Panel::Queues as usize].folded;
     let sheet = view.sheet == Some(Sheet::Panel(Panel::Queues));
     // The findings need the space while nothing is played.
     if view.stage == Stage::Findings && view.frame.is_none() && !sheet {
         return Html::default();
     }
-    let summary = view.aftermath.as_ref().map(|after| after.summary(words));
+    let summary = view.aftermath.as_ref().map(|after| after.summary(lang));
     html! {
-        <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={words.time}>
+        <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={tr!(lang, playback_title)}>
             <Transport
                 frame={view.frame.clone()}
                 asked={!view.question.is_empty() || view.frame.is_some()}
@@ -41,9 +41,8 @@ pub fn TimePanel(Props { view }: &Props) -> Html {
                 {folded}
                 breakpoints={view.breakpoints.clone()}
                 sheet={view.sheet}
-                language={view.language}
             />
-            <StepSentence {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} language={view.language} />
+            <StepSentence {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} />
             <QueueCards source={view.source.clone()} frame={view.frame.clone()} selected={view.selected} />
         </section>
     }

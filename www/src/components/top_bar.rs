@@ -1,8 +1,8 @@
 use super::find_box::FindBox;
 use super::icon::{Icon, Shape};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Lens, Sheet, Source, Theme};
-use crate::text::Language;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -15,8 +15,6 @@ pub struct Props {
     pub lens: Lens,
     /// The theme chosen.
     pub theme: Theme,
-    /// The language chosen.
-    pub language: Language,
     /// The minor that is simulated.
     pub minor: u32,
     /// What is laid over the page.
@@ -30,59 +28,59 @@ pub fn TopBar(
         source,
         lens,
         theme,
-        language,
         minor,
         sheet,
     }: &Props,
 ) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let toggle = |sheet| {
         let desk = desk.clone();
         move |_| desk.toggle_sheet(sheet)
     };
     let is_open = |one: Sheet| (*sheet == Some(one)).to_string();
     let (next_theme, theme_word) = match theme {
-        Theme::System => (Theme::Light, words.theme_system),
-        Theme::Light => (Theme::Dark, words.theme_light),
-        Theme::Dark => (Theme::System, words.theme_dark),
+        Theme::System => (Theme::Light, tr!(lang, app_theme_system)),
+        Theme::Light => (Theme::Dark, tr!(lang, app_theme_light)),
+        Theme::Dark => (Theme::System, tr!(lang, app_theme_dark)),
     };
     let on_theme = {
         let desk = desk.clone();
         move |_| desk.act(Act::Paint(next_theme))
     };
+    let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
     let on_language = {
-        let (desk, other) = (desk.clone(), language.other());
+        let desk = desk.clone();
         move |_| desk.act(Act::Speak(other))
     };
-    let theme_title = format!("{}: {theme_word}", words.theme);
+    let theme_title = tr!(lang, app_theme, theme = theme_word);
     html! {
         <header class="top">
-            <h1 class="brand" title={words.tagline}><BrandMark />{"kubeloupe"}</h1>
-            <button type="button" class="source" title={words.open_other} aria-expanded={is_open(Sheet::Open)} onclick={toggle(Sheet::Open)}>
+            <h1 class="brand" title={tr!(lang, app_tagline)}><BrandMark />{"kubeloupe"}</h1>
+            <button type="button" class="source" title={tr!(lang, app_open_other)} aria-expanded={is_open(Sheet::Open)} onclick={toggle(Sheet::Open)}>
                 if let Some(source) = source {
                     <b>{source.name.clone()}</b>
-                    <span>{(words.objects)(source.catalog.object_count())}</span>
+                    <span>{tr!(lang, app_objects, count = source.catalog.object_count())}</span>
                 } else {
-                    <b>{words.open_title}</b>
+                    <b>{tr!(lang, open_title)}</b>
                 }
                 <i class="caret" aria-hidden="true"></i>
             </button>
             if let Some(source) = source.as_ref().filter(|source| !source.notes.is_empty()) {
-                <button type="button" class="ghost notes-button" title={words.notes_title} aria-expanded={is_open(Sheet::Notes)} aria-label={(words.notes)(source.notes.len())} onclick={toggle(Sheet::Notes)}><span class="long">{(words.notes)(source.notes.len())}</span><span class="short">{source.notes.len()}</span></button>
+                <button type="button" class="ghost notes-button" title={tr!(lang, notes_title)} aria-expanded={is_open(Sheet::Notes)} aria-label={tr!(lang, notes_count, count = source.notes.len())} onclick={toggle(Sheet::Notes)}><span class="long">{tr!(lang, notes_count, count = source.notes.len())}</span><span class="short">{source.notes.len()}</span></button>
             }
-            <button type="button" class="version-button" title={words.version_title} aria-expanded={is_open(Sheet::Version)} onclick={toggle(Sheet::Version)}>
+            <button type="button" class="version-button" title={tr!(lang, version_title)} aria-expanded={is_open(Sheet::Version)} onclick={toggle(Sheet::Version)}>
                 <span class="long">{"Kubernetes "}</span><b>{format!("1.{minor}")}</b>
                 if source.as_ref().is_some_and(|source| source.inferred_version.is_some()) {
-                    <small>{words.impact.inferred}</small>
+                    <small>{tr!(lang, version_inferred)}</small>
                 }
                 <i class="caret" aria-hidden="true"></i>
             </button>
-            <nav class="lenses" aria-label={words.lenses}>
+            <nav class="lenses" aria-label={tr!(lang, app_views)}>
                 for one in Lens::ALL {
                     {{
                         let desk = desk.clone();
                         let onclick = move |_: MouseEvent| desk.act(Act::Look(one));
-                        html! { <a href={format!("#/{}", one.slug())} aria-current={(one == *lens).then_some("page")} {onclick}>{(words.lens)(one)}</a> }
+                        html! { <a href={format!("#/{}", one.slug())} aria-current={(one == *lens).then_some("page")} {onclick}>{one.label(lang)}</a> }
                     }}
                 }
             </nav>
@@ -91,11 +89,11 @@ pub fn TopBar(
                 <FindBox source={source.clone()} />
             }
             if source.is_some() && *lens == Lens::Deletion {
-                <button type="button" class="ghost share-button" aria-expanded={is_open(Sheet::Share)} onclick={toggle(Sheet::Share)}>{words.share}</button>
+                <button type="button" class="ghost share-button" aria-expanded={is_open(Sheet::Share)} onclick={toggle(Sheet::Share)}>{tr!(lang, share_title)}</button>
             }
-            <button type="button" class="ghost language" lang={language.other().tag()} onclick={on_language}>{words.other_language}</button>
+            <button type="button" class="ghost language" lang={other.tag()} onclick={on_language}>{tr!(lang, app_other_language)}</button>
             <button type="button" class="ghost square" title={theme_title.clone()} aria-label={theme_title} onclick={on_theme}><Icon shape={Shape::Theme} /></button>
-            <button type="button" class="ghost square" title={words.keys} aria-label={words.keys} onclick={toggle(Sheet::Help)}>{"?"}</button>
+            <button type="button" class="ghost square" title={tr!(lang, help_title)} aria-label={tr!(lang, help_title)} onclick={toggle(Sheet::Help)}>{"?"}</button>
         </header>
     }
 }

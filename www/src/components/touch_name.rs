@@ -1,9 +1,9 @@
 use crate::state::{Source, Touch, call};
-use crate::text::{Words, queue_name};
+use crate::text::queue_name;
+use kubeloupe_formats::text::Lang;
 
 /// What a breakpoint is on, in words.
-pub fn touch_name(words: &Words, source: Option<&Source>, touch: Touch) -> String {
-    let time = words.time_words;
+pub fn touch_name(lang: Lang, source: Option<&Source>, touch: Touch) -> String {
     let thing = |thing| {
         source.map_or_else(String::new, |source| {
             call(&source.catalog, &source.catalog.get(thing).identity)
@@ -11,9 +11,9 @@ pub fn touch_name(words: &Words, source: Option<&Source>, touch: Touch) -> Strin
     };
     match touch {
         Touch::Thing(one) => thing(one),
-        Touch::Decision(one) => (time.decision_of)(&thing(one)),
-        Touch::Rule(rule) => (words.rule)(rule),
+        Touch::Decision(one) => tr!(lang, breakpoint_decision, object = thing(one)),
+        Touch::Rule(rule) => tr!(lang, rule_title, rule = rule),
         Touch::Queue(queue) => queue_name(queue).to_owned(),
-        Touch::Kind(kind) => (time.kind)(kind).to_owned(),
+        Touch::Kind(kind) => kind.label(lang).to_owned(),
     }
 }

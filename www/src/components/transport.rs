@@ -1,9 +1,9 @@
 use super::branch_name::branch_name;
 use super::icon::{Icon, Shape};
 use super::segments::{Segment, Segments};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Breakpoints, Frame, Panel, Sheet, Speed};
-use crate::text::Language;
+use crate::text::{format_clock, timer_event};
 use crate::ui::{StepBar, StepCommand};
 use kubeloupe_core::sim::{Schedule, World};
 use std::rc::Rc;
@@ -29,8 +29,6 @@ pub struct Props {
     pub breakpoints: Rc<Breakpoints>,
     /// What is laid over the page.
     pub sheet: Option<Sheet>,
-    /// The language.
-    pub language: Language,
 }
 
 const SCHEDULES: [Schedule; 3] = [Schedule::Fair, Schedule::Random, Schedule::Manual];
@@ -38,7 +36,7 @@ const SCHEDULES: [Schedule; 3] = [Schedule::Fair, Schedule::Random, Schedule::Ma
 /// Going through the history: buttons, the track, the clock, speed, and how the next step is chosen.
 #[component]
 pub fn Transport(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let frame = props.frame.as_deref();
     let (position, length) = frame.map_or((0, 0), |frame| (frame.position, frame.length));
     let at_end = position >= length;
@@ -88,24 +86,28 @@ pub fn Transport(props: &Props) -> Html {
         })
     };
     let schedules = vec![
-        Segment::explained(words.fair, words.fair_about),
-        Segment::explained(words.random, words.random_about),
-        Segment::explained(words.manual, words.manual_about),
+        Segment::explained(tr!(lang, schedule_fair), tr!(lang, schedule_fair_about)),
+        Segment::explained(tr!(lang, schedule_random), tr!(lang, schedule_random_about)),
+        Segment::explained(tr!(lang, schedule_manual), tr!(lang, schedule_manual_about)),
     ];
     let time = frame.map_or_else(
-        || words.spans.clock(kubeloupe_core::object::Time::START),
-        |frame| words.spans.clock(frame.time),
+        || format_clock(lang, kubeloupe_core::object::Time::START),
+        |frame| format_clock(lang, frame.time),
     );
     let branches = frame.map(|frame| frame.branches.clone()).unwrap_or_default();
-    let time_words = words.time_words;
     let stops = props.breakpoints.stops().len();
-    let breakpoints_label = format!("{}: {stops}", time_words.breakpoints);
-    let branches_label = (time_words.branches_of)(branches.len());
+    let breakpoints_label = format!("{}: {stops}", tr!(lang, breakpoint_title));
+    let branches_label = tr!(lang, branch_count, count = branches.len());
     let due_about = frame.and_then(|frame| frame.due).map_or_else(
-        || words.next_due_about.to_owned(),
+        || tr!(lang, playback_next_timer_about).to_owned(),
         |(due, reason)| {
-            let to = (time_words.move_due_about)(&words.spans.clock(due), (time_words.due)(reason));
-            format!("{}. {to}", words.next_due_about)
+            let to = tr!(
+                lang,
+                jump_timer_about,
+                time = format_clock(lang, due),
+                event = timer_event(lang, reason)
+            );
+            format!("{}. {to}", tr!(lang, playback_next_timer_about))
         },
     );
     let is_open = |sheet: Sheet| (props.sheet == Some(sheet)).to_string();
@@ -118,14 +120,14 @@ pub fn Transport(props: &Props) -> Html {
         .position(|&schedule| schedule == props.schedule)
         .unwrap_or(0);
     let fold_label = if props.folded {
-        (words.unfold)(words.queues)
+        tr!(lang, app_expand, panel = tr!(lang, queue_title))
     } else {
-        (words.fold)(words.queues)
+        tr!(lang, app_collapse, panel = tr!(lang, queue_title))
     };
     let buttons = html! {
         <>
-            <button type="button" class="ghost due" title={due_about} disabled={idle || at_end} onclick={on_due}>{words.next_due}</button>
-            <button type="button" class="ghost moves-button" title={time_words.moves_title} aria-expanded={is_open(Sheet::Moves)} disabled={idle} onclick={toggle(Sheet::Moves)}>{time_words.moves}</button>
+            <button type="button" class="ghost due" title={due_about} disabled={idle || at_end} onclick={on_due}>{tr!(lang, playback_next_timer)}</button>
+            <button type="button" class="ghost moves-button" title={tr!(lang, jump_title)} aria-expanded={is_open(Sheet::Moves)} disabled={idle} onclick={toggle(Sheet::Moves)}>{tr!(lang, jump_button)}</button>
         </>
     };
     let marks: Vec<usize> = branches
@@ -143,16 +145,16 @@ pub fn Transport(props: &Props) -> Html {
             disabled={!props.asked}
         >
             if branches.len() > 1 {
-                <select class="branch" aria-label={words.branch} onchange={on_branch}>
+                <select class="branch" aria-label={tr!(lang, branch_label)} onchange={on_branch}>
                     for branch in branches.iter() {
-                        <option key={branch.id.0} selected={frame.is_some_and(|frame| frame.branch == branch.id)}>{branch_name(words, props.language, branch)}</option>
+                        <option key={branch.id.0} selected={frame.is_some_and(|frame| frame.branch == branch.id)}>{branch_name(lang, branch)}</option>
                     }
                 </select>
             }
             <button type="button" class="ghost square branches-button" aria-label={branches_label.clone()} title={branches_label} aria-expanded={is_open(Sheet::Branches)} disabled={idle} onclick={toggle(Sheet::Branches)}><Icon shape={Shape::Branch} /></button>
             <button type="button" class={classes!("ghost", "square", "breakpoints-button", (stops > 0).then_some("set"))} aria-label={breakpoints_label.clone()} title={breakpoints_label} aria-expanded={is_open(Sheet::Breakpoints)} onclick={toggle(Sheet::Breakpoints)}><Icon shape={Shape::Dot} />if stops > 0 { <small>{stops}</small> }</button>
-            <Segments class="schedule" label={words.schedule} choices={schedules} chosen={chosen_schedule} on_choose={on_schedule} />
-            <button type="button" class="ghost collector-button" title={words.collector_title} onclick={on_collector}>{words.collector}</button>
+            <Segments class="schedule" label={tr!(lang, schedule_title)} choices={schedules} chosen={chosen_schedule} on_choose={on_schedule} />
+            <button type="button" class="ghost collector-button" title={tr!(lang, metrics_title)} onclick={on_collector}>{tr!(lang, metrics_button)}</button>
             <button type="button" class="ghost square fold-queues" aria-label={fold_label.clone()} title={fold_label} aria-expanded={(!props.folded).to_string()} onclick={on_fold}><Icon shape={Shape::Down} /></button>
         </StepBar>
     }

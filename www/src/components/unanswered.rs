@@ -1,4 +1,4 @@
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use yew::prelude::*;
 
 /// What is said in place of an answer.
@@ -11,14 +11,14 @@ pub struct Props {
 /// Says that an answer is on its way, or offers to go on where that was cancelled.
 #[component]
 pub fn Unanswered(Props { stopped }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let on_resume = move |_| desk.resume();
     html! {
         <div class="verdicts">
             if *stopped {
-                <p class="nothing">{words.stopped}{" "}<button type="button" class="link" onclick={on_resume}>{words.resume}</button></p>
+                <p class="nothing">{tr!(lang, progress_cancelled)}{" "}<button type="button" class="link" onclick={on_resume}>{tr!(lang, progress_resume)}</button></p>
             } else {
-                <p class="nothing">{words.computing}</p>
+                <p class="nothing">{tr!(lang, progress_computing)}</p>
             }
         </div>
     }

@@ -1,10 +1,11 @@
 use super::rule_link::RuleLink;
-use crate::hooks::use_words;
-use crate::state::{Answer, Mark, Source, ThingId, call_in, main_reason};
-use crate::text::{Words, explain, moment};
+use crate::hooks::use_lang;
+use crate::state::{Answer, Mark, Source, ThingId, main_reason};
+use crate::text::{call_in, explain, format_duration, moment, outcome_sentence};
 use kubeloupe_core::analyse::{Assumption, Fate, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Duration;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -24,37 +25,37 @@ pub struct Props {
 /// What becomes of a thing, the chain of reasons, what it waits for, and what all this takes for granted.
 #[component]
 pub fn VerdictBox(props: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let catalog = &props.source.catalog;
     let (thing, answer) = (props.thing, props.answer.as_deref());
     let now = answer.zip(answer.and_then(|answer| answer.verdict(thing)));
     let later = answer.zip(answer.and_then(|answer| answer.finalized_verdict(thing)));
     let no_verdict = match answer {
-        _ if catalog.is_absent(thing) => words.not_in_source,
-        _ if catalog.is_created(thing) => words.impact.created_in_playback,
-        Some(_) => words.untouched,
-        None if props.stopped => words.stopped,
-        None => words.computing,
+        _ if catalog.is_absent(thing) => tr!(lang, inspector_not_in_source),
+        _ if catalog.is_created(thing) => tr!(lang, inspector_created_in_playback),
+        Some(_) => tr!(lang, inspector_untouched),
+        None if props.stopped => tr!(lang, progress_cancelled),
+        None => tr!(lang, progress_computing),
     };
     html! {
         <div class="verdict-box">
             if let Some((answer, verdict)) = now {
-                {details(words, &answer.impact.cluster, verdict)}
+                {details(lang, &answer.impact.cluster, verdict)}
             } else if later.is_none() {
                 <p class="verdict untouched">{no_verdict}</p>
             }
             if let Some((answer, verdict)) = later {
-                <h3>{words.impact.if_finalized}</h3>
-                {details(words, &answer.impact.cluster, verdict)}
+                <h3>{tr!(lang, forecast_if_finalized)}</h3>
+                {details(lang, &answer.impact.cluster, verdict)}
             }
             if catalog.is_implied(thing) {
-                <p class="note">{words.impact.implied_namespace}</p>
+                <p class="note">{tr!(lang, inspector_implied_namespace)}</p>
             }
         </div>
     }
 }
 
-fn details(words: &Words, cluster: &Cluster, verdict: &Verdict) -> Html {
+fn details(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> Html {
     let links = &verdict.why;
     // An object that remains does so for its last reason.
     let own = match verdict.fate {
@@ -64,38 +65,39 @@ fn details(words: &Words, cluster: &Cluster, verdict: &Verdict) -> Html {
         _ => main_reason(verdict),
     };
     let sentence = match verdict.waits_for.first().filter(|_| verdict.fate == Fate::Stuck) {
-        Some(waits) => Some((words.waits_sentence)(&first_of(
-            words,
-            cluster,
-            waits,
-            &verdict.waits_for,
-        ))),
-        None if links.is_empty() && verdict.fate == Fate::Uncollectable => Some(words.island.to_owned()),
-        None => own.map(|link| explain(words, &cluster.names, link)),
+        Some(waits) => Some(tr!(
+            lang,
+            waits_sentence,
+            blocker = first_of(lang, cluster, waits, &verdict.waits_for,)
+        )),
+        None if links.is_empty() && verdict.fate == Fate::Uncollectable => {
+            Some(tr!(lang, reason_cycle).to_owned())
+        }
+        None => own.map(|link| explain(lang, &cluster.names, link)),
     };
     html! {
         <>
             <p class={classes!("verdict", Mark::of(verdict.fate).word())}>
-                <b>{(words.verdict)(verdict.fate)}</b>{" "}{sentence}
-                if verdict.anyway { {" "}{words.anyway_note} }
+                <b>{outcome_sentence(lang, verdict.fate)}</b>{" "}{sentence}
+                if verdict.anyway { {" "}{tr!(lang, inspector_unrelated)} }
             </p>
             if links.len() > 1 || links.first().is_some_and(|link| link.at.0 > 0) {
-                <h3>{words.why}</h3>
+                <h3>{tr!(lang, inspector_reasons)}</h3>
                 <ol class="chain">
                     for link in links {
                         <li class={classes!(link.of.is_some().then_some("other"))}>
-                            <span class="when">{moment(&words.spans, link.at)}</span>
+                            <span class="when">{moment(lang, link.at)}</span>
                             <span>
                                 if let Some(about) = &link.of { <b>{call_in(&cluster.names, about)}</b>{": "} }
-                                {explain(words, &cluster.names, link)}
+                                {explain(lang, &cluster.names, link)}
                             </span>
                             <RuleLink rule={link.rule.0} />
                         </li>
                     }
                 </ol>
             }
-            {list(words.waits_for, waits_listed(words, cluster, &verdict.waits_for))}
-            {list(words.assumes, verdict.assumes.iter().map(|assumes| assumption(words, cluster, assumes)).collect())}
+            {list(tr!(lang, waits_title), waits_listed(lang, cluster, &verdict.waits_for))}
+            {list(tr!(lang, assumes_title), verdict.assumes.iter().map(|assumes| assumption(lang, cluster, assumes)).collect())}
         </>
     }
 }
@@ -117,67 +119,108 @@ fn list(title: &'static str, items: Vec<String>) -> Html {
 /// How many things that are waited for are named; the rest is counted.
 const NAMED: usize = 24;
 
-fn waits_listed(words: &Words, cluster: &Cluster, all: &[WaitsFor]) -> Vec<String> {
+fn waits_listed(lang: Lang, cluster: &Cluster, all: &[WaitsFor]) -> Vec<String> {
     let named = all
         .iter()
         .take(NAMED)
-        .map(|waits| waits_for(words, cluster, waits));
+        .map(|waits| waits_for(lang, cluster, waits));
     let left_out = all.len().saturating_sub(NAMED);
     named
-        .chain((left_out > 0).then(|| (words.more)(left_out)))
+        .chain((left_out > 0).then(|| tr!(lang, app_more, count = left_out)))
         .collect()
 }
 
 /// What is waited for first, and how many more of the same sort.
-fn first_of(words: &Words, cluster: &Cluster, first: &WaitsFor, all: &[WaitsFor]) -> String {
+fn first_of(lang: Lang, cluster: &Cluster, first: &WaitsFor, all: &[WaitsFor]) -> String {
     let is_dependent = |waits: &&WaitsFor| matches!(waits, WaitsFor::Dependent(_));
     match (first, all.iter().filter(is_dependent).count()) {
         (WaitsFor::Dependent(dependent), count @ 2..) => {
-            (words.waits_dependents)(&call_in(&cluster.names, dependent), count - 1)
+            tr!(
+                lang,
+                waits_dependents,
+                dependent = call_in(&cluster.names, dependent),
+                count = count - 1
+            )
         }
-        _ => waits_for(words, cluster, first),
+        _ => waits_for(lang, cluster, first),
     }
 }
 
-fn waits_for(words: &Words, cluster: &Cluster, waits: &WaitsFor) -> String {
+fn waits_for(lang: Lang, cluster: &Cluster, waits: &WaitsFor) -> String {
     match waits {
-        WaitsFor::Finalizer(finalizer) => (words.waits_finalizer)(cluster.names.text(*finalizer)),
-        WaitsFor::Dependent(dependent) | WaitsFor::Instance(dependent) => {
-            (words.waits_dependent)(&call_in(&cluster.names, dependent))
+        WaitsFor::Finalizer(finalizer) => {
+            tr!(lang, waits_finalizer, finalizer = cluster.names.text(*finalizer))
         }
-        WaitsFor::Refusal(dependent) => (words.waits_refusal)(&call_in(&cluster.names, dependent)),
-        WaitsFor::Kubelet => words.waits_kubelet.to_owned(),
-        WaitsFor::NoNode => words.waits_no_node.to_owned(),
-        WaitsFor::SilentNode(node) => (words.waits_silent_node)(cluster.names.text(*node)),
-        WaitsFor::NamespaceContent => words.waits_content.to_owned(),
-        WaitsFor::UnmappedKind { api_version, kind } => (words.waits_kind)(&format!(
-            "{} {}",
-            cluster.names.text(*api_version),
-            cluster.names.text(*kind)
-        )),
+        WaitsFor::Dependent(dependent) | WaitsFor::Instance(dependent) => {
+            tr!(
+                lang,
+                waits_dependent,
+                dependent = call_in(&cluster.names, dependent)
+            )
+        }
+        WaitsFor::Refusal(dependent) => tr!(
+            lang,
+            waits_refusal,
+            dependent = call_in(&cluster.names, dependent)
+        ),
+        WaitsFor::Kubelet => tr!(lang, waits_kubelet).to_owned(),
+        WaitsFor::NoNode => tr!(lang, waits_no_node).to_owned(),
+        WaitsFor::SilentNode(node) => tr!(lang, waits_unresponsive_node, node = cluster.names.text(*node)),
+        WaitsFor::NamespaceContent => tr!(lang, waits_content).to_owned(),
+        WaitsFor::UnmappedKind { api_version, kind } => tr!(
+            lang,
+            waits_kind,
+            kind = format!(
+                "{} {}",
+                cluster.names.text(*api_version),
+                cluster.names.text(*kind)
+            )
+        ),
     }
 }
 
-fn assumption(words: &Words, cluster: &Cluster, assumption: &Assumption) -> String {
+fn assumption(lang: Lang, cluster: &Cluster, assumption: &Assumption) -> String {
     let owner = |kind, name| format!("{} {}", cluster.names.text(kind), cluster.names.text(name));
     match assumption {
         Assumption::KindFromObjects(kind) => {
-            (words.assumes_kind_seen)(cluster.names.text(cluster.kinds.get(*kind).kind))
+            tr!(
+                lang,
+                assumes_kind_seen,
+                kind = cluster.names.text(cluster.kinds.get(*kind).kind)
+            )
         }
-        Assumption::KindNotServed { api_version, kind } => (words.assumes_kind_not_served)(&format!(
-            "{} {}",
-            cluster.names.text(*api_version),
-            cluster.names.text(*kind)
-        )),
-        Assumption::OwnerOutside { kind, name, .. } => (words.assumes_owner_absent)(&owner(*kind, *name)),
-        Assumption::OwnerExists { kind, name, .. } => (words.assumes_owner_exists)(&owner(*kind, *name)),
-        Assumption::OwnerGuessed { kind, name, .. } => (words.assumes_owner_guessed)(&owner(*kind, *name)),
+        Assumption::KindNotServed { api_version, kind } => tr!(
+            lang,
+            assumes_kind_not_served,
+            kind = format!(
+                "{} {}",
+                cluster.names.text(*api_version),
+                cluster.names.text(*kind)
+            )
+        ),
+        Assumption::OwnerOutside { kind, name, .. } => {
+            tr!(lang, assumes_owner_absent, owner = owner(*kind, *name))
+        }
+        Assumption::OwnerExists { kind, name, .. } => {
+            tr!(lang, assumes_owner_exists, owner = owner(*kind, *name))
+        }
+        Assumption::OwnerGuessed { kind, name, .. } => {
+            tr!(lang, assumes_owner_guessed, owner = owner(*kind, *name))
+        }
         Assumption::FinalizerStays(finalizer) => {
-            (words.assumes_finalizer_stays)(cluster.names.text(*finalizer))
+            tr!(
+                lang,
+                assumes_finalizer_stays,
+                finalizer = cluster.names.text(*finalizer)
+            )
         }
         Assumption::PodUsesGrace(seconds) => {
-            (words.assumes_grace)(&words.spans.of(Duration::from_secs(*seconds)))
+            tr!(
+                lang,
+                assumes_grace,
+                duration = format_duration(lang, Duration::from_secs(*seconds))
+            )
         }
-        Assumption::NoKubelet => words.assumes_no_kubelet.to_owned(),
+        Assumption::NoKubelet => tr!(lang, assumes_no_kubelet).to_owned(),
     }
 }

@@ -2,10 +2,11 @@ use super::fate_mark::FateMark;
 use super::rule_link::RuleLink;
 use super::thing_name::verdict_object;
 use super::unanswered::Unanswered;
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Answer, Live, Mark, Source, ThingId, main_reason};
-use crate::text::{Words, explain, moment};
+use crate::text::{explain, moment, outcome_name};
 use kubeloupe_core::analyse::{Fate, Verdict};
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -30,7 +31,7 @@ const SHOWN: usize = 400;
 /// Every verdict with its first reason: what the question brings about, then what happens anyway.
 #[component]
 pub fn VerdictList(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let Some(answer) = &props.answer else {
         return html! { <Unanswered stopped={props.stopped} /> };
     };
@@ -51,10 +52,10 @@ pub fn VerdictList(props: &Props) -> Html {
                 class={classes!((thing.is_some() && props.selected == thing).then_some("chosen"), verdict.anyway.then_some("anyway"))}
                 data-live={thing.filter(|_| props.revision > 0).map(|thing| Live::word(desk.live(thing)))}
             >
-                <td class="fate"><FateMark mark={Mark::of(verdict.fate)} />{(words.fate)(verdict.fate)}</td>
+                <td class="fate"><FateMark mark={Mark::of(verdict.fate)} />{outcome_name(lang, verdict.fate)}</td>
                 <td>{verdict_object(&desk, &props.source, answer, verdict)}</td>
-                <td class="number">{when(words, verdict)}</td>
-                <td class="why">{why(words, answer, verdict)}</td>
+                <td class="number">{when(lang, verdict)}</td>
+                <td class="why">{why(lang, answer, verdict)}</td>
             </tr>
         }
     };
@@ -67,53 +68,53 @@ pub fn VerdictList(props: &Props) -> Html {
         verdicts.into_iter().take(SHOWN).map(row).collect()
     };
     html! {
-        <div class="verdicts" tabindex="0" role="region" aria-label={words.stage_list}>
+        <div class="verdicts" tabindex="0" role="region" aria-label={tr!(lang, graph_tab_list)}>
             if is_empty {
-                <p class="nothing">{words.nothing_happens}</p>
+                <p class="nothing">{tr!(lang, forecast_no_changes)}</p>
             } else {
                 <table>
                     <thead><tr>
-                        <th scope="col">{words.column_fate}</th>
-                        <th scope="col">{words.column_object}</th>
-                        <th scope="col" class="number">{words.column_when}</th>
-                        <th scope="col">{words.column_why}</th>
+                        <th scope="col">{tr!(lang, forecast_column_outcome)}</th>
+                        <th scope="col">{tr!(lang, forecast_column_object)}</th>
+                        <th scope="col" class="number">{tr!(lang, forecast_column_time)}</th>
+                        <th scope="col">{tr!(lang, forecast_column_reason)}</th>
                     </tr></thead>
                     <tbody>{rows(caused)}</tbody>
                     if !finalized.is_empty() {
                         <tbody class="if-finalized">
-                            <tr><th scope="rowgroup" colspan="4">{words.impact.if_finalized}</th></tr>
+                            <tr><th scope="rowgroup" colspan="4">{tr!(lang, forecast_if_finalized)}</th></tr>
                             {rows(finalized)}
                         </tbody>
                     }
                     <tbody>{rows(unrelated)}</tbody>
                 </table>
                 if left_out > 0 {
-                    <p class="nothing">{(words.more)(left_out)}</p>
+                    <p class="nothing">{tr!(lang, app_more, count = left_out)}</p>
                 }
             }
         </div>
     }
 }
 
-fn when(words: &Words, verdict: &Verdict) -> String {
+fn when(lang: Lang, verdict: &Verdict) -> String {
     match (verdict.fate, verdict.at) {
-        (Fate::Stuck, _) => words.stays.to_owned(),
-        (Fate::Uncollectable, _) => words.never.to_owned(),
+        (Fate::Stuck, _) => tr!(lang, outcome_stuck).to_owned(),
+        (Fate::Uncollectable, _) => tr!(lang, outcome_never).to_owned(),
         (Fate::Kept, _) | (_, None) => String::new(),
-        (_, Some(at)) if at.0 <= 0 => words.now.to_owned(),
-        (_, Some(at)) => moment(&words.spans, at),
+        (_, Some(at)) if at.0 <= 0 => tr!(lang, outcome_now).to_owned(),
+        (_, Some(at)) => moment(lang, at),
     }
 }
 
-fn why(words: &'static Words, answer: &Answer, verdict: &Verdict) -> Html {
+fn why(lang: Lang, answer: &Answer, verdict: &Verdict) -> Html {
     let Some(because) = main_reason(verdict) else {
         let alone = verdict.fate == Fate::Uncollectable;
-        return html! { {if alone { words.island } else { "" }} };
+        return html! { {if alone { tr!(lang, reason_cycle) } else { "" }} };
     };
-    let note = verdict.anyway.then_some(words.anyway_note);
+    let note = verdict.anyway.then_some(tr!(lang, inspector_unrelated));
     html! {
         <>
-            {explain(words, &answer.impact.cluster.names, because)}{" "}
+            {explain(lang, &answer.impact.cluster.names, because)}{" "}
             if let Some(note) = note { <span class="note">{note}{" "}</span> }
             <RuleLink rule={because.rule.0} />
         </>

@@ -1,8 +1,7 @@
 use super::rule_link::RuleLink;
 use super::segments::{Segment, Segments};
 use super::sheet_frame::SheetFrame;
-use crate::hooks::{use_desk, use_words};
-use crate::text::Language;
+use crate::hooks::{use_desk, use_lang};
 use kubeloupe_core::versions::COMPARED;
 use kubeloupe_formats::versions::{VersionChange, what_changes};
 use yew::prelude::*;
@@ -14,8 +13,6 @@ pub struct Props {
     pub minor: u32,
     /// The one that was simulated before it.
     pub came_from: u32,
-    /// The language.
-    pub language: Language,
     /// Details and settings of the open source.
     pub children: Html,
 }
@@ -33,7 +30,7 @@ const RUNNING: [&str; 6] = [
 /// Which version of Kubernetes is simulated, and what it does differently from the one before.
 #[component]
 pub fn VersionSheet(props: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let choices: Vec<Segment> = COMPARED
         .map(|minor| Segment::word(format!("1.{minor}")))
         .collect();
@@ -43,30 +40,30 @@ pub fn VersionSheet(props: &Props) -> Html {
             desk.simulate(minor);
         }
     });
-    let changes = what_changes(props.came_from, props.minor, props.language.formats());
+    let changes = what_changes(props.came_from, props.minor, lang);
     let (shown, hidden): (Vec<_>, Vec<_>) = changes
         .iter()
         .partition(|change| change.simulated && RUNNING.contains(&change.part));
     let (outcomes, requests): (Vec<_>, Vec<_>) = shown.into_iter().partition(|change| change.priority == 1);
     html! {
-        <SheetFrame title={words.version_title} class="version">
-            <p>{words.version_lead}</p>
-            <Segments class="minors" label={words.version_title} {choices} chosen={chosen.unwrap_or(usize::MAX)} {on_choose} />
+        <SheetFrame title={tr!(lang, version_title)} class="version">
+            <p>{tr!(lang, version_lead)}</p>
+            <Segments class="minors" label={tr!(lang, version_title)} {choices} chosen={chosen.unwrap_or(usize::MAX)} {on_choose} />
             if chosen.is_none() {
-                <p class="note">{(words.version_older)(props.minor)}</p>
+                <p class="note">{tr!(lang, version_older, minor = props.minor)}</p>
             }
             {props.children.clone()}
             <div aria-live="polite">
                 if props.minor == props.came_from {
-                    <p class="note">{words.version_move}</p>
+                    <p class="note">{tr!(lang, version_hint)}</p>
                 } else {
-                    <h3>{(words.version_changes)(props.came_from, props.minor)}</h3>
+                    <h3>{tr!(lang, version_changes, from = props.came_from, to = props.minor)}</h3>
                     if changes.is_empty() {
-                        <p>{words.version_same}</p>
+                        <p>{tr!(lang, version_same)}</p>
                     }
-                    {list(words.version_outcomes, &outcomes)}
-                    {list(words.version_requests, &requests)}
-                    {list(words.version_not_simulated, &hidden)}
+                    {list(tr!(lang, version_outcomes), &outcomes)}
+                    {list(tr!(lang, version_requests), &requests)}
+                    {list(tr!(lang, version_not_simulated), &hidden)}
                 }
             </div>
         </SheetFrame>

@@ -23,7 +23,7 @@ use super::version_sheet::VersionSheet;
 use crate::crash::{self, Kept};
 use crate::draw::{AddSheet, use_draw_keys};
 use crate::embed::Opening;
-use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_main_tag, use_words};
+use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_lang, use_main_tag};
 use crate::host::Controls;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
 use crate::state::{Lens, Sheet, Stage, View};
@@ -48,11 +48,11 @@ impl PartialEq for Props {
 /// The places of the page that never move, and what may lie over them.
 #[component]
 pub fn Workbench(Props { view, opening }: &Props) -> Html {
-    let (words, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     use_keys();
     use_draw_keys(view.traces.at_risk);
     use_address(view.lens);
-    let over = use_drop(words.open_pasted_name);
+    let over = use_drop(tr!(lang, open_pasted_name));
     let host = desk.host().clone();
     use_effect_with(opening.clone(), move |opening| opening.open(&desk));
     {
@@ -79,13 +79,13 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
         None | Some(Sheet::Panel(_)) => Html::default(),
         Some(Sheet::Open) => html! { <OpenSheet /> },
         Some(Sheet::Notes) => view.source.clone().map_or_else(Html::default, |source| {
-            html! { <NotesSheet {source} language={view.language} /> }
+            html! { <NotesSheet {source} /> }
         }),
         Some(Sheet::Share) => {
             html! { <ShareSheet watching={view.frame.is_some()} graph={view.stage == Stage::Graph} asked={!view.question.is_empty() || view.aftermath.is_some()} script={view.played().map(|told| told.script.is_json())} /> }
         }
         Some(Sheet::Collector) => view.source.clone().map_or_else(Html::default, |source| {
-            html! { <CollectorSheet {source} language={view.language} revision={view.frame.as_ref().map_or(0, |frame| frame.revision)} /> }
+            html! { <CollectorSheet {source} revision={view.frame.as_ref().map_or(0, |frame| frame.revision)} /> }
         }),
         Some(Sheet::Add) => view.source.clone().map_or_else(Html::default, |source| {
             html! { <AddSheet {source} watching={view.frame.is_some()} selected={view.selected} /> }
@@ -93,13 +93,13 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
         Some(Sheet::Help) => html! { <HelpSheet lens={view.lens} /> },
         Some(Sheet::Version) => {
             html! {
-                <VersionSheet minor={view.minor} came_from={view.came_from} language={view.language}>
+                <VersionSheet minor={view.minor} came_from={view.came_from}>
                     if let Some(inferred) = view.source.as_ref().and_then(|source| source.inferred_version.as_ref()) {
-                        <p>{inferred.describe(view.language.formats())}</p>
+                        <p>{inferred.describe(view.language)}</p>
                     }
                     if let Some(source) = view.source.as_ref().filter(|_| view.lens == Lens::Deletion) {
                         if view.told.is_some() {
-                            <p class="note">{words.impact.controllers_of_scenario}</p>
+                            <p class="note">{tr!(lang, controllers_of_scenario)}</p>
                         } else {
                             <ControllerPicker controllers={source.controllers} busy={view.busy.is_some()} />
                         }
@@ -114,12 +114,12 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
             html! { <BreakpointsSheet source={view.source.clone()} selected={view.selected} breakpoints={view.breakpoints.clone()} /> }
         }
         Some(Sheet::Branches) => {
-            html! { <BranchesSheet source={view.source.clone()} frame={view.frame.clone()} language={view.language} /> }
+            html! { <BranchesSheet source={view.source.clone()} frame={view.frame.clone()} /> }
         }
         Some(Sheet::Expected) => view.told.clone().map_or_else(Html::default, |told| {
             html! { <ExpectedSheet {told} /> }
         }),
-        Some(Sheet::Rule(rule)) => html! { <RuleSheet {rule} language={view.language} /> },
+        Some(Sheet::Rule(rule)) => html! { <RuleSheet {rule} /> },
     };
     let controls = use_desk()
         .host()
@@ -132,9 +132,9 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
         <ContextProvider<SharedBreakpoints> context={view.breakpoints.clone()}>
         <div class="app" data-controls={controls.word()}>
             if view.lens == Lens::Deletion {
-                <a class="skip" href="#picture">{words.skip_to_picture}</a>
+                <a class="skip" href="#picture">{tr!(lang, app_skip)}</a>
             }
-            <TopBar source={view.source.clone()} lens={view.lens} theme={view.theme} language={view.language} minor={view.minor} sheet={view.sheet} />
+            <TopBar source={view.source.clone()} lens={view.lens} theme={view.theme} minor={view.minor} sheet={view.sheet} />
             <@{main} data-main="" hidden={hidden(Lens::Deletion)}>
                 if let (Some(told), Some(source)) = (view.played().cloned(), view.source.clone()) {
                     <ScriptBar {source} {told} frame={view.frame.clone()} sheet={view.sheet} />
@@ -169,7 +169,7 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
             <ProblemNotice problem={view.problem.clone()} />
             {sheet}
             if over {
-                <div class="drop-hint">{words.drop_here}</div>
+                <div class="drop-hint">{tr!(lang, open_drop_here)}</div>
             }
         </div>
         </ContextProvider<SharedBreakpoints>>

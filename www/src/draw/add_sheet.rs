@@ -1,10 +1,9 @@
 use super::kind_picker::KindPicker;
-use super::use_say::use_say;
 use super::{
     CustomDraft, Deed, Draft, Edit, KindChoice, KindDraft, Place, Refusal, Why, kind_choices, owner_of,
 };
 use crate::components::{SheetFrame, ThingName, ThingPicker};
-use crate::hooks::{Desk, use_desk, use_words};
+use crate::hooks::{Desk, use_desk, use_lang};
 use crate::state::{Act, Source, ThingId};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -37,7 +36,7 @@ struct Typed {
 /// A new object: its kind out of those that are known, or one of the user's own, its name and its namespace.
 #[component]
 pub fn AddSheet(props: &Props) -> Html {
-    let (say, words, desk) = (use_say(), use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let catalog = &props.source.catalog;
     let typed = use_state_eq(|| {
         let namespace = props
@@ -149,7 +148,7 @@ pub fn AddSheet(props: &Props) -> Html {
     let make_both = move |_: MouseEvent| add(true);
     let wrong = |place: Place| {
         let about = refusal.as_ref().filter(|refusal| at(refusal) == place);
-        about.map(|refusal| html! { <p id={wrong_id(place)} class="refusal" role="alert">{say.refusal(refusal)}</p> })
+        about.map(|refusal| html! { <p id={wrong_id(place)} class="refusal" role="alert">{refusal.why.message(lang)}</p> })
     };
     let described = |place: Place| {
         refusal
@@ -167,33 +166,33 @@ pub fn AddSheet(props: &Props) -> Html {
         .map(|thing| catalog.name_of(thing).to_owned())
         .collect();
     html! {
-        <SheetFrame title={say.add()} class="add-sheet">
+        <SheetFrame title={tr!(lang, editor_add)} class="add-sheet">
             <form {onsubmit} autocomplete="off">
                 if props.watching {
-                    <p class="note">{say.in_world()}</p>
+                    <p class="note">{tr!(lang, editor_in_playback)}</p>
                 }
                 if typed.own {
                     <div class="own-kind">
-                        <div class="edit-field"><label for="new-version">{say.api_version()}</label><input id="new-version" type="text" spellcheck="false" placeholder="example.com/v1" value={typed.custom.api_version.clone()} aria-describedby={described(Place::ApiVersion)} oninput={set(|typed, text| typed.custom.api_version = text)} />{wrong(Place::ApiVersion)}</div>
-                        <div class="edit-field"><label for="new-kind">{say.kind()}</label><input id="new-kind" type="text" spellcheck="false" placeholder="Database" value={typed.custom.kind.clone()} aria-describedby={described(Place::Kind)} oninput={set(|typed, text| { typed.custom.resource = plural(&text, &typed.custom); typed.custom.kind = text; })} />{wrong(Place::Kind)}</div>
-                        <div class="edit-field"><label for="new-resource">{say.resource()}</label><input id="new-resource" type="text" spellcheck="false" placeholder="databases" value={typed.custom.resource.clone()} aria-describedby={described(Place::Resource)} oninput={set(|typed, text| typed.custom.resource = text)} />{wrong(Place::Resource)}</div>
-                        <label class="check"><input type="checkbox" checked={typed.custom.namespaced} onclick={update(|typed| typed.custom.namespaced = !typed.custom.namespaced)} />{say.namespaced()}</label>
-                        <button type="button" class="link" onclick={update(|typed| typed.own = false)}>{say.known_kind()}</button>
+                        <div class="edit-field"><label for="new-version">{"apiVersion"}</label><input id="new-version" type="text" spellcheck="false" placeholder="example.com/v1" value={typed.custom.api_version.clone()} aria-describedby={described(Place::ApiVersion)} oninput={set(|typed, text| typed.custom.api_version = text)} />{wrong(Place::ApiVersion)}</div>
+                        <div class="edit-field"><label for="new-kind">{tr!(lang, editor_kind)}</label><input id="new-kind" type="text" spellcheck="false" placeholder="Database" value={typed.custom.kind.clone()} aria-describedby={described(Place::Kind)} oninput={set(|typed, text| { typed.custom.resource = plural(&text, &typed.custom); typed.custom.kind = text; })} />{wrong(Place::Kind)}</div>
+                        <div class="edit-field"><label for="new-resource">{tr!(lang, editor_resource)}</label><input id="new-resource" type="text" spellcheck="false" placeholder="databases" value={typed.custom.resource.clone()} aria-describedby={described(Place::Resource)} oninput={set(|typed, text| typed.custom.resource = text)} />{wrong(Place::Resource)}</div>
+                        <label class="check"><input type="checkbox" checked={typed.custom.namespaced} onclick={update(|typed| typed.custom.namespaced = !typed.custom.namespaced)} />{tr!(lang, editor_namespaced)}</label>
+                        <button type="button" class="link" onclick={update(|typed| typed.own = false)}>{tr!(lang, editor_known_kind)}</button>
                     </div>
                 } else {
                     <KindPicker source={props.source.clone()} chosen={typed.kind.clone()} on_pick={on_kind} />
                     {wrong(Place::Kind)}
                     if !props.watching {
-                        <button type="button" class="link own" onclick={update(|typed| typed.own = true)}>{say.own_kind()}</button>
+                        <button type="button" class="link own" onclick={update(|typed| typed.own = true)}>{tr!(lang, editor_custom_kind)}</button>
                     }
                 }
                 <div class="edit-field">
-                    <label for="new-name">{say.name()}</label>
+                    <label for="new-name">{tr!(lang, editor_name)}</label>
                     <input id="new-name" type="text" spellcheck="false" value={typed.name.clone()} aria-invalid={described(Place::Name).map(|_| "true")} aria-describedby={described(Place::Name)} oninput={set(|typed, text| typed.name = text)} />
                     {wrong(Place::Name)}
                 </div>
                 <div class="edit-field">
-                    <label for="new-namespace">{say.namespace()}</label>
+                    <label for="new-namespace">{tr!(lang, editor_namespace)}</label>
                     if namespaced {
                         <input id="new-namespace" type="text" spellcheck="false" list="namespaces" value={typed.namespace.clone()} aria-invalid={described(Place::Namespace).map(|_| "true")} aria-describedby={described(Place::Namespace)} oninput={set(|typed, text| typed.namespace = text)} />
                         <datalist id="namespaces">
@@ -202,28 +201,28 @@ pub fn AddSheet(props: &Props) -> Html {
                             }
                         </datalist>
                     } else {
-                        <input id="new-namespace" type="text" disabled=true value="" placeholder={say.no_namespace()} />
+                        <input id="new-namespace" type="text" disabled=true value="" placeholder={tr!(lang, editor_no_namespace)} />
                     }
                     {wrong(Place::Namespace)}
                     if no_namespace {
-                        <button type="button" class="ghost make-namespace" onclick={make_both}>{say.make_namespace()}</button>
+                        <button type="button" class="ghost make-namespace" onclick={make_both}>{tr!(lang, editor_make_namespace)}</button>
                     }
                 </div>
                 if !typed.own && typed.kind.as_ref().is_some_and(is_pod) && !props.watching {
-                    <div class="edit-field"><label for="new-node">{say.node()}</label><input id="new-node" type="text" spellcheck="false" value={typed.node.clone()} aria-describedby="node-about" oninput={set(|typed, text| typed.node = text)} /><small id="node-about">{say.node_about()}</small></div>
+                    <div class="edit-field"><label for="new-node">{tr!(lang, editor_node)}</label><input id="new-node" type="text" spellcheck="false" value={typed.node.clone()} aria-describedby="node-about" oninput={set(|typed, text| typed.node = text)} /><small id="node-about">{tr!(lang, editor_node_about)}</small></div>
                 }
                 if !props.watching {
                     <div class="edit-field">
-                        <span class="label">{say.owner()}</span>
+                        <span class="label">{tr!(lang, editor_owner)}</span>
                         if let Some(owner) = typed.owner {
-                            <span class="picked-owner"><ThingName source={props.source.clone()} thing={owner} /><button type="button" class="ghost" aria-label={(words.take_away)(catalog.name_of(owner))} onclick={update(|typed| typed.owner = None)}>{say.no_owner()}</button></span>
+                            <span class="picked-owner"><ThingName source={props.source.clone()} thing={owner} /><button type="button" class="ghost" aria-label={tr!(lang, deletion_deselect, object = catalog.name_of(owner))} onclick={update(|typed| typed.owner = None)}>{tr!(lang, editor_no_owner)}</button></span>
                         } else {
-                            <ThingPicker id="new-owner" source={props.source.clone()} label={say.add_owner()} placeholder={say.no_owner()} on_pick={on_owner} />
+                            <ThingPicker id="new-owner" source={props.source.clone()} label={tr!(lang, editor_add_owner)} placeholder={tr!(lang, editor_no_owner)} on_pick={on_owner} />
                         }
                         {wrong(Place::Owners(None))}
                     </div>
                 }
-                <p class="submit"><button type="submit" class="primary">{say.add_this()}</button></p>
+                <p class="submit"><button type="submit" class="primary">{tr!(lang, editor_submit)}</button></p>
             </form>
         </SheetFrame>
     }

@@ -1,7 +1,7 @@
-use super::use_say::use_say;
 use super::{Deed, Refusal};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Live, Source, ThingId};
+use crate::text::policy_name;
 use kubeloupe_core::analyse::Cascade;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
@@ -21,7 +21,7 @@ pub struct Props {
 /// What can be asked of the running cluster about an object: delete it, force a finalizer off, create it again.
 #[component]
 pub fn DeedPanel(props: &Props) -> Html {
-    let (say, words, desk) = (use_say(), use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let refusal = use_state_eq(|| None::<Refusal>);
     let cascade = use_state_eq(|| Cascade::Background);
     let Some(object) = props.source.catalog.get(props.thing).object.clone() else {
@@ -59,31 +59,31 @@ pub fn DeedPanel(props: &Props) -> Html {
         })
     };
     html! {
-        <section class="deed-panel" aria-label={say.deeds()}>
-            <h3>{say.deeds()}</h3>
-            <p class="note">{say.deeds_about()}</p>
+        <section class="deed-panel" aria-label={tr!(lang, editor_requests)}>
+            <h3>{tr!(lang, editor_requests)}</h3>
+            <p class="note">{tr!(lang, editor_requests_about)}</p>
             <div class="deed-row">
-                <select aria-label={words.policy} disabled={!here} {onchange}>
+                <select aria-label={tr!(lang, policy_title)} disabled={!here} {onchange}>
                     for one in Cascade::ALL {
-                        <option selected={one == *cascade}>{(words.cascade)(one)}</option>
+                        <option selected={one == *cascade}>{policy_name(lang, one)}</option>
                     }
                 </select>
-                <button type="button" class="ghost danger" disabled={!here} onclick={ask(Deed::Delete(key, *cascade))}>{say.delete()}</button>
+                <button type="button" class="ghost danger" disabled={!here} onclick={ask(Deed::Delete(key, *cascade))}>{tr!(lang, editor_delete)}</button>
             </div>
             for (finalizer, text) in held {
                 <div class="deed-row">
                     <code>{text.clone()}</code>
-                    <button type="button" class="ghost danger" aria-label={format!("{}: {text}", say.force())} onclick={ask(Deed::RemoveFinalizer(key, finalizer))}>{say.force()}</button>
+                    <button type="button" class="ghost danger" aria-label={format!("{}: {text}", tr!(lang, editor_remove_finalizer))} onclick={ask(Deed::RemoveFinalizer(key, finalizer))}>{tr!(lang, editor_remove_finalizer)}</button>
                 </div>
             }
             <div class="deed-row">
-                <button type="button" class="ghost" disabled={!free} onclick={ask(Deed::Recreate(Box::new((*object).clone())))}>{say.recreate()}</button>
+                <button type="button" class="ghost" disabled={!free} onclick={ask(Deed::Recreate(Box::new((*object).clone())))}>{tr!(lang, editor_recreate)}</button>
                 if !free {
-                    <small>{say.recreate_about()}</small>
+                    <small>{tr!(lang, editor_recreate_about)}</small>
                 }
             </div>
             if let Some(refusal) = &*refusal {
-                <p class="refusal" role="alert">{say.refusal(refusal)}</p>
+                <p class="refusal" role="alert">{refusal.why.message(lang)}</p>
             }
         </section>
     }

@@ -1,4 +1,5 @@
-use super::{Refusal, use_say::use_say};
+use super::Refusal;
+use crate::hooks::use_lang;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -31,7 +32,7 @@ pub struct Props {
 /// A field that changes something when it is left or Enter is pressed. What is refused stays in it, with the reason.
 #[component]
 pub fn EditField(props: &Props) -> Html {
-    let say = use_say();
+    let lang = use_lang();
     let typed = use_state_eq(|| None::<String>);
     let refusal = use_state_eq(|| None::<String>);
     {
@@ -61,7 +62,7 @@ pub fn EditField(props: &Props) -> Html {
             if text.as_str() == value.as_str() {
                 return refusal.set(None);
             }
-            refusal.set(commit.emit(text).err().map(|refusal| say.refusal(&refusal)));
+            refusal.set(commit.emit(text).err().map(|refusal| refusal.why.message(lang)));
         })
     };
     let onkeydown = {

@@ -1,12 +1,11 @@
-use super::use_say::use_say;
 use crate::components::{Icon, Shape};
-use crate::hooks::use_desk;
+use crate::hooks::{use_desk, use_lang};
 use yew::prelude::*;
 
 /// What an empty drawing says in its middle.
 #[component]
 pub fn Invite() -> Html {
-    let (say, desk) = (use_say(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let onclick = move |_: MouseEvent| desk.begin_to_add();
     html! {
         <div class="invite">
@@ -18,9 +17,9 @@ pub fn Invite() -> Html {
                 <circle class="ghost-dot" cx="38" cy="66" r="4" />
                 <circle class="ghost-dot" cx="142" cy="66" r="4" />
             </svg>
-            <h3>{say.empty()}</h3>
-            <p>{say.empty_about()}</p>
-            <button type="button" class="primary" {onclick}><Icon shape={Shape::Plus} />{say.first()}</button>
+            <h3>{tr!(lang, editor_empty)}</h3>
+            <p>{tr!(lang, editor_empty_about)}</p>
+            <button type="button" class="primary" {onclick}><Icon shape={Shape::Plus} />{tr!(lang, editor_first)}</button>
         </div>
     }
 }

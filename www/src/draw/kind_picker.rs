@@ -1,5 +1,5 @@
-use super::{KindChoice, kind_choices, use_say::use_say};
-use crate::hooks::use_desk;
+use super::{KindChoice, kind_choices};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::Source;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -22,7 +22,7 @@ const SHOWN: usize = 40;
 /// The kinds that the cluster knows, with a search.
 #[component]
 pub fn KindPicker(props: &Props) -> Html {
-    let (say, desk) = (use_say(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let typed = use_state_eq(String::new);
     let active = use_state_eq(|| 0_usize);
     let choices = use_memo((props.source.clone(), (*typed).clone()), |(source, typed)| {
@@ -72,8 +72,8 @@ pub fn KindPicker(props: &Props) -> Html {
     let active_id = (!choices.is_empty()).then(|| option_id(*active));
     html! {
         <div class="kind-picker">
-            <input id="kind-search" type="text" role="combobox" autocomplete="off" spellcheck="false" aria-label={say.kind_search()} placeholder={say.kind_search()} aria-expanded="true" aria-controls="kind-list" aria-autocomplete="list" aria-activedescendant={active_id} {oninput} {onkeydown} />
-            <ul id="kind-list" role="listbox" aria-label={say.known_kind()}>
+            <input id="kind-search" type="text" role="combobox" autocomplete="off" spellcheck="false" aria-label={tr!(lang, editor_kind_search)} placeholder={tr!(lang, editor_kind_search)} aria-expanded="true" aria-controls="kind-list" aria-autocomplete="list" aria-activedescendant={active_id} {oninput} {onkeydown} />
+            <ul id="kind-list" role="listbox" aria-label={tr!(lang, editor_known_kind)}>
                 for (number, choice) in choices.iter().enumerate() {
                     {{
                         let (on_pick, choice) = (props.on_pick.clone(), choice.clone());
@@ -87,7 +87,7 @@ pub fn KindPicker(props: &Props) -> Html {
                     }}
                 }
                 if choices.is_empty() {
-                    <li class="nothing" role="option" aria-disabled="true" aria-selected="false">{say.no_kind()}</li>
+                    <li class="nothing" role="option" aria-disabled="true" aria-selected="false">{tr!(lang, editor_no_kind)}</li>
                 }
             </ul>
         </div>

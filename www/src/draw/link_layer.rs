@@ -1,7 +1,6 @@
-use super::use_say::use_say;
 use super::{Change, Deed, Edit, owner_of};
 use crate::graph::{Camera, Point, Rect};
-use crate::hooks::{Desk, use_desk};
+use crate::hooks::{Desk, use_desk, use_lang};
 use crate::state::{Act, Source, ThingId};
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -38,7 +37,7 @@ const MOST_HANDLES: usize = 200;
 /// from the dependent to its owner. It finds things by their places, however the picture below is painted.
 #[component]
 pub fn LinkLayer(props: &Props) -> Html {
-    let (say, desk) = (use_say(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let layer = use_node_ref();
     let drag = use_state_eq(|| None::<Drag>);
     let camera = props.camera;
@@ -108,7 +107,7 @@ pub fn LinkLayer(props: &Props) -> Html {
                 return;
             };
             if let Some(refusal) = link(&desk, &source, from, owner, watching).err() {
-                desk.act(Act::Problem(Some(say.refusal(&refusal).into())));
+                desk.act(Act::Problem(Some(refusal.why.message(lang).into())));
             }
         })
     };
@@ -143,7 +142,7 @@ pub fn LinkLayer(props: &Props) -> Html {
                     <path class="rubber" d={format!("M{:.1} {:.1}L{:.1} {:.1}", drag.start.x, drag.start.y, drag.at.x, drag.at.y)} />
                     for (_, rect) in props.things.iter().filter(|(thing, _)| Some(*thing) == over) {
                         <rect class="target" x={(rect.x - 3.0).to_string()} y={(rect.y - 3.0).to_string()} width={(rect.width + 6.0).to_string()} height={(rect.height + 6.0).to_string()} rx="10" />
-                        <text class="target-tag" x={(rect.x + rect.width / 2.0).to_string()} y={(rect.y - 9.0).to_string()}>{say.drop_here()}</text>
+                        <text class="target-tag" x={(rect.x + rect.width / 2.0).to_string()} y={(rect.y - 9.0).to_string()}>{tr!(lang, editor_drop_here)}</text>
                     }
                 }
                 for &(thing, rect) in props.things.iter().filter(|(thing, _)| !catalog.is_absent(*thing)).take(MOST_HANDLES) {
@@ -152,7 +151,7 @@ pub fn LinkLayer(props: &Props) -> Html {
                         html! {
                             <g key={thing.0} class="handle" data-handle={thing.0.to_string()} transform={format!("translate({:.1} {:.1})", start.x, start.y)}
                                 onpointerdown={onpointerdown(thing, start)} onpointermove={onpointermove.clone()} onpointerup={onpointerup.clone()} onpointercancel={onpointercancel.clone()}>
-                                <title>{say.handle()}</title>
+                                <title>{tr!(lang, editor_handle)}</title>
                                 <circle class="reach" r={format!("{radius:.1}")} />
                                 <circle class="dot" r={format!("{dot:.1}")} />
                             </g>

@@ -10,8 +10,7 @@ mod link_layer;
 mod object_editor;
 mod owner_editor;
 mod state;
-mod text;
-mod use_say;
+mod use_draw_keys;
 
 pub use add_sheet::AddSheet;
 pub use deed_panel::DeedPanel;
@@ -24,5 +23,4 @@ pub use state::{
     Place, Refusal, Requested, Step, StepName, Traces, Why, apply, kept_text, kind_choices, manifest,
     owner_of, read_kept, request_of, state_kinds, tried,
 };
-pub use text::Say;
-pub use use_say::{use_draw_keys, use_say};
+pub use use_draw_keys::use_draw_keys;

@@ -1,9 +1,8 @@
 use super::deed_panel::DeedPanel;
 use super::edit_field::EditField;
 use super::owner_editor::OwnerEditor;
-use super::use_say::use_say;
 use super::{Change, Edit, Place, Refusal, Why};
-use crate::hooks::use_desk;
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Act, Source, ThingId};
 use kubeloupe_core::object::Name;
 use std::rc::Rc;
@@ -26,10 +25,10 @@ pub struct Props {
 /// there; in the running cluster what requests can do.
 #[component]
 pub fn ObjectEditor(props: &Props) -> Html {
-    let (say, desk) = (use_say(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let catalog = &props.source.catalog;
     let Some(object) = catalog.get(props.thing).object.clone() else {
-        return html! { <p class="note">{say.absent()}</p> };
+        return html! { <p class="note">{tr!(lang, editor_absent)}</p> };
     };
     let text = |name: Name| AttrValue::from(catalog.text(name).to_owned());
     let key = object.key();
@@ -41,7 +40,7 @@ pub fn ObjectEditor(props: &Props) -> Html {
         let desk = desk.clone();
         move |_: MouseEvent| {
             if let Err(refusal) = desk.draw(&edit) {
-                desk.act(Act::Problem(Some(say.refusal(&refusal).into())));
+                desk.act(Act::Problem(Some(refusal.why.message(lang).into())));
             }
         }
     };
@@ -58,19 +57,19 @@ pub fn ObjectEditor(props: &Props) -> Html {
             <OwnerEditor source={props.source.clone()} thing={props.thing} watching={props.watching} revision={props.revision} />
             if !props.watching {
                 <details class="more-fields" open=true>
-                    <summary>{say.more()}</summary>
-                    <EditField id="edit-name" label={say.name()} value={text(meta.name)} on_commit={commit(|text| Ok(Change::Name(text)))} />
-                    <EditField id="edit-namespace" label={say.namespace()} value={text(meta.namespace)} fixed={!namespaced} about={if namespaced { "" } else { say.no_namespace() }} on_commit={commit(|text| Ok(Change::Namespace(text)))} />
-                    <EditField id="edit-uid" label={say.uid()} value={text(meta.uid)} about={say.uid_about()} on_commit={commit(|text| Ok(Change::Uid(text)))} />
-                    <EditField id="edit-finalizers" label={say.finalizers()} value={finalizers} about={say.finalizers_about()} lines=true on_commit={commit(|text| Ok(Change::Finalizers(parts(&text))))} />
-                    <EditField id="edit-labels" label={say.labels()} value={labels} about={say.labels_about()} lines=true on_commit={commit(|text| read_labels(&text))} />
+                    <summary>{tr!(lang, editor_more)}</summary>
+                    <EditField id="edit-name" label={tr!(lang, editor_name)} value={text(meta.name)} on_commit={commit(|text| Ok(Change::Name(text)))} />
+                    <EditField id="edit-namespace" label={tr!(lang, editor_namespace)} value={text(meta.namespace)} fixed={!namespaced} about={if namespaced { "" } else { tr!(lang, editor_no_namespace) }} on_commit={commit(|text| Ok(Change::Namespace(text)))} />
+                    <EditField id="edit-uid" label={"UID"} value={text(meta.uid)} about={tr!(lang, editor_uid_about)} on_commit={commit(|text| Ok(Change::Uid(text)))} />
+                    <EditField id="edit-finalizers" label={tr!(lang, editor_finalizers)} value={finalizers} about={tr!(lang, editor_finalizers_about)} lines=true on_commit={commit(|text| Ok(Change::Finalizers(parts(&text))))} />
+                    <EditField id="edit-labels" label={tr!(lang, editor_labels)} value={labels} about={tr!(lang, editor_labels_about)} lines=true on_commit={commit(|text| read_labels(&text))} />
                 </details>
                 <div class="deeds">
-                    <button type="button" class="ghost" onclick={act(Edit::Duplicate(key))}>{say.duplicate()}</button>
-                    <button type="button" class="ghost danger" onclick={act(Edit::Remove(key))}>{say.remove()}</button>
+                    <button type="button" class="ghost" onclick={act(Edit::Duplicate(key))}>{tr!(lang, editor_duplicate)}</button>
+                    <button type="button" class="ghost danger" onclick={act(Edit::Remove(key))}>{tr!(lang, editor_remove)}</button>
                 </div>
             } else {
-                <p class="note">{say.immutable()}</p>
+                <p class="note">{tr!(lang, editor_immutable)}</p>
             }
             <DeedPanel source={props.source.clone()} thing={props.thing} revision={props.revision} />
         </div>

@@ -1,7 +1,6 @@
-use super::use_say::use_say;
 use super::{Change, Deed, Edit, OwnerDraft, Refusal, owner_of};
 use crate::components::{Icon, RuleLink, Shape, ThingPicker, owner_because, owner_class};
-use crate::hooks::{use_desk, use_words};
+use crate::hooks::{use_desk, use_lang};
 use crate::state::{Source, ThingId, ownerships};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -23,7 +22,7 @@ pub struct Props {
 /// The owner references of a thing, each with what the collector makes of it, its flags, and a way to take it away.
 #[component]
 pub fn OwnerEditor(props: &Props) -> Html {
-    let (say, words, desk) = (use_say(), use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let refusal = use_state_eq(|| None::<Refusal>);
     let typed = use_state_eq(OwnerDraft::default);
     let source = &props.source;
@@ -95,10 +94,10 @@ pub fn OwnerEditor(props: &Props) -> Html {
     };
     let text = |name| source.catalog.text(name).to_owned();
     html! {
-        <section class="owner-editor" aria-label={say.owners()}>
-            <h3>{say.owners()}</h3>
+        <section class="owner-editor" aria-label={tr!(lang, editor_owners)}>
+            <h3>{tr!(lang, editor_owners)}</h3>
             if owners.is_empty() {
-                <p class="none">{words.no_references}</p>
+                <p class="none">{tr!(lang, owner_no_references)}</p>
             }
             <ul class="references">
                 for (number, owner) in owners.iter().enumerate() {
@@ -108,34 +107,34 @@ pub fn OwnerEditor(props: &Props) -> Html {
                         let name = format!("{} {}", text(owner.reference.kind), text(owner.reference.name));
                         html! {
                             <li key={number}>
-                                {owner_class(words, owner)}
+                                {owner_class(lang, owner)}
                                 <div>
                                     <span><em class="kind">{text(owner.reference.kind)}</em><b>{text(owner.reference.name)}</b></span>
-                                    <small>{owner_because(words, &source.catalog, owner)}{" "}<RuleLink rule={owner.rule} /></small>
+                                    <small>{owner_because(lang, &source.catalog, owner)}{" "}<RuleLink rule={owner.rule} /></small>
                                     <span class="flags">
-                                        <label class="check"><input type="checkbox" checked={controller} disabled={watching} onclick={move |_: MouseEvent| on_controller.emit(Change::Controller(number, !controller))} />{say.controller()}</label>
-                                        <label class="check"><input type="checkbox" checked={blocks} disabled={watching} onclick={move |_: MouseEvent| on_blocks.emit(Change::Blocks(number, !blocks))} />{say.blocks()}</label>
+                                        <label class="check"><input type="checkbox" checked={controller} disabled={watching} onclick={move |_: MouseEvent| on_controller.emit(Change::Controller(number, !controller))} />{"controller"}</label>
+                                        <label class="check"><input type="checkbox" checked={blocks} disabled={watching} onclick={move |_: MouseEvent| on_blocks.emit(Change::Blocks(number, !blocks))} />{"blockOwnerDeletion"}</label>
                                     </span>
                                 </div>
-                                <button type="button" class="ghost square" aria-label={format!("{}: {name}", say.remove_owner())} title={say.remove_owner()} onclick={remove(number, owner.reference)}><Icon shape={Shape::Cross} /></button>
+                                <button type="button" class="ghost square" aria-label={format!("{}: {name}", tr!(lang, editor_remove_owner))} title={tr!(lang, editor_remove_owner)} onclick={remove(number, owner.reference)}><Icon shape={Shape::Cross} /></button>
                             </li>
                         }
                     }}
                 }
             </ul>
             if let Some(refusal) = &*refusal {
-                <p class="refusal" role="alert">{say.refusal(refusal)}</p>
+                <p class="refusal" role="alert">{refusal.why.message(lang)}</p>
             }
-            <ThingPicker id="add-owner" source={source.clone()} label={say.add_owner()} placeholder={say.add_owner()} {on_pick} />
+            <ThingPicker id="add-owner" source={source.clone()} label={tr!(lang, editor_add_owner)} placeholder={tr!(lang, editor_add_owner)} {on_pick} />
             if !watching {
                 <details class="by-hand">
-                    <summary>{say.write_owner()}</summary>
+                    <summary>{tr!(lang, editor_manual_owner)}</summary>
                     <form onsubmit={write} autocomplete="off">
                         <input type="text" spellcheck="false" aria-label="apiVersion" placeholder="apiVersion" value={typed.api_version.clone()} oninput={set(|typed, text| typed.api_version = text)} />
                         <input type="text" spellcheck="false" aria-label="kind" placeholder="kind" value={typed.kind.clone()} oninput={set(|typed, text| typed.kind = text)} />
                         <input type="text" spellcheck="false" aria-label="name" placeholder="name" value={typed.name.clone()} oninput={set(|typed, text| typed.name = text)} />
                         <input type="text" spellcheck="false" aria-label="uid" placeholder="uid" value={typed.uid.clone()} oninput={set(|typed, text| typed.uid = text)} />
-                        <button type="submit" class="ghost">{say.write_this()}</button>
+                        <button type="submit" class="ghost">{tr!(lang, editor_apply)}</button>
                     </form>
                 </details>
             }

@@ -4,8 +4,8 @@ use crate::components::{App, AppProps};
 use crate::hooks::Desk;
 use crate::host::{Controls, Host, Wishes};
 use crate::state::{Act, Lens, Lesson, Sample, Theme};
-use crate::text::Language;
 use js_sys::Function;
+use kubeloupe_formats::text::Lang;
 use std::cell::Cell;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::Element;
@@ -45,7 +45,7 @@ impl PlayerWishes {
     pub fn new(lang: &str, theme: &str, lens: &str, controls: &str) -> PlayerWishes {
         PlayerWishes {
             wishes: Wishes {
-                language: (!lang.is_empty()).then(|| Language::of_tag(lang)),
+                language: (!lang.is_empty()).then(|| Lang::of_tag(lang)),
                 theme: theme_of(theme),
                 lens: Lens::of_slug(lens).unwrap_or_default(),
                 controls: Controls::of_word(controls).unwrap_or_default(),
@@ -162,7 +162,7 @@ impl Player {
     /// Speaks another language.
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
-        self.act(Act::Speak(Language::of_tag(tag)));
+        self.act(Act::Speak(Lang::of_tag(tag)));
     }
 
     /// Takes another theme: `light`, `dark`, and anything else for the system's.

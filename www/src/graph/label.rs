@@ -1,6 +1,7 @@
 use super::{Common, Group, Node, PART, Picture, Size};
 use crate::state::{Source, ThingId};
-use crate::text::{Words, shorten};
+use crate::text::{kind_count, shorten};
+use kubeloupe_formats::text::Lang;
 
 /// What is written on a box.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -23,7 +24,7 @@ const HEIGHT: f64 = 46.0;
 const LOW: f64 = 28.0;
 
 /// What is written on the box at `at`.
-pub fn label(words: &Words, source: &Source, picture: &Picture, at: usize) -> Label {
+pub fn label(lang: Lang, source: &Source, picture: &Picture, at: usize) -> Label {
     let catalog = &source.catalog;
     match picture.nodes[at] {
         Node::Thing(thing) => Label {
@@ -35,39 +36,40 @@ pub fn label(words: &Words, source: &Source, picture: &Picture, at: usize) -> La
                 leaf && matches!(picture.nodes[outer], Node::Group(group) if alike(group.of))
             }),
         },
-        Node::Group(group) => of_group(words, source, group, (picture.counts[at], picture.weights[at])),
+        Node::Group(group) => of_group(lang, source, group, (picture.counts[at], picture.weights[at])),
     }
 }
 
-fn of_group(words: &Words, source: &Source, group: Group, (count, weight): (u32, u32)) -> Label {
+fn of_group(lang: Lang, source: &Source, group: Group, (count, weight): (u32, u32)) -> Label {
     let catalog = &source.catalog;
     let text = |name| catalog.text(name);
     let (count, weight) = (count as usize, weight as usize);
     if group.part > 0 {
         let first = (group.part as usize - 1) * PART;
         return Label {
-            kind: (words.part_of_group)(first + 1, first + count),
-            name: (words.many)(count, kind_of(source, group)),
+            kind: tr!(lang, graph_group_range, first = first + 1, last = first + count),
+            name: kind_count(count, kind_of(source, group)),
             compact: false,
         };
     }
     let (kind, name) = match group.of {
-        Common::Namespace(name) if text(name).is_empty() => {
-            (words.cluster_scoped.to_owned(), (words.many_objects)(weight))
-        }
-        Common::Namespace(name) => (shorten(text(name), NAME), (words.many_objects)(weight)),
-        Common::Kind(kind) => (text(kind).to_owned(), (words.many_objects)(weight)),
+        Common::Namespace(name) if text(name).is_empty() => (
+            tr!(lang, objects_cluster_scoped).to_owned(),
+            tr!(lang, app_objects, count = weight),
+        ),
+        Common::Namespace(name) => (shorten(text(name), NAME), tr!(lang, app_objects, count = weight)),
+        Common::Kind(kind) => (text(kind).to_owned(), tr!(lang, app_objects, count = weight)),
         Common::Kin { kind, namespace } => {
             let named = if text(namespace).is_empty() {
-                words.cluster_scoped.to_owned()
+                tr!(lang, objects_cluster_scoped).to_owned()
             } else {
                 shorten(text(namespace), NAME)
             };
-            (named, (words.many)(count, text(kind)))
+            (named, kind_count(count, text(kind)))
         }
         Common::Dependents { owner, kind } => (
             shorten(catalog.name_of(owner), NAME),
-            (words.many)(count, text(kind)),
+            kind_count(count, text(kind)),
         ),
     };
     Label {

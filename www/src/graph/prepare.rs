@@ -2,7 +2,7 @@ use super::{
     Arrangement, Arranging, Common, Group, Label, Making, Node, Picture, Scene, Subject, label, settle,
 };
 use crate::state::{Source, ThingId};
-use crate::text::Words;
+use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ pub struct Prepared {
 /// The making of a scene, in stages none of which holds the page up.
 pub struct Preparing {
     wish: Wish,
-    words: &'static Words,
+    lang: Lang,
     before: Option<Rc<Prepared>>,
     stage: Stage,
 }
@@ -62,10 +62,10 @@ enum Stage {
 
 impl Preparing {
     /// Begins; `before` is the scene of the same subject that is shown, if there is one.
-    pub fn new(wish: Wish, words: &'static Words, before: Option<Rc<Prepared>>) -> Self {
+    pub fn new(wish: Wish, lang: Lang, before: Option<Rc<Prepared>>) -> Self {
         Preparing {
             wish,
-            words,
+            lang,
             before,
             stage: Stage::Begun,
         }
@@ -96,7 +96,7 @@ impl Preparing {
             }
             Stage::Pictured(picture) => {
                 let labels: Vec<Label> = (0..picture.nodes.len())
-                    .map(|at| label(self.words, &self.wish.source, &picture, at))
+                    .map(|at| label(self.lang, &self.wish.source, &picture, at))
                     .collect();
                 let sizes = labels.iter().map(Label::size).collect();
                 let known = self

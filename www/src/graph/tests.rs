@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::{Grouping, Inputs, Reading, Source, ThingId};
-use crate::text::Language;
+use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ fn cluster(namespaces: usize, deployments: usize, pods: usize) -> Rc<Source> {
         item("ConfigMap", "v1", namespace, "settings", None);
     }
     let text = format!("{{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[{items}]}}");
-    let mut reading = Reading::new(Inputs::one("cluster", text.into_bytes()), 37, Language::English);
+    let mut reading = Reading::new(Inputs::one("cluster", text.into_bytes()), 37, Lang::En);
     while !reading.advance(1 << 20).expect("it can be read").done {}
     let session = reading.finish().expect("it can be read").into_session();
     session.source().clone()
@@ -68,7 +68,7 @@ fn wish(source: &Rc<Source>, subject: Subject) -> Wish {
 }
 
 fn prepare(wish: Wish, before: Option<Rc<Prepared>>) -> Rc<Prepared> {
-    let mut preparing = Preparing::new(wish, Language::English.words(), before);
+    let mut preparing = Preparing::new(wish, Lang::En, before);
     loop {
         if let Some(prepared) = preparing.advance() {
             return Rc::new(prepared);
@@ -311,7 +311,7 @@ fn circles_of_owners_are_drawn() {
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"n","uid":"a","ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"b","uid":"b"}]}},
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"b","namespace":"n","uid":"b","ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"a","uid":"a"}]}},
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c","namespace":"n","uid":"c","ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"c","uid":"c"},{"apiVersion":"v1","kind":"ConfigMap","name":"nobody","uid":"x"}]}}]}"#;
-    let mut reading = Reading::new(Inputs::one("circle", text.as_bytes()), 37, Language::English);
+    let mut reading = Reading::new(Inputs::one("circle", text.as_bytes()), 37, Lang::En);
     while !reading.advance(1 << 20).expect("it can be read").done {}
     let session = reading.finish().expect("it can be read").into_session();
     for layered_most in [0, LAYERED_MOST] {
@@ -338,7 +338,7 @@ fn no_stage_of_a_large_picture_is_long() {
         open_all: true,
         ..wish(&source, all(Grouping::Owners))
     };
-    let mut preparing = Preparing::new(open, Language::English.words(), None);
+    let mut preparing = Preparing::new(open, Lang::En, None);
     let mut stages = 0;
     while preparing.advance().is_none() {
         stages += 1;

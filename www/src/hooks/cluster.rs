@@ -1,6 +1,7 @@
 use super::Desk;
 use super::desk::Next;
 use crate::state::{Act, Busy, Read};
+use crate::text::cluster_error;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Uint8Array;
 use kubeloupe_formats::dump::Epoch;
@@ -104,10 +105,10 @@ impl Run {
         self.reading.take();
         // Other requests may be under way.
         self.desk.begin();
-        let words = self.desk.view().language.words();
+        let lang = self.desk.view().language;
         self.desk.act(Act::Busy(None));
         self.desk
-            .act(Act::Problem(Some((words.cluster_error)(error).into())));
+            .act(Act::Problem(Some(cluster_error(lang, error).into())));
     }
 
     async fn open(self: Rc<Self>) {

@@ -10,6 +10,7 @@ use crate::state::{
     Act, Busy, Inputs, Lens, Live, Player, PlayerError, Queues, Read, Reading, Sample, Scope, Script,
     Session, Shared, SharedPlace, Sheet, Stage, ThingId, View, Written,
 };
+use crate::text::history_error;
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::ObjectKey;
@@ -988,7 +989,7 @@ impl Desk {
 
     pub(super) fn fail(&self, error: PlayerError) {
         let most = crate::state::MOST_BRANCHES;
-        let text = (self.view().language.time().failed)(error, most);
+        let text = history_error(self.view().language, error, most);
         self.act(Act::Problem(Some(text.into())));
         self.act(Act::Play(false));
     }

@@ -1,7 +1,7 @@
 use super::desk::Next;
 use super::{Desk, download};
 use crate::draw::{
-    Applied, Deed, Document, Edit, Refusal, Say, Step, StepName, Why, apply, kept_text, manifest, read_kept,
+    Applied, Deed, Document, Edit, Refusal, Step, StepName, Why, apply, kept_text, manifest, read_kept,
 };
 use crate::state::{Act, Busy, Diagnosed, Sheet, Source, Stage, ThingId, scenario};
 use kubeloupe_core::analyse::Cascade;
@@ -69,8 +69,7 @@ impl Desk {
 
     /// Begins a drawing of its own. What was drawn before can be come back to.
     pub fn draw_blank(&self) {
-        let say = Say::of(self.view().language);
-        let blank = Document::blank(say.draw_title().to_owned(), self.view().minor);
+        let blank = Document::blank("drawn-cluster".to_owned(), self.view().minor);
         self.leave_drawing(&blank.title);
         self.act(Act::Sheet(None));
         self.act(Act::Edit(true));
@@ -209,14 +208,14 @@ impl Desk {
                 &self.scenario_text(),
             ),
             Saving::Manifest => {
-                let text = manifest(&document, &Say::of(view.language).manifest());
+                let text = manifest(&document, tr!(view.language, editor_manifest_header));
                 download(&format!("{name}.yaml"), "application/yaml", &text)
             }
         };
         if saved {
             self.note_saved();
         } else {
-            self.act(Act::Problem(Some(view.language.words().save_failed.into())));
+            self.act(Act::Problem(Some(tr!(view.language, app_save_failed).into())));
         }
     }
 

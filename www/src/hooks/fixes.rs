@@ -75,18 +75,18 @@ impl Desk {
         let view = self.view();
         let report = view
             .findings()
-            .map(|diagnosed| diagnosed.findings.markdown(view.language.formats()))
+            .map(|diagnosed| diagnosed.findings.markdown(view.language))
             .unwrap_or_default();
         let Some(aftermath) = &view.aftermath else {
             return report;
         };
-        let summary = aftermath.summary(view.language.words());
+        let summary = aftermath.summary(view.language);
         let applied = self.with_session(Session::applied).unwrap_or_default();
         let applied: Vec<String> = applied.iter().map(ToString::to_string).collect();
         let original = view
             .diagnosed
             .as_ref()
-            .map(|one| one.findings.markdown(view.language.formats()))
+            .map(|one| one.findings.markdown(view.language))
             .unwrap_or_default();
         format!(
             "{original}\n---\n\n# {summary}\n\n```json\n{}\n```\n\n{report}",

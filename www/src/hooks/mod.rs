@@ -46,6 +46,6 @@ pub use use_keys::{use_keys, use_lens_keys};
 pub use use_place::use_size;
 pub use use_scene::use_scene;
 pub use use_theme::use_theme;
-pub use use_view::{use_desk, use_lang, use_main_tag, use_view, use_words};
+pub use use_view::{use_desk, use_lang, use_main_tag, use_view};
 pub use use_wheel::use_wheel;
 pub use yaml::load_yaml;

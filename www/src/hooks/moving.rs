@@ -49,7 +49,11 @@ impl Desk {
         {
             Some(position) => self.seek(position),
             None => {
-                let text = (self.view().language.time().no_decision)(&self.called(thing));
+                let text = tr!(
+                    self.view().language,
+                    jump_no_decision,
+                    object = self.called(thing)
+                );
                 self.act(Act::Problem(Some(text.into())));
             }
         }
@@ -105,7 +109,11 @@ impl Desk {
     pub fn toggle_breakpoint(&self, touch: Touch) {
         let view = self.view();
         if view.breakpoints.is_full() && view.breakpoints.on(touch).is_none() {
-            let text = (view.language.time().breakpoints_full)(view.breakpoints.list().len());
+            let text = tr!(
+                view.language,
+                breakpoint_limit,
+                limit = view.breakpoints.list().len()
+            );
             return self.act(Act::Problem(Some(text.into())));
         }
         self.act(Act::Breakpoint(BreakpointAct::Toggle(touch)));

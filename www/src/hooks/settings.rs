@@ -1,7 +1,7 @@
 use crate::host::{Host, Wishes};
 use crate::state::{Panel, Sheet, Theme, View};
-use crate::text::Language;
 use kubeloupe_core::versions::COMPARED;
+use kubeloupe_formats::text::Lang;
 use web_sys::Storage;
 
 /// A window lower than this begins with the queues folded, in CSS pixels.
@@ -45,7 +45,7 @@ pub(super) fn remembered(host: &Host) -> View {
         Some("dark") => Theme::Dark,
         _ => Theme::System,
     };
-    let language = kept(LANGUAGE).map_or_else(browser_language, |tag| Language::of_tag(&tag));
+    let language = kept(LANGUAGE).map_or_else(browser_language, |tag| Lang::of_tag(&tag));
     // The cluster behind the page is what whoever serves it like that came for.
     let sheet = super::behind_proxy().then_some(Sheet::Open);
     let minor = preferred_version(host);
@@ -93,9 +93,9 @@ pub(super) fn preferred_version(host: &Host) -> u32 {
         .unwrap_or(*COMPARED.end())
 }
 
-fn browser_language() -> Language {
+fn browser_language() -> Lang {
     let tag = web_sys::window().and_then(|window| window.navigator().language());
-    Language::of_tag(&tag.unwrap_or_default())
+    Lang::of_tag(&tag.unwrap_or_default())
 }
 
 /// Keeps the version that is simulated for the next visit.
@@ -104,7 +104,7 @@ pub(super) fn remember_version(minor: u32) {
 }
 
 /// Keeps the language for the next visit.
-pub(super) fn remember_language(language: Language) {
+pub(super) fn remember_language(language: Lang) {
     keep(LANGUAGE, language.tag());
 }
 

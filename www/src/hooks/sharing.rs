@@ -47,8 +47,8 @@ impl Desk {
             Some(Err(error)) => {
                 let language = self.view().language;
                 let text = match error {
-                    LinkError::Newer(version) => (language.time().link_newer)(version),
-                    _ => language.words().link_broken.to_owned(),
+                    LinkError::Newer(version) => tr!(language, link_newer, version = version),
+                    _ => tr!(language, link_broken).to_owned(),
                 };
                 self.act(Act::Problem(Some(text.into())));
                 return false;
@@ -67,7 +67,7 @@ impl Desk {
             && Lens::from_fragment(fragment).is_none()
             && !is_place()
         {
-            let text = (self.view().language.time().no_such_place)(fragment);
+            let text = tr!(self.view().language, app_unknown_route, route = fragment);
             self.act(Act::Problem(Some(text.into())));
         }
     }
@@ -114,7 +114,7 @@ impl Desk {
         let mut impacts: Vec<_> = answers.map(|answer| answer.impact.clone()).collect();
         // The headline describes the first policy.
         impacts.sort_by_key(|impact| impact.forecast.question.cascade != view.cascade);
-        impact_markdown(&objects, &impacts, view.language.formats())
+        impact_markdown(&objects, &impacts, view.language)
     }
 
     /// The neighbourhood of the question as a flowchart in Mermaid.
@@ -134,7 +134,7 @@ impl Desk {
         };
         let picture = Picture::around(source, &focus, view.hops);
         let answer = view.outcomes().map(|answer| &**answer);
-        mermaid(&source.catalog, &picture, answer, view.language.words().many)
+        mermaid(&source.catalog, &picture, answer)
     }
 
     /// Every step up to the one that is shown, with what happened in it.
@@ -161,9 +161,9 @@ impl Desk {
                 Some(picture) => download("kubeloupe.svg", "image/svg+xml", &picture.text),
             };
             if !saved {
-                let words = desk.view().language.words();
+                let lang = desk.view().language;
                 desk.act(Act::Sheet(Some(Sheet::Share)));
-                desk.act(Act::Problem(Some(words.share_no_picture.into())));
+                desk.act(Act::Problem(Some(tr!(lang, share_no_image).into())));
             }
         });
     }

@@ -1,5 +1,5 @@
 use super::breath::{Breath, now_ms};
-use super::use_words;
+use super::use_lang;
 use crate::graph::{Prepared, Preparing, Wish};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ type Scened = (Option<Rc<Prepared>>, Option<(usize, usize)>, Callback<()>);
 /// that takes long; and what cancels it.
 #[hook]
 pub fn use_scene(wish: Wish) -> Scened {
-    let words = use_words();
+    let lang = use_lang();
     let prepared = use_state(|| None::<Rc<Prepared>>);
     let progress = use_state_eq(|| None::<(usize, usize)>);
     let ended = use_mut_ref(|| Rc::new(Cell::new(false)));
@@ -30,13 +30,13 @@ pub fn use_scene(wish: Wish) -> Scened {
     };
     {
         let (prepared, progress) = (prepared.setter(), progress.setter());
-        use_effect_with((wish, words.spans.units), move |(wish, _)| {
+        use_effect_with((wish, lang), move |(wish, _)| {
             // Only a picture of the same is gone on from: in another one, places mean nothing.
             let before = latest
                 .borrow()
                 .clone()
                 .filter(|before: &Rc<Prepared>| wish.goes_on_from(before));
-            let mut preparing = Preparing::new(wish.clone(), words, before);
+            let mut preparing = Preparing::new(wish.clone(), lang, before);
             let begun = now_ms();
             let end = Rc::new(Cell::new(false));
             *ended.borrow_mut() = end.clone();

@@ -1,12 +1,12 @@
 use super::settings::{remember_language, remember_theme};
 use crate::host::Host;
 use crate::state::Theme;
-use crate::text::Language;
+use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// Tells the ground on which everything stands its theme and its language; style sheets and screen readers go by them.
 #[hook]
-pub fn use_theme(host: &Host, theme: Theme, language: Language) {
+pub fn use_theme(host: &Host, theme: Theme, language: Lang) {
     let host = host.clone();
     let before = use_mut_ref(|| (theme, language));
     use_effect_with((theme, language), move |&(theme, language)| {

@@ -2,7 +2,6 @@ use super::Desk;
 use super::settings::remembered;
 use crate::host::Host;
 use crate::state::{Act, View};
-use crate::text::Words;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -27,12 +26,6 @@ pub fn use_view(host: &Host) -> (Rc<View>, Desk) {
     let view = viewing.0.clone();
     desk.look_at(view.clone());
     (view, (*desk).clone())
-}
-
-/// Everything that the page says.
-#[hook]
-pub fn use_words() -> &'static Words {
-    use_context::<&'static Words>().expect("the app provides the words")
 }
 
 /// Who does things.

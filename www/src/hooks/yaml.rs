@@ -65,6 +65,6 @@ impl Desk {
     /// Says that the parser of YAML could not be loaded.
     pub(super) fn refuse_yaml(&self) {
         self.act(Act::Sheet(None));
-        self.refuse(self.view().language.words().yaml_lost.to_owned());
+        self.refuse(tr!(self.view().language, open_yaml_unavailable).to_owned());
     }
 }

@@ -7,6 +7,7 @@ use kubeloupe_core::analyse::diagnosis::Finding;
 use kubeloupe_core::analyse::{ForecastRun, Impact};
 use kubeloupe_core::sim::Action;
 use kubeloupe_formats::diagnosis::DiagnosisRun;
+use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -23,18 +24,26 @@ pub struct Aftermath {
 
 impl Aftermath {
     /// The result in one or two sentences.
-    pub fn summary(&self, words: &crate::text::Words) -> String {
+    pub fn summary(&self, lang: Lang) -> String {
         let destroyed = self
             .answer
             .impact
             .caused()
             .filter(|verdict| verdict.destroys_data())
             .count();
-        let findings = (words.after_changes)(self.resolved, self.diagnosed.list().len());
+        let findings = tr!(
+            lang,
+            findings_after_changes,
+            resolved = self.resolved,
+            count = self.diagnosed.list().len()
+        );
         if destroyed == 0 {
             findings
         } else {
-            format!("{findings} {}", (words.after_data_loss)(destroyed))
+            format!(
+                "{findings} {}",
+                tr!(lang, findings_after_data_loss, count = destroyed)
+            )
         }
     }
 }

@@ -2,6 +2,7 @@ use super::{Catalog, ThingId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Impact, Verdict};
 use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
 
 /// How a fate is marked: a shape, and a colour second.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -60,6 +61,20 @@ impl Mark {
             Mark::Changed => "changed",
             Mark::Kept => "kept",
             Mark::Untouched => "untouched",
+        }
+    }
+
+    /// The text of the legend.
+    pub fn label(self, lang: Lang) -> &'static str {
+        match self {
+            Mark::Deleted => tr!(lang, outcome_deleted),
+            Mark::Orphaned => tr!(lang, outcome_orphaned),
+            Mark::Stuck => tr!(lang, outcome_stuck_or_uncollectable),
+            Mark::Waiting => tr!(lang, outcome_deleting),
+            Mark::Created => tr!(lang, outcome_created),
+            Mark::Changed => tr!(lang, outcome_changed),
+            Mark::Kept => tr!(lang, outcome_kept),
+            Mark::Untouched => tr!(lang, outcome_untouched),
         }
     }
 }

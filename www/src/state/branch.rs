@@ -1,6 +1,7 @@
-use crate::text::{Language, describe_in};
+use crate::text::describe_action;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Schedule, World};
+use kubeloupe_formats::text::Lang;
 
 /// The longest name that is kept, in characters.
 pub const LONGEST_NAME: usize = 60;
@@ -34,17 +35,11 @@ pub struct Label {
 impl Label {
     /// The label of a branch that begins with this action in `world`.
     pub(super) fn of(world: &World, origin: Time, action: &Action, by: Option<Schedule>) -> Self {
-        let told = |language: Language| {
-            describe_in(
-                language.words(),
-                world,
-                &|time| Time::START + (time - origin),
-                action,
-            )
-        };
+        let told =
+            |language: Lang| describe_action(language, world, &|time| Time::START + (time - origin), action);
         Label {
             by,
-            deed: [Language::English, Language::Chinese].map(told),
+            deed: Lang::ALL.map(told),
             given: None,
         }
     }
@@ -55,10 +50,10 @@ impl Label {
     }
 
     /// What was done where it began; empty for the first branch.
-    pub fn deed(&self, language: Language) -> &str {
+    pub fn deed(&self, language: Lang) -> &str {
         match language {
-            Language::English => &self.deed[0],
-            Language::Chinese => &self.deed[1],
+            Lang::En => &self.deed[0],
+            Lang::Zh => &self.deed[1],
         }
     }
 

@@ -1,7 +1,7 @@
 use super::Catalog;
+use crate::text::call_in;
 use kubeloupe_core::analyse::{Because, Verdict};
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::Names;
 
 /// The reason to show where only one fits: the reclaim policy that destroys a volume, otherwise the first.
 pub fn main_reason(verdict: &Verdict) -> Option<&Because> {
@@ -12,9 +12,4 @@ pub fn main_reason(verdict: &Verdict) -> Option<&Because> {
 /// `ReplicaSet web-1`.
 pub fn call(catalog: &Catalog, identity: &Identity) -> String {
     call_in(catalog.names(), identity)
-}
-
-/// Like [`call`], with the names of a forecast.
-pub fn call_in(names: &Names, identity: &Identity) -> String {
-    format!("{} {}", names.text(identity.kind), names.text(identity.name))
 }

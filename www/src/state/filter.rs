@@ -7,7 +7,7 @@ pub struct Filter {
     kinds: Vec<String>,
     namespaces: Vec<String>,
     fates: Vec<String>,
-    words: Vec<String>,
+    lang: Vec<String>,
 }
 
 impl Filter {
@@ -21,7 +21,7 @@ impl Filter {
                 "ns" | "namespace" | "n" => &mut filter.namespaces,
                 "fate" | "f" => &mut filter.fates,
                 _ => {
-                    filter.words.push(word.to_owned());
+                    filter.lang.push(word.to_owned());
                     continue;
                 }
             };
@@ -53,7 +53,7 @@ impl Filter {
                 .map_or(Mark::Untouched, |answer| answer.mark(id))
                 .word()
                 .starts_with(wanted)
-        }) && self.words.iter().all(|word| {
+        }) && self.lang.iter().all(|word| {
             let named =
                 |(of, name): (&str, &str)| namespace.ends_with(of) && catalog.name_of(id).starts_with(name);
             catalog.name_of(id).contains(word.as_str())

@@ -1,5 +1,6 @@
 use super::{BranchView, Player, Queues, Session, ThingId};
-use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Request, Verb};
+use crate::text::{call_path, call_verb};
+use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Verb};
 use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Call, DueReason, Effect};
@@ -127,38 +128,6 @@ fn row(cluster: &Cluster, call: &Call) -> CallRow {
         refused: !response.is_success(),
         injected: call.injected,
         thing: None,
-    }
-}
-
-/// The method of a request.
-pub fn call_verb(verb: &Verb) -> &'static str {
-    match verb {
-        Verb::Get => "GET",
-        Verb::List => "LIST",
-        Verb::Create(_) => "POST",
-        Verb::Patch(_) => "PATCH",
-        Verb::Delete(_) => "DELETE",
-        Verb::DeleteCollection(_) => "DELETE all",
-        _ => "PUT",
-    }
-}
-
-/// `pods/web-1`, or `pods/web-1/status`.
-pub fn call_path(cluster: &Cluster, request: &Request) -> String {
-    let resource = cluster
-        .names
-        .text(cluster.kinds.get(request.target.kind).resource);
-    let name = cluster.names.text(request.target.name);
-    let namespace = cluster.names.text(request.target.namespace);
-    let subresource = match &request.verb {
-        Verb::UpdateNamespaceStatus(_) | Verb::UpdateStatus(_) => "/status",
-        Verb::Finalize(_) => "/finalize",
-        _ => "",
-    };
-    match (name, namespace) {
-        ("", "") => resource.to_owned(),
-        ("", namespace) => format!("{namespace}/{resource}"),
-        (name, _) => format!("{resource}/{name}{subresource}"),
     }
 }
 

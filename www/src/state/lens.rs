@@ -1,4 +1,5 @@
 use super::Lens::{Deletion, Expectations, Hash, Nodes};
+use kubeloupe_formats::text::Lang;
 
 /// A way of looking at a cluster. Each has a place of its own in the page's address, so that it can be linked to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -44,6 +45,16 @@ impl Lens {
         let count = Self::ALL.len();
         let step = if forwards { 1 } else { count - 1 };
         Self::ALL[(self as usize + step) % count]
+    }
+
+    /// The name of the view.
+    pub fn label(self, lang: Lang) -> &'static str {
+        match self {
+            Lens::Deletion => tr!(lang, app_view_deletion),
+            Lens::Nodes => tr!(lang, app_view_nodes),
+            Lens::Expectations => tr!(lang, app_view_expectations),
+            Lens::Hash => tr!(lang, app_view_hash),
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 use super::{Catalog, ThingId, ThingLog};
 use kubeloupe_core::object::{Duration, Name, Object};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::text::Lang;
 
 /// What a thing is like at the present step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,6 +42,21 @@ impl Live {
             Live::Gone => "gone",
             Live::Absent => "absent",
             Live::NotYet => "later",
+        }
+    }
+
+    /// The status as shown when branches are compared.
+    pub fn label(self, lang: Lang) -> &'static str {
+        match self {
+            Live::Here => tr!(lang, status_exists),
+            Live::Freed => tr!(lang, status_orphaned),
+            Live::WaitsForDependents => tr!(lang, status_waits_for_dependents),
+            Live::Orphaning => tr!(lang, status_orphaning),
+            Live::Stopping { .. } => tr!(lang, status_grace_period),
+            Live::Held => tr!(lang, status_finalizer),
+            Live::Gone => tr!(lang, status_deleted),
+            Live::Absent => tr!(lang, status_absent),
+            Live::NotYet => tr!(lang, status_not_created),
         }
     }
 }

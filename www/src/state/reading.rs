@@ -3,7 +3,6 @@ use super::script::is_file;
 use super::share::snapshot_controllers;
 use super::{Catalog, Script, Session, Shared, Source};
 use crate::draw::state_kinds;
-use crate::text::Language;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
@@ -14,7 +13,7 @@ use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::live::LiveRead;
 use kubeloupe_formats::scenario::files_needed;
-use kubeloupe_formats::text::{describe_error, describe_note};
+use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::versions::InferredVersion;
 use kubeloupe_formats::{LoadError, Problem};
 use serde_json::{Value, json};
@@ -231,7 +230,7 @@ impl Inputs {
 /// Files on their way to objects, a slice at a time.
 pub struct Reading {
     title: String,
-    language: Language,
+    language: Lang,
     reader: DumpReader<'static>,
     lacks_yaml: bool,
     inferred_version: Option<InferredVersion>,
@@ -251,7 +250,7 @@ pub struct Read {
 
 impl Reading {
     /// Begins to read files as a cluster of 1.`minor`; what is wrong with them is told in `language`.
-    pub fn new(inputs: Inputs, minor: u32, language: Language) -> Self {
+    pub fn new(inputs: Inputs, minor: u32, language: Lang) -> Self {
         let mut names = Names::default();
         let kinds = builtin_kinds(&mut names, minor);
         let mut cluster = Cluster {
@@ -310,8 +309,8 @@ impl Reading {
     }
 
     fn refuse(&self, error: &LoadError) -> String {
-        let why = describe_error(error, self.language.formats());
-        format!("{} {why}", (self.language.words().cannot_open)(&self.title))
+        let why = describe_error(error, self.language);
+        format!("{} {why}", tr!(self.language, open_failed, name = self.title))
     }
 
     /// What was read, once it is done.
@@ -324,10 +323,9 @@ impl Reading {
             inferred_version,
             ..
         } = self;
-        let words = language.words();
-        let refuse = |why: &str| format!("{} {why}", (words.cannot_open)(&title));
+        let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
         let (cluster, dump) = reader.finish();
-        let dump = dump.map_err(|error| refuse(&describe_error(&error, language.formats())))?;
+        let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
         if dump.objects.is_empty() {
             // Where everything was left out, the first reason is the one to tell.
             let left_out = dump.notes.iter().find(|note| {
@@ -336,8 +334,10 @@ impl Reading {
                     Note::FileSkipped(_) | Note::FilesPassedOver { .. } | Note::Skipped { .. }
                 )
             });
-            let why = left_out.map(|note| describe_note(note, &cluster, language.formats()));
-            return Err(refuse(&why.unwrap_or_else(|| words.no_objects.to_owned())));
+            let why = left_out.map(|note| describe_note(note, &cluster, language));
+            return Err(refuse(
+                &why.unwrap_or_else(|| tr!(language, open_no_objects).to_owned()),
+            ));
         }
         Ok(Read {
             title,
@@ -352,8 +352,7 @@ impl Reading {
 
 impl Read {
     /// What was read of a running cluster.
-    pub fn of_cluster(title: String, read: LiveRead, language: Language) -> Result<Self, String> {
-        let words = language.words();
+    pub fn of_cluster(title: String, read: LiveRead, language: Lang) -> Result<Self, String> {
         let LiveRead {
             cluster,
             dump,
@@ -361,7 +360,11 @@ impl Read {
             ..
         } = read;
         if dump.objects.is_empty() {
-            return Err(format!("{} {}", (words.cannot_open)(&title), words.no_objects));
+            return Err(format!(
+                "{} {}",
+                tr!(language, open_failed, name = title),
+                tr!(language, open_no_objects)
+            ));
         }
         Ok(Read {
             title,

@@ -1,5 +1,4 @@
 use super::{Answer, Catalog, Session, Source};
-use crate::text::Language;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
@@ -12,7 +11,7 @@ use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{
     RunOptions, Scenario, ScenarioRun, Timed, read_scenario_as, read_scenario_without_reconcilers,
 };
-use kubeloupe_formats::text::describe_error;
+use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
 use std::rc::Rc;
@@ -102,15 +101,14 @@ impl Script {
     }
 
     /// Reads it, and makes ready to find out what it comes to. What is wrong with it is told in `language`.
-    pub fn rehearse(self, language: Language) -> Result<Rehearsal, String> {
-        let words = language.words();
+    pub fn rehearse(self, language: Lang) -> Result<Rehearsal, String> {
         let choice = VersionChoice {
             minor: self.minor,
             ..VersionChoice::default()
         };
         let mut loader = |name: &str| {
             let file = self.files.iter().find(|(given, _)| is_file(given, name));
-            let missing = || words.script_words.needs_file.to_owned();
+            let missing = || tr!(language, scenario_needs_file).to_owned();
             file.map(|(_, bytes)| bytes.clone()).ok_or_else(missing)
         };
         let text = Text {
@@ -124,8 +122,8 @@ impl Script {
         };
         let read = reader(text, &mut loader, Limits::default(), &choice);
         let scenario = read.map_err(|error| {
-            let why = describe_error(&error, language.formats());
-            format!("{} {why}", (words.cannot_open)(&self.name))
+            let why = describe_error(&error, language);
+            format!("{} {why}", tr!(language, open_failed, name = self.name))
         })?;
         Ok(Rehearsal {
             run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),

@@ -6,12 +6,12 @@ use super::{
 };
 use crate::draw::Deed;
 use crate::graph::{Making, Node, Subject};
-use crate::text::Language;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Schedule};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::files_needed;
+use kubeloupe_formats::text::Lang;
 use std::path::{Path, PathBuf};
 
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases");
@@ -68,7 +68,7 @@ fn staged(inputs: &Inputs) -> Option<(Session, String)> {
     let Some(Written::Script(script)) = inputs.scenario() else {
         return None;
     };
-    let mut rehearsal = script.rehearse(Language::English).expect("it is readable");
+    let mut rehearsal = script.rehearse(Lang::En).expect("it is readable");
     while !rehearsal.advance(1000) {}
     let mut session = rehearsal.finish().into_session();
     while !session.warm_up(1000) {}
@@ -156,7 +156,7 @@ fn every_case_plays_as_it_runs() {
 #[test]
 fn every_lesson_comes_to_what_it_says_in_either_language() {
     for lesson in Lesson::ALL {
-        for language in [Language::English, Language::Chinese] {
+        for language in Lang::ALL {
             let script = lesson.script(language);
             assert!(script.text.contains(lesson.title(language)), "{}", lesson.slug);
             let inputs = Inputs::one("lesson", script.text.as_bytes().to_vec());
@@ -394,7 +394,7 @@ fn an_exported_scenario_names_the_version_that_was_chosen() {
         let Some(Written::Script(again)) = again.scenario() else {
             panic!("it is played")
         };
-        let rehearsal = again.rehearse(Language::English).expect("it is readable");
+        let rehearsal = again.rehearse(Lang::En).expect("it is readable");
         assert_eq!(rehearsal.finish().scenario.cluster.minor, 30);
     }
 }

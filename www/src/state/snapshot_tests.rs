@@ -1,13 +1,15 @@
 //! Forecasts, playback, links and exports of dumps with all controllers.
 
+use super::narrate;
 use super::tests::{answer, digest, followed, open, prepared};
 use super::*;
 use crate::draw::Deed;
-use crate::text::{Language, explain, narrate};
+use crate::text::explain;
 use kubeloupe_core::analyse::{Cascade, Fate, Impact};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::{Action, Fault, Schedule};
 use kubeloupe_formats::forecast::{Summary, impact_json};
+use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -62,13 +64,7 @@ fn the_selected_controllers_decide_whether_volumes_are_destroyed() {
     let reasons: Vec<_> = impact
         .caused()
         .filter(|one| one.destroys_data())
-        .map(|one| {
-            explain(
-                Language::English.words(),
-                &impact.cluster.names,
-                main_reason(one).unwrap(),
-            )
-        })
+        .map(|one| explain(Lang::En, &impact.cluster.names, main_reason(one).unwrap()))
         .collect();
     assert_eq!(reasons.len(), 2);
     assert!(reasons[0].starts_with("Reclaim policy Delete"), "{reasons:?}");
@@ -100,7 +96,7 @@ fn playback_creates_the_forecast_objects_and_links_replay_its_branches() {
     assert_eq!(created, uids(&forecast.impact, Fate::Created));
     assert!((0..session.player().unwrap().length()).any(|step| {
         session.play(|player| player.seek(step).unwrap());
-        narrate(&session.frame(1), Language::English)
+        narrate(&session.frame(1), Lang::En)
             .text
             .starts_with("The podgc controller syncs")
     }));
@@ -143,7 +139,7 @@ fn an_export_gives_the_same_outcome_when_reopened_or_run() {
             minor: None,
             reconcilers: true,
         };
-        let mut rehearsal = script.rehearse(Language::English).unwrap();
+        let mut rehearsal = script.rehearse(Lang::En).unwrap();
         while !rehearsal.advance(1000) {}
         let mut played = prepared(rehearsal.finish().into_session());
         assert!(played.play_script());

@@ -1,15 +1,14 @@
 //! The state behind the page, tried out on the sample clusters.
 
 use super::*;
-use crate::text::Language;
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::dump::PassedOver;
-use kubeloupe_formats::text::describe_note;
+use kubeloupe_formats::text::{Lang, describe_note};
 use std::rc::Rc;
 
 fn read(inputs: Inputs) -> Result<Read, String> {
-    let mut reading = Reading::new(inputs, 37, Language::English);
+    let mut reading = Reading::new(inputs, 37, Lang::En);
     while !reading.advance(1 << 10)?.done {}
     reading.finish()
 }
@@ -275,7 +274,7 @@ fn of_several_files_the_broken_ones_are_left_out_and_told() {
     let told: Vec<String> = source
         .notes
         .iter()
-        .map(|note| describe_note(note, &source.cluster, Language::English.formats()))
+        .map(|note| describe_note(note, &source.cluster, Lang::En))
         .collect();
     assert!(told.iter().any(|note| note.contains("dump/b.json")), "{told:?}");
     assert!(told.iter().any(|note| note.contains("dump/pods.log")), "{told:?}");
@@ -432,8 +431,7 @@ fn a_picture_in_mermaid_has_every_thing_and_reference() {
     let answer = answer(&session, thing, Cascade::Foreground);
     let source = session.source();
     let picture = crate::graph::Picture::around(source, &[thing], 4);
-    let words = Language::English.words();
-    let text = mermaid(&source.catalog, &picture, Some(&answer), words.many);
+    let text = mermaid(&source.catalog, &picture, Some(&answer));
     assert!(text.starts_with("flowchart BT\n"));
     assert_eq!(
         text.matches("==>").count() + text.matches("-->").count(),
@@ -446,10 +444,10 @@ fn a_picture_in_mermaid_has_every_thing_and_reference() {
 #[test]
 fn the_page_says_what_the_command_line_says() {
     use kubeloupe_core::sim::Config;
+    use kubeloupe_formats::Source as File;
     use kubeloupe_formats::diagnosis::Findings;
     use kubeloupe_formats::dump::{Options, read_dump};
     use kubeloupe_formats::forecast::{Forecaster, built_in, impact_json};
-    use kubeloupe_formats::{Source as File, text::Lang};
     let dumps = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/dumps/");
     for (name, questions) in [
         (

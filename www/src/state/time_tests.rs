@@ -2,11 +2,12 @@
 
 use super::tests::{asked, opened, prepared};
 use super::*;
-use crate::text::Language;
+use crate::text::history_error;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Fault, QueueName, Schedule};
+use kubeloupe_formats::text::Lang;
 
 fn watched() -> (Session, ThingId) {
     watch(opened(Sample::SHOP))
@@ -222,14 +223,8 @@ fn a_branch_is_named_after_what_was_done_and_may_be_renamed() {
     assert_eq!(branches.len(), 2);
     let label = branches[1].label.clone().expect("it has a name");
     assert_eq!(branches[1].parent, Some((BranchId(0), 3)));
-    assert_eq!(
-        label.deed(Language::English),
-        Language::English.words().act_restart
-    );
-    assert_eq!(
-        label.deed(Language::Chinese),
-        Language::Chinese.words().act_restart
-    );
+    assert_eq!(label.deed(Lang::En), tr!(Lang::En, action_restart));
+    assert_eq!(label.deed(Lang::Zh), tr!(Lang::Zh, action_restart));
     assert_eq!((label.given(), label.by), (None, None));
     play(&mut session, |player| {
         player.rename(BranchId(1), &format!("  crash {}", "x".repeat(100)))
@@ -344,8 +339,8 @@ fn there_are_only_so_many_branches_and_the_message_says_what_to_do() {
         }
     }
     assert_eq!(refused, Some((PlayerError::TooManyBranches, MOST_BRANCHES)));
-    for language in [Language::English, Language::Chinese] {
-        let text = (language.time().failed)(PlayerError::TooManyBranches, MOST_BRANCHES);
+    for language in Lang::ALL {
+        let text = history_error(language, PlayerError::TooManyBranches, MOST_BRANCHES);
         assert!(text.contains("64"), "{text}");
     }
     // There is room again once one is gone.

@@ -1,6 +1,7 @@
 use super::{Catalog, ThingId};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::sim::{Effect, Item, QueueName, Why};
+use kubeloupe_formats::text::Lang;
 
 /// Something that a step has to do with, and at which one can stop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -82,6 +83,24 @@ impl EffectKind {
             Effect::ClockMoved { .. } => EffectKind::Clock,
             _ => return None,
         })
+    }
+
+    /// The name in the list of breakpoints.
+    pub fn label(self, lang: Lang) -> &'static str {
+        match self {
+            EffectKind::Deleted => tr!(lang, breakpoint_deleted),
+            EffectKind::Written => tr!(lang, breakpoint_written),
+            EffectKind::Refused => tr!(lang, breakpoint_refused),
+            EffectKind::Decided => tr!(lang, breakpoint_decided),
+            EffectKind::Event => tr!(lang, breakpoint_event),
+            EffectKind::Virtual => tr!(lang, breakpoint_virtual),
+            EffectKind::CacheHit => tr!(lang, breakpoint_cache_hit),
+            EffectKind::Failed => tr!(lang, breakpoint_failed),
+            EffectKind::Delivered => tr!(lang, breakpoint_delivered),
+            EffectKind::Dropped => tr!(lang, breakpoint_dropped),
+            EffectKind::Throttled => tr!(lang, breakpoint_throttled),
+            EffectKind::Clock => tr!(lang, breakpoint_clock),
+        }
     }
 }
 

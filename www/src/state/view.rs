@@ -4,18 +4,18 @@ use super::{
 };
 use crate::draw::Traces;
 use crate::graph::{Subject, Way};
-use crate::text::Language;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_core::versions::COMPARED;
 use kubeloupe_formats::live::Progress;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 /// Everything about how the session is looked at. One reducer changes it; the worlds live elsewhere.
 #[derive(Clone, Debug)]
 pub struct View {
     /// The language of the page.
-    pub language: Language,
+    pub language: Lang,
     /// Light or dark.
     pub theme: Theme,
     /// What the cluster is looked at through.
@@ -201,7 +201,7 @@ pub enum Sheet {
 #[derive(Clone, Debug)]
 pub enum Act {
     /// Another language.
-    Speak(Language),
+    Speak(Lang),
     /// Light or dark.
     Paint(Theme),
     /// Another lens.
@@ -289,13 +289,31 @@ impl Busy {
             _ => None,
         }
     }
+
+    /// The progress message.
+    pub fn label(self, lang: Lang) -> String {
+        match self {
+            Busy::Reading(..) => tr!(lang, progress_reading).to_owned(),
+            Busy::Asking(progress) if progress.resources == 0 => tr!(lang, progress_discovering).to_owned(),
+            Busy::Asking(progress) => tr!(
+                lang,
+                progress_listing,
+                done = progress.resources_done,
+                total = progress.resources,
+                count = progress.objects
+            ),
+            Busy::WarmingUp => tr!(lang, progress_syncing).to_owned(),
+            Busy::Forecasting(steps) => tr!(lang, progress_forecasting, count = steps),
+            Busy::RunningAhead(steps) => tr!(lang, progress_simulating, count = steps),
+        }
+    }
 }
 
 impl Default for View {
     fn default() -> Self {
         let place = |size| Place { size, folded: false };
         View {
-            language: Language::default(),
+            language: Lang::default(),
             theme: Theme::default(),
             lens: Lens::default(),
             visited: [false; Lens::ALL.len()],
@@ -536,7 +554,7 @@ impl View {
         let first = self.diagnosed.is_none();
         if first && diagnosed.is_anything_stuck() {
             self.stage = Stage::Findings;
-            self.cause = (diagnosed.findings.causes(self.language.formats()).len() == 1).then_some(0);
+            self.cause = (diagnosed.findings.causes(self.language).len() == 1).then_some(0);
         } else if first && self.stage == Stage::Findings {
             self.stage = Stage::Graph;
         }

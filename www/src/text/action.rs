@@ -1,75 +1,109 @@
-use super::Words;
-use crate::state::{Player, call_path, call_verb};
+use super::node_action::{node_action, node_fault};
+use super::{call_path, call_verb, format_clock};
 use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::nodes::{NodeAction, NodeFault};
 use kubeloupe_core::object::{ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_formats::result::chosen_thing;
-use kubeloupe_formats::text::zone_name;
+use kubeloupe_formats::text::{Lang, zone_name};
 
-/// What a step would do, told to whoever may choose it.
-pub fn describe_action(words: &Words, player: &Player, action: &Action) -> String {
-    describe_in(words, player.world(), &|time| player.since_start(time), action)
-}
-
-/// The same in a world that is told by itself; `since_start` counts its times as they are told.
-pub fn describe_in(
-    words: &Words,
+/// Describes an action. `since_start` converts simulation time to the displayed time.
+pub fn describe_action(
+    lang: Lang,
     world: &World,
     since_start: &dyn Fn(Time) -> Time,
     action: &Action,
 ) -> String {
     if let Some((controller, key)) = reconciler_of(&world.cluster().names, action) {
-        return (words.impact.syncs)(controller, &object(world, &key));
+        return tr!(
+            lang,
+            action_sync,
+            controller = controller,
+            object = object(world, &key)
+        );
     }
     match action {
         Action::Deliver(informer) => {
-            (words.act_deliver)(watcher(words, *informer), &next_event(world, *informer))
+            tr!(
+                lang,
+                action_deliver,
+                watcher = watcher(lang, *informer),
+                object = next_event(world, *informer)
+            )
         }
-        Action::Drop(informer) => (words.act_drop)(watcher(words, *informer), &next_event(world, *informer)),
-        Action::Graph => words.act_graph.to_owned(),
-        Action::Discover => words.act_discover.to_owned(),
-        Action::Attempt(worker) => (words.act_attempt)(queue_name(worker.queue), &head(world, *worker)),
-        Action::Take(worker) => (words.act_take)(queue_name(worker.queue), &head(world, *worker)),
+        Action::Drop(informer) => tr!(
+            lang,
+            action_drop,
+            watcher = watcher(lang, *informer),
+            object = next_event(world, *informer)
+        ),
+        Action::Graph => tr!(lang, action_graph).to_owned(),
+        Action::Discover => tr!(lang, action_discover).to_owned(),
+        Action::Attempt(worker) => tr!(
+            lang,
+            action_process,
+            queue = queue_name(worker.queue),
+            object = head(world, *worker)
+        ),
+        Action::Take(worker) => tr!(
+            lang,
+            action_dequeue,
+            queue = queue_name(worker.queue),
+            object = head(world, *worker)
+        ),
         Action::Call { worker, .. } => {
             let name = format!("{} {}", queue_name(worker.queue), worker.number + 1);
-            (words.act_call)(&name, &next_call(world, *worker))
+            tr!(
+                lang,
+                action_call,
+                worker = name,
+                request = next_call(world, *worker)
+            )
         }
         Action::Advance => {
             let due = world.next_due().unwrap_or_else(|| world.now());
-            (words.act_advance)(&words.spans.clock(since_start(due)))
+            tr!(lang, action_advance, time = format_clock(lang, since_start(due)))
         }
-        Action::Wake(Agent::Kubelet(key)) => (words.act_kubelet)(&object(world, key)),
+        Action::Wake(Agent::Kubelet(key)) => tr!(lang, action_kubelet, pod = object(world, key)),
         Action::Wake(Agent::Finalizer { key, finalizer }) => {
-            (words.act_finalizer)(world.cluster().names.text(*finalizer), &object(world, key))
+            tr!(
+                lang,
+                action_finalizer,
+                finalizer = world.cluster().names.text(*finalizer),
+                object = object(world, key)
+            )
         }
-        Action::Wake(Agent::CrdCleanup(key)) => (words.act_crd)(&object(world, key)),
-        Action::Wake(Agent::PodStart(key)) => (words.act_pod_start)(&object(world, key)),
-        Action::Fault(Fault::Lag { .. }) => words.act_lag.to_owned(),
-        Action::Fault(Fault::LoseEvents { .. }) => words.act_lose_events.to_owned(),
-        Action::Fault(Fault::Relist(_)) => words.act_relist.to_owned(),
-        Action::Fault(Fault::Quota { .. }) => words.act_quota.to_owned(),
-        Action::Fault(Fault::Expectations(_)) => words.act_expectations.to_owned(),
+        Action::Wake(Agent::CrdCleanup(key)) => tr!(lang, action_crd, crd = object(world, key)),
+        Action::Wake(Agent::PodStart(key)) => tr!(lang, action_pod_start, pod = object(world, key)),
+        Action::Fault(Fault::Lag { .. }) => tr!(lang, action_lag).to_owned(),
+        Action::Fault(Fault::LoseEvents { .. }) => tr!(lang, action_lose_events).to_owned(),
+        Action::Fault(Fault::Relist(_)) => tr!(lang, action_relist).to_owned(),
+        Action::Fault(Fault::Quota { .. }) => tr!(lang, action_quota).to_owned(),
+        Action::Fault(Fault::Expectations(_)) => tr!(lang, action_expectations).to_owned(),
         Action::Nodes(action) => {
             let thing = match *action {
                 NodeAction::One(choice) => chosen_thing(world.cluster(), choice),
                 _ => String::new(),
             };
-            (words.act_nodes)(*action, &thing)
+            node_action(lang, *action, &thing)
         }
-        Action::Fault(Fault::Nodes(fault)) => (words.act_node_fault)(*fault, &about(world, *fault)),
-        Action::Fault(Fault::RestartControllers) => words.act_restart.to_owned(),
-        Action::Fault(Fault::Discovery(_)) => words.act_discovery.to_owned(),
+        Action::Fault(Fault::Nodes(fault)) => node_fault(lang, *fault, &about(world, *fault)),
+        Action::Fault(Fault::RestartControllers) => tr!(lang, action_restart).to_owned(),
+        Action::Fault(Fault::Discovery(_)) => tr!(lang, action_discovery).to_owned(),
         Action::Fault(Fault::Monitor { kind, fails }) => {
             let cluster = world.cluster();
             let kind = cluster.names.text(cluster.kinds.get(*kind).kind);
             if *fails {
-                (words.act_monitor_fails)(kind)
+                tr!(lang, action_watch_fails, kind = kind)
             } else {
-                (words.act_monitor_recovers)(kind)
+                tr!(lang, action_watch_recovers, kind = kind)
             }
         }
-        Action::Fault(Fault::Sleep(until)) => (words.act_advance)(&words.spans.clock(since_start(*until))),
+        Action::Fault(Fault::Sleep(until)) => tr!(
+            lang,
+            action_advance,
+            time = format_clock(lang, since_start(*until))
+        ),
         Action::Client(request) => {
             format!(
                 "{} {}",
@@ -110,13 +144,13 @@ fn about(world: &World, fault: NodeFault) -> String {
     cluster.names.text(name).to_owned()
 }
 
-fn watcher(words: &Words, informer: InformerId) -> &'static str {
+fn watcher(lang: Lang, informer: InformerId) -> &'static str {
     match informer.watcher {
-        Watcher::GarbageCollector => words.the_collector,
-        Watcher::NamespaceController => words.the_namespace_controller,
-        Watcher::Workloads => words.the_workload_informer,
-        Watcher::NodeLifecycle => words.the_node_controller,
-        Watcher::TaintEviction => words.the_taint_eviction,
+        Watcher::GarbageCollector => tr!(lang, watcher_garbage_collector),
+        Watcher::NamespaceController => tr!(lang, watcher_namespace),
+        Watcher::Workloads => tr!(lang, watcher_workloads),
+        Watcher::NodeLifecycle => tr!(lang, watcher_node_lifecycle),
+        Watcher::TaintEviction => tr!(lang, watcher_taint_eviction),
     }
 }
 

@@ -1,36 +1,45 @@
-use super::Words;
-use crate::state::Player;
+use super::{format_clock, timer_event};
 use kubeloupe_core::controllers::reconciler_of;
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Agent, InformerId, QueueName, World};
+use kubeloupe_formats::text::Lang;
 
-/// Why a step is possible where the player stands.
-pub fn why_possible(words: &Words, player: &Player, action: &Action) -> String {
-    let (world, time) = (player.world(), words.time_words);
+/// Why a step is possible in `world`.
+pub fn why_possible(
+    lang: Lang,
+    world: &World,
+    since_start: &dyn Fn(Time) -> Time,
+    action: &Action,
+) -> String {
     match action {
         Action::Deliver(informer) => arrived(world, *informer).map_or_else(String::new, |due| {
-            (time.why_arrived)(&words.spans.clock(player.since_start(due)))
+            tr!(lang, choice_arrived, time = format_clock(lang, since_start(due)))
         }),
-        Action::Graph => (time.why_changes)(world.gc().graph_changes_len()),
-        Action::Discover => time.why_discovery.to_owned(),
-        Action::Attempt(worker) | Action::Take(worker) => (time.why_head)(waiting(world, worker.queue)),
-        Action::Call { .. } => time.why_call.to_owned(),
+        Action::Graph => tr!(lang, choice_changes, count = world.gc().graph_changes_len()),
+        Action::Discover => tr!(lang, choice_discovery).to_owned(),
+        Action::Attempt(worker) | Action::Take(worker) => {
+            tr!(lang, choice_head, count = waiting(world, worker.queue))
+        }
+        Action::Call { .. } => tr!(lang, choice_call).to_owned(),
         Action::Advance => world
             .next_due_with_reason()
-            .map_or_else(String::new, |(_, reason)| (time.why_due)((time.due)(reason))),
-        Action::Wake(Agent::Kubelet(_)) => time.why_kubelet.to_owned(),
+            .map_or_else(String::new, |(_, reason)| {
+                tr!(lang, choice_timer, event = timer_event(lang, reason))
+            }),
+        Action::Wake(Agent::Kubelet(_)) => tr!(lang, choice_kubelet).to_owned(),
         Action::Wake(_) if reconciler_of(&world.cluster().names, action).is_some() => {
-            words.impact.why_sync.to_owned()
+            tr!(lang, choice_sync).to_owned()
         }
-        Action::Wake(Agent::Finalizer { .. }) => time.why_finalizer.to_owned(),
-        Action::Wake(Agent::CrdCleanup(_)) => time.why_crd.to_owned(),
-        Action::Wake(Agent::PodStart(_)) => time.why_pod_start.to_owned(),
-        Action::Nodes(_) => time.why_nodes.to_owned(),
-        Action::Client(_) => time.why_client.to_owned(),
-        Action::Drop(_) | Action::Fault(_) => time.why_fault.to_owned(),
+        Action::Wake(Agent::Finalizer { .. }) => tr!(lang, choice_finalizer).to_owned(),
+        Action::Wake(Agent::CrdCleanup(_)) => tr!(lang, choice_crd).to_owned(),
+        Action::Wake(Agent::PodStart(_)) => tr!(lang, choice_pod_start).to_owned(),
+        Action::Nodes(_) => tr!(lang, choice_nodes).to_owned(),
+        Action::Client(_) => tr!(lang, choice_client).to_owned(),
+        Action::Drop(_) | Action::Fault(_) => tr!(lang, choice_fault).to_owned(),
     }
 }
 
-fn arrived(world: &World, informer: InformerId) -> Option<kubeloupe_core::object::Time> {
+fn arrived(world: &World, informer: InformerId) -> Option<Time> {
     let informer = world.informers().get(informer)?;
     informer.pending().next().map(|(due, _)| due)
 }

@@ -1,65 +1,64 @@
 use kubeloupe_core::object::{Duration, Time};
-
-/// How a language names the units of time.
-#[derive(Clone, Copy, Debug)]
-pub struct Spans {
-    /// Milliseconds, seconds, minutes, hours, days, each with the space before it.
-    pub units: [&'static str; 5],
-}
+use kubeloupe_formats::text::Lang;
 
 const SECOND: i64 = 1_000_000_000;
+const MINUTE: i64 = 60 * SECOND;
+const HOUR: i64 = 60 * MINUTE;
 
-impl Spans {
-    /// A span in plain units, with the precision that matters at its size: `20 ms`, `1.2 s`, `1 min 18.4 s`.
-    pub fn of(&self, span: Duration) -> String {
-        let [milliseconds, seconds, minutes, hours, days] = self.units;
-        let sign = if span.0 < 0 { "−" } else { "" };
-        let nanoseconds = span.0.saturating_abs();
-        let text = if nanoseconds == 0 {
-            format!("0{seconds}")
-        } else if nanoseconds < SECOND / 10 {
-            format!("{}{milliseconds}", decimals(nanoseconds, SECOND / 1000, 1))
-        } else if nanoseconds < 60 * SECOND {
-            format!("{}{seconds}", decimals(nanoseconds, SECOND, 1))
-        } else if nanoseconds < 3600 * SECOND {
-            // Rounded before it is divided: 59.98 s are a minute, not 60 s.
-            let nanoseconds = (nanoseconds + SECOND / 20) / (SECOND / 10) * (SECOND / 10);
-            let rest = nanoseconds % (60 * SECOND);
-            let seconds = if rest < SECOND / 20 {
-                String::new()
-            } else {
-                format!(" {}{seconds}", decimals(rest, SECOND, 1))
-            };
-            format!("{}{minutes}{seconds}", nanoseconds / (60 * SECOND))
-        } else if nanoseconds < 48 * 3600 * SECOND {
-            format!(
-                "{}{hours} {}{minutes}",
-                nanoseconds / (3600 * SECOND),
-                nanoseconds / (60 * SECOND) % 60
-            )
-        } else {
-            format!(
-                "{}{days} {}{hours}",
-                nanoseconds / (86400 * SECOND),
-                nanoseconds / (3600 * SECOND) % 24
-            )
-        };
-        format!("{sign}{text}")
-    }
-
-    /// The reading of the clock: always with milliseconds below a minute, so that it does not jump.
-    pub fn clock(&self, time: Time) -> String {
-        let seconds = self.units[1];
-        if (0..60 * SECOND).contains(&time.0) {
-            return format!("{}.{:03}{seconds}", time.0 / SECOND, time.0 % SECOND / 1_000_000);
+/// Formats a duration with a precision that suits its size: `20 ms`, `1.2 s`, `1 min 18.4 s`.
+pub fn format_duration(lang: Lang, duration: Duration) -> String {
+    let sign = if duration.0 < 0 { "−" } else { "" };
+    let nanos = duration.0.saturating_abs();
+    let text = if (1..SECOND / 10).contains(&nanos) {
+        tr!(
+            lang,
+            duration_milliseconds,
+            value = decimals(nanos, SECOND / 1000, 1)
+        )
+    } else if nanos < MINUTE {
+        tr!(lang, duration_seconds, value = decimals(nanos, SECOND, 1))
+    } else if nanos < HOUR {
+        // Round first, so that 4 min 59.98 s becomes 5 min.
+        let nanos = (nanos + SECOND / 20) / (SECOND / 10) * (SECOND / 10);
+        match nanos % MINUTE {
+            0 => tr!(lang, duration_minutes, value = nanos / MINUTE),
+            rest => tr!(
+                lang,
+                duration_minutes_seconds,
+                minutes = nanos / MINUTE,
+                seconds = decimals(rest, SECOND, 1)
+            ),
         }
-        self.of(Duration(time.0))
-    }
+    } else if nanos < 48 * HOUR {
+        tr!(
+            lang,
+            duration_hours_minutes,
+            hours = nanos / HOUR,
+            minutes = nanos / MINUTE % 60
+        )
+    } else {
+        tr!(
+            lang,
+            duration_days_hours,
+            days = nanos / HOUR / 24,
+            hours = nanos / HOUR % 24
+        )
+    };
+    format!("{sign}{text}")
 }
 
-/// A point in time as the span since the start.
-pub fn moment(spans: &Spans, time: Time) -> String {
-    spans.of(Duration(time.0))
+/// Formats the playback clock. Times below a minute always have three decimals, which keeps the width stable.
+pub fn format_clock(lang: Lang, time: Time) -> String {
+    if (0..MINUTE).contains(&time.0) {
+        let seconds = format!("{}.{:03}", time.0 / SECOND, time.0 % SECOND / 1_000_000);
+        return tr!(lang, duration_seconds, value = seconds);
+    }
+    moment(lang, time)
+}
+
+/// Formats a time as the duration since the start.
+pub fn moment(lang: Lang, time: Time) -> String {
+    format_duration(lang, Duration(time.0))
 }
 
 fn decimals(nanoseconds: i64, unit: i64, digits: usize) -> String {
@@ -73,16 +72,11 @@ fn decimals(nanoseconds: i64, unit: i64, digits: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::Spans;
-    use kubeloupe_core::object::{Duration, Time};
-
-    const SPANS: Spans = Spans {
-        units: [" ms", " s", " min", " h", " d"],
-    };
+    use super::*;
 
     #[test]
     fn spans_are_told_in_plain_units() {
-        let of = |milliseconds| SPANS.of(Duration::from_millis(milliseconds));
+        let of = |milliseconds| format_duration(Lang::En, Duration::from_millis(milliseconds));
         assert_eq!(of(20), "20 ms");
         assert_eq!(of(1_240), "1.2 s");
         assert_eq!(of(31_000), "31 s");
@@ -94,7 +88,7 @@ mod tests {
 
     #[test]
     fn the_clock_keeps_its_digits() {
-        assert_eq!(SPANS.clock(Time(412_000_000)), "0.412 s");
-        assert_eq!(SPANS.clock(Time(0)), "0.000 s");
+        assert_eq!(format_clock(Lang::En, Time(412_000_000)), "0.412 s");
+        assert_eq!(format_clock(Lang::En, Time(0)), "0.000 s");
     }
 }

@@ -1,11 +1,11 @@
-use super::Language;
 use kubeloupe_core::object::{Kinds, Names};
 use kubeloupe_core::sim::Effect;
 use kubeloupe_formats::text;
+use kubeloupe_formats::text::Lang;
 
 /// What an effect says in a sentence.
-pub fn tell(effect: &Effect, names: &Names, kinds: &Kinds, language: Language) -> String {
-    text::sentence(effect, names, kinds, language.formats())
+pub fn tell(effect: &Effect, names: &Names, kinds: &Kinds, language: Lang) -> String {
+    text::sentence(effect, names, kinds, language)
 }
 
 /// The rule of this id, as the texts know it; small letters do too.
@@ -17,6 +17,6 @@ pub fn rule_id(id: &str) -> Option<&'static str> {
 }
 
 /// Returns a rule's title, explanation and upstream source.
-pub fn rule_entry(rule: &str, language: Language) -> Option<text::RuleEntry> {
-    text::rule_entry(rule, language.formats())
+pub fn rule_entry(rule: &str, language: Lang) -> Option<text::RuleEntry> {
+    text::rule_entry(rule, language)
 }

@@ -1,6 +1,7 @@
 use super::Document;
 use super::limits::{MOST_DEPTH, MOST_PLACES};
 use kubeloupe_core::object::Names;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -35,6 +36,28 @@ pub enum StepName {
     RemoveOwner(String),
     /// Something else of this name was opened.
     Open(String),
+}
+
+impl StepName {
+    /// Describes the change, for the Undo and Redo buttons.
+    pub fn label(&self, lang: Lang) -> String {
+        match self {
+            StepName::Add(name) => tr!(lang, undo_add, name = name),
+            StepName::Duplicate(name) => tr!(lang, undo_duplicate, name = name),
+            StepName::Remove(name) => tr!(lang, undo_remove, name = name),
+            StepName::Name(name) => tr!(lang, undo_name, name = name),
+            StepName::Namespace(name) => tr!(lang, undo_namespace, name = name),
+            StepName::Uid(name) => tr!(lang, undo_uid, name = name),
+            StepName::Finalizers(name) => tr!(lang, undo_finalizers, name = name),
+            StepName::Labels(name) => tr!(lang, undo_labels, name = name),
+            StepName::AddOwner(name) => tr!(lang, undo_add_owner, name = name),
+            StepName::WriteOwner(name) => tr!(lang, undo_write_owner, name = name),
+            StepName::Controller(name) => tr!(lang, undo_controller, name = name),
+            StepName::Blocks(name) => tr!(lang, undo_blocks, name = name),
+            StepName::RemoveOwner(name) => tr!(lang, undo_remove_owner, name = name),
+            StepName::Open(name) => tr!(lang, undo_open, name = name),
+        }
+    }
 }
 
 /// A way back, or forward again.

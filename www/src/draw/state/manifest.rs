@@ -11,9 +11,9 @@ use std::sync::Arc;
 /// The drawing as manifests for `kubectl apply`, owners before their dependents. What the API server sets is left out:
 /// uids, versions, times. So owner references have none either, and nobody can apply them before they do; `about` says
 /// so at the top, in lines of the reader's language.
-pub fn manifest(document: &Document, about: &[&str]) -> String {
+pub fn manifest(document: &Document, about: &str) -> String {
     let mut text = String::new();
-    for line in about {
+    for line in about.lines() {
         comment(&mut text, line);
     }
     let order = owners_first(document);

@@ -1,5 +1,6 @@
 use super::Limit;
 use kubeloupe_core::apiserver::Field;
+use kubeloupe_formats::text::Lang;
 
 /// Why a change is not made. Nothing of it is made then.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,6 +43,30 @@ pub enum Why {
     NotResource(String),
     /// The group has a kind of this name already, or the kind is built in.
     KindKnown(String),
+}
+
+impl Why {
+    /// The error message. Messages from the API server are not translated.
+    pub fn message(&self, lang: Lang) -> String {
+        match self {
+            Why::Api { message, .. } => message.clone(),
+            Why::NoNamespace(namespace) => format!("namespaces \"{namespace}\" not found"),
+            Why::Limit(limit @ Limit::Objects) => tr!(lang, invalid_object_count, limit = limit.most()),
+            Why::Limit(limit @ Limit::Text) => tr!(lang, invalid_length, limit = limit.most()),
+            Why::Limit(limit @ Limit::Labels) => tr!(lang, invalid_label_count, limit = limit.most()),
+            Why::Limit(limit @ Limit::Finalizers) => tr!(lang, invalid_finalizer_count, limit = limit.most()),
+            Why::Limit(limit @ Limit::Owners) => tr!(lang, invalid_owner_count, limit = limit.most()),
+            Why::Gone => tr!(lang, invalid_object).to_owned(),
+            Why::OwnedAlready => tr!(lang, invalid_duplicate_owner).to_owned(),
+            Why::NotLabel(line) => tr!(lang, invalid_label, line = line),
+            Why::NoUid => tr!(lang, invalid_uid).to_owned(),
+            Why::UidTaken(object) => tr!(lang, invalid_duplicate_uid, object = object),
+            Why::NotApiVersion(_) => tr!(lang, invalid_api_version).to_owned(),
+            Why::NotKind(_) => tr!(lang, invalid_kind).to_owned(),
+            Why::NotResource(_) => tr!(lang, invalid_resource).to_owned(),
+            Why::KindKnown(kind) => tr!(lang, invalid_duplicate_kind, kind = kind),
+        }
+    }
 }
 
 /// What of an object a refusal is about.

@@ -10,6 +10,7 @@ use kubeloupe_formats::Source as File;
 use kubeloupe_formats::dump::{Options, read_dump};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_scenario;
+use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
 fn blank() -> Document {
@@ -456,9 +457,12 @@ fn everything_has_a_limit() {
         Limit::Finalizers,
         Limit::Owners,
     ] {
-        for language in [crate::text::Language::English, crate::text::Language::Chinese] {
-            let said = crate::draw::Say::of(language).refusal(&Why::Limit(limit).into());
-            assert!(said.contains(&limit.most().to_string()), "{said}");
+        for language in Lang::ALL {
+            let said = Why::Limit(limit).message(language);
+            assert!(
+                said.contains(&kubeloupe_formats::catalogue::grouped(limit.most() as u64)),
+                "{said}"
+            );
         }
     }
 }
@@ -688,7 +692,7 @@ fn a_saved_scenario_is_the_same_cluster() {
 #[test]
 fn manifests_are_read_back_as_the_same_cluster() {
     let document = rich();
-    let text = manifest(&document, &["One line.", ""]);
+    let text = manifest(&document, "One line.\n\n");
     assert!(text.starts_with("# One line.\n#\n"), "{text}");
     for word in [
         "resourceVersion",
@@ -745,7 +749,7 @@ fn circles_of_owners_can_be_written() {
     let two = add(&mut document, "ConfigMap", "two", Some(one));
     change(&mut document, one, Change::AddOwner(Owner::Object(two)));
     change(&mut document, one, Change::AddOwner(Owner::Object(one)));
-    let text = manifest(&document, &[]);
+    let text = manifest(&document, "");
     assert_eq!(text.matches("\nkind: ConfigMap").count(), 2, "{text}");
 }
 
@@ -753,7 +757,7 @@ fn opened(sample: Sample) -> Session {
     let mut reading = crate::state::Reading::new(
         crate::state::Inputs::one(sample.name, sample.json.as_bytes()),
         37,
-        crate::text::Language::English,
+        Lang::En,
     );
     while !reading.advance(1 << 16).expect("it can be read").done {}
     reading.finish().expect("it can be read").into_session()

@@ -1,7 +1,8 @@
 use super::bench::Bench;
 use super::state::{Attempted, CallVerb};
 use super::text::Text;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
+use crate::text::format_clock;
 use yew::prelude::*;
 
 /// Whose batches.
@@ -22,7 +23,7 @@ const DRAWN: u32 = 16;
 /// were bound to fail, counted against the bound.
 #[component]
 pub fn Batches(Props { bench, text, number }: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let shown = bench.shown();
     let picture = &shown.pictures[*number];
     let lab = bench.lab();
@@ -49,7 +50,7 @@ pub fn Batches(Props { bench, text, number }: &Props) -> Html {
     let is_over = sync.ended.is_some_and(|ended| ended <= position);
     html! {
         <div class="ex-card ex-batches" role="group" aria-label={text.batches}>
-            <h4>{text.batches}<small>{(text.batches_of)(sync.creations, &words.spans.clock(sync.at))}</small></h4>
+            <h4>{text.batches}<small>{(text.batches_of)(sync.creations, &format_clock(lang, sync.at))}</small></h4>
             <ol class="ex-batch-list">
                 for (place, (before, size)) in batches.iter().enumerate() {
                     <li key={place} ~style={format!("--size:{}", (*size).min(64))}>{batch(place, *before, *size, &called, text)}</li>

@@ -1,7 +1,8 @@
 use super::bench::Bench;
 use super::state::SetPicture;
 use super::text::Text;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
+use crate::text::{format_clock, format_duration};
 use kubeloupe_core::object::{Names, Time};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict, WorkloadEffect, WorkloadWhat};
 use yew::prelude::*;
@@ -60,7 +61,7 @@ fn OfSet(
         place,
     }: &OfSetProps,
 ) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let shown = bench.shown();
     let picture = &shown.pictures[*number];
     let Some(set) = picture.sets.get(*place) else {
@@ -99,7 +100,7 @@ fn OfSet(
                     <code key={pod.clone()}>{pod.clone()}</code>
                 }
                 if set.tracked.len() > NAMED {
-                    <em>{(words.more)(set.tracked.len() - NAMED)}</em>
+                    <em>{tr!(lang, app_more, count = set.tracked.len() - NAMED)}</em>
                 }
             </p>
             </div>
@@ -130,7 +131,7 @@ fn CounterColumn(
         text,
     }: &ColumnProps,
 ) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let earlier = lines.len().saturating_sub(LINES);
     let told = count.map_or_else(|| "–".to_owned(), |count| minus(&count.to_string()));
     html! {
@@ -138,7 +139,7 @@ fn CounterColumn(
             <p><b title={count.is_none().then_some(text.no_record)}>{told}</b><span>{*label}</span></p>
             <ol>
                 for (number, (time, (change, why))) in lines.iter().enumerate().skip(earlier).rev() {
-                    <li key={number}><b>{change.clone()}</b><span title={why.clone()}>{why.clone()}</span><small>{words.spans.clock(*time)}</small></li>
+                    <li key={number}><b>{change.clone()}</b><span title={why.clone()}>{why.clone()}</span><small>{format_clock(lang, *time)}</small></li>
                 }
                 if earlier > 0 {
                     <li class="more">{(text.earlier)(earlier)}</li>
@@ -158,12 +159,12 @@ struct HoldProps {
 
 #[component]
 fn Hold(HoldProps { set, now, text }: &HoldProps) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let open = set.expected.filter(|expected| !expected.is_fulfilled());
     let (told, share) = match open {
         None => (text.no_expiry.to_owned(), 0.0),
         Some(expected) if expected.is_expired(*now) => (
-            (text.expired_since)(&words.spans.clock(expected.holds_until())),
+            (text.expired_since)(&format_clock(lang, expected.holds_until())),
             1.0,
         ),
         Some(expected) => {
@@ -171,7 +172,7 @@ fn Hold(HoldProps { set, now, text }: &HoldProps) -> Html {
             let share = (*now - expected.set_at).0 as f64 / EXPECTATIONS_TIMEOUT.0 as f64;
             let until = expected.holds_until();
             (
-                (text.holds)(&words.spans.of(until - *now), &words.spans.clock(until)),
+                (text.holds)(&format_duration(lang, until - *now), &format_clock(lang, until)),
                 share,
             )
         }

@@ -3,7 +3,8 @@ use super::legend::Legend;
 use super::state::{Deed, Watched, set_name};
 use super::text::Text;
 use crate::components::{Icon, Shape};
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
+use crate::text::{format_clock, format_duration};
 use kubeloupe_core::object::{Duration, Name};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -31,8 +32,7 @@ const MOST_REPLICAS: i32 = 1_000;
 /// Everything that can be done to the cluster now, and what is still to come.
 #[component]
 pub fn DeedPanel(Props { bench, text, chosen }: &Props) -> Html {
-    let words = use_words();
-    let spans = &words.spans;
+    let lang = use_lang();
     let shown = bench.shown();
     let picture = &shown.pictures[0];
     let pod = picture
@@ -43,7 +43,7 @@ pub fn DeedPanel(Props { bench, text, chosen }: &Props) -> Html {
     let deed = |deed: Deed| {
         let bench = bench.clone();
         let onclick = move |_| bench.act(deed);
-        html! { <button type="button" class="ghost" title={(text.deed_about)(deed)} {onclick}>{(text.deed)(deed, spans)}</button> }
+        html! { <button type="button" class="ghost" title={(text.deed_about)(deed)} {onclick}>{(text.deed)(deed, lang)}</button> }
     };
     let has_pods = picture.pods.iter().any(|pod| pod.number.is_some());
     let on_all = {
@@ -211,7 +211,7 @@ struct DelayProps {
 
 #[component]
 fn Delay(DelayProps { bench, text, of, lag }: &DelayProps) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let of = *of;
     let place = DELAYS_MS
         .iter()
@@ -233,7 +233,7 @@ fn Delay(DelayProps { bench, text, of, lag }: &DelayProps) -> Html {
     let said = if *lag == Duration::ZERO {
         text.no_delay.to_owned()
     } else {
-        format!("+ {}", words.spans.of(*lag))
+        format!("+ {}", format_duration(lang, *lag))
     };
     html! {
         <label class="ex-delay">
@@ -283,7 +283,7 @@ struct PlannedProps {
 
 #[component]
 fn Planned(PlannedProps { bench, text }: &PlannedProps) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let lab = bench.lab();
     let done = lab.line(0).done_by(lab.moments()[lab.position()].steps[0]);
     if done >= lab.plan.len() {
@@ -295,9 +295,9 @@ fn Planned(PlannedProps { bench, text }: &PlannedProps) -> Html {
             <ul class="ex-planned">
                 for (number, planned) in lab.plan.iter().enumerate().skip(done) {
                     <li key={number}>
-                        <small>{words.spans.clock(planned.at)}</small>
-                        <span>{(text.deed)(planned.deed, &words.spans)}</span>
-                        <button type="button" aria-label={(text.call_off)(&(text.deed)(planned.deed, &words.spans))} title={(text.call_off)(&(text.deed)(planned.deed, &words.spans))} onclick={
+                        <small>{format_clock(lang, planned.at)}</small>
+                        <span>{(text.deed)(planned.deed, lang)}</span>
+                        <button type="button" aria-label={(text.call_off)(&(text.deed)(planned.deed, lang))} title={(text.call_off)(&(text.deed)(planned.deed, lang))} onclick={
                             let bench = bench.clone();
                             move |_| bench.call_off(number)
                         }><Icon shape={Shape::Cross} /></button>

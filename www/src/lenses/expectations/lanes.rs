@@ -1,7 +1,9 @@
 use super::state::{Heading, Picture, PodCell, PodState};
 use super::text::Text;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
+use crate::text::format_duration;
 use kubeloupe_core::object::Name;
+use kubeloupe_formats::text::Lang;
 use std::fmt::Write;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -41,7 +43,7 @@ pub fn Lanes(
         on_choose,
     }: &Props,
 ) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let (mut active, mut leaving, mut cached) = (0, 0, 0);
     for pod in &picture.pods {
         active += u32::from(matches!(pod.stored, Some(PodState::Pending | PodState::Ready)));
@@ -50,7 +52,7 @@ pub fn Lanes(
     }
     // Nothing left to wait for is told as that.
     let next = picture.next_arrival.map(|at| match at > picture.time {
-        true => words.spans.of(at - picture.time),
+        true => format_duration(lang, at - picture.time),
         false => String::new(),
     });
     let lanes = [
@@ -75,7 +77,7 @@ pub fn Lanes(
                     } else {
                         <ul class="ex-pods" aria-label={name}>
                             for pod in &picture.pods {
-                                <li key={pod.uid.index()}>{cell(pod, lane, *chosen, on_choose.as_ref(), picture, text, &words.spans)}</li>
+                                <li key={pod.uid.index()}>{cell(pod, lane, *chosen, on_choose.as_ref(), picture, text, lang)}</li>
                             }
                         </ul>
                     }
@@ -135,7 +137,7 @@ fn cell(
     on_choose: Option<&Callback<Option<Name>>>,
     picture: &Picture,
     text: &'static Text,
-    spans: &crate::text::Spans,
+    lang: Lang,
 ) -> Html {
     let class = known(pod, lane);
     let mut title = match (lane, pod.on_way) {
@@ -144,7 +146,7 @@ fn cell(
                 "{}: {}, {}",
                 pod.name,
                 (text.heading)(heading),
-                (text.arrives)(&spans.of(due - picture.time))
+                (text.arrives)(&format_duration(lang, due - picture.time))
             );
             if more > 0 {
                 told.push_str(", ");

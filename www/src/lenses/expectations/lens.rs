@@ -8,7 +8,7 @@ use super::timeline::Timeline;
 use super::transport::{ExpectationsTransport, SPEEDS};
 use super::world_card::WorldCard;
 use crate::components::RuleLink;
-use crate::hooks::{use_lens_keys, use_main_tag, use_words};
+use crate::hooks::{use_lang, use_lens_keys, use_main_tag};
 use crate::lenses::LensProps;
 use crate::state::Lens;
 use gloo_timers::callback::Interval;
@@ -19,7 +19,7 @@ use yew::prelude::*;
 /// ReplicaSets that wait for their own writes, beside ones that do not.
 #[component]
 pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let text = Text::of(view.language);
     let bench = use_bench(view.minor);
     let playing = use_state_eq(|| false);
@@ -61,12 +61,12 @@ pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
         });
     }
     let shown = bench.shown();
-    let narration = narrate(&bench.lab(), &shown, text, view.language, &words.spans);
+    let narration = narrate(&bench.lab(), &shown, text, lang);
     let story = bench.lab().story;
     let main = use_main_tag();
     html! {
         <@{main} data-main="" class="lens expectations-lens" hidden={*hidden} lang={view.language.tag()} data-story={story.slug()}>
-            <h2 class="unseen">{(words.lens)(Lens::Expectations)}</h2>
+            <h2 class="unseen">{Lens::Expectations.label(lang)}</h2>
             <StoryBar bench={bench.clone()} {text} />
             <div class="ex-deck">
                 <DeedPanel bench={bench.clone()} {text} chosen={*chosen} />
@@ -79,7 +79,7 @@ pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
                     }
                 </div>
             </div>
-            <section class="time ex-time" aria-label={words.time}>
+            <section class="time ex-time" aria-label={tr!(lang, playback_title)}>
                 <ExpectationsTransport
                     bench={bench.clone()}
                     playing={*playing}

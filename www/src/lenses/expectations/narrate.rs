@@ -1,16 +1,17 @@
 use super::bench::Shown;
 use super::state::{Lab, Situation};
 use super::text::Text;
-use crate::text::{Language, Narration, Spans, tell};
+use crate::text::{Narration, tell};
 use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_core::workloads::WorkloadWhat;
+use kubeloupe_formats::text::Lang;
 
 /// More sentences about a step than these are evidence.
 const SENTENCES: usize = 2;
 const RULES: usize = 4;
 
 /// What goes on in the real world, and why, with the rules behind it.
-pub fn narrate(lab: &Lab, shown: &Shown, text: &Text, language: Language, spans: &Spans) -> Narration {
+pub fn narrate(lab: &Lab, shown: &Shown, text: &Text, lang: Lang) -> Narration {
     let mut narration = Narration::default();
     let picture = &shown.pictures[0];
     let line = lab.line(0);
@@ -19,7 +20,7 @@ pub fn narrate(lab: &Lab, shown: &Shown, text: &Text, language: Language, spans:
         .find(|&number| line.done_at(number) == Some(picture.position));
     let done = done.filter(|_| lab.moved(0) || lab.position() == 0);
     if let Some(number) = done {
-        narration.add(&(text.done)(&(text.deed)(lab.plan[number].deed, spans)));
+        narration.add(&(text.done)(&(text.deed)(lab.plan[number].deed, lang)));
     }
     if picture.position == 0 && done.is_none() {
         narration.add(text.beginning);
@@ -33,7 +34,7 @@ pub fn narrate(lab: &Lab, shown: &Shown, text: &Text, language: Language, spans:
     told.truncate(if done.is_some() { 0 } else { SENTENCES });
     told.sort_by_key(|&(_, number, _)| number);
     for (_, _, effect) in told {
-        narration.add(&tell(effect, &shown.names[0], &shown.kinds, language));
+        narration.add(&tell(effect, &shown.names[0], &shown.kinds, lang));
         if let Effect::Workload(effect) = effect
             && narration.rules.len() < RULES
             && !narration.rules.contains(&effect.rule.0)
@@ -41,7 +42,7 @@ pub fn narrate(lab: &Lab, shown: &Shown, text: &Text, language: Language, spans:
             narration.rules.push(effect.rule.0);
         }
     }
-    narration.add(&(text.situation)(&picture.situation, spans, picture.time));
+    narration.add(&(text.situation)(&picture.situation, lang, picture.time));
     for rule in rules(&picture.situation) {
         if narration.rules.len() < RULES && !narration.rules.contains(rule) {
             narration.rules.push(rule);

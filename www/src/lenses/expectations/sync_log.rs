@@ -1,7 +1,8 @@
 use super::bench::Bench;
 use super::state::{Attempted, CallVerb};
 use super::text::Text;
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
+use crate::text::format_clock;
 use kubeloupe_core::workloads::Verdict;
 use yew::prelude::*;
 
@@ -20,7 +21,7 @@ const ROWS: usize = 40;
 /// Every sync of the real world so far, the latest first: what the gate said, what it saw, what it did.
 #[component]
 pub fn SyncLog(Props { bench, text }: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let shown = bench.shown();
     let picture = &shown.pictures[0];
     let names = &shown.names[0];
@@ -56,7 +57,7 @@ pub fn SyncLog(Props { bench, text }: &Props) -> Html {
                                         let moment = bench.lab().moments().partition_point(|moment| moment.steps[0] < position);
                                         bench.go(moment);
                                     }
-                                }>{words.spans.clock(sync.at)}</button></td>
+                                }>{format_clock(lang, sync.at)}</button></td>
                                 if many {
                                     <td>{names.text(sync.key).rsplit('/').next().unwrap_or_default().to_owned()}</td>
                                 }

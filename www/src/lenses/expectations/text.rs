@@ -1,7 +1,8 @@
 use super::state::{Deed, Heading, Lost, PodState, Situation, Story, Watched, set_name};
-use crate::text::{Language, Spans};
+use crate::text::format_duration;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::Verdict;
+use kubeloupe_formats::text::Lang;
 
 /// Everything that the lens says.
 pub struct Text {
@@ -27,7 +28,7 @@ pub struct Text {
     pub no_delay: &'static str,
     pub quota: &'static str,
     pub no_quota: &'static str,
-    pub deed: fn(Deed, &Spans) -> String,
+    pub deed: fn(Deed, Lang) -> String,
     pub deed_about: fn(Deed) -> &'static str,
     pub on_pod: fn(&str) -> String,
     pub on_oldest: &'static str,
@@ -128,16 +129,16 @@ pub struct Text {
     pub failed: &'static str,
     pub beginning: &'static str,
     pub done: fn(&str) -> String,
-    pub situation: fn(&Situation, &Spans, Time) -> String,
+    pub situation: fn(&Situation, Lang, Time) -> String,
     pub in_the_other: fn(u32, i32) -> String,
 }
 
 impl Text {
     /// The lens's words in a language.
-    pub fn of(language: Language) -> &'static Text {
+    pub fn of(language: Lang) -> &'static Text {
         match language {
-            Language::English => &EN,
-            Language::Chinese => &ZH,
+            Lang::En => &EN,
+            Lang::Zh => &ZH,
         }
     }
 }
@@ -146,8 +147,8 @@ fn counted(count: i64, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
-fn until(spans: &Spans, now: Time, then: Time) -> String {
-    spans.of(then - now)
+fn until(lang: Lang, now: Time, then: Time) -> String {
+    format_duration(lang, then - now)
 }
 
 static EN: Text = Text {
@@ -220,17 +221,17 @@ static EN: Text = Text {
     no_delay: "20 ms",
     quota: "Quota of pods",
     no_quota: "none",
-    deed: |deed, spans| match deed {
+    deed: |deed, lang| match deed {
         Deed::LoseAdd => "Lose the next add event".to_owned(),
         Deed::LoseDeletion => "Lose the next deletion's events".to_owned(),
         Deed::Lag {
             of: Watched::Pods,
             by,
-        } => format!("Events of pods come {} late", spans.of(by)),
+        } => format!("Events of pods come {} late", format_duration(lang, by)),
         Deed::Lag {
             of: Watched::Sets,
             by,
-        } => format!("Events of ReplicaSets come {} late", spans.of(by)),
+        } => format!("Events of ReplicaSets come {} late", format_duration(lang, by)),
         Deed::Kill { count: 1, .. } => "Kill a pod".to_owned(),
         Deed::Kill { .. } => "Kill all pods".to_owned(),
         Deed::Recreate(_) => "Recreate a pod under its name".to_owned(),
@@ -406,12 +407,12 @@ static EN: Text = Text {
     failed: "This step cannot be followed.",
     beginning: "The controller starts with an empty cache.",
     done: |deed| format!("Done: {deed}."),
-    situation: |situation, spans, now| {
+    situation: |situation, lang, now| {
         match situation {
         Situation::Working => "The sync goes on.".to_owned(),
         Situation::Waits { add, del, arrives } => {
             let when = if *arrives > now {
-                format!("arrives in {}", until(spans, now, *arrives))
+                format!("arrives in {}", until(lang, now, *arrives))
             } else {
                 "arrives now".to_owned()
             };
@@ -423,14 +424,14 @@ static EN: Text = Text {
         Situation::Stalled { add, del, until: then } => format!(
             "The gate is closed: {} not seen, and no event is on its way that could tell of it. Only the expiry in {} opens it, and then somebody has to ask.",
             unseen(*add, *del),
-            until(spans, now, *then)
+            until(lang, now, *then)
         ),
         Situation::Expired => "What is still expected is older than five minutes, so the next sync goes ahead; but nothing wakes the controller.".to_owned(),
         Situation::TooMany { stored, desired } => format!("{stored} pods where {desired} are wanted."),
         Situation::TooFew { stored, desired, retry: None } => format!("{stored} of {desired} pods; nobody is about to make the others."),
         Situation::TooFew { stored, desired, retry: Some((at, failures)) } => format!(
             "{stored} of {desired} pods; it is tried again in {}, after {}.",
-            until(spans, now, *at),
+            until(lang, now, *at),
             counted(i64::from(*failures), "failure", "failures")
         ),
         Situation::Behind { stored, cached } => format!("The API server has {stored} active pods, the cache {cached}, and no gate is closed."),
@@ -510,17 +511,17 @@ static ZH: Text = Text {
     no_delay: "20 毫秒",
     quota: "Pod 配额",
     no_quota: "无",
-    deed: |deed, spans| match deed {
+    deed: |deed, lang| match deed {
         Deed::LoseAdd => "丢失下一个新增事件".to_owned(),
         Deed::LoseDeletion => "丢失下一次删除的事件".to_owned(),
         Deed::Lag {
             of: Watched::Pods,
             by,
-        } => format!("Pod 事件延迟 {}", spans.of(by)),
+        } => format!("Pod 事件延迟 {}", format_duration(lang, by)),
         Deed::Lag {
             of: Watched::Sets,
             by,
-        } => format!("ReplicaSet 事件延迟 {}", spans.of(by)),
+        } => format!("ReplicaSet 事件延迟 {}", format_duration(lang, by)),
         Deed::Kill { count: 1, .. } => "杀掉一个 Pod".to_owned(),
         Deed::Kill { .. } => "杀掉所有 Pod".to_owned(),
         Deed::Recreate(_) => "以同名重建一个 Pod".to_owned(),
@@ -685,11 +686,11 @@ static ZH: Text = Text {
     failed: "无法推演这一步。",
     beginning: "控制器以空缓存启动。",
     done: |deed| format!("已执行：{deed}。"),
-    situation: |situation, spans, now| match situation {
+    situation: |situation, lang, now| match situation {
         Situation::Working => "同步进行中。".to_owned(),
         Situation::Waits { add, del, arrives } => {
             let when = if *arrives > now {
-                format!("将在 {} 后到达", until(spans, now, *arrives))
+                format!("将在 {} 后到达", until(lang, now, *arrives))
             } else {
                 "现在到达".to_owned()
             };
@@ -705,7 +706,7 @@ static ZH: Text = Text {
         } => format!(
             "闸门关闭：{}未观察到，而途中没有能告知此事的事件。只有 {} 后的到期会打开它，并且还得有人来问。",
             unseen_zh(*add, *del),
-            until(spans, now, *then)
+            until(lang, now, *then)
         ),
         Situation::Expired => "仍在预期的已超过五分钟，下一次同步会继续；但没有什么会唤醒控制器。".to_owned(),
         Situation::TooMany { stored, desired } => format!("期望 {desired} 个 Pod，现有 {stored} 个。"),
@@ -720,7 +721,7 @@ static ZH: Text = Text {
             retry: Some((at, failures)),
         } => format!(
             "期望 {desired} 个 Pod，现有 {stored} 个；已失败 {failures} 次，{} 后重试。",
-            until(spans, now, *at)
+            until(lang, now, *at)
         ),
         Situation::Behind { stored, cached } => {
             format!("API 服务器有 {stored} 个活动 Pod，缓存中有 {cached} 个，且没有闸门关闭。")

@@ -1,7 +1,8 @@
 use super::bench::Bench;
 use super::state::{Lab, Sample};
 use super::text::Text;
-use crate::hooks::{use_size, use_words};
+use crate::hooks::{use_lang, use_size};
+use crate::text::format_clock;
 use std::fmt::Write;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -42,15 +43,14 @@ struct Drawn {
 /// The counters, and the pods where they are known, over virtual time; one cursor for both.
 #[component]
 pub fn Timeline(Props { bench, text }: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let node = use_node_ref();
     let width = use_size(node.clone()).width.max(200.0);
     let drawn: Rc<Drawn> = {
         let bench = bench.clone();
-        use_memo(
-            (bench.known(), width.to_bits(), std::ptr::from_ref(words).addr()),
-            move |_| draw(&bench.lab(), width, |time| words.spans.clock(time)),
-        )
+        use_memo((bench.known(), width.to_bits(), lang), move |_| {
+            draw(&bench.lab(), width, |time| format_clock(lang, time))
+        })
     };
     let lab = bench.lab();
     let at = lab.position().min(drawn.xs.len().saturating_sub(1));
@@ -67,7 +67,7 @@ pub fn Timeline(Props { bench, text }: &Props) -> Html {
             let done = lab.line(0).done_at(number)?;
             let moment = lab.moments().partition_point(|moment| moment.steps[0] < done);
             let x = drawn.xs.get(moment).copied()?;
-            Some((x, (text.deed)(planned.deed, &words.spans), moment <= at))
+            Some((x, (text.deed)(planned.deed, lang), moment <= at))
         })
         .collect();
     let onclick = {

@@ -1,7 +1,8 @@
 use super::bench::Bench;
 use super::text::Text;
 use crate::components::{Icon, Segment, Segments, Shape};
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
+use crate::text::format_clock;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -28,7 +29,7 @@ pub const SPEEDS: [(u32, &str); 4] = [(1200, "½×"), (500, "1×"), (120, "4×")
 /// Going through the story: buttons, the track, the clock, and how fast it plays.
 #[component]
 pub fn ExpectationsTransport(props: &Props) -> Html {
-    let words = use_words();
+    let lang = use_lang();
     let bench = &props.bench;
     let (at, last, now, running) = {
         let lab = bench.lab();
@@ -51,9 +52,9 @@ pub fn ExpectationsTransport(props: &Props) -> Html {
         }
     };
     let (play_label, play_shape) = if props.playing {
-        (words.pause, Shape::Pause)
+        (tr!(lang, step_bar_pause), Shape::Pause)
     } else {
-        (words.play, Shape::Play)
+        (tr!(lang, step_bar_play), Shape::Play)
     };
     let oninput = {
         let bench = bench.clone();
@@ -73,22 +74,27 @@ pub fn ExpectationsTransport(props: &Props) -> Html {
     } else {
         at as f64 * 100.0 / last as f64
     };
-    let clock = words.spans.clock(now);
-    let step = (words.step_of)(at, last);
+    let clock = format_clock(lang, now);
+    let step = tr!(
+        lang,
+        step_bar_count,
+        position = at.to_string(),
+        length = last.to_string()
+    );
     html! {
         <div class="transport" data-step={at.to_string()} data-length={last.to_string()} data-running={running.to_string()}>
             <div class="buttons">
-                {button(words.rewind, Shape::Rewind, at == 0, isize::MIN)}
-                {button(words.step_back, Shape::Back, at == 0, -1)}
+                {button(tr!(lang, step_bar_start), Shape::Rewind, at == 0, isize::MIN)}
+                {button(tr!(lang, step_bar_back), Shape::Back, at == 0, -1)}
                 <button type="button" class="primary square" aria-label={play_label} title={play_label} onclick={on_play}><Icon shape={play_shape} /></button>
-                {button(words.step, Shape::Step, at >= last, 1)}
-                {button(words.to_end, Shape::End, at >= last, isize::MAX)}
+                {button(tr!(lang, step_bar_next), Shape::Step, at >= last, 1)}
+                {button(tr!(lang, step_bar_end), Shape::End, at >= last, isize::MAX)}
             </div>
             <div class="scrub" ~style={format!("--done:{share:.2}%")}>
-                <input type="range" min="0" max={last.to_string()} step="1" ~value={at.to_string()} aria-label={words.position} aria-valuetext={format!("{step}, {clock}")} {oninput} />
+                <input type="range" min="0" max={last.to_string()} step="1" ~value={at.to_string()} aria-label={tr!(lang, step_bar_position)} aria-valuetext={format!("{step}, {clock}")} {oninput} />
             </div>
             <span class="clock"><b>{clock}</b><small>{if running { props.text.computing.to_owned() } else { step }}</small></span>
-            <Segments class="ex-speed" label={words.speed} choices={SPEEDS.iter().map(|(_, word)| Segment::word(*word)).collect::<Vec<_>>()} chosen={props.speed} on_choose={props.on_speed.clone()} />
+            <Segments class="ex-speed" label={tr!(lang, step_bar_speed)} choices={SPEEDS.iter().map(|(_, word)| Segment::word(*word)).collect::<Vec<_>>()} chosen={props.speed} on_choose={props.on_speed.clone()} />
         </div>
     }
 }

@@ -5,9 +5,9 @@ use super::state::{
 use super::text::{HashWords, words};
 use crate::hooks::{Breath, load_yaml};
 use crate::state::{Inputs, Source};
-use crate::text::Language;
 use kubeloupe_core::hash::HashError;
 use kubeloupe_formats::template::describe_hash_error;
+use kubeloupe_formats::text::Lang;
 use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -39,7 +39,7 @@ pub(super) struct Lab(Rc<Inner>);
 struct Inner {
     dispatcher: UseReducerDispatcher<Looking>,
     view: RefCell<Rc<HashView>>,
-    language: Cell<Language>,
+    language: Cell<Lang>,
     reading: Cell<u64>,
     hashing: Cell<u64>,
     tracing: Cell<u64>,
@@ -66,7 +66,7 @@ impl Lab {
     }
 
     /// Notes what is shown.
-    pub(super) fn look_at(&self, view: Rc<HashView>, language: Language) {
+    pub(super) fn look_at(&self, view: Rc<HashView>, language: Lang) {
         self.0.view.replace(view);
         self.0.language.set(language);
     }
@@ -82,7 +82,7 @@ impl Lab {
     }
 
     fn describe(&self, error: &HashError) -> Rc<str> {
-        describe_hash_error(error, self.0.language.get().formats()).into()
+        describe_hash_error(error, self.0.language.get()).into()
     }
 
     /// Reads what was dropped, pasted or chosen.
@@ -116,7 +116,7 @@ impl Lab {
                 return;
             }
             if !is_readable {
-                return lab.refuse(lab.0.language.get().words().yaml_lost);
+                return lab.refuse(tr!(lab.0.language.get(), open_yaml_unavailable));
             }
             let mut breath = Breath::new();
             loop {

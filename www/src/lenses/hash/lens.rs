@@ -6,7 +6,7 @@ use super::subject_bar::SubjectBar;
 use super::template_panel::TemplatePanel;
 use super::text::{HashWords, words};
 use super::version_list::VersionList;
-use crate::hooks::{use_desk, use_lens_keys, use_main_tag, use_words};
+use crate::hooks::{use_desk, use_lang, use_lens_keys, use_main_tag};
 use crate::lenses::LensProps;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_formats::template::RevisionComparison;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// The hash of a pod template: what it is in each version of Kubernetes, and why.
 #[component]
 pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
-    let (everywhere, desk) = (use_words(), use_desk());
+    let (lang, desk) = (use_lang(), use_desk());
     let looking = use_reducer(Looking::default);
     let dispatcher = looking.dispatcher();
     let lab = use_memo((), |()| Lab::new(dispatcher));
@@ -81,7 +81,7 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
                         <div class="hash-problem" role="alert">
                             <i class="mark stuck" aria-hidden="true"></i>
                             <p>{problem.to_string()}</p>
-                            <button type="button" class="ghost square" aria-label={everywhere.close} onclick={{
+                            <button type="button" class="ghost square" aria-label={tr!(lang, app_close)} onclick={{
                                 let lab = lab.clone();
                                 move |_: MouseEvent| lab.act(HashAct::Problem(None))
                             }}>{"×"}</button>

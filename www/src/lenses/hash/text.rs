@@ -1,7 +1,6 @@
 //! Everything that the lens says, in both languages.
 
 use super::state::{Stage, Verdict};
-use crate::text::Language;
 use kubeloupe_core::hash::analyse::Origin;
 use kubeloupe_formats::text::Lang;
 
@@ -158,10 +157,10 @@ impl PartialEq for HashWords {
 }
 
 /// The lens in a language.
-pub fn words(language: Language) -> &'static HashWords {
+pub fn words(language: Lang) -> &'static HashWords {
     match language {
-        Language::English => &EN,
-        Language::Chinese => &ZH,
+        Lang::En => &EN,
+        Lang::Zh => &ZH,
     }
 }
 

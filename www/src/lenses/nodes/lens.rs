@@ -98,7 +98,7 @@ pub fn NodesLens(LensProps { view, hidden }: &LensProps) -> Html {
     html! {
         <ContextProvider<Say> context={say}>
             <@{main} data-main="" class="lens nodes-lens" hidden={*hidden} lang={view.language.tag()}>
-                <h2 class="unseen">{(view.language.words().lens)(Lens::Nodes)}</h2>
+                <h2 class="unseen">{Lens::Nodes.label(view.language)}</h2>
                 <Question desk={desk.clone()} act={act.clone()} />
                 <Answer desk={desk.clone()} act={act.clone()} />
                 <div class="nodes-deck">

@@ -5,15 +5,15 @@ use super::state::{
     Bits, Course, DumpTold, FaultPlan, Flag, Fleet, Happening, MOST_NODES, MOST_PODS, MOST_ZONES, Mark,
     Outcome, Pace, Place, PlanError, Preset, Scale, Settings, Situation, Swap, SwapCause, What, ZoneNote,
 };
-use crate::text::{Language, Spans};
+use crate::text::{format_clock, format_duration};
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_formats::text::Lang;
 
 /// The words of one language.
 #[derive(Clone, Copy, Debug)]
 pub struct Say {
-    language: Language,
-    spans: Spans,
+    language: Lang,
 }
 
 impl PartialEq for Say {
@@ -38,8 +38,8 @@ macro_rules! words {
             $(#[$about])*
             pub fn $name(self) -> &'static str {
                 match self.language {
-                    Language::English => $en,
-                    Language::Chinese => $zh,
+                    Lang::En => $en,
+                    Lang::Zh => $zh,
                 }
             }
         )*
@@ -49,11 +49,8 @@ macro_rules! words {
 #[allow(missing_docs, reason = "each is named after what it says")]
 impl Say {
     /// The words of this language.
-    pub fn of(language: Language) -> Self {
-        Say {
-            language,
-            spans: language.words().spans,
-        }
+    pub fn of(language: Lang) -> Self {
+        Say { language }
     }
 
     words! {
@@ -125,27 +122,27 @@ impl Say {
     }
 
     fn zh(&self) -> bool {
-        self.language == Language::Chinese
+        self.language == Lang::Zh
     }
 
     /// A span in plain units.
     pub fn span(&self, span: Duration) -> String {
-        self.spans.of(span)
+        format_duration(self.language, span)
     }
 
     /// A moment as the span since the start.
     pub fn time(&self, at: Time) -> String {
-        self.spans.of(Duration(at.0))
+        format_duration(self.language, Duration(at.0))
     }
 
     /// The clock, which does not jump.
     pub fn clock(&self, at: Time) -> String {
-        self.spans.clock(at)
+        format_clock(self.language, at)
     }
 
     /// A moment at an axis: whole minutes where that is exact.
     pub fn tick(&self, at: Time) -> String {
-        self.spans.of(Duration(at.0))
+        format_duration(self.language, Duration(at.0))
     }
 
     pub fn preset(&self, preset: Preset) -> &'static str {
@@ -222,8 +219,8 @@ impl Say {
             (Pace::Real, _) => "1×",
             (Pace::Ten, _) => "10×",
             (Pace::Sixty, _) => "60×",
-            (Pace::Max, Language::English) => "max",
-            (Pace::Max, Language::Chinese) => "最快",
+            (Pace::Max, Lang::En) => "max",
+            (Pace::Max, Lang::Zh) => "最快",
         }
     }
 
@@ -370,10 +367,10 @@ impl Say {
     /// The field for how many nodes of a zone, which has so many; none where all zones are meant.
     pub fn happens_count(&self, most: Option<usize>) -> String {
         match (most, self.language) {
-            (None, Language::English) => "nodes".to_owned(),
-            (None, Language::Chinese) => "节点数".to_owned(),
-            (Some(most), Language::English) => format!("nodes (1 to {most})"),
-            (Some(most), Language::Chinese) => format!("节点数（1 至 {most}）"),
+            (None, Lang::En) => "nodes".to_owned(),
+            (None, Lang::Zh) => "节点数".to_owned(),
+            (Some(most), Lang::En) => format!("nodes (1 to {most})"),
+            (Some(most), Lang::Zh) => format!("节点数（1 至 {most}）"),
         }
     }
 
@@ -389,27 +386,27 @@ impl Say {
 
     pub fn fault_error(&self, error: FaultError) -> String {
         match (error, self.language) {
-            (FaultError::Nodes(most), Language::English) => {
+            (FaultError::Nodes(most), Lang::En) => {
                 format!("The zone has {}: give a number from 1 to {most}.", nodes(most))
             }
-            (FaultError::Nodes(most), Language::Chinese) => {
+            (FaultError::Nodes(most), Lang::Zh) => {
                 format!("该区有 {most} 个节点：请填 1 至 {most}。")
             }
-            (FaultError::Time, Language::English) => "Times are seconds, from 0 to a day.".to_owned(),
-            (FaultError::Time, Language::Chinese) => "时刻以秒计，从 0 到一天。".to_owned(),
+            (FaultError::Time, Lang::En) => "Times are seconds, from 0 to a day.".to_owned(),
+            (FaultError::Time, Lang::Zh) => "时刻以秒计，从 0 到一天。".to_owned(),
         }
     }
 
     pub fn plan_error(&self, error: PlanError) -> String {
         match (error, self.language) {
-            (PlanError::Nothing, Language::English) => "At least one zone with one node".to_owned(),
-            (PlanError::Nothing, Language::Chinese) => "至少一个可用区和一个节点".to_owned(),
-            (PlanError::Zones, Language::English) => format!("At most {MOST_ZONES} zones"),
-            (PlanError::Zones, Language::Chinese) => format!("最多 {MOST_ZONES} 个可用区"),
-            (PlanError::Nodes, Language::English) => format!("At most {MOST_NODES} nodes in all"),
-            (PlanError::Nodes, Language::Chinese) => format!("节点总数最多 {MOST_NODES}"),
-            (PlanError::Pods, Language::English) => format!("At most {MOST_PODS} pods in all"),
-            (PlanError::Pods, Language::Chinese) => format!("Pod 总数最多 {MOST_PODS}"),
+            (PlanError::Nothing, Lang::En) => "At least one zone with one node".to_owned(),
+            (PlanError::Nothing, Lang::Zh) => "至少一个可用区和一个节点".to_owned(),
+            (PlanError::Zones, Lang::En) => format!("At most {MOST_ZONES} zones"),
+            (PlanError::Zones, Lang::Zh) => format!("最多 {MOST_ZONES} 个可用区"),
+            (PlanError::Nodes, Lang::En) => format!("At most {MOST_NODES} nodes in all"),
+            (PlanError::Nodes, Lang::Zh) => format!("节点总数最多 {MOST_NODES}"),
+            (PlanError::Pods, Lang::En) => format!("At most {MOST_PODS} pods in all"),
+            (PlanError::Pods, Lang::Zh) => format!("Pod 总数最多 {MOST_PODS}"),
         }
     }
 

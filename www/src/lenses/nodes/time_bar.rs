@@ -1,7 +1,7 @@
 use super::state::{Act, Desk, Pace, reached, situation};
 use super::use_desk::use_say;
 use crate::components::{Icon, RuleLink, Segment, Segments, Shape};
-use crate::hooks::use_words;
+use crate::hooks::use_lang;
 use kubeloupe_core::object::Time;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ const STEPS: i64 = 2_000;
 /// Going through time, and the sentence that says what is going on.
 #[component]
 pub fn TimeBar(Props { desk, act }: &Props) -> Html {
-    let (say, words) = (use_say(), use_words());
+    let (say, lang) = (use_say(), use_lang());
     let tape = desk.tape();
     let (at_start, at_end) = (desk.cursor <= Time::START, desk.cursor >= desk.until);
     let seek = |at: Time| act.reform(move |_: MouseEvent| Act::Seek(at));
@@ -29,7 +29,11 @@ pub fn TimeBar(Props { desk, act }: &Props) -> Html {
         html! { <button type="button" class="ghost square" aria-label={label} title={label} {disabled} {onclick}><Icon {shape} /></button> }
     };
     let playing = desk.playing;
-    let label = if playing { words.pause } else { words.play };
+    let label = if playing {
+        tr!(lang, step_bar_pause)
+    } else {
+        tr!(lang, step_bar_play)
+    };
     let oninput = {
         let until = desk.until;
         act.reform(move |event: InputEvent| {
@@ -75,14 +79,14 @@ pub fn TimeBar(Props { desk, act }: &Props) -> Html {
     // While time passes by itself the sentence would be read out without end.
     let live = if playing { "off" } else { "polite" };
     html! {
-        <section class="time nodes-time" aria-label={words.time} data-cursor={desk.cursor.0.to_string()} data-until={desk.until.0.to_string()}>
+        <section class="time nodes-time" aria-label={tr!(lang, playback_title)} data-cursor={desk.cursor.0.to_string()} data-until={desk.until.0.to_string()}>
             <div class="transport">
                 <div class="buttons">
-                    {button(words.rewind, Shape::Rewind, at_start, seek(Time::START))}
+                    {button(tr!(lang, step_bar_start), Shape::Rewind, at_start, seek(Time::START))}
                     {button(say.back(), Shape::Back, at_start, seek(previous))}
                     <button type="button" class="primary square" aria-label={label} title={label} onclick={act.reform(move |_: MouseEvent| Act::Play(!playing))}><Icon shape={if playing { Shape::Pause } else { Shape::Play }} /></button>
                     {button(say.forth(), Shape::Step, at_end, seek(next))}
-                    {button(words.to_end, Shape::End, at_end, seek(desk.until))}
+                    {button(tr!(lang, step_bar_end), Shape::End, at_end, seek(desk.until))}
                     <button type="button" class="ghost due" title={say.next_turn_about()} disabled={at_end} onclick={seek(turn)}>{say.next_turn()}</button>
                 </div>
                 <div class="scrub" ~style={format!("--done:{:.2}%", share(desk.cursor))}>
@@ -92,7 +96,7 @@ pub fn TimeBar(Props { desk, act }: &Props) -> Html {
                     }
                 </div>
                 <span class="clock"><b>{say.clock(desk.cursor)}</b><small>{say.pass(passes)}</small></span>
-                <Segments class="pace" label={words.speed} choices={paces} chosen={desk.pace as usize} on_choose={on_pace} />
+                <Segments class="pace" label={tr!(lang, step_bar_speed)} choices={paces} chosen={desk.pace as usize} on_choose={on_pace} />
             </div>
             <div class="say nodes-say">
                 if let Some((sentence, found)) = told {

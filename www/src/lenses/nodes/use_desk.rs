@@ -1,6 +1,6 @@
 use super::state::{Act, Desk};
 use super::text::Say;
-use crate::text::Language;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,5 +19,5 @@ impl Reducible for Desked {
 /// The words of the lens, which its root provides.
 #[hook]
 pub fn use_say() -> Say {
-    use_context::<Say>().unwrap_or_else(|| Say::of(Language::default()))
+    use_context::<Say>().unwrap_or_else(|| Say::of(Lang::default()))
 }

@@ -1,5 +1,6 @@
 use crate::graph::{Common, Edge, Node, Picture};
 use crate::state::{Answer, Catalog, Mark};
+use crate::text::kind_count;
 use std::fmt::Write;
 
 /// The classes of a drawing in Mermaid: which fates have a colour, and which.
@@ -12,12 +13,7 @@ const CLASSES: [(Mark, &str); 4] = [
 
 /// A picture as a flowchart in Mermaid: owners on top, a thick arrow for a reference that blocks its owner's deletion,
 /// and the fate of each thing as a shape in its label.
-pub fn mermaid(
-    catalog: &Catalog,
-    picture: &Picture,
-    answer: Option<&Answer>,
-    many: fn(usize, &str) -> String,
-) -> String {
+pub fn mermaid(catalog: &Catalog, picture: &Picture, answer: Option<&Answer>) -> String {
     let mut text = String::from("flowchart BT\n");
     let mut say = |line: String| {
         // Writing into a string cannot fail.
@@ -35,7 +31,7 @@ pub fn mermaid(
                 let count = picture.counts[number] as usize;
                 say(format!(
                     "n{number}([\"{}\"])",
-                    plain(&many(count, catalog.text(kind)))
+                    plain(&kind_count(count, catalog.text(kind)))
                 ));
             }
             Node::Thing(id) => {

@@ -1,13 +1,12 @@
 use super::{OpenNow, yaml};
 use crate::lenses::hash::text::words;
-use crate::text::Language;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, prepare, unknown_fields};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::{
     Lineage, TemplateObject, TemplateReader, Templates, describe_hash_error, read_templates,
 };
-use kubeloupe_formats::text::describe_error;
+use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Source};
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -52,8 +51,8 @@ impl PartialEq for Entry {
 }
 
 impl Entry {
-    fn new(object: TemplateObject, text: Option<Rc<str>>, language: Language) -> Result<Self, String> {
-        let lang = language.formats();
+    fn new(object: TemplateObject, text: Option<Rc<str>>, language: Lang) -> Result<Self, String> {
+        let lang = language;
         let refuse = |error| format!("{}: {}", object.reference(), describe_hash_error(&error, lang));
         let template = object.template.clone().map_err(refuse)?.without_hash_label();
         let misspelt = unknown_fields(&template).map_err(refuse)?;
@@ -157,7 +156,7 @@ fn written(object: &TemplateObject, template: &Template) -> Option<Rc<str>> {
 
 /// Sources on their way to entries, a slice at a time.
 pub struct TemplateReading {
-    language: Language,
+    language: Lang,
     waiting: VecDeque<(String, Cow<'static, [u8]>, bool)>,
     open: Option<(TemplateReader<'static>, Option<Rc<str>>, bool)>,
     /// Objects that were read, on their way to entries; the text is that of the only one.
@@ -174,7 +173,7 @@ pub struct TemplateReading {
 impl TemplateReading {
     /// Begins to read files, each with its name and whether it came with others; what is wrong with them is told in
     /// `language`.
-    pub fn new(files: Vec<(String, Cow<'static, [u8]>, bool)>, language: Language) -> Self {
+    pub fn new(files: Vec<(String, Cow<'static, [u8]>, bool)>, language: Lang) -> Self {
         TemplateReading {
             language,
             bytes: files.iter().map(|(_, bytes, _)| bytes.len() as u64).sum(),
@@ -282,7 +281,7 @@ impl TemplateReading {
 
     /// A file among others may be anything.
     fn leave_out(&mut self, error: &LoadError, found: bool) -> Result<(), String> {
-        let why = describe_error(error, self.language.formats());
+        let why = describe_error(error, self.language);
         if !found {
             return Err(why);
         }
@@ -292,7 +291,7 @@ impl TemplateReading {
 }
 
 /// A changed copy of an entry, from its edited text. It is taken for the form that the entry is taken for.
-pub fn edited(of: &Entry, text: &str, language: Language) -> Result<Entry, String> {
+pub fn edited(of: &Entry, text: &str, language: Lang) -> Result<Entry, String> {
     let title = of.title();
     let source = Source {
         name: if of.object.kind.is_empty() {
@@ -302,8 +301,7 @@ pub fn edited(of: &Entry, text: &str, language: Language) -> Result<Entry, Strin
         },
         bytes: text.as_bytes(),
     };
-    let objects =
-        read_templates(&[source], limits()).map_err(|error| describe_error(&error, language.formats()))?;
+    let objects = read_templates(&[source], limits()).map_err(|error| describe_error(&error, language))?;
     // There is one, or it would have been an error.
     let Some(mut object) = objects.into_iter().next() else {
         return Err(String::new());
@@ -346,7 +344,7 @@ pub fn samples() -> Vec<(String, Cow<'static, [u8]>, bool)> {
 
 #[cfg(test)]
 pub(super) fn sample_entries() -> Vec<Rc<Entry>> {
-    let mut reading = TemplateReading::new(samples(), Language::English);
+    let mut reading = TemplateReading::new(samples(), Lang::En);
     while !reading.advance(1 << 10).expect("samples are readable") {}
     let (entries, left_out) = reading.finish().expect("samples are readable");
     assert_eq!(left_out, None);
@@ -363,11 +361,11 @@ mod tests {
         assert!(entries.len() >= 8);
         for entry in &entries {
             let text = entry.text.as_deref().expect("samples are short");
-            let again = edited(entry, text, Language::English).expect(text);
+            let again = edited(entry, text, Lang::En).expect(text);
             assert_eq!(again.template, entry.template, "{text}");
             assert_eq!(again.object.hash_label, entry.object.hash_label);
             let generated = written(&entry.object, &entry.template).expect("short");
-            let again = edited(entry, &generated, Language::English).expect(&generated);
+            let again = edited(entry, &generated, Lang::En).expect(&generated);
             assert_eq!(again.template, entry.template, "{generated}");
             assert_eq!(again.object.collision_count, entry.object.collision_count);
         }
@@ -388,12 +386,12 @@ mod tests {
             (&bomb, "expanded from aliases"),
             (&large, "20000 values in one object"),
         ] {
-            let said = edited(&entries[0], text, Language::English).expect_err(why);
+            let said = edited(&entries[0], text, Lang::En).expect_err(why);
             assert!(said.contains(why), "{said}");
-            let said = edited(&entries[0], text, Language::Chinese).expect_err(why);
+            let said = edited(&entries[0], text, Lang::Zh).expect_err(why);
             assert!(said.contains("超出限制"), "{said}");
             let file = ("f.yaml".to_owned(), Cow::Owned(text.clone().into_bytes()), false);
-            let mut reading = TemplateReading::new(vec![file], Language::English);
+            let mut reading = TemplateReading::new(vec![file], Lang::En);
             let said = loop {
                 if let Err(said) = reading.advance(1 << 16) {
                     break said;
@@ -407,7 +405,7 @@ mod tests {
     fn broken_files_are_errors_alone_and_left_out_among_others() {
         let file = |text: &'static str, found| ("f.yaml".to_owned(), Cow::Borrowed(text.as_bytes()), found);
         let read = |files| {
-            let mut reading = TemplateReading::new(files, Language::English);
+            let mut reading = TemplateReading::new(files, Lang::En);
             loop {
                 match reading.advance(100) {
                     Ok(true) => {

@@ -356,7 +356,7 @@ impl HashView {
 mod tests {
     use super::super::entry::{edited, sample_entries};
     use super::*;
-    use crate::text::Language;
+    use kubeloupe_formats::text::Lang;
 
     fn opened() -> HashView {
         HashView::default().after(HashAct::Open(Rc::new(sample_entries())))
@@ -368,7 +368,7 @@ mod tests {
         let count = view.entries.len();
         let text = view.entry().unwrap().text.clone().unwrap();
         let change = |text: &str| {
-            let entry = edited(view.entry().unwrap(), text, Language::English).unwrap();
+            let entry = edited(view.entry().unwrap(), text, Lang::En).unwrap();
             HashAct::Edit(Rc::new(entry))
         };
         let first = view.after(change(&text.replace("image: nginx", "image: nginx:2")));

@@ -1,23 +1,9 @@
-use super::Say;
-use crate::hooks::{Desk, use_desk, use_words};
+use crate::hooks::{Desk, use_desk};
 use crate::state::Lens;
-use crate::text::Language;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
-
-/// What drawing says, in the language of the page.
-#[hook]
-pub fn use_say() -> Say {
-    let words = use_words();
-    let chinese = *words == *Language::Chinese.words();
-    Say::of(if chinese {
-        Language::Chinese
-    } else {
-        Language::English
-    })
-}
 
 /// Undo and redo by keys, wherever no text is being typed; and leaving the page asks while something is unsaved.
 #[hook]

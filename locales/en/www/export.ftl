@@ -1,0 +1,20 @@
+share_title = Share
+share_link_lead = The link opens the same simulation at the current step.
+share_copy_link = Copy link
+share_private = The link contains object metadata and the fields and annotations that controllers read. It contains no Secret data or environment values. Nothing is uploaded.
+share_scenario_private = The link contains the full text of the scenario file and every file it references. Nothing is uploaded.
+share_image = Image
+share_needs_graph = Open the owner graph first
+share_graph = Graph as text
+share_report = Report
+share_scenario = Scenario
+share_scenario_about = The objects and API requests of this branch, for kubeloupe run
+share_trace = Trace of all steps
+share_needs_playback = Start playback first
+share_no_image = Open the owner graph before saving an image.
+
+link_too_long = This cluster is too large for a link. Save it as a scenario and send the file.
+link_unsupported_step = This simulation contains a step that cannot be stored in a link. Save the trace instead.
+link_live_cluster = Data read from a live cluster cannot be shared as a link. Save the scenario instead.
+link_broken = This link is incomplete or damaged. Ask the sender for the full link.
+link_newer = This link requires a newer kubeloupe (link format { $version }). Reload the page or open the link in a newer version.

@@ -1,0 +1,111 @@
+inspector_title = Inspector
+inspector_empty = Select an object in the list or graph to see its outcome and the reason.
+inspector_not_in_source = This object appears in owner references but is not among the loaded objects.
+inspector_untouched = This object is not affected.
+inspector_unrelated = This happens even if you delete nothing.
+inspector_preview = Preview deletion
+inspector_add_target = Add to deletion
+inspector_show_related = Show related objects
+inspector_reasons = Reasons
+inspector_created_in_playback = This object is created during playback.
+inspector_implied_namespace = This Namespace is not in the dump. It is assumed to exist because it contains objects.
+inspector_history = History
+inspector_history_empty = No step has affected this object yet.
+inspector_history_hint = Start playback to see the steps that affect this object.
+
+verdict_deleted = Will be deleted.
+verdict_orphaned = Will be orphaned.
+verdict_kept = Will be kept.
+verdict_stuck = Stuck.
+verdict_uncollectable = Will never be garbage collected.
+verdict_deleting = Still terminating when the simulation ends.
+verdict_created = Will be created.
+verdict_changed = Will be changed.
+verdict_untouched = Not affected.
+
+reason_requested = This object is the target of the delete request
+reason_owners_absent = None of the object's owners exist
+reason_owner_waits = The object's only remaining owners are being deleted in the foreground
+reason_solid_owner = The object still has an owner
+reason_orphaned_by_owner = The owner reference was removed because the owner was deleted with the Orphan policy
+reason_references_stripped = The object has another owner, so only its references to missing or foreground-deleted owners were removed
+reason_last_finalizer_removed = The last finalizer was removed
+reason_waits_for_dependents = Deletion is waiting for blocking dependents
+reason_held_by_finalizer = A finalizer blocks the deletion
+reason_grace_period = The Pod's termination grace period started
+reason_grace_over = The grace period ended and the kubelet confirmed that the Pod stopped
+reason_namespace_deleted = The object's namespace is being deleted
+reason_definition_deleted = The object's CustomResourceDefinition is being deleted
+reason_evicted = The Pod does not tolerate a taint on its node, or its toleration expired
+reason_scaled_down = The ReplicaSet had more Pods than desired
+reason_history_cleaned_up = The Deployment had more old ReplicaSets than its revisionHistoryLimit
+reason_service_removed = The object's Service was deleted
+reason_unmapped_owner = The garbage collector retries forever, up to 16 min 40 s apart, because the API server does not serve the kind of an owner
+reason_scope_mismatch = The garbage collector skips this cluster-scoped object because it references a namespaced owner
+reason_cycle_broken = The object is in an ownership cycle, so blockOwnerDeletion was set to false on its owner references
+reason_deadlock = The deletion is deadlocked with other objects
+reason_refused = The API server rejected the request
+reason_cycle = This object and its owners form an ownership cycle. The garbage collector keeps them until one of them is deleted.
+
+waits_title = Waiting for
+waits_sentence = Waiting for { $blocker }.
+waits_finalizer = finalizer { $finalizer }
+waits_dependent = blocking dependent { $dependent }
+waits_dependents = { $count ->
+    [one] { $dependent } and { $count } more blocking dependent
+   *[other] { $dependent } and { $count } more blocking dependents
+}
+waits_kubelet = the kubelet to confirm that the Pod stopped
+waits_no_node = a kubelet, but the Pod is not assigned to a node
+waits_unresponsive_node = the kubelet on { $node }, which is not responding
+waits_refusal = { $dependent }, whose owner reference cannot be removed
+waits_content = the remaining objects in the namespace
+waits_kind = the API server to serve { $kind }
+
+assumes_title = Assumptions
+assumes_kind_seen = The API server serves { $kind }, with the same scope as the loaded objects
+assumes_kind_not_served = { $kind } is not served, because no loaded object defines it
+assumes_owner_absent = { $owner } does not exist, because it is not among the loaded objects
+assumes_owner_guessed = The owner reference without a UID refers to { $owner }
+assumes_owner_exists = { $owner } exists, although no objects of its kind were loaded
+assumes_finalizer_stays = No controller removes { $finalizer }
+assumes_grace = The Pod uses its full grace period of { $duration }
+assumes_no_kubelet = No kubelet confirms that the Pod stopped
+
+owner_references = Owner references
+owner_no_references = This object has no owner, so it is not garbage collected.
+owner_dependents = { $count ->
+    [one] { $count } dependent
+   *[other] { $count } dependents
+}
+owner_class_solid = solid
+owner_class_dangling = dangling
+owner_class_waiting = waiting
+owner_class_unknown = unknown
+owner_exists = The owner exists and is not being deleted
+owner_missing = The owner does not exist
+owner_other_uid = An object with this name exists, but its UID is different
+owner_waits = The owner is being deleted in the foreground
+owner_deleting = The owner is terminating without foreground deletion, so it still counts as existing
+owner_kind_unknown = { $kind } is not served by the API server
+owner_elsewhere = The owner is in namespace { $namespace }, and cross-namespace owner references are not allowed
+owner_scope = A cluster-scoped object cannot have a namespaced owner
+owner_assumed = The owner is assumed to exist, because no objects of its kind were loaded
+
+finalizer_title = Finalizers
+finalizer_foreground = removed by the garbage collector once no blocking dependents remain
+finalizer_orphan = removed by the garbage collector once the dependents are orphaned
+finalizer_kubernetes = removed by the namespace controller once the namespace is empty
+finalizer_crd = removed by the API server once all custom resources of this CRD are deleted
+finalizer_protection = removed by a protection controller once the object is no longer in use
+finalizer_custom = removed by its own controller, which is not simulated
+
+meta_title = Metadata
+meta_created = created
+meta_deleting = deletion time
+meta_grace = grace period
+meta_labels = labels
+meta_kind_from = kind source
+meta_kind_declared = API discovery or scenario
+meta_kind_inferred = inferred from objects
+meta_node = node

@@ -1,0 +1,42 @@
+open_title = Open a cluster
+open_lead = Open kubectl output in JSON or YAML. Lists, multi-document files, gzip files and folders such as a must-gather are supported. You can also drop files anywhere on the page.
+open_file = Choose files
+open_folder = Choose a folder
+open_samples = Samples
+open_paste = Or paste JSON or YAML
+open_pasted = Open pasted text
+open_pasted_name = pasted
+open_private = Nothing is uploaded. Secret data, environment variables and annotations that no controller reads are discarded on import.
+open_sample_shop = A healthy cluster with a few invalid owner references
+open_sample_stuck = The same cluster with objects stuck in Terminating
+open_drop_here = Drop files to open them
+open_failed = { $name } cannot be opened.
+open_no_objects = No Kubernetes objects were found.
+open_yaml_unavailable = The YAML parser could not be loaded. Reload the page, or use JSON: kubectl get -o json.
+
+notes_count = { $count ->
+    [one] { $count } note
+   *[other] { $count } notes
+}
+notes_title = Import notes
+notes_skipped = Skipped
+notes_assumed = Assumptions and generated values
+
+cluster_title = Read a live cluster
+cluster_lead = When kubectl proxy serves this page, the cluster's API is at the same address. It is read with GET requests only. For Secrets and ConfigMaps, only metadata is requested.
+cluster_here = This page appears to be served by kubectl proxy.
+cluster_metadata_only = Read metadata only
+cluster_metadata_only_about = Transfers less, but forecasts cannot show destroyed volumes or re-created pods. By default, workloads, volumes and other kinds that controllers inspect are read whole, and only the fields they need are kept.
+cluster_namespace = Namespace
+cluster_namespace_all = all
+cluster_namespace_about = Reads only this namespace. Use this if you have a Role but no ClusterRole.
+cluster_bad_namespace = Invalid namespace name. Use at most 63 lowercase letters, digits and hyphens.
+cluster_base = API path prefix
+cluster_bad_base = The API path prefix must be a plain path on this host, such as / or /k8s/clusters/c-1.
+cluster_read = Read this cluster
+cluster_no_api = There is no Kubernetes API at this path. Check the API path prefix.
+cluster_unreachable = The API server did not respond. The objects that were already open are unchanged.
+cluster_unauthorized = Authentication failed (401). Run kubectl proxy with valid credentials.
+cluster_discovery_failed = The API server rejected the discovery request ({ $status }).
+cluster_too_many_objects = The cluster was not read because it has more than { $limit } objects. Try a single namespace.
+cluster_too_many_bytes = The cluster was not read because its objects exceed { $limit } bytes. Try a single namespace.

@@ -1,0 +1,116 @@
+playback_title = 播放控制
+playback_next_timer = 下个定时器
+playback_next_timer_about = 跳到下一个定时器
+
+schedule_title = 步骤顺序
+schedule_fair = 公平
+schedule_random = 随机
+schedule_manual = 手动
+schedule_fair_about = 依次处理每个队列，然后推进时钟
+schedule_random_about = 使用固定的种子随机选择每一步
+schedule_manual_about = 手动选择每一步，或注入故障
+
+caption_start = 控制器正在运行，删除请求尚未发送。
+caption_not_started = 预测结果显示在上方。点击“播放删除过程”可逐步查看。
+caption_no_target = 在上方选择对象，或在列表中的对象上按 Delete 键，即可预览哪些对象会被删除。
+caption_finished = 模拟已完成。控制器可能继续重试，但对象不会再有变化。
+
+queue_title = 队列和 API 调用
+queue_delayed = 延迟中
+queue_processing = 处理中
+queue_empty = 空
+queue_retry = { $duration }后进行第 { $attempt } 次尝试
+queue_calls = 此步骤的 API 调用
+queue_calls_none = 无
+queue_absent = 不存在的属主
+queue_absent_of = { $count }/{ $limit }
+
+jump_button = 跳转…
+jump_title = 跳转到
+jump_next = 下一步
+jump_previous = 上一步
+jump_into = 单步进入
+jump_into_about = 处理下一个队列项，每步执行一次 API 调用
+jump_over = 单步跳过
+jump_over_about = 继续运行，直到工作线程处理完当前队列项
+jump_next_decision = 关于 { $object } 的下一个决策
+jump_previous_decision = 关于 { $object } 的上一个决策
+jump_decision_about = 垃圾收集器或命名空间控制器决定如何处理该对象的步骤
+jump_decision_unselected = 选择对象后可跳转到相关决策
+jump_timer = 下个定时器
+jump_timer_about = { $time }：{ $event }
+jump_no_timer = 没有待触发的定时器
+jump_continue = 继续运行
+jump_continue_about = { $count ->
+    [0] 运行到结尾（未启用断点）
+   *[other] 运行到下一个断点（已启用 { $count } 个）
+}
+jump_reverse = 反向运行
+jump_reverse_about = 运行到上一个断点或开头
+jump_no_decision = 此分支上没有更多关于 { $object } 的决策。
+
+timer_watch_event = watch 事件到达
+timer_collector = 垃圾收集器重试重新入队的队列项
+timer_namespace = 命名空间控制器再次同步命名空间
+timer_workloads = 工作负载控制器同步重新入队的对象
+timer_agent = kubelet 或控制器执行预定的操作
+timer_worker = 工作线程收到 API 响应
+timer_start_gate = 垃圾收集器在 informer 尚未全部同步时启动工作线程
+timer_discovery = 垃圾收集器刷新 API 发现信息
+timer_client = 客户端限流器放行下一次 API 调用
+timer_nodes = 执行续租、节点健康检查或驱逐
+
+breakpoint_title = 断点
+breakpoint_about = 无论正向还是反向播放，命中断点时都会暂停。
+breakpoint_none = 没有断点。可在下方添加，或点击对象、规则、队列旁的圆形按钮。
+breakpoint_limit = 断点已达到 { $limit } 个的上限。请先移除一个。
+breakpoint_object = 对象
+breakpoint_rule = 规则
+breakpoint_queue = 队列
+breakpoint_step_type = 步骤类型
+breakpoint_set = 在 { $target } 上设置断点
+breakpoint_enable = 启用 { $target } 上的断点
+breakpoint_rule_id = 规则 ID，例如 GC-41
+breakpoint_rule_hint = 规则 ID 显示在每个步骤的说明旁
+breakpoint_add = 添加
+breakpoint_unknown_rule = 未知规则 { $rule }。
+breakpoint_remove = 移除 { $target } 上的断点
+breakpoint_enable_all = 全部启用
+breakpoint_disable_all = 全部停用
+breakpoint_remove_all = 全部移除
+breakpoint_hit = 断点：{ $targets }
+breakpoint_decision = 关于 { $object } 的决策
+breakpoint_deleted = 对象被删除
+breakpoint_written = 对象被修改
+breakpoint_refused = API 调用被拒绝
+breakpoint_decided = 控制器决策
+breakpoint_event = 记录 Event
+breakpoint_virtual = 未观察到的属主加入图中
+breakpoint_cache_hit = 命中缺失属主缓存
+breakpoint_failed = 同步失败
+breakpoint_delivered = watch 事件送达
+breakpoint_dropped = watch 事件丢失
+breakpoint_throttled = API 调用被限流
+breakpoint_clock = 时钟推进
+
+metrics_button = 指标
+metrics_title = 垃圾收集器指标
+metrics_queue = 队列
+metrics_depth = 深度
+metrics_delayed = 延迟
+metrics_adds = 入队
+metrics_retries = 重试
+metrics_dequeued = 出队
+metrics_graph_size = 图的大小
+metrics_absent_cache = 缺失属主缓存
+metrics_monitors = 监视的资源
+metrics_discovery_errors = API 发现同步错误
+metrics_throttling = 客户端限流
+metrics_nodes = { $count } 个节点，其中 { $unobserved } 个为虚拟节点
+metrics_cache_counts = { $entries } 个条目，命中 { $hits } 次，未命中 { $misses } 次
+metrics_throttled = { $count } 次调用被延迟，共 { $duration }
+metrics_graph = 依赖关系图
+metrics_graph_about = 启用性能分析后，kube-controller-manager 会在 /debug/controllers/garbage-collector/graph 提供此图。
+metrics_save_upstream = 保存为 DOT（Kubernetes 格式）
+metrics_save_corrected = 保存为 DOT（已修正）
+metrics_compare = 与集群导出的图比较…

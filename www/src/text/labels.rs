@@ -1,0 +1,110 @@
+//! Labels for the enums of the simulation.
+
+use kubeloupe_core::analyse::{Cascade, Fate};
+use kubeloupe_core::sim::{DueReason, HistoryError, ReferenceClass};
+use kubeloupe_formats::catalogue::grouped;
+use kubeloupe_formats::limits::Limit;
+use kubeloupe_formats::live::LiveError;
+use kubeloupe_formats::text::Lang;
+
+/// `4,999 × Pod`.
+pub fn kind_count(count: usize, kind: &str) -> String {
+    format!("{} × {kind}", grouped(count as u64))
+}
+
+/// Why a live cluster could not be read.
+pub fn cluster_error(lang: Lang, error: LiveError) -> String {
+    match error {
+        LiveError::NoApi => tr!(lang, cluster_no_api).to_owned(),
+        LiveError::Unreachable => tr!(lang, cluster_unreachable).to_owned(),
+        LiveError::Refused(401) => tr!(lang, cluster_unauthorized).to_owned(),
+        LiveError::Refused(status) => tr!(lang, cluster_discovery_failed, status = status),
+        LiveError::Limit(Limit::Objects, limit) => tr!(lang, cluster_too_many_objects, limit = limit),
+        LiveError::Limit(_, limit) => tr!(lang, cluster_too_many_bytes, limit = limit),
+    }
+}
+
+/// Why a step could not be taken.
+pub fn history_error(lang: Lang, error: HistoryError, max_branches: usize) -> String {
+    match error {
+        HistoryError::TooManyBranches => tr!(lang, branch_limit, limit = max_branches),
+        HistoryError::TooManySteps => tr!(lang, branch_step_limit).to_owned(),
+        HistoryError::NoSuchStep => tr!(lang, branch_no_such_step).to_owned(),
+        HistoryError::Rejected(_) => tr!(lang, branch_action_rejected).to_owned(),
+    }
+}
+
+/// The name of a propagation policy.
+pub fn policy_name(lang: Lang, cascade: Cascade) -> &'static str {
+    match cascade {
+        Cascade::Background => tr!(lang, policy_background),
+        Cascade::Foreground => tr!(lang, policy_foreground),
+        Cascade::Orphan => tr!(lang, policy_orphan),
+        Cascade::ApiDefault => tr!(lang, policy_api_default),
+    }
+}
+
+/// What a propagation policy does.
+pub fn policy_description(lang: Lang, cascade: Cascade) -> &'static str {
+    match cascade {
+        Cascade::Background => tr!(lang, policy_background_about),
+        Cascade::Foreground => tr!(lang, policy_foreground_about),
+        Cascade::Orphan => tr!(lang, policy_orphan_about),
+        Cascade::ApiDefault => tr!(lang, policy_api_default_about),
+    }
+}
+
+/// The forecast outcome of an object, for lists.
+pub fn outcome_name(lang: Lang, fate: Fate) -> &'static str {
+    match fate {
+        Fate::Deleted => tr!(lang, outcome_deleted),
+        Fate::Orphaned => tr!(lang, outcome_orphaned),
+        Fate::Kept => tr!(lang, outcome_kept),
+        Fate::Stuck => tr!(lang, outcome_stuck),
+        Fate::Uncollectable => tr!(lang, outcome_uncollectable),
+        Fate::Deleting => tr!(lang, outcome_deleting),
+        Fate::Created => tr!(lang, outcome_created),
+        Fate::Changed => tr!(lang, outcome_changed),
+        Fate::Untouched => tr!(lang, outcome_untouched),
+    }
+}
+
+/// The forecast outcome of an object, as a sentence.
+pub fn outcome_sentence(lang: Lang, fate: Fate) -> &'static str {
+    match fate {
+        Fate::Deleted => tr!(lang, verdict_deleted),
+        Fate::Orphaned => tr!(lang, verdict_orphaned),
+        Fate::Kept => tr!(lang, verdict_kept),
+        Fate::Stuck => tr!(lang, verdict_stuck),
+        Fate::Uncollectable => tr!(lang, verdict_uncollectable),
+        Fate::Deleting => tr!(lang, verdict_deleting),
+        Fate::Created => tr!(lang, verdict_created),
+        Fate::Changed => tr!(lang, verdict_changed),
+        Fate::Untouched => tr!(lang, verdict_untouched),
+    }
+}
+
+/// The garbage collector's name for the state of an owner reference.
+pub fn reference_class(lang: Lang, class: ReferenceClass) -> &'static str {
+    match class {
+        ReferenceClass::Solid => tr!(lang, owner_class_solid),
+        ReferenceClass::Dangling => tr!(lang, owner_class_dangling),
+        ReferenceClass::Waiting => tr!(lang, owner_class_waiting),
+    }
+}
+
+/// What happens when the next timer fires.
+pub fn timer_event(lang: Lang, reason: DueReason) -> &'static str {
+    match reason {
+        DueReason::WatchEvent => tr!(lang, timer_watch_event),
+        DueReason::Collector => tr!(lang, timer_collector),
+        DueReason::Namespace => tr!(lang, timer_namespace),
+        DueReason::Workloads => tr!(lang, timer_workloads),
+        DueReason::Agent => tr!(lang, timer_agent),
+        DueReason::Worker => tr!(lang, timer_worker),
+        DueReason::StartGate => tr!(lang, timer_start_gate),
+        DueReason::Discovery => tr!(lang, timer_discovery),
+        DueReason::Client => tr!(lang, timer_client),
+        DueReason::Nodes => tr!(lang, timer_nodes),
+    }
+}
