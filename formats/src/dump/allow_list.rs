@@ -1,6 +1,6 @@
 //! Copies the fields that controllers declare into compact JSON while parsing. Everything else is skipped.
 
-use crate::input::{Erased, ErasedMapping, Failed, Seed, Token, erase};
+use crate::input::{Failed, MapReader, Seed, SeqReader, Token};
 use crate::json::write_text;
 use kubeloupe_core::controllers::{annotations_read, fields_read};
 use std::sync::LazyLock;
@@ -97,7 +97,9 @@ impl Filter {
     /// The allowed part of a parsed value.
     pub(super) fn apply(&self, value: &serde_json::Value) -> String {
         let mut json = String::new();
-        erase(value, |input| Copy(self, &mut json).read(input)).map_or_else(|_| "null".to_owned(), |_| json)
+        Copy(self, &mut json)
+            .read(value)
+            .map_or_else(|_| "null".to_owned(), |_| json)
     }
 }
 
@@ -107,11 +109,11 @@ pub(super) struct Captured(String);
 
 impl Captured {
     /// Copies the allowed part of the next value, and returns it.
-    pub(super) fn read(
+    pub(super) fn read<'de>(
         &mut self,
         key: &str,
         filter: &Filter,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<&str, Failed> {
         write_key(&mut self.0, key);
         let start = self.0.len();
@@ -154,57 +156,62 @@ struct Copy<'a>(&'a Filter, &'a mut String);
 impl Seed for Copy<'_> {
     type Value = bool;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<bool, Failed> {
+    fn token(self, token: Token<'_>) -> Result<bool, Failed> {
         let Copy(filter, json) = self;
         let whole = filter.children.is_empty();
-        input.any(|token| {
-            let mut keep = whole;
-            match token {
-                token @ (Token::List(_) | Token::Mapping(_)) if filter.presence_only => {
-                    json.push_str(if matches!(token, Token::List(_)) {
-                        "[]"
-                    } else {
-                        "{}"
-                    });
-                    token.pass_over()?;
-                }
-                Token::Mapping(mut map) => {
-                    json.push('{');
-                    let mut key = String::new();
-                    while map.key(&mut key)? {
-                        let Some(child) = (if whole { Some(filter) } else { filter.get(&key) }) else {
-                            map.ignore()?;
-                            continue;
-                        };
-                        keep |= !child.incidental;
-                        write_key(json, &key);
-                        map.read(Copy(child, json))?;
-                    }
-                    json.push('}');
-                }
-                Token::List(mut list) => {
-                    json.push('[');
-                    loop {
-                        let start = json.len();
-                        separate(json);
-                        let element = list.read(Copy(filter, json))?;
-                        if element != Some(true) {
-                            json.truncate(start);
-                        }
-                        if element.is_none() {
-                            break;
-                        }
-                    }
-                    json.push(']');
-                }
-                _ if !whole || filter.presence_only => json.push_str("null"),
-                Token::Text(text) => write_text(json, text),
-                Token::Bool(value) => json.push_str(&value.to_string()),
-                Token::Signed(value) => json.push_str(&value.to_string()),
-                Token::Unsigned(value) => json.push_str(&value.to_string()),
-                Token::Null | Token::Huge(_) | Token::Float(_) => json.push_str("null"),
+        match token {
+            _ if !whole || filter.presence_only => json.push_str("null"),
+            Token::Text(text) => write_text(json, text),
+            Token::Bool(value) => json.push_str(&value.to_string()),
+            Token::Signed(value) => json.push_str(&value.to_string()),
+            Token::Unsigned(value) => json.push_str(&value.to_string()),
+            _ => json.push_str("null"),
+        }
+        Ok(whole)
+    }
+
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<bool, Failed> {
+        let Copy(filter, json) = self;
+        let whole = filter.children.is_empty();
+        if filter.presence_only {
+            json.push_str("{}");
+            return map.skip_rest().map(|()| whole);
+        }
+        let mut keep = whole;
+        json.push('{');
+        while let Some(key) = map.key()? {
+            let Some(child) = (if whole { Some(filter) } else { filter.get(&key) }) else {
+                map.ignore()?;
+                continue;
+            };
+            keep |= !child.incidental;
+            write_key(json, &key);
+            map.read(Copy(child, json))?;
+        }
+        json.push('}');
+        Ok(keep)
+    }
+
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<bool, Failed> {
+        let Copy(filter, json) = self;
+        let whole = filter.children.is_empty();
+        if filter.presence_only {
+            json.push_str("[]");
+            return list.skip_rest().map(|()| whole);
+        }
+        json.push('[');
+        loop {
+            let start = json.len();
+            separate(json);
+            let element = list.read(Copy(filter, json))?;
+            if element != Some(true) {
+                json.truncate(start);
             }
-            Ok(keep)
-        })
+            if element.is_none() {
+                break;
+            }
+        }
+        json.push(']');
+        Ok(whole)
     }
 }

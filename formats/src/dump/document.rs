@@ -6,7 +6,7 @@ use super::note::Skipped;
 use super::parts::{Parts, Wanted};
 use crate::error::Problem;
 use crate::input::{
-    Chatter, Context, Documents, Erased, ErasedList, ErasedMapping, Failed, Members, Seed, Segment, Text,
+    Chatter, Context, Documents, Failed, Input, MapReader, Members, OneValue, Seed, Segment, SeqReader, Text,
     Token,
 };
 use crate::limits::Limit;
@@ -29,7 +29,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.context
     }
 
-    fn document(&mut self, number: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
         self.collector.begin_document(number);
         Document::new(self.context, self.collector).read(input)
     }
@@ -54,7 +54,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         true
     }
 
-    fn member(&mut self, key: &str, map: &mut ErasedMapping<'_, '_>) -> Result<(), Failed> {
+    fn member(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         let Some(mut open) = self.collector.open.take() else {
             return map.ignore();
         };
@@ -70,7 +70,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         }
     }
 
-    fn element(&mut self, index: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
         let open = self.collector.open.as_ref();
         Document {
             item: index.saturating_add(1),
@@ -132,8 +132,20 @@ impl<'c, 'n> Document<'c, 'n> {
             ..Document::new(context, collector)
         }
     }
+}
 
-    fn mapping(self, mut map: ErasedMapping<'_, '_>) -> Result<(), Failed> {
+impl Seed for Document<'_, '_> {
+    type Value = ();
+
+    fn token(self, token: Token<'_>) -> Result<(), Failed> {
+        if !matches!(token, Token::Null) {
+            self.collector
+                .skip(self.collector.origin(self.item), Skipped::Scalar);
+        }
+        Ok(())
+    }
+
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
         let Document {
             context,
             collector,
@@ -141,17 +153,17 @@ impl<'c, 'n> Document<'c, 'n> {
             presumed,
             depth,
         } = self;
-        let (mut open, mut key) = (Open::new(collector, presumed, depth, false), String::new());
-        while map.key(&mut key)? {
+        let mut open = Open::new(collector, presumed, depth, false);
+        while let Some(key) = map.key()? {
             if let Err(error) = open.field(context, collector, &key, &mut map) {
-                context.passed(Segment::Field(key));
+                context.passed(Segment::Field(key.into()));
                 return Err(error);
             }
         }
         open.close(context, collector, item)
     }
 
-    fn list(self, list: ErasedList<'_, '_>) -> Result<(), Failed> {
+    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), Failed> {
         let Document {
             context,
             collector,
@@ -166,26 +178,9 @@ impl<'c, 'n> Document<'c, 'n> {
             presumed: Wanted::Any,
             depth,
         }
-        .of_list(list)?;
+        .list(list)?;
         open.close_list(collector, item);
         Ok(())
-    }
-}
-
-impl Seed for Document<'_, '_> {
-    type Value = ();
-
-    fn read(self, input: Erased<'_, '_>) -> Result<(), Failed> {
-        input.any(|token| match token {
-            Token::Mapping(map) => self.mapping(map),
-            Token::List(list) => self.list(list),
-            Token::Null => Ok(()),
-            _ => {
-                let origin = self.collector.origin(self.item);
-                self.collector.skip(origin, Skipped::Scalar);
-                Ok(())
-            }
-        })
     }
 }
 
@@ -222,12 +217,12 @@ impl Open {
         }
     }
 
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         collector: &mut Collector,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "apiVersion" => self.api_version = map.read(Text::new(context))?,
@@ -396,16 +391,11 @@ struct Items<'c, 'n> {
 impl Seed for Items<'_, '_> {
     type Value = ();
 
-    fn read(self, input: Erased<'_, '_>) -> Result<(), Failed> {
-        input.any(|token| match token {
-            Token::List(list) => self.of_list(list),
-            other => other.pass_over(),
-        })
+    fn token(self, _: Token<'_>) -> Result<(), Failed> {
+        Ok(())
     }
-}
 
-impl Items<'_, '_> {
-    fn of_list(self, mut list: ErasedList<'_, '_>) -> Result<(), Failed> {
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
         let Items {
             context,
             collector,

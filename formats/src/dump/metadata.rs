@@ -1,12 +1,13 @@
 use super::allow_list::Filter;
 use crate::error::Expected;
 use crate::input::{
-    Bool, Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, Integer, Members, Seed, Text,
-    Timestamp, Token, Tree,
+    Bool, Context, Element, Elements, Failed, Fields, Integer, MapReader, Members, Seed, Text, Timestamp,
+    Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::sort_by;
+use serde::Deserializer;
 
 /// `metadata`; its times count from 1970.
 #[derive(Default)]
@@ -29,11 +30,11 @@ struct OwnerReferences(Vec<OwnerReference>);
 struct Labels(Vec<(Name, Name)>);
 
 impl Fields for Metadata {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let meta = &mut self.meta;
         match key {
@@ -82,16 +83,16 @@ impl Fields for Metadata {
 struct Annotations<'a>(&'a mut serde_json::Map<String, serde_json::Value>);
 
 impl Fields for Annotations<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         if context.workloads && crate::wire::is_read_annotation(key)
             || Filter::annotations().get(key).is_some()
         {
-            self.0.insert(key.to_owned(), map.read(Tree)?);
+            self.0.insert(key.to_owned(), map.tree()?);
             return Ok(());
         }
         map.ignore()
@@ -99,14 +100,22 @@ impl Fields for Annotations<'_> {
 }
 
 impl Element for Finalizers {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         self.0.push(Text::new(context).read(input)?);
         Ok(())
     }
 }
 
 impl Element for OwnerReferences {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         let mut reference = Reference(OwnerReference::default());
         Members::strict(context, &mut reference).read(input)?;
         self.0.push(reference.0);
@@ -117,11 +126,11 @@ impl Element for OwnerReferences {
 struct Reference(OwnerReference);
 
 impl Fields for Reference {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "apiVersion" => self.0.api_version = map.read(Text::new(context))?,
@@ -137,11 +146,11 @@ impl Fields for Reference {
 }
 
 impl Fields for Labels {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         context.check(Limit::NameBytes, key.len())?;
         let key = context.names.intern(key);
@@ -159,15 +168,15 @@ struct ResourceVersion<'c, 'n> {
 impl Seed for ResourceVersion<'_, '_> {
     type Value = u64;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<u64, Failed> {
+    fn token(self, token: Token<'_>) -> Result<u64, Failed> {
         let ResourceVersion { context } = self;
-        input.any(|token| match token {
+        match token {
             Token::Text(text) => Ok(text.parse().unwrap_or(0)),
             Token::Unsigned(value) => Ok(value),
             Token::Signed(value) => Ok(u64::try_from(value).unwrap_or(0)),
             Token::Null => Ok(0),
             Token::Float(value) => Err(context.unreadable(Expected::Integer, &value.to_string())),
             other => Err(context.wrong(Expected::Text, other.found())),
-        })
+        }
     }
 }

@@ -2,14 +2,14 @@
 
 use super::epoch::Epoch;
 use crate::input::{
-    Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, LooseBool, LooseInteger, LooseText,
-    Members, Seed,
+    Context, Element, Elements, Failed, Fields, LooseBool, LooseInteger, LooseText, MapReader, Members, Seed,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{
     ConditionStatus, Name, Names, NodeCondition, NodeFacts, PodCondition, PodDetail, Taint, Time, Toleration,
     TolerationOperator,
 };
+use serde::Deserializer;
 
 /// Members of spec and status; times count from 1970.
 #[derive(Default)]
@@ -32,11 +32,11 @@ struct Condition {
 
 impl NodeParts {
     /// Reads a member of `spec`, if it is one of these.
-    pub(super) fn read_spec(
+    pub(super) fn read_spec<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<bool, Failed> {
         match key {
             "taints" => {
@@ -57,10 +57,10 @@ impl NodeParts {
     }
 
     /// Reads `conditions` of `status`.
-    pub(super) fn read_conditions(
+    pub(super) fn read_conditions<'de>(
         &mut self,
         context: &mut Context<'_>,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let mut conditions = Conditions(&mut self.conditions);
         map.read(Elements::loose(context, &mut conditions, Limit::Conditions))
@@ -108,7 +108,11 @@ impl NodeParts {
 struct Taints<'p>(&'p mut Vec<Taint>);
 
 impl Element for Taints<'_> {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         let mut taint = TaintFields(Taint {
             key: Name::EMPTY,
             value: Name::EMPTY,
@@ -126,11 +130,11 @@ impl Element for Taints<'_> {
 struct TaintFields(Taint);
 
 impl Fields for TaintFields {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "key" => self.0.key = word(context, map)?,
@@ -146,7 +150,11 @@ impl Fields for TaintFields {
 struct Tolerations<'p>(&'p mut Vec<Toleration>);
 
 impl Element for Tolerations<'_> {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         let mut toleration = TolerationFields(Toleration {
             key: Name::EMPTY,
             operator: TolerationOperator::Equal,
@@ -163,11 +171,11 @@ impl Element for Tolerations<'_> {
 struct TolerationFields(Toleration);
 
 impl Fields for TolerationFields {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "key" => self.0.key = word(context, map)?,
@@ -187,7 +195,11 @@ impl Fields for TolerationFields {
 struct Conditions<'p>(&'p mut Vec<Condition>);
 
 impl Element for Conditions<'_> {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         let mut condition = Condition::default();
         Members::loose(context, &mut condition).read(input)?;
         if condition.kind != Name::EMPTY {
@@ -198,11 +210,11 @@ impl Element for Conditions<'_> {
 }
 
 impl Fields for Condition {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "type" => self.kind = word(context, map)?,
@@ -217,11 +229,11 @@ impl Fields for Condition {
     }
 }
 
-fn word(context: &mut Context<'_>, map: &mut ErasedMapping<'_, '_>) -> Result<Name, Failed> {
+fn word<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Name, Failed> {
     Ok(map.read(LooseText::new(context))?.unwrap_or_default())
 }
 
-fn time(context: &mut Context<'_>, map: &mut ErasedMapping<'_, '_>) -> Result<Option<i64>, Failed> {
+fn time<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Option<i64>, Failed> {
     let text = word(context, map)?;
     Ok(super::parse_timestamp(context.names.text(text)).ok().flatten())
 }

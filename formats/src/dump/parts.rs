@@ -2,12 +2,13 @@ use super::allow_list::{Captured, Filter};
 use super::draft::{DraftDefinition, DraftFacts, DraftNamespace};
 use super::node_parts::NodeParts;
 use crate::input::{
-    Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, LooseBool, LooseInteger, LooseText,
-    Members, Seed, Tree, erase,
+    Context, Element, Elements, Failed, Fields, LooseBool, LooseInteger, LooseText, MapReader, Members,
+    OneValue, Seed,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{ConditionFact, ConditionMessage, Name, Names, PodFacts, PodPhase, Time};
 use kubeloupe_core::sorted::sort_by;
+use serde::Deserializer;
 use serde_json::Value;
 
 /// The kinds of whose spec or status something is read.
@@ -121,10 +122,10 @@ impl Parts {
     }
 
     /// Reads the next value as `spec`.
-    pub(super) fn read_spec(
+    pub(super) fn read_spec<'de>(
         &mut self,
         context: &mut Context<'_>,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         self.has_spec = true;
         if self.keeps_whole(context) {
@@ -134,10 +135,10 @@ impl Parts {
     }
 
     /// Reads the next value as `status`.
-    pub(super) fn read_status(
+    pub(super) fn read_status<'de>(
         &mut self,
         context: &mut Context<'_>,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         if self.keeps_whole(context) {
             return self.keep_whole(context, "status", map);
@@ -149,11 +150,11 @@ impl Parts {
         self.filter.unwrap_or_else(Filter::any_kind).get(key)
     }
 
-    fn read_section(
+    fn read_section<'de>(
         &mut self,
         context: &mut Context<'_>,
         name: &'static str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let filter = self.allowed(name);
         if filter.is_none() && self.wanted == Wanted::Nothing {
@@ -172,7 +173,7 @@ impl Parts {
     }
 
     /// Reads a top-level field if it is allow-listed.
-    pub(super) fn read_other(&mut self, key: &str, map: &mut ErasedMapping<'_, '_>) -> Result<(), Failed> {
+    pub(super) fn read_other<'de>(&mut self, key: &str, map: &mut impl MapReader<'de>) -> Result<(), Failed> {
         match self.allowed(key) {
             Some(filter) => self.captured.read(key, filter, map).map(drop),
             None => map.ignore(),
@@ -180,11 +181,11 @@ impl Parts {
     }
 
     /// Reads the next value as the member of a ControllerRevision that it is.
-    pub(super) fn read_of_revision(
+    pub(super) fn read_of_revision<'de>(
         &mut self,
         context: &mut Context<'_>,
         member: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         if context.workloads && self.wanted == Wanted::Revised {
             return self.keep_whole(context, member, map);
@@ -197,13 +198,13 @@ impl Parts {
     }
 
     /// Reads the next value whole. Of a pod everything else that is wanted is taken from it as well.
-    fn keep_whole(
+    fn keep_whole<'de>(
         &mut self,
         context: &mut Context<'_>,
         member: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
-        let value = map.read(Tree)?;
+        let value = map.tree()?;
         self.captured.push(
             member,
             self.allowed(member)
@@ -311,11 +312,11 @@ struct Section<'p> {
 }
 
 impl Section<'_> {
-    fn read_facts(
+    fn read_facts<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match self.name {
             "spec" => Spec(self.parts).field(context, key, map),
@@ -325,11 +326,11 @@ impl Section<'_> {
 }
 
 impl Fields for Section<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let wanted = self.parts.wanted;
         // Facts keep more of a condition than the allow-list does.
@@ -351,21 +352,18 @@ impl Fields for Section<'_> {
             return Ok(());
         }
         let value: Value = serde_json::from_str(json).unwrap_or_default();
-        erase(&value, |input| {
-            input.into_member(|map| self.read_facts(context, key, map))
-        })
-        .map_err(serde::de::Error::custom)
+        self.read_facts(context, key, &mut OneValue::new(&value))
     }
 }
 
 struct Spec<'p>(&'p mut Parts);
 
 impl Fields for Spec<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let parts = &mut *self.0;
         let wanted = parts.wanted;
@@ -426,11 +424,11 @@ impl Fields for Spec<'_> {
 struct Status<'p>(&'p mut Parts);
 
 impl Fields for Status<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let parts = &mut *self.0;
         let wanted = parts.wanted;
@@ -456,11 +454,11 @@ impl Fields for Status<'_> {
 struct DefinitionNames<'p>(&'p mut DraftDefinition);
 
 impl Fields for DefinitionNames<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "kind" => self.0.kind = map.read(LooseText::new(context))?.unwrap_or_default(),
@@ -477,11 +475,11 @@ impl Fields for DefinitionNames<'_> {
 }
 
 impl Fields for Parent {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "namespace" => self.namespace = map.read(LooseText::new(context))?.unwrap_or_default(),
@@ -493,11 +491,11 @@ impl Fields for Parent {
 }
 
 impl Fields for Template {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "metadata" => map.read(Members::loose(context, &mut TemplateMetadata(self))),
@@ -507,11 +505,11 @@ impl Fields for Template {
 }
 
 impl Fields for TemplateMetadata<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "labels" => map.read(Members::loose(context, &mut TemplateLabels(self.0))),
@@ -521,11 +519,11 @@ impl Fields for TemplateMetadata<'_> {
 }
 
 impl Fields for TemplateLabels<'_> {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         context.check(Limit::NameBytes, key.len())?;
         let key = context.names.intern(key);
@@ -537,14 +535,22 @@ impl Fields for TemplateLabels<'_> {
 }
 
 impl Element for Texts {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         self.0.extend(LooseText::new(context).read(input)?);
         Ok(())
     }
 }
 
 impl Element for Versions {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         let mut version = Version {
             name: Name::EMPTY,
             served: true,
@@ -563,11 +569,11 @@ struct Version {
 }
 
 impl Fields for Version {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
             "name" => self.name = map.read(LooseText::new(context))?.unwrap_or_default(),
@@ -579,7 +585,11 @@ impl Fields for Version {
 }
 
 impl Element for Conditions {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
         let mut condition = Condition::default();
         Members::loose(context, &mut condition).read(input)?;
         if condition.kind != Name::EMPTY {
@@ -605,11 +615,11 @@ struct Condition {
 }
 
 impl Fields for Condition {
-    fn field(
+    fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
-        map: &mut ErasedMapping<'_, '_>,
+        map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let text = match key {
             "type" => &mut self.kind,

@@ -1,9 +1,10 @@
 //! The objects that a manifest names, as `kubectl delete --filename` reads them.
 
 use super::SelectionError;
-use crate::input::{Context, Documents, Erased, Failed, Seed, Source, Tree, read_source};
+use crate::input::{Context, Documents, Failed, Input, Source, read_source};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
+use serde::Deserialize;
 use serde_json::Value;
 
 /// The identity and labels of one object in a manifest.
@@ -68,8 +69,8 @@ impl<'n> Documents<'n> for ManifestReader<'n> {
         &mut self.context
     }
 
-    fn document(&mut self, number: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
-        if let Err(field) = self.add(&Tree.read(input)?) {
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+        if let Err(field) = self.add(&Value::deserialize(input)?) {
             self.incomplete.get_or_insert((number, field));
         }
         Ok(())

@@ -1,7 +1,8 @@
-use super::{Chatter, Erased, ErasedMapping, Failed};
+use super::{Chatter, Failed, Input, MapReader, OneValue};
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::{Limit, Limits};
 use kubeloupe_core::object::Names;
+use serde::de::{Deserialize, IgnoredAny};
 use std::fmt::Write as _;
 
 /// What everything that reads has at hand: the strings, the limits, and where an error is noted on its way out.
@@ -14,7 +15,13 @@ pub(crate) struct Context<'n> {
     pub(crate) workloads: bool,
     /// What the controllers of nodes read of nodes, pods and leases is kept.
     pub(crate) keep_nodes: bool,
-    /// The way to the member at fault, innermost first: it is only built while an error travels outwards.
+    pub(crate) error: PendingError,
+}
+
+/// The details of an error that is being returned through the parser.
+#[derive(Default)]
+pub(crate) struct PendingError {
+    /// The path of the invalid field, innermost first.
     path: Vec<Segment>,
     problem: Option<Problem>,
 }
@@ -30,7 +37,7 @@ pub(crate) trait Documents<'n> {
     fn context(&mut self) -> &mut Context<'n>;
 
     /// Reads the next document; errors that are not the parser's own are left in the context.
-    fn document(&mut self, number: u32, input: Erased<'_, '_>) -> Result<(), Failed>;
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed>;
 
     /// Text between documents that is no document, but known.
     fn chatter(&mut self, _line: u64, _chatter: Chatter) {}
@@ -48,7 +55,7 @@ pub(crate) trait Documents<'n> {
     }
 
     /// One member of the document that was begun.
-    fn member(&mut self, _key: &str, map: &mut ErasedMapping<'_, '_>) -> Result<(), Failed> {
+    fn member(&mut self, _key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         map.ignore()
     }
 
@@ -56,8 +63,8 @@ pub(crate) trait Documents<'n> {
     fn begin_items(&mut self) {}
 
     /// One element, counted from 0.
-    fn element(&mut self, _index: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
-        input.ignore()
+    fn element(&mut self, _index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+        IgnoredAny::deserialize(input).map(drop)
     }
 
     /// The document that was begun is over.
@@ -82,15 +89,14 @@ impl<'n> Context<'n> {
             yaml: false,
             workloads: false,
             keep_nodes: false,
-            path: Vec::new(),
-            problem: None,
+            error: PendingError::default(),
         }
     }
 
     /// Notes `problem` and gives the error that carries it outwards.
     #[cold]
     pub(crate) fn fail(&mut self, problem: Problem) -> Failed {
-        self.problem = Some(problem);
+        self.error.problem = Some(problem);
         Failed::default()
     }
 
@@ -117,14 +123,14 @@ impl<'n> Context<'n> {
     /// Notes one step of the way outwards.
     #[cold]
     pub(crate) fn passed(&mut self, segment: Segment) {
-        self.path.push(segment);
+        self.error.path.push(segment);
     }
 
     /// The noted error, or `otherwise` where the parser found the fault.
     pub(crate) fn take_error(&mut self, place: Place, otherwise: Problem) -> LoadError {
         // What is wrong with a member that does not exist is said of what it is in: its name is told anyway.
         let names_itself = matches!(
-            self.problem,
+            self.error.problem,
             Some(
                 Problem::UnknownField { .. }
                     | Problem::UnknownWord {
@@ -132,12 +138,12 @@ impl<'n> Context<'n> {
                         ..
                     }
             )
-        ) && !self.path.is_empty();
+        ) && !self.error.path.is_empty();
         if names_itself {
-            self.path.remove(0);
+            self.error.path.remove(0);
         }
         let mut field = String::new();
-        for segment in self.path.drain(..).rev() {
+        for segment in self.error.path.drain(..).rev() {
             match segment {
                 Segment::Field(name) if field.is_empty() => field.push_str(&name),
                 Segment::Field(name) => {
@@ -150,7 +156,7 @@ impl<'n> Context<'n> {
                 }
             }
         }
-        LoadError::of_field(place, field, self.problem.take().unwrap_or(otherwise))
+        LoadError::of_field(place, field, self.error.problem.take().unwrap_or(otherwise))
     }
 }
 

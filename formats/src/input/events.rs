@@ -1,10 +1,10 @@
-//! What a parser of YAML has told, as an input like any other.
+//! A serde `Deserializer` over the events of the YAML parser.
 
-use super::erased::{Erased, Failed, Hint, Input, List, Mapping, Read, Sink};
-use super::{Documents, Segment, of_source, parser::parser};
+use super::{Documents, Failed, MapReader, Segment, of_source, parser::parser};
 use crate::error::{Expected, Found, LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use kubeloupe_yaml::{Bounds, Damaged, Event, Events, Fault, Refusal, Request};
+use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
 /// Reads a text in YAML, which is one document that begins at `place`, or the element with this index of a list's `items`.
 pub(super) fn read(
@@ -23,7 +23,7 @@ pub(super) fn read(
 }
 
 /// Reads what a document, or an element, is.
-type Whole<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Erased<'_, '_>) -> Result<(), Failed>;
+type Whole<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> Result<(), Failed>;
 
 /// Reads what `parse` tells.
 fn read_parsed(
@@ -36,7 +36,7 @@ fn read_parsed(
     let limits = documents.context().limits;
     let events = parse(None);
     let mut reader = Reader::new(&events, limits);
-    let outcome = reader.node(&mut |input| read(documents, Erased::new(input)));
+    let outcome = reader.node(|node| read(documents, node));
     let Err(failed) = outcome.and_then(|()| reader.end()) else {
         return Ok(());
     };
@@ -137,6 +137,8 @@ struct Reader<'e> {
     /// How many nodes were begun.
     nodes: u32,
     depth: u64,
+    /// Whether the current node is still untouched.
+    unread: bool,
     stop: Option<Stop>,
 }
 
@@ -148,11 +150,13 @@ impl<'e> Reader<'e> {
             ahead: None,
             nodes: 0,
             depth: 0,
+            unread: false,
             stop: None,
         }
     }
 
     fn event(&mut self) -> Result<Event<'e>, Failed> {
+        self.unread = false;
         if let Some(event) = self.ahead.take() {
             return Ok(event);
         }
@@ -179,17 +183,13 @@ impl<'e> Reader<'e> {
         number
     }
 
-    /// Reads a node.
-    fn node(&mut self, read: Read<'_, 'e>) -> Result<(), Failed> {
+    /// Reads a node, or skips it if `read` does not.
+    fn node<T>(&mut self, read: impl FnOnce(Node<'_, 'e>) -> Result<T, Failed>) -> Result<T, Failed> {
         let number = self.begin();
-        let mut node = Node {
-            reader: self,
-            number,
-            unread: true,
-        };
-        let outcome = read(&mut node);
-        if outcome.is_ok() && node.unread {
-            return self.skip();
+        self.unread = true;
+        let outcome = read(Node { reader: self, number });
+        if outcome.is_ok() && self.unread {
+            self.skip()?;
         }
         outcome.inspect_err(|_| {
             // The innermost node fails first, and counts.
@@ -224,23 +224,14 @@ impl<'e> Reader<'e> {
         }
     }
 
-    /// Lets `read` go through a list or a mapping that was opened.
-    fn inside(&mut self, read: impl FnOnce(&mut Inside<'_, 'e>) -> Result<(), Failed>) -> Result<(), Failed> {
+    /// Enters a list or mapping whose first event has been read.
+    fn enter(&mut self) -> Result<Inside<'_, 'e>, Failed> {
         self.depth += 1;
         // The parser counts as well, so that nobody's stack grows with what somebody else has written.
         if self.depth > self.limits.get(Limit::Depth) + 1 {
             return Err(self.fail(Stop::Damaged));
         }
-        let mut inside = Inside {
-            reader: self,
-            closed: false,
-        };
-        read(&mut inside)?;
-        while inside.next()? {
-            inside.reader.node(&mut |_| Ok(()))?;
-        }
-        self.depth -= 1;
-        Ok(())
+        Ok(Inside(self))
     }
 
     /// Nothing may follow the document.
@@ -252,105 +243,130 @@ impl<'e> Reader<'e> {
     }
 }
 
-/// A node that is being read.
-struct Node<'r, 'e> {
+/// An unread YAML value.
+pub(crate) struct Node<'r, 'e> {
     reader: &'r mut Reader<'e>,
     number: u32,
-    unread: bool,
 }
 
-impl<'e> Input<'e> for Node<'_, 'e> {
-    fn read(&mut self, hint: Hint, sink: &mut dyn Sink<'e>) -> Result<(), Failed> {
-        let reader = &mut *self.reader;
-        if let Hint::Ignored = hint {
-            self.unread = false;
-            reader.skip()?;
-            return sink.unit();
+impl<'e> Node<'_, 'e> {
+    pub(super) fn for_each_field(
+        self,
+        mut read: impl FnMut(&str, Node<'_, 'e>) -> Result<(), Failed>,
+    ) -> Result<(), Failed> {
+        if self.reader.event()? != Event::Mapping {
+            return Err(Failed::custom("expected a mapping"));
         }
-        let mut event = reader.event()?;
-        if let Hint::Optional = hint {
-            if event != Event::Null {
-                reader.ahead = Some(event);
-                return sink.some(self);
-            }
-            self.unread = false;
-            return sink.none();
+        let mut map = self.reader.enter()?;
+        while let Some(key) = map.key()? {
+            map.0.node(|value| read(&key, value))?;
         }
-        self.unread = false;
-        let mut spelled = None;
-        if let Event::Spelled(text) = event {
-            spelled = Some(text);
-            event = reader.event()?;
-        }
-        if let Hint::Text = hint {
-            return match (spelled, event) {
-                (Some(text), _) | (None, Event::Text(text)) => sink.borrowed(text),
-                _ => Err(reader.fail(Stop::Refused(Refusal {
-                    node: self.number,
-                    as_text: true,
-                }))),
-            };
+        Ok(())
+    }
+}
+
+impl<'e> Deserializer<'e> for Node<'_, 'e> {
+    type Error = Failed;
+
+    fn deserialize_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+        let mut event = self.reader.event()?;
+        if let Event::Spelled(_) = event {
+            event = self.reader.event()?;
         }
         match event {
-            Event::Null => sink.unit(),
-            Event::Bool(value) => sink.bool(value),
-            Event::Unsigned(value) => sink.u64(value),
-            Event::Signed(value) => sink.i64(value),
-            Event::Float(value) => sink.f64(value),
-            Event::Text(text) | Event::Unquoted(text) => sink.borrowed(text),
-            Event::List => reader.inside(|inside| sink.list(inside)),
-            Event::Mapping => reader.inside(|inside| sink.mapping(inside)),
+            Event::Null => visitor.visit_unit(),
+            Event::Bool(value) => visitor.visit_bool(value),
+            Event::Unsigned(value) => visitor.visit_u64(value),
+            Event::Signed(value) => visitor.visit_i64(value),
+            Event::Float(value) => visitor.visit_f64(value),
+            Event::Text(text) | Event::Unquoted(text) => visitor.visit_borrowed_str(text),
+            Event::List => visitor.visit_seq(self.reader.enter()?),
+            Event::Mapping => visitor.visit_map(self.reader.enter()?),
             Event::Spelled(_) | Event::Close | Event::End | Event::Fault { .. } => {
-                Err(reader.fail(Stop::Damaged))
+                Err(self.reader.fail(Stop::Damaged))
+            }
+        }
+    }
+
+    fn deserialize_str<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+        match self.reader.event()? {
+            Event::Text(text) => visitor.visit_borrowed_str(text),
+            Event::Spelled(text) => {
+                self.reader.event()?;
+                visitor.visit_borrowed_str(text)
+            }
+            _ => Err(self.reader.fail(Stop::Refused(Refusal {
+                node: self.number,
+                as_text: true,
+            }))),
+        }
+    }
+
+    fn deserialize_option<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+        match self.reader.event()? {
+            Event::Null => visitor.visit_none(),
+            event => {
+                self.reader.ahead = Some(event);
+                visitor.visit_some(self)
+            }
+        }
+    }
+
+    fn deserialize_ignored_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+        self.reader.skip()?;
+        visitor.visit_unit()
+    }
+
+    fn deserialize_string<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+        self.deserialize_str(visitor)
+    }
+
+    serde::forward_to_deserialize_any! {
+        <V: Visitor<'e>>
+        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char bytes byte_buf unit unit_struct
+        newtype_struct seq tuple tuple_struct map struct enum identifier
+    }
+}
+
+/// The content of a list or mapping. A visitor must read it to the end, or fail.
+struct Inside<'r, 'e>(&'r mut Reader<'e>);
+
+impl<'e> SeqAccess<'e> for Inside<'_, 'e> {
+    type Error = Failed;
+
+    fn next_element_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
+        match self.0.event()? {
+            Event::Close => {
+                self.0.depth -= 1;
+                Ok(None)
+            }
+            event => {
+                self.0.ahead = Some(event);
+                self.next_value_seed(seed).map(Some)
             }
         }
     }
 }
 
-/// A list or a mapping that is being read.
-struct Inside<'r, 'e> {
-    reader: &'r mut Reader<'e>,
-    closed: bool,
-}
+impl<'e> MapAccess<'e> for Inside<'_, 'e> {
+    type Error = Failed;
 
-impl<'e> Inside<'_, 'e> {
-    /// Whether there is another node in it.
-    fn next(&mut self) -> Result<bool, Failed> {
-        if !self.closed {
-            match self.reader.event()? {
-                Event::Close => self.closed = true,
-                event => self.reader.ahead = Some(event),
-            }
-        }
-        Ok(!self.closed)
-    }
-}
-
-impl<'e> List<'e> for Inside<'_, 'e> {
-    fn element(&mut self, read: Read<'_, 'e>) -> Result<bool, Failed> {
-        let more = self.next()?;
-        if more {
-            self.reader.node(read)?;
-        }
-        Ok(more)
-    }
-}
-
-impl<'e> Mapping<'e> for Inside<'_, 'e> {
-    fn key(&mut self, read: Read<'_, 'e>) -> Result<bool, Failed> {
-        self.element(read)
+    fn next_key_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
+        self.next_element_seed(seed)
     }
 
-    fn value(&mut self, read: Read<'_, 'e>) -> Result<(), Failed> {
-        self.reader.node(read)
+    fn next_value_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<S::Value, Failed> {
+        self.0.node(|node| seed.deserialize(node))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::input::{Context, Seed, Tree};
+    use crate::input::{Context, Input};
     use kubeloupe_core::object::Names;
+    use serde::Deserialize;
+    use serde_json::Value;
 
     /// Takes whatever is there.
     struct Anything<'n>(Context<'n>);
@@ -360,8 +376,8 @@ mod tests {
             &mut self.0
         }
 
-        fn document(&mut self, _: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
-            Tree.read(input).map(drop)
+        fn document(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+            Value::deserialize(input).map(drop)
         }
     }
 
@@ -372,8 +388,9 @@ mod tests {
         let mut names = Names::default();
         let mut documents = Anything(Context::new(&mut names, Limits::default()));
         let mut read = |mut parse: F| {
-            let document =
-                &mut |documents: &mut dyn Documents<'_>, input: Erased<'_, '_>| documents.document(1, input);
+            let document = &mut |documents: &mut dyn Documents<'_>, node: Node<'_, '_>| {
+                documents.document(1, Input::Yaml(node))
+            };
             read_parsed(Place::default(), &mut parse, None, &mut documents, document)
         };
         parsers.into_iter().map(&mut read).collect()

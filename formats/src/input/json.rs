@@ -1,11 +1,11 @@
 use super::lines::place_of;
-use super::{Documents, Key, Segment, erase};
+use super::seed::Key;
+use super::{Documents, Input, OneValue, Segment};
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::Limit;
 use serde::de::{DeserializeSeed, Error, IgnoredAny};
 use serde_json::Deserializer;
 use serde_json::de::SliceRead;
-use serde_json::error::Category;
 
 /// Whether a document in JSON begins with `bytes`. A brace that is not followed by a quoted key opens a flow mapping,
 /// which only YAML has.
@@ -90,7 +90,7 @@ impl OpenDocument {
                 let index = *count;
                 *count = count.saturating_add(1);
                 let in_items = matches!(self.level, Level::Items(_));
-                at.value(|input| erase(input, |input| documents.element(index, input)))
+                at.value(|input| documents.element(index, Input::Json(input)))
                     .map_err(|error| {
                         let context = documents.context();
                         context.passed(Segment::Index(index as usize));
@@ -129,15 +129,11 @@ impl OpenDocument {
             };
             return Ok(());
         }
-        at.value(|input| {
-            erase(input, |input| {
-                input.into_member(|map| documents.member(&key, map))
+        at.value(|input| documents.member(&key, &mut OneValue::new(Input::Json(input))))
+            .map_err(|error| {
+                documents.context().passed(Segment::Field(key.into_owned()));
+                at.fault(error, documents)
             })
-        })
-        .map_err(|error| {
-            documents.context().passed(Segment::Field(key.into_owned()));
-            at.fault(error, documents)
-        })
     }
 
     fn close(&mut self, at: &mut Position<'_>, documents: &mut dyn Documents<'_>) -> Result<bool, LoadError> {
@@ -159,17 +155,17 @@ impl<'a> Position<'a> {
     /// Reads the whole document here.
     pub(super) fn document(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
         let number = self.number;
-        self.value(|input| erase(input, |input| documents.document(number, input)))
+        self.value(|input| documents.document(number, Input::Json(input)))
             .map_err(|error| self.fault(error, documents))
     }
 
     /// Reads the value here; an error comes with where the value begins.
-    fn value<T>(
+    fn value<T, E: Error>(
         &mut self,
-        read: impl FnOnce(&mut Deserializer<SliceRead<'a>>) -> Result<T, serde_json::Error>,
+        read: impl FnOnce(&mut Deserializer<SliceRead<'a>>) -> Result<T, E>,
     ) -> Result<T, (usize, serde_json::Error)> {
         let mut input = Deserializer::from_slice(&self.bytes[self.offset..]);
-        let value = read(&mut input).map_err(|error| (self.offset, error))?;
+        let value = read(&mut input).map_err(|error| (self.offset, Error::custom(error)))?;
         // An iterator knows where it begins, which is where the value ends.
         self.offset += input.into_iter::<IgnoredAny>().byte_offset();
         Ok(value)
@@ -227,10 +223,10 @@ impl<'a> Position<'a> {
 }
 
 fn problem_of(error: &serde_json::Error, depth: u64) -> Problem {
-    if error.classify() == Category::Eof {
+    let mut message = error.to_string();
+    if message.starts_with("EOF while parsing") {
         return Problem::Truncated;
     }
-    let mut message = error.to_string();
     if message.starts_with("recursion limit exceeded") {
         return Problem::Limit {
             limit: Limit::Depth,

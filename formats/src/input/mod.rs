@@ -3,29 +3,29 @@
 
 mod chatter;
 mod context;
+mod either;
 mod encoding;
-mod erased;
 mod events;
 mod json;
 mod lines;
 mod members;
 mod parser;
 mod scalar;
+mod seed;
 mod source;
 mod stream;
 mod tar;
-mod tree;
 mod unpack;
 mod yaml;
 mod yaml_list;
 
 pub(crate) use chatter::Chatter;
-pub(crate) use context::{Context, Documents, Segment, excerpt};
-pub(crate) use erased::{Erased, ErasedList, ErasedMapping, Failed, Seed, Token, erase};
-pub(crate) use members::{Element, Elements, Fields, Key, Members};
+pub(crate) use context::{Context, Documents, PendingError, Segment, excerpt};
+pub(crate) use either::Input;
+pub(crate) use members::{Element, Elements, Fields, Members};
 pub use parser::{YamlParser, use_yaml_parser};
 pub(crate) use scalar::{Bool, Integer, LooseBool, LooseInteger, LooseText, Owned, Text, Timestamp, Whole};
+pub(crate) use seed::{Failed, MapReader, OneValue, Seed, SeqReader, Serde, Token};
 pub use source::Source;
 pub(crate) use stream::{Stream, of_source, read_source};
-pub(crate) use tree::Tree;
 pub(crate) use unpack::{Packing, Unpacked, Unpacker};

@@ -1,8 +1,9 @@
-use super::{Context, Erased, Failed, Seed, Token};
+use super::{Context, Failed, Seed, Serde, Token};
 use crate::dump::parse_timestamp;
 use crate::error::{Expected, Problem};
 use crate::limits::Limit;
 use kubeloupe_core::object::Name;
+use serde::de::{Deserializer, Error};
 use std::fmt;
 
 /// A text, interned; `null` is the empty one, as it is in Go.
@@ -71,22 +72,24 @@ impl<'c, 'n> LooseText<'c, 'n> {
 impl Seed for Text<'_, '_> {
     type Value = Name;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Name, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Name, Failed> {
         let Text { context, limit } = self;
-        let yaml = context.yaml;
-        let take = |token: Token<'_, '_>| match token {
+        match token {
             Token::Text(text) => {
                 context.check(limit, text.len())?;
                 Ok(context.names.intern(text))
             }
             Token::Null => Ok(Name::EMPTY),
             other => Err(context.wrong(Expected::Text, other.found())),
-        };
-        // `1234e567` is a text there, and would be infinite as a number.
-        if yaml {
-            input.optional_text(take)
+        }
+    }
+
+    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Name, Failed> {
+        // When asked for a string, YAML keeps the spelling of `1234e567`, which is infinite as a number.
+        if self.context.yaml {
+            input.deserialize_option(Serde(self)).map_err(Failed::custom)
         } else {
-            input.any(take)
+            input.deserialize_any(Serde(self)).map_err(Failed::custom)
         }
     }
 }
@@ -94,93 +97,89 @@ impl Seed for Text<'_, '_> {
 impl Seed for Owned<'_, '_> {
     type Value = String;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<String, Failed> {
+    fn token(self, token: Token<'_>) -> Result<String, Failed> {
         let Owned { context } = self;
-        input.any(|token| match token {
+        match token {
             Token::Text(text) => {
                 context.check(Limit::MessageBytes, text.len())?;
                 Ok(text.to_owned())
             }
             Token::Null => Ok(String::new()),
             other => Err(context.wrong(Expected::Text, other.found())),
-        })
+        }
     }
 }
 
 impl Seed for Bool<'_, '_> {
     type Value = Option<bool>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<bool>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<bool>, Failed> {
         let Bool { context } = self;
-        input.any(|token| match token {
+        match token {
             Token::Bool(value) => Ok(Some(value)),
             Token::Null => Ok(None),
             other => Err(context.wrong(Expected::Bool, other.found())),
-        })
+        }
     }
 }
 
 impl Seed for Integer<'_, '_> {
     type Value = Option<i64>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<i64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, Failed> {
         let Integer { context } = self;
-        input.any(|token| {
-            let (value, found): (Option<i64>, &dyn fmt::Display) = match &token {
-                Token::Null => return Ok(None),
-                Token::Signed(value) => return Ok(Some(*value)),
-                Token::Unsigned(value) => (i64::try_from(*value).ok(), value),
-                Token::Float(value) => (whole(*value), value),
-                Token::Huge(text) => (None, text),
-                other => return Err(context.wrong(Expected::Integer, other.found())),
-            };
-            match value {
-                Some(value) => Ok(Some(value)),
-                None => Err(context.unreadable(Expected::Integer, &found.to_string())),
-            }
-        })
+
+        let (value, found): (Option<i64>, &dyn fmt::Display) = match &token {
+            Token::Null => return Ok(None),
+            Token::Signed(value) => return Ok(Some(*value)),
+            Token::Unsigned(value) => (i64::try_from(*value).ok(), value),
+            Token::Float(value) => (whole(*value), value),
+            other => return Err(context.wrong(Expected::Integer, other.found())),
+        };
+        match value {
+            Some(value) => Ok(Some(value)),
+            None => Err(context.unreadable(Expected::Integer, &found.to_string())),
+        }
     }
 }
 
 impl Seed for Whole<'_, '_> {
     type Value = Option<u64>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<u64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<u64>, Failed> {
         let Whole {
             context, least, most, ..
         } = self;
-        input.any(|token| {
-            let (value, found): (Option<u64>, &dyn fmt::Display) = match &token {
-                Token::Null => return Ok(None),
-                Token::Unsigned(value) => (Some(*value), value),
-                Token::Signed(value) => (u64::try_from(*value).ok(), value),
-                Token::Float(value) => (whole(*value).and_then(|value| u64::try_from(value).ok()), value),
-                Token::Huge(text) => (None, text),
-                other => return Err(context.wrong(Expected::Integer, other.found())),
-            };
-            match value {
-                Some(value) if (least..=most).contains(&value) => Ok(Some(value)),
-                _ => {
-                    let found = found.to_string();
-                    Err(context.fail(Problem::OutOfRange { least, most, found }))
-                }
+
+        let (value, found): (Option<u64>, &dyn fmt::Display) = match &token {
+            Token::Null => return Ok(None),
+            Token::Unsigned(value) => (Some(*value), value),
+            Token::Signed(value) => (u64::try_from(*value).ok(), value),
+            Token::Float(value) => (whole(*value).and_then(|value| u64::try_from(value).ok()), value),
+            other => return Err(context.wrong(Expected::Integer, other.found())),
+        };
+        match value {
+            Some(value) if (least..=most).contains(&value) => Ok(Some(value)),
+            _ => {
+                let found = found.to_string();
+                Err(context.fail(Problem::OutOfRange { least, most, found }))
             }
-        })
+        }
     }
 }
 
 impl Seed for Timestamp<'_, '_> {
     type Value = Option<i64>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<i64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, Failed> {
         let Timestamp { context } = self;
-        input.any(|token| match token {
+        match token {
             Token::Text(text) => {
                 parse_timestamp(text).map_err(|_| context.unreadable(Expected::Timestamp, text))
             }
             Token::Null => Ok(None),
             other => Err(context.wrong(Expected::Timestamp, other.found())),
-        })
+        }
     }
 }
 
@@ -193,38 +192,38 @@ fn whole(value: f64) -> Option<i64> {
 impl Seed for LooseText<'_, '_> {
     type Value = Option<Name>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<Name>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<Name>, Failed> {
         let LooseText { context, limit } = self;
-        input.any(|token| match token {
+        match token {
             Token::Text(text) => {
                 context.check(limit, text.len())?;
                 Ok(Some(context.names.intern(text)))
             }
-            other => other.pass_over().map(|()| None),
-        })
+            _ => Ok(None),
+        }
     }
 }
 
 impl Seed for LooseBool {
     type Value = Option<bool>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<bool>, Failed> {
-        input.any(|token| match token {
+    fn token(self, token: Token<'_>) -> Result<Option<bool>, Failed> {
+        match token {
             Token::Bool(value) => Ok(Some(value)),
-            other => other.pass_over().map(|()| None),
-        })
+            _ => Ok(None),
+        }
     }
 }
 
 impl Seed for LooseInteger {
     type Value = Option<i64>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Option<i64>, Failed> {
-        input.any(|token| match token {
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, Failed> {
+        match token {
             Token::Signed(value) => Ok(Some(value)),
             Token::Unsigned(value) => Ok(i64::try_from(value).ok()),
             Token::Float(value) => Ok(whole(value)),
-            other => other.pass_over().map(|()| None),
-        })
+            _ => Ok(None),
+        }
     }
 }

@@ -1,8 +1,7 @@
 use super::chatter::{self, Chatter};
 use super::lines::{has_marker, line_end};
-use super::{Documents, Failed, Segment, Token, events, json};
+use super::{Documents, Input, OneValue, Segment, events, json};
 use crate::error::{LoadError, Place, Problem};
-use serde::de::Error;
 
 /// The text of one document, up to the next separator, or to a document in JSON that follows without one. It is looked
 /// through in pieces, since a document may be as large as a whole dump.
@@ -131,7 +130,7 @@ pub(super) fn read_document(
     documents: &mut dyn Documents<'_>,
 ) -> Result<(), LoadError> {
     events::read(place, text, None, documents, &mut |documents, input| {
-        documents.document(number, input)
+        documents.document(number, Input::Yaml(input))
     })
 }
 
@@ -149,7 +148,7 @@ pub(super) fn read_element(
         text
     };
     events::read(place, text, Some(index), documents, &mut |documents, input| {
-        documents.element(index, input)
+        documents.element(index, Input::Yaml(input))
     })
 }
 
@@ -160,22 +159,13 @@ pub(super) fn read_members(
     documents: &mut dyn Documents<'_>,
 ) -> Result<(), LoadError> {
     events::read(place, text, None, documents, &mut |documents, input| {
-        input.any(|token| {
-            let Token::Mapping(mut mapping) = token else {
-                return Err(Failed::custom("a mapping is expected here"));
-            };
-            let mut key = String::new();
-            while mapping.key(&mut key)? {
-                if key == "items" {
-                    mapping.ignore()?;
-                    continue;
-                }
-                documents.member(&key, &mut mapping).inspect_err(|_| {
-                    let context = documents.context();
-                    context.passed(Segment::Field(key.clone()));
-                })?;
+        input.for_each_field(|key, value| {
+            if key == "items" {
+                return Ok(());
             }
-            Ok(())
+            documents
+                .member(key, &mut OneValue::new(Input::Yaml(value)))
+                .inspect_err(|_| documents.context().passed(Segment::Field(key.to_owned())))
         })
     })
 }

@@ -5,7 +5,7 @@ use super::listing::{Listing, Next};
 use super::reply::{NotListed, Reply};
 use super::resource::{Resource, resources, state};
 use crate::dump::{Assembled, Collector, Document, Draft, DraftFacts, Dump, Epoch, Note, assemble};
-use crate::input::{Context, Seed, erase};
+use crate::input::{Context, Seed};
 use crate::limits::{Limit, Limits};
 use crate::text::{Lang, Phrase, fill_text};
 use kubeloupe_core::apiserver::Cluster;
@@ -508,9 +508,7 @@ impl LiveReading {
         collector.begin_document(1);
         let mut context = Context::new(&mut self.names, self.options.limits);
         let mut input = serde_json::Deserializer::from_slice(body);
-        let read = erase(&mut input, |input| {
-            Document::new(&mut context, &mut collector).read(input)
-        });
+        let read = Document::new(&mut context, &mut collector).read(&mut input);
         if read.is_err() || input.end().is_err() || !collector.has_list() {
             return Err(NotListed::Unreadable);
         }

@@ -1,24 +1,20 @@
-use super::fields::{Span, Word, unknown_field};
-use super::file::Monitor;
-use super::node_fault::{self, DraftNodeFault};
-use super::words::{
-    ACTION, DELETE, DISCOVERY, FAULTS, FINALIZE, LAG, LOSE, NODE_FAULTS, PATCH, PATCH_TYPES, POLICIES,
-    PRECONDITIONS, QUOTA, RELIST, SUBRESOURCES,
+//! The entries of `actions`.
+
+use super::derive::{Record, Variants, fail, readers, record, with_context, wrong_type};
+use super::fault::{DraftFault, OneFault};
+use super::fields::{
+    Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Span, first_empty, one_of, variant,
 };
 use crate::dump::{Collector, Document, Draft};
 use crate::error::{Expected, Problem, Vocabulary};
-use crate::input::{
-    Bool, Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, Integer, Members, Owned, Seed,
-    Text, Token, Tree,
-};
-use crate::limits::Limit;
+use crate::input::{Failed, MapReader, Seed, Token};
 use kubeloupe_core::apiserver::{DeleteOptions, PatchForm, Policy};
 use kubeloupe_core::object::{Duration, Name, Time};
+use serde::Deserialize;
+use serde::de::{Error, IgnoredAny};
 use serde_json::{Map, Value};
 
-/// `actions`.
-#[derive(Default)]
-pub(super) struct Actions(pub(super) Vec<DraftAction>);
+pub(super) const SUBRESOURCES: &[&str] = &["status"];
 
 /// An action as it was read: which kind and object it means is not looked up yet.
 pub(super) struct DraftAction {
@@ -53,497 +49,250 @@ pub(super) struct DraftPatch {
     pub(super) body: Map<String, Value>,
 }
 
-pub(super) enum DraftFault {
-    RestartControllers,
-    DiscoveryFails(Vec<Name>),
-    DiscoveryRecovers,
-    /// The collector's monitor of a kind fails, or works again.
-    Monitor {
-        monitor: Monitor,
-        fails: bool,
-    },
-    LagEvents(Name, Duration),
-    LoseEvents(Name, u32),
-    Relist(Name),
-    Quota(Name, Option<u32>),
-    Expectations(bool),
-    /// A fault of nodes or zones, by its word.
-    Node(&'static str, Box<DraftNodeFault>),
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum ActionField {
+    At(#[serde(with = "Span")] Duration),
+    Create(#[serde(with = "Manifest")] Box<Draft>),
+    Update(#[serde(with = "Manifest")] Box<Draft>),
+    Delete(#[serde(deserialize_with = "record")] Delete),
+    Patch(#[serde(deserialize_with = "record")] Patch),
+    Finalize(#[serde(deserialize_with = "record")] Finalize),
+    Fault(#[serde(with = "OneFault")] DraftFault),
 }
 
-impl Element for Actions {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
-        let mut open = OpenAction::default();
-        Members::strict(context, &mut open).read(input)?;
-        match open.verb {
-            Some(verb) if !open.crowded => {
-                self.0.push(DraftAction { at: open.at, verb });
-                Ok(())
-            }
-            _ => Err(context.fail(Problem::OneVerb)),
-        }
-    }
+pub(super) fn only_verb<T>(mut verbs: Vec<T>) -> Result<T, Failed> {
+    verbs
+        .pop()
+        .filter(|_| verbs.is_empty())
+        .ok_or_else(|| fail(Problem::OneVerb))
 }
 
-#[derive(Default)]
-struct OpenAction {
-    at: Time,
-    verb: Option<DraftVerb>,
-    /// There is more than one verb.
-    crowded: bool,
-}
-
-impl Fields for OpenAction {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        let verb = match key {
-            "at" => {
-                self.at = Time::START + map.read(Span { context })?;
-                return Ok(());
+readers! {
+    OneAction(input) -> DraftAction {
+        let (mut at, mut verbs) = (Time::START, Vec::new());
+        let mut add = |_: &str, field| {
+            match field {
+                ActionField::At(span) => at = Time::START + span,
+                ActionField::Create(object) => verbs.push(DraftVerb::Create(object)),
+                ActionField::Update(object) => verbs.push(DraftVerb::Update(object)),
+                ActionField::Delete(delete) => verbs.push(delete.into_verb()),
+                ActionField::Patch(patch) => verbs.push(patch.into_verb()),
+                ActionField::Finalize(finalize) => verbs.push(finalize.into_verb()),
+                ActionField::Fault(fault) => verbs.push(DraftVerb::Fault(fault)),
             }
-            "create" | "update" => {
-                let mut created = Collector::default();
-                map.read(Document::new(context, &mut created))?;
-                match created.drafts.pop() {
-                    Some(draft) if created.drafts.is_empty() && draft.kind != Name::EMPTY => {
-                        if key == "create" {
-                            DraftVerb::Create(Box::new(draft))
-                        } else {
-                            DraftVerb::Update(Box::new(draft))
-                        }
-                    }
-                    _ => return Err(context.fail(Problem::NotAnObject)),
-                }
-            }
-            "delete" => {
-                let mut delete = Delete::default();
-                map.read(Members::strict(context, &mut delete))?;
-                DraftVerb::Delete(delete.target.complete(context)?, delete.options)
-            }
-            "patch" => {
-                let mut patch = Patch::default();
-                map.read(Members::strict(context, &mut patch))?;
-                DraftVerb::Patch(patch.target.complete(context)?, patch.patch)
-            }
-            "finalize" => {
-                let mut finalize = Finalize::default();
-                map.read(Members::strict(context, &mut finalize))?;
-                let target = DraftTarget {
-                    api_version: Name::V1,
-                    kind: Name::NAMESPACE,
-                    namespace: Name::EMPTY,
-                    name: finalize.name,
-                };
-                DraftVerb::Finalize(target.complete(context)?, finalize.finalizers.0)
-            }
-            "fault" => {
-                let mut fault = Fault::default();
-                map.read(Members::strict(context, &mut fault))?;
-                match fault.fault {
-                    Some(found) if !fault.crowded => DraftVerb::Fault(found),
-                    _ => return Err(context.fail(Problem::OneVerb)),
-                }
-            }
-            _ => return Err(unknown_field(context, key, ACTION)),
+            Ok(())
         };
-        self.crowded |= self.verb.is_some();
-        self.verb = Some(verb);
-        Ok(())
+        Variants(None, &mut add).read(input)?;
+        Ok(DraftAction { at, verb: only_verb(verbs)? })
     }
+    Manifest(input) -> Draft {
+        let mut found = Collector::default();
+        with_context(|context| Document::new(context, &mut found).read(input))?;
+        let draft = found.drafts.pop().filter(|draft| found.drafts.is_empty() && draft.kind != Name::EMPTY);
+        draft.ok_or_else(|| fail(Problem::NotAnObject))
+    }
+    PolicyName(input) -> Policy { variant(input, Vocabulary::Policy, |word| PolicyDef::deserialize(word)) }
+    PatchType(input) -> PatchForm {
+        variant(input, Vocabulary::PatchType, |word| PatchFormDef::deserialize(word))
+    }
+    IsStatus(input) -> bool { Ok(one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
+    Metadata(input) -> Value { MetadataSeed.read(input) }
+    /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
+    AnyValue(input) -> Value { Value::deserialize(input).map_err(Failed::custom) }
+    /// Skips a value that can hold secrets.
+    Redacted(input) -> Value { IgnoredAny::deserialize(input).map(|_| Value::Null).map_err(Failed::custom) }
 }
 
-impl DraftTarget {
-    /// Takes the member, if it is one of a target's.
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<bool, Failed> {
-        let member = match key {
-            "apiVersion" => &mut self.api_version,
-            "kind" => &mut self.kind,
-            "namespace" => &mut self.namespace,
-            "name" => &mut self.name,
-            _ => return Ok(false),
-        };
-        *member = map.read(Text::new(context))?;
-        Ok(true)
-    }
-
-    fn complete(self, context: &mut Context<'_>) -> Result<Self, Failed> {
-        for (name, field) in [(self.kind, "kind"), (self.name, "name")] {
-            if name == Name::EMPTY {
-                return Err(context.fail(Problem::MissingField(field)));
-            }
-        }
-        Ok(self)
-    }
-}
-
-#[derive(Default)]
-struct Delete {
-    target: DraftTarget,
-    options: DeleteOptions,
-}
-
-impl Fields for Delete {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        if self.target.field(context, key, map)? {
-            return Ok(());
-        }
-        let options = &mut self.options;
-        match key {
-            "propagationPolicy" => {
-                let word = Word {
-                    context,
-                    vocabulary: Vocabulary::Policy,
-                    known: POLICIES,
-                };
-                options.policy = Some(match map.read(word)? {
-                    "Foreground" => Policy::Foreground,
-                    "Orphan" => Policy::Orphan,
-                    _ => Policy::Background,
-                });
-            }
-            "gracePeriodSeconds" => options.grace_period_s = map.read(Integer { context })?,
-            "orphanDependents" => options.orphan_dependents = map.read(Bool { context })?,
-            "preconditions" => map.read(Members::strict(context, &mut Preconditions(options)))?,
-            "dryRun" => {
-                let mut words = Texts::default();
-                map.read(Elements::strict(context, &mut words, Limit::Finalizers))?;
-                options.dry_run = words.0.into();
-            }
-            "malformedOptions" => {
-                options.malformed = map.read(Bool { context })? == Some(true);
-            }
-            _ => return Err(unknown_field(context, key, DELETE)),
-        }
-        Ok(())
-    }
-}
-
-#[derive(Default)]
-struct Finalize {
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Delete {
+    #[serde(with = "Interned")]
+    api_version: Name,
+    #[serde(with = "Interned")]
+    kind: Name,
+    #[serde(with = "Interned")]
+    namespace: Name,
+    #[serde(with = "Interned")]
     name: Name,
-    finalizers: Texts,
+    #[serde(with = "PolicyName")]
+    propagation_policy: Option<Policy>,
+    #[serde(with = "OptionalInteger")]
+    grace_period_seconds: Option<i64>,
+    #[serde(with = "OptionalBool")]
+    orphan_dependents: Option<bool>,
+    #[serde(deserialize_with = "record")]
+    preconditions: Preconditions,
+    #[serde(with = "InternedList")]
+    dry_run: Vec<Name>,
+    #[serde(with = "OptionalBool")]
+    malformed_options: Option<bool>,
 }
 
-impl Fields for Finalize {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        match key {
-            "name" => self.name = map.read(Text::new(context))?,
-            "finalizers" => map.read(Elements::strict(context, &mut self.finalizers, Limit::Finalizers))?,
-            _ => return Err(unknown_field(context, key, FINALIZE)),
-        }
-        Ok(())
+impl Record for Delete {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind), ("name", self.name)])
     }
 }
 
-struct Preconditions<'o>(&'o mut DeleteOptions);
-
-impl Fields for Preconditions<'_> {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        match key {
-            "uid" => self.0.uid = Some(map.read(Text::new(context))?),
-            "resourceVersion" => {
-                // One that is no number is no version of any object.
-                let version = map.read(Owned { context })?;
-                self.0.resource_version = Some(version.parse().unwrap_or(u64::MAX));
-            }
-            _ => return Err(unknown_field(context, key, PRECONDITIONS)),
-        }
-        Ok(())
+impl Delete {
+    fn into_verb(self) -> DraftVerb {
+        let target = DraftTarget {
+            api_version: self.api_version,
+            kind: self.kind,
+            namespace: self.namespace,
+            name: self.name,
+        };
+        let version = self.preconditions.resource_version;
+        let options = DeleteOptions {
+            grace_period_s: self.grace_period_seconds,
+            orphan_dependents: self.orphan_dependents,
+            policy: self.propagation_policy,
+            uid: self.preconditions.uid,
+            // A version that is not a number matches no object.
+            resource_version: version.map(|version| version.parse().unwrap_or(u64::MAX)),
+            dry_run: self.dry_run.into(),
+            malformed: self.malformed_options == Some(true),
+        };
+        DraftVerb::Delete(target, options)
     }
 }
 
-#[derive(Default)]
-struct Patch {
-    target: DraftTarget,
-    patch: DraftPatch,
+#[derive(Deserialize)]
+#[serde(remote = "Policy")]
+pub(super) enum PolicyDef {
+    Background,
+    Foreground,
+    Orphan,
 }
 
-impl Fields for Patch {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        if self.target.field(context, key, map)? {
-            return Ok(());
-        }
-        let patch = &mut self.patch;
-        match key {
-            "type" => {
-                let word = Word {
-                    context,
-                    vocabulary: Vocabulary::PatchType,
-                    known: PATCH_TYPES,
-                };
-                let strategic = map.read(word)? == "strategic";
-                patch.form = if strategic {
-                    PatchForm::Strategic
-                } else {
-                    PatchForm::Merge
-                };
-            }
-            "subresource" => {
-                let word = Word {
-                    context,
-                    vocabulary: Vocabulary::Subresource,
-                    known: SUBRESOURCES,
-                };
-                patch.status = map.read(word)? == "status";
-            }
-            "metadata" => {
-                let metadata = map.read(PatchedMetadata { context })?;
-                patch.body.insert(key.to_owned(), metadata);
-            }
-            "status" => {
-                let status = map.read(Tree)?;
-                patch.body.insert(key.to_owned(), status);
-            }
-            "spec" => {
-                // Of a spec only what is kept of a node's.
-                let mut spec = map.read(Tree)?;
-                if let Some(members) = spec.as_object_mut() {
-                    members.retain(|key, _| matches!(key.as_str(), "taints" | "unschedulable"));
-                }
-                patch.body.insert(key.to_owned(), spec);
-            }
-            "data" | "stringData" => {
-                map.ignore()?;
-                patch.body.insert(key.to_owned(), Value::Null);
-            }
-            _ => return Err(unknown_field(context, key, PATCH)),
-        }
-        Ok(())
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Preconditions {
+    #[serde(with = "Interned")]
+    uid: Option<Name>,
+    #[serde(with = "PlainString")]
+    resource_version: Option<String>,
+}
+
+impl Record for Preconditions {}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+struct Finalize {
+    #[serde(with = "Interned")]
+    name: Name,
+    #[serde(with = "InternedList")]
+    finalizers: Vec<Name>,
+}
+
+impl Record for Finalize {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("name", self.name)])
     }
 }
 
-/// `metadata` of a patch, without what annotations say.
-struct PatchedMetadata<'c, 'n> {
-    context: &'c mut Context<'n>,
+impl Finalize {
+    fn into_verb(self) -> DraftVerb {
+        let target = DraftTarget {
+            api_version: Name::V1,
+            kind: Name::NAMESPACE,
+            namespace: Name::EMPTY,
+            name: self.name,
+        };
+        DraftVerb::Finalize(target, self.finalizers)
+    }
 }
 
-impl Seed for PatchedMetadata<'_, '_> {
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Patch {
+    #[serde(with = "Interned")]
+    api_version: Name,
+    #[serde(with = "Interned")]
+    kind: Name,
+    #[serde(with = "Interned")]
+    namespace: Name,
+    #[serde(with = "Interned")]
+    name: Name,
+    #[serde(rename = "type", with = "PatchType")]
+    form: PatchForm,
+    #[serde(rename = "subresource", with = "IsStatus")]
+    is_status: bool,
+    #[serde(with = "Metadata")]
+    metadata: Option<Value>,
+    #[serde(with = "AnyValue")]
+    spec: Option<Value>,
+    #[serde(with = "AnyValue")]
+    status: Option<Value>,
+    #[serde(with = "Redacted")]
+    data: Option<Value>,
+    #[serde(with = "Redacted")]
+    string_data: Option<Value>,
+}
+
+impl Record for Patch {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind), ("name", self.name)])
+    }
+}
+
+impl Patch {
+    fn into_verb(mut self) -> DraftVerb {
+        let target = DraftTarget {
+            api_version: self.api_version,
+            kind: self.kind,
+            namespace: self.namespace,
+            name: self.name,
+        };
+        if let Some(Value::Object(spec)) = &mut self.spec {
+            spec.retain(|key, _| matches!(key.as_str(), "taints" | "unschedulable"));
+        }
+        let fields = [
+            ("metadata", self.metadata),
+            ("spec", self.spec),
+            ("status", self.status),
+            ("data", self.data),
+            ("stringData", self.string_data),
+        ];
+        let body = fields
+            .into_iter()
+            .filter_map(|(key, value)| Some((key.to_owned(), value?)));
+        let patch = DraftPatch {
+            form: self.form,
+            status: self.is_status,
+            body: body.collect(),
+        };
+        DraftVerb::Patch(target, patch)
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(remote = "PatchForm", rename_all = "lowercase")]
+pub(super) enum PatchFormDef {
+    Merge,
+    Strategic,
+}
+
+/// Reads the `metadata` of a patch, and skips the fields that can hold secrets.
+struct MetadataSeed;
+
+impl Seed for MetadataSeed {
     type Value = Value;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Value, Failed> {
-        let PatchedMetadata { context } = self;
-        input.any(|token| match token {
-            Token::Mapping(mut map) => {
-                let (mut metadata, mut key) = (Map::new(), String::new());
-                while map.key(&mut key)? {
-                    let value = if matches!(&*key, "annotations" | "managedFields") {
-                        map.ignore()?;
-                        Value::Null
-                    } else {
-                        map.read(Tree)?
-                    };
-                    metadata.insert(key.clone(), value);
-                }
-                Ok(Value::Object(metadata))
-            }
-            other => Err(context.wrong(Expected::Mapping, other.found())),
-        })
+    fn token(self, token: Token<'_>) -> Result<Value, Failed> {
+        Err(wrong_type(Expected::Mapping, token))
     }
-}
 
-#[derive(Default)]
-struct Fault {
-    fault: Option<DraftFault>,
-    crowded: bool,
-}
-
-impl Fields for Fault {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        let fault = match key {
-            "restartControllers" => {
-                map.read(Members::strict(context, &mut Nothing))?;
-                DraftFault::RestartControllers
-            }
-            "ignoreExpectations" | "heedExpectations" => {
-                map.read(Members::strict(context, &mut Nothing))?;
-                DraftFault::Expectations(key == "heedExpectations")
-            }
-            "lagEvents" | "loseEvents" | "relist" | "quota" => {
-                let mut watch = WatchFault::of(key);
-                map.read(Members::strict(context, &mut watch))?;
-                watch.complete(context, key)?
-            }
-            "discoveryRecovers" => {
-                map.read(Members::strict(context, &mut Nothing))?;
-                DraftFault::DiscoveryRecovers
-            }
-            "monitorFails" | "monitorRecovers" => {
-                let mut monitor = Monitor::default();
-                map.read(Members::strict(context, &mut monitor))?;
-                if monitor.kind == Name::EMPTY {
-                    return Err(context.fail(Problem::MissingField("kind")));
-                }
-                DraftFault::Monitor {
-                    monitor,
-                    fails: key == "monitorFails",
-                }
-            }
-            "discoveryFails" => {
-                let mut failing = DiscoveryFails::default();
-                map.read(Members::strict(context, &mut failing))?;
-                if failing.0.0.is_empty() {
-                    return Err(context.fail(Problem::MissingField("groupVersions")));
-                }
-                DraftFault::DiscoveryFails(failing.0.0)
-            }
-            _ => {
-                let Some(word) = NODE_FAULTS.iter().find(|word| **word == key) else {
-                    return Err(super::fields::unknown_word(
-                        context,
-                        Vocabulary::Fault,
-                        key,
-                        FAULTS,
-                    ));
-                };
-                let mut draft = DraftNodeFault::default();
-                map.read(Members::strict(context, &mut draft))?;
-                node_fault::check(context, word, &draft)?;
-                DraftFault::Node(word, Box::new(draft))
-            }
-        };
-        self.crowded |= self.fault.is_some();
-        self.fault = Some(fault);
-        Ok(())
-    }
-}
-
-/// What the faults of the workload controllers' watches, and a quota, say.
-struct WatchFault {
-    known: &'static [&'static str],
-    kind: Name,
-    namespace: Name,
-    by: Duration,
-    count: Option<u32>,
-}
-
-impl WatchFault {
-    fn of(fault: &str) -> Self {
-        WatchFault {
-            known: match fault {
-                "lagEvents" => LAG,
-                "loseEvents" => LOSE,
-                "relist" => RELIST,
-                _ => QUOTA,
-            },
-            kind: Name::EMPTY,
-            namespace: Name::EMPTY,
-            by: Duration::ZERO,
-            count: None,
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
+        let mut metadata = Map::new();
+        while let Some(key) = map.key()? {
+            let value = match &*key {
+                "annotations" | "managedFields" => map.ignore().map(|()| Value::Null)?,
+                _ => map.tree()?,
+            };
+            metadata.insert(key.into(), value);
         }
-    }
-
-    fn complete(self, context: &mut Context<'_>, fault: &str) -> Result<DraftFault, Failed> {
-        let (member, field) = match fault {
-            "quota" => (self.namespace, "namespace"),
-            _ => (self.kind, "kind"),
-        };
-        if member == Name::EMPTY {
-            return Err(context.fail(Problem::MissingField(field)));
-        }
-        Ok(match fault {
-            "lagEvents" => DraftFault::LagEvents(self.kind, self.by),
-            "loseEvents" => DraftFault::LoseEvents(self.kind, self.count.unwrap_or(1)),
-            "relist" => DraftFault::Relist(self.kind),
-            _ => DraftFault::Quota(self.namespace, self.count),
-        })
-    }
-}
-
-impl Fields for WatchFault {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        if !self.known.contains(&key) {
-            return Err(unknown_field(context, key, self.known));
-        }
-        match key {
-            "kind" => self.kind = map.read(Text::new(context))?,
-            "namespace" => self.namespace = map.read(Text::new(context))?,
-            "by" => self.by = map.read(Span { context })?,
-            _ => {
-                let count = map.read(Integer { context })?;
-                self.count = count.map(|count| u32::try_from(count.max(0)).unwrap_or(u32::MAX));
-            }
-        }
-        Ok(())
-    }
-}
-
-/// A mapping without members.
-struct Nothing;
-
-impl Fields for Nothing {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        _: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        Err(unknown_field(context, key, &[]))
-    }
-}
-
-#[derive(Default)]
-struct DiscoveryFails(Texts);
-
-impl Fields for DiscoveryFails {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        match key {
-            "groupVersions" => map.read(Elements::strict(context, &mut self.0, Limit::Finalizers)),
-            _ => Err(unknown_field(context, key, DISCOVERY)),
-        }
-    }
-}
-
-/// A list of texts.
-#[derive(Default)]
-pub(super) struct Texts(pub(super) Vec<Name>);
-
-impl Element for Texts {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
-        self.0.push(Text::new(context).read(input)?);
-        Ok(())
+        Ok(Value::Object(metadata))
     }
 }

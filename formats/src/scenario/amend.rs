@@ -1,8 +1,9 @@
 //! Adds actions to a scenario file.
 
-use crate::input::{Context, Documents, Erased, Failed, Seed, Source, Tree, read_source};
+use crate::input::{Context, Documents, Failed, Input, Source, read_source};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
+use serde::Deserialize;
 use serde_json::Value;
 
 /// The scenario with `actions` added. Its `until` and `expect` describe the run without them, and are removed. Returns
@@ -32,8 +33,8 @@ impl<'n> Documents<'n> for Reader<'n> {
         &mut self.0
     }
 
-    fn document(&mut self, _: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
-        let document = Tree.read(input)?;
+    fn document(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+        let document = Value::deserialize(input)?;
         if !document.is_null() {
             self.1 = document;
         }

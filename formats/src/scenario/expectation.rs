@@ -1,15 +1,14 @@
-use super::fields::{Word, unknown_field};
+use super::derive::{ListOf, Record, fail, read_record, readers, wrong_type};
+use super::fields::{parsed, unreadable, variant};
 use super::parse_duration;
-use super::words::{EXPECT, EXPECTATION, FATES, fate_of};
 use crate::error::{Expected, Problem, Vocabulary};
-use crate::input::{
-    Context, Element, Elements, Erased, ErasedMapping, Failed, Fields, Members, Owned, Seed, Token,
-};
+use crate::input::{Failed, Seed, SeqReader, Token};
 use crate::limits::Limit;
 use crate::reference::ObjectRef;
 use kubeloupe_core::analyse::{Fate, WaitsFor};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Time};
+use serde::Deserialize;
 use std::fmt;
 
 /// What is expected of one object.
@@ -171,123 +170,72 @@ impl fmt::Display for WaitsExpected {
     }
 }
 
-/// `expect`.
-#[derive(Default)]
-pub(super) struct Expectations(pub(super) Vec<Expectation>);
-
-impl Fields for Expectations {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        match key {
-            "objects" => map.read(Elements::strict(context, self, Limit::Expectations)),
-            _ => Err(unknown_field(context, key, EXPECT)),
-        }
-    }
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Expect {
+    #[serde(with = "Expectations")]
+    pub(super) objects: Vec<Expectation>,
 }
 
-impl Element for Expectations {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
-        let mut draft = Draft::default();
-        Members::strict(context, &mut draft).read(input)?;
-        let Some(object) = draft.object else {
-            return Err(context.fail(Problem::MissingField("ref")));
-        };
-        self.0.push(Expectation {
-            object,
-            fate: draft.fate,
-            at: draft.at,
-            waits_for: draft.waits_for,
-        });
-        Ok(())
-    }
-}
+impl Record for Expect {}
 
-#[derive(Default)]
-struct Draft {
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct DraftExpectation {
+    #[serde(rename = "ref", with = "Reference")]
     object: Option<ObjectRef>,
+    #[serde(with = "FateName")]
     fate: Option<Fate>,
+    #[serde(with = "TimeBound")]
     at: Option<Comparison>,
+    #[serde(with = "Waits")]
     waits_for: Vec<WaitsExpected>,
 }
 
-impl Fields for Draft {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        match key {
-            "ref" => {
-                let text = map.read(Owned { context })?;
-                self.object = Some(
-                    ObjectRef::parse(&text).ok_or_else(|| context.unreadable(Expected::Reference, &text))?,
-                );
-            }
-            "fate" => {
-                let word = Word {
-                    context,
-                    vocabulary: Vocabulary::Fate,
-                    known: FATES,
-                };
-                self.fate = fate_of(map.read(word)?);
-            }
-            "at" => {
-                let text = map.read(Owned { context })?;
-                self.at = Some(
-                    Comparison::parse(&text)
-                        .ok_or_else(|| context.unreadable(Expected::Comparison, &text))?,
-                );
-            }
-            "waitsFor" => map.read(Waits {
-                context,
-                list: &mut self.waits_for,
-            })?,
-            _ => return Err(unknown_field(context, key, EXPECTATION)),
-        }
-        Ok(())
+impl Record for DraftExpectation {}
+
+#[derive(Deserialize)]
+#[serde(remote = "Fate", rename_all = "lowercase")]
+pub(super) enum FateDef {
+    Deleted,
+    Orphaned,
+    Kept,
+    Stuck,
+    Uncollectable,
+    Deleting,
+    Created,
+    Changed,
+    Untouched,
+}
+
+readers! {
+    Expectations(input) -> Vec<Expectation> { ListOf(&OneExpectation, Limit::Expectations).read(input) }
+    OneExpectation(input) -> Expectation {
+        let DraftExpectation { object, fate, at, waits_for } = read_record(input)?;
+        let object = object.ok_or_else(|| fail(Problem::MissingField("ref")))?;
+        Ok(Expectation { object, fate, at, waits_for })
     }
+    Reference(input) -> ObjectRef { parsed(input, Expected::Reference, ObjectRef::parse) }
+    FateName(input) -> Fate { variant(input, Vocabulary::Fate, |word| FateDef::deserialize(word)) }
+    TimeBound(input) -> Comparison { parsed(input, Expected::Comparison, Comparison::parse) }
+    Waits(input) -> Vec<WaitsExpected> { WaitsSeed.read(input) }
 }
 
-/// One thing waited for, or a list of them.
-struct Waits<'c, 'n> {
-    context: &'c mut Context<'n>,
-    list: &'c mut Vec<WaitsExpected>,
-}
+/// Reads `waitsFor`, which is a string or a list.
+struct WaitsSeed;
 
-impl Seed for Waits<'_, '_> {
-    type Value = ();
+impl Seed for WaitsSeed {
+    type Value = Vec<WaitsExpected>;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<(), Failed> {
-        let Waits { context, list: waits } = self;
-        input.any(|token| match token {
-            Token::Text(text) => match WaitsExpected::parse(text) {
-                Some(expected) => {
-                    waits.push(expected);
-                    Ok(())
-                }
-                None => Err(context.unreadable(Expected::WaitsFor, text)),
-            },
-            Token::List(list) => {
-                Elements::strict(context, &mut WaitsList(waits), Limit::Expectations).of_list(list)
-            }
-            other => Err(context.wrong(Expected::WaitsFor, other.found())),
-        })
+    fn token(self, token: Token<'_>) -> Result<Self::Value, Failed> {
+        let Token::Text(text) = token else {
+            return Err(wrong_type(Expected::WaitsFor, token));
+        };
+        let waits = WaitsExpected::parse(text).ok_or_else(|| unreadable(Expected::WaitsFor, &text))?;
+        Ok(vec![waits])
     }
-}
 
-struct WaitsList<'l>(&'l mut Vec<WaitsExpected>);
-
-impl Element for WaitsList<'_> {
-    fn element(&mut self, context: &mut Context<'_>, input: Erased<'_, '_>) -> Result<(), Failed> {
-        Waits {
-            context,
-            list: self.0,
-        }
-        .read(input)
+    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, Failed> {
+        Ok(ListOf(&Waits, Limit::Expectations).list(list)?.concat())
     }
 }

@@ -1,89 +1,122 @@
-use super::parse_duration;
-use crate::error::{Expected, Problem, Vocabulary, nearest};
-use crate::input::{Context, Erased, Failed, Seed, Token};
-use kubeloupe_core::object::Duration;
-use std::fmt;
+//! Readers for the scalar values of a scenario file.
 
-/// The error for a member that does not exist.
-pub(super) fn unknown_field(context: &mut Context<'_>, name: &str, known: &'static [&'static str]) -> Failed {
-    let name = crate::input::excerpt(name);
-    let nearest = nearest(&name, known);
-    context.fail(Problem::UnknownField { name, nearest, known })
+use super::derive::{ListOf, UnknownName, readers, with_context, wrong_type};
+use super::parse_duration;
+use crate::error::{Expected, Vocabulary};
+use crate::input::{Bool, Failed, Integer, Owned, Seed, Text, Token, Whole};
+use crate::limits::Limit;
+use kubeloupe_core::object::{Duration, Name};
+use serde::Deserializer;
+use serde::de::value::StrDeserializer;
+use std::fmt::Display;
+
+/// A string from a fixed list. The alias keeps derives from borrowing it from the input.
+pub(super) type Keyword = &'static str;
+
+readers! {
+    Interned(input) -> Name { with_context(|context| Text::new(context).read(input)) }
+    InternedList(input) -> Vec<Name> { ListOf(&Interned, Limit::Finalizers).read(input) }
+    PlainString(input) -> String { with_context(|context| Owned { context }.read(input)) }
+    OptionalBool(input) -> Option<bool> { with_context(|context| Bool { context }.read(input)) }
+    OptionalInteger(input) -> Option<i64> { with_context(|context| Integer { context }.read(input)) }
+    /// A Go duration, or a number of seconds.
+    Span(input) -> Duration { Scalar(&span_of).read(input) }
 }
 
-/// The error for a word that is none of `known`.
-pub(super) fn unknown_word(
-    context: &mut Context<'_>,
+/// Reads a scalar with a function.
+pub(super) struct Scalar<'f, T>(pub(super) &'f dyn Fn(Token<'_>) -> Result<T, Failed>);
+
+impl<T> Seed for Scalar<'_, T> {
+    type Value = T;
+
+    fn token(self, token: Token<'_>) -> Result<T, Failed> {
+        (self.0)(token)
+    }
+}
+
+pub(super) fn unreadable(expected: Expected, value: &dyn Display) -> Failed {
+    with_context(|context| context.unreadable(expected, &value.to_string()))
+}
+
+/// The first of the required fields that is empty.
+pub(super) fn first_empty(fields: &[(&'static str, Name)]) -> Option<&'static str> {
+    fields
+        .iter()
+        .find(|field| field.1 == Name::EMPTY)
+        .map(|field| field.0)
+}
+
+pub(super) fn parsed<'de, T>(
+    input: impl Deserializer<'de>,
+    expected: Expected,
+    parse: fn(&str) -> Option<T>,
+) -> Result<T, Failed> {
+    let text = PlainString::read(input)?;
+    parse(&text).ok_or_else(|| unreadable(expected, &text))
+}
+
+pub(super) fn bounded<'de>(
+    input: impl Deserializer<'de>,
+    least: u64,
+    most: u64,
+) -> Result<Option<u64>, Failed> {
+    with_context(|context| Whole { context, least, most }.read(input))
+}
+
+/// Reads an integer that fits in `T` and is at least `least`.
+pub(super) fn integer<'de, T: TryFrom<i64>>(input: impl Deserializer<'de>, least: i64) -> Result<T, Failed> {
+    let value = OptionalInteger::read(input)?.ok_or_else(|| wrong_type(Expected::Integer, Token::Null))?;
+    let valid = T::try_from(value).ok().filter(|_| value >= least);
+    valid.ok_or_else(|| unreadable(Expected::Integer, &value))
+}
+
+/// Reads a unit variant of a derived enum.
+pub(super) fn variant<'de, T>(
+    input: impl Deserializer<'de>,
     vocabulary: Vocabulary,
-    word: &str,
+    deserialize: fn(StrDeserializer<'_, UnknownName>) -> Result<T, UnknownName>,
+) -> Result<T, Failed> {
+    word(input, vocabulary, |word| deserialize(StrDeserializer::new(word)))
+}
+
+pub(super) fn one_of<'de>(
+    input: impl Deserializer<'de>,
+    vocabulary: Vocabulary,
     known: &'static [&'static str],
-) -> Failed {
-    let word = crate::input::excerpt(word);
-    let nearest = nearest(&word, known);
-    context.fail(Problem::UnknownWord {
-        vocabulary,
-        word,
-        nearest,
-        known,
+) -> Result<&'static str, Failed> {
+    word(input, vocabulary, |word| {
+        known
+            .iter()
+            .copied()
+            .find(|known| *known == word)
+            .ok_or(UnknownName(known))
     })
 }
 
-/// A word of a vocabulary.
-pub(super) struct Word<'c, 'n> {
-    pub(super) context: &'c mut Context<'n>,
-    pub(super) vocabulary: Vocabulary,
-    pub(super) known: &'static [&'static str],
+fn word<'de, T>(
+    input: impl Deserializer<'de>,
+    vocabulary: Vocabulary,
+    find: impl Fn(&str) -> Result<T, UnknownName>,
+) -> Result<T, Failed> {
+    Scalar(&|token| match token {
+        Token::Text(word) => find(word).map_err(|error| error.report(word, Some(vocabulary))),
+        other => Err(wrong_type(Expected::Text, other)),
+    })
+    .read(input)
 }
 
-impl Seed for Word<'_, '_> {
-    type Value = &'static str;
-
-    fn read(self, input: Erased<'_, '_>) -> Result<Self::Value, Failed> {
-        let Word {
-            context,
-            vocabulary,
-            known,
-        } = self;
-        input.any(|token| match token {
-            Token::Text(word) => match known.iter().find(|known| **known == word) {
-                Some(known) => Ok(*known),
-                None => Err(unknown_word(context, vocabulary, word, known)),
-            },
-            other => Err(context.wrong(Expected::Text, other.found())),
-        })
-    }
-}
-
-/// A span of time; a bare number is in seconds.
-pub(super) struct Span<'c, 'n> {
-    pub(super) context: &'c mut Context<'n>,
-}
-
-impl Seed for Span<'_, '_> {
-    type Value = Duration;
-
-    fn read(self, input: Erased<'_, '_>) -> Result<Duration, Failed> {
-        let Span { context } = self;
-        input.any(|token| span_of(context, token))
-    }
-}
-
-/// The span of time that a value is.
-pub(super) fn span_of(context: &mut Context<'_>, token: Token<'_, '_>) -> Result<Duration, Failed> {
-    const MOST: f64 = 9.0e9;
-    let (span, found): (Option<Duration>, &dyn fmt::Display) = match &token {
+pub(super) fn span_of(token: Token<'_>) -> Result<Duration, Failed> {
+    const MAX_SECONDS: f64 = 9.0e9;
+    let (span, found): (Option<Duration>, &dyn Display) = match &token {
         Token::Text(text) => (parse_duration(text), text),
         Token::Unsigned(seconds) => (i64::try_from(*seconds).ok().map(Duration::from_secs), seconds),
         Token::Signed(seconds) => (Some(Duration::from_secs(*seconds)), seconds),
         Token::Float(seconds) => {
-            let fits = (0.0..MOST).contains(seconds);
+            let fits = (0.0..MAX_SECONDS).contains(seconds);
             (fits.then(|| Duration((seconds * 1e9).round() as i64)), seconds)
         }
-        Token::Huge(text) => (None, text),
-        other => return Err(context.wrong(Expected::Duration, other.found())),
+        _ => return Err(wrong_type(Expected::Duration, token)),
     };
-    match span {
-        Some(span) if span >= Duration::ZERO => Ok(span),
-        _ => Err(context.unreadable(Expected::Duration, &found.to_string())),
-    }
+    span.filter(|span| *span >= Duration::ZERO)
+        .ok_or_else(|| unreadable(Expected::Duration, found))
 }

@@ -2,14 +2,17 @@
 
 mod action;
 mod amend;
+mod derive;
 mod duration;
 mod expectation;
+mod fault;
 mod fields;
 mod file;
+mod flags;
 mod node_fault;
-mod node_flags;
 mod resolve;
 mod run;
+mod schema;
 mod words;
 
 pub use amend::with_actions;

@@ -1,125 +1,86 @@
-//! Faults of nodes in a scenario file.
+//! Node and zone faults.
 
-use super::fields::{Span, Word, unknown_field};
-use crate::error::{Expected, Found, Problem, Vocabulary};
-use crate::input::{Context, ErasedMapping, Failed, Fields, Integer, Owned, Text};
+use super::derive::{Record, fail, readers};
+use super::fields::{Interned, Keyword, PlainString, Span, integer, one_of, variant};
+use crate::error::{Problem, Vocabulary};
+use crate::input::Failed;
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::nodes::RefusedVerb;
 use kubeloupe_core::object::{ConditionStatus, Duration, Name};
+use serde::Deserialize;
 
-const VERBS: &[&str] = &["get", "patch", "update", "delete"];
-const KINDS: &[&str] = &["Node", "Lease", "Pod"];
-const STATUSES: &[&str] = &["True", "False"];
-const REASONS: &[&str] = &[
-    "NotFound",
-    "Conflict",
-    "Forbidden",
-    "TooManyRequests",
-    "InternalError",
-    "Timeout",
-];
-const MEMBERS: &[&str] = &[
-    "zone", "node", "by", "kind", "ready", "verb", "name", "times", "reason",
-];
-
-/// A fault of nodes as it was read: the word, and the members that were given.
-#[derive(Default)]
+/// Every node fault accepts all of these fields.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct DraftNodeFault {
+    /// The fault's key, such as `zoneOutage`.
+    #[serde(skip)]
+    pub(super) fault: &'static str,
+    #[serde(with = "PlainString")]
     pub(super) zone: Option<String>,
+    #[serde(with = "Interned")]
     pub(super) node: Name,
+    #[serde(with = "Span")]
     pub(super) by: Duration,
-    pub(super) kind: Option<&'static str>,
+    #[serde(with = "KindName")]
+    pub(super) kind: Option<Keyword>,
+    #[serde(with = "Readiness")]
     pub(super) ready: Option<ConditionStatus>,
+    #[serde(with = "VerbName")]
     pub(super) verb: Option<RefusedVerb>,
+    #[serde(with = "Interned")]
     pub(super) name: Name,
+    #[serde(with = "Times")]
     pub(super) times: Option<u32>,
+    #[serde(with = "ReasonName")]
     pub(super) reason: Option<Reason>,
 }
 
-/// The members that a fault needs, by its word.
-pub(super) fn needs(fault: &str) -> &'static [&'static str] {
-    match fault {
-        "zoneOutage" | "zoneRecovers" => &["zone"],
-        "cacheStalls" | "cacheResumes" => &["kind"],
-        "apiErrors" => &["verb", "kind"],
-        "clockBack" => &["node", "by"],
-        "kubeletReports" => &["node", "ready"],
-        _ => &["node"],
-    }
-}
+impl Record for DraftNodeFault {}
 
 impl DraftNodeFault {
-    /// The first member that is needed and missing.
-    pub(super) fn missing(&self, fault: &str) -> Option<&'static str> {
-        needs(fault).iter().copied().find(|member| match *member {
-            "zone" => self.zone.is_none(),
-            "node" => self.node == Name::EMPTY,
-            "by" => self.by == Duration::ZERO,
-            "kind" => self.kind.is_none(),
-            "ready" => self.ready.is_none(),
-            "verb" => self.verb.is_none(),
-            _ => false,
-        })
-    }
-}
-
-impl Fields for DraftNodeFault {
-    fn field(
-        &mut self,
-        context: &mut Context<'_>,
-        key: &str,
-        map: &mut ErasedMapping<'_, '_>,
-    ) -> Result<(), Failed> {
-        let word = |context, known| Word {
-            context,
-            vocabulary: Vocabulary::Fault,
-            known,
+    /// Sets the fault's key and checks that its required fields are present.
+    pub(super) fn complete(&mut self, fault: &'static str) -> Result<(), Failed> {
+        self.fault = fault;
+        let missing = match fault {
+            "zoneOutage" | "zoneRecovers" => self.zone.is_none().then_some("zone"),
+            "apiErrors" if self.verb.is_none() => Some("verb"),
+            "apiErrors" | "cacheStalls" | "cacheResumes" => self.kind.is_none().then_some("kind"),
+            _ if self.node == Name::EMPTY => Some("node"),
+            "clockBack" if self.by == Duration::ZERO => Some("by"),
+            "kubeletReports" if self.ready.is_none() => Some("ready"),
+            _ => None,
         };
-        match key {
-            "zone" => self.zone = Some(map.read(Owned { context })?),
-            "node" => self.node = map.read(Text::new(context))?,
-            "name" => self.name = map.read(Text::new(context))?,
-            "by" => self.by = map.read(Span { context })?,
-            "kind" => self.kind = Some(map.read(word(context, KINDS))?),
-            "ready" => {
-                let status = map.read(word(context, STATUSES))?;
-                self.ready = Some(ConditionStatus::of_text(status));
-            }
-            "verb" => {
-                self.verb = Some(match map.read(word(context, VERBS))? {
-                    "get" => RefusedVerb::Get,
-                    "patch" => RefusedVerb::Patch,
-                    "update" => RefusedVerb::Update,
-                    _ => RefusedVerb::Delete,
-                });
-            }
-            "reason" => {
-                self.reason = Some(match map.read(word(context, REASONS))? {
-                    "NotFound" => Reason::NotFound,
-                    "Conflict" => Reason::Conflict,
-                    "Forbidden" => Reason::Forbidden,
-                    "TooManyRequests" => Reason::TooManyRequests,
-                    "Timeout" => Reason::Timeout,
-                    _ => Reason::InternalError,
-                });
-            }
-            "times" => {
-                let times = map.read(Integer { context })?;
-                let times = times.ok_or_else(|| context.wrong(Expected::Integer, Found::Null))?;
-                let fits = u32::try_from(times).ok().filter(|times| *times > 0);
-                self.times =
-                    Some(fits.ok_or_else(|| context.unreadable(Expected::Integer, &times.to_string()))?);
-            }
-            _ => return Err(unknown_field(context, key, MEMBERS)),
-        }
-        Ok(())
+        missing.map_or(Ok(()), |field| Err(fail(Problem::MissingField(field))))
     }
 }
 
-/// The error for a fault that lacks a member.
-pub(super) fn check(context: &mut Context<'_>, fault: &str, draft: &DraftNodeFault) -> Result<(), Failed> {
-    match draft.missing(fault) {
-        None => Ok(()),
-        Some(member) => Err(context.fail(Problem::MissingField(member))),
+#[derive(Deserialize)]
+#[serde(remote = "RefusedVerb", rename_all = "lowercase")]
+enum VerbDef {
+    Get,
+    Patch,
+    Update,
+    Delete,
+}
+
+#[derive(Deserialize)]
+#[serde(remote = "Reason")]
+enum ReasonDef {
+    NotFound,
+    Conflict,
+    Forbidden,
+    TooManyRequests,
+    InternalError,
+    Timeout,
+}
+
+readers! {
+    KindName(input) -> Keyword { one_of(input, Vocabulary::Fault, &["Node", "Lease", "Pod"]) }
+    Readiness(input) -> ConditionStatus {
+        one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::of_text)
     }
+    VerbName(input) -> RefusedVerb { variant(input, Vocabulary::Fault, |word| VerbDef::deserialize(word)) }
+    ReasonName(input) -> Reason { variant(input, Vocabulary::Fault, |word| ReasonDef::deserialize(word)) }
+    Times(input) -> u32 { integer(input, 1) }
 }

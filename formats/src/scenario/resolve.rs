@@ -1,7 +1,9 @@
-use super::action::{DraftAction, DraftFault, DraftPatch, DraftTarget, DraftVerb};
-use super::file::{File, StatedKind};
+use super::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
+use super::fault::DraftFault;
+use super::file::File;
 use super::node_fault::DraftNodeFault;
-use super::{Scenario, Timed};
+use super::schema::StatedKind;
+use super::{Scenario, Timed, Until};
 use crate::dump::{
     Assembled, CustomKind, Draft, DraftFacts, Epoch, Note, assemble, define, fields_of, group_of, object_of,
     plural_of,
@@ -14,16 +16,17 @@ use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, KnownFrom, List, Name,
     Names, Object, Scope, ServedVersion, builtin_kinds,
 };
-use kubeloupe_core::sim::{Action, Config, Fault, World};
+use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+const DEFAULT_STEPS: u64 = 1_000_000;
+
 /// Looks up what the words of a file mean.
 pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<Scenario, LoadError> {
     let mut config = file.config;
-    config.garbage_collector &= !file.collector_disabled;
     let (minor, overrides) = file.choice.settle().map_err(|(gate, problem)| {
         let field = format!("featureGates.{}", gate.name());
         LoadError::of_field(place.clone(), field, problem)
@@ -37,12 +40,13 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
         }
         settle(draft, &config, &names);
     }
-    for action in &mut file.actions.0 {
+    for action in &mut file.actions {
         if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut action.verb {
             settle(draft, &config, &names);
         }
     }
-    config.nodes.flags = file.node_flags.over(NodeFlags::of(config.switches()));
+    config.nodes.flags = NodeFlags::of(config.switches());
+    file.flags.iter().for_each(|flags| flags.apply(&mut config));
     let mut kinds = builtin_kinds(&mut names, config.minor);
     for stated in &file.kinds {
         state(*stated, &mut names, &mut kinds);
@@ -70,11 +74,11 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
         kinds: &mut kinds,
         epoch,
         place,
-        nodes: nodes.then(|| KnownNodes::of(&objects, &file.actions.0, node_kind)),
+        nodes: nodes.then(|| KnownNodes::of(&objects, &file.actions, node_kind)),
         reconcilers: config.runs_reconcilers(),
-        notes: [file.choice.notes(), file.notes].concat(),
+        notes: file.choice.notes(),
     };
-    let drafts = file.actions.0;
+    let drafts = file.actions;
     let defined: Vec<Option<KindId>> = drafts.iter().map(|draft| resolver.define_later(draft)).collect();
     for (index, monitor) in file.unsynced_monitors.iter().enumerate() {
         let field = format!("unsyncedMonitors[{index}]");
@@ -107,15 +111,15 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
     Ok(Scenario {
         title: file.title,
         config,
-        seed: file.seed,
-        schedule: file.schedule,
+        seed: file.seed.unwrap_or(1),
+        schedule: file.schedule.unwrap_or(Schedule::Fair),
         cluster,
         objects: objects.into_iter().map(Arc::new).collect(),
         namespaces_assumed,
         actions,
-        until: file.until,
-        max_steps: file.max_steps,
-        expectations: file.expectations.0,
+        until: file.until.unwrap_or(Until::Quiescent),
+        max_steps: file.max_steps.unwrap_or(DEFAULT_STEPS),
+        expectations: file.expectations,
         notes: all_notes,
         epoch,
     })
@@ -190,6 +194,7 @@ fn state(stated: StatedKind, names: &mut Names, kinds: &mut Kinds) {
         namespaced,
         served,
     } = stated;
+    let (namespaced, served) = (namespaced.unwrap_or(true), served.unwrap_or(true));
     let group = group_of(names, api_version);
     let version = ServedVersion { api_version, served };
     let Some(known) = kinds.of_group(group, kind) else {
@@ -460,31 +465,40 @@ impl Resolver<'_> {
 
     fn fault(&mut self, field: &str, fault: DraftFault) -> Result<Action, LoadError> {
         let fault = match fault {
-            DraftFault::LagEvents(kind, by) => Fault::Lag {
-                kind: self.kind(field, Name::EMPTY, kind)?,
-                by,
+            DraftFault::LagEvents(lag) => Fault::Lag {
+                kind: self.kind(field, Name::EMPTY, lag.kind)?,
+                by: lag.by,
             },
-            DraftFault::LoseEvents(kind, count) => Fault::LoseEvents {
-                kind: self.kind(field, Name::EMPTY, kind)?,
-                count,
+            DraftFault::LoseEvents(loss) => Fault::LoseEvents {
+                kind: self.kind(field, Name::EMPTY, loss.kind)?,
+                count: loss.count.unwrap_or(1),
             },
-            DraftFault::Relist(kind) => Fault::Relist(self.kind(field, Name::EMPTY, kind)?),
-            DraftFault::Quota(namespace, pods) => Fault::Quota { namespace, pods },
-            DraftFault::Expectations(wait) => Fault::Expectations(wait),
-            DraftFault::RestartControllers => Fault::RestartControllers,
-            DraftFault::DiscoveryRecovers => Fault::Discovery(None),
-            DraftFault::DiscoveryFails(groups) => {
-                let failures = groups.into_iter().map(|group_version| GroupFailure {
-                    group_version,
-                    error: GroupError::Stale,
-                });
+            DraftFault::Relist(relist) => Fault::Relist(self.kind(field, Name::EMPTY, relist.kind)?),
+            DraftFault::Quota(quota) => Fault::Quota {
+                namespace: quota.namespace,
+                pods: quota.pods,
+            },
+            DraftFault::IgnoreExpectations(_) => Fault::Expectations(false),
+            DraftFault::HeedExpectations(_) => Fault::Expectations(true),
+            DraftFault::RestartControllers(_) => Fault::RestartControllers,
+            DraftFault::DiscoveryRecovers(_) => Fault::Discovery(None),
+            DraftFault::DiscoveryFails(discovery) => {
+                let failures = discovery
+                    .group_versions
+                    .into_iter()
+                    .map(|group_version| GroupFailure {
+                        group_version,
+                        error: GroupError::Stale,
+                    });
                 Fault::Discovery(DiscoveryFailure::of_groups(self.names, failures))
             }
-            DraftFault::Monitor { monitor, fails } => Fault::Monitor {
-                kind: self.kind(field, monitor.api_version, monitor.kind)?,
-                fails,
-            },
-            DraftFault::Node(word, draft) => Fault::Nodes(self.node_fault(field, word, &draft)?),
+            DraftFault::MonitorFails(ref monitor) | DraftFault::MonitorRecovers(ref monitor) => {
+                Fault::Monitor {
+                    kind: self.kind(field, monitor.api_version, monitor.kind)?,
+                    fails: matches!(fault, DraftFault::MonitorFails(_)),
+                }
+            }
+            DraftFault::Node(draft) => Fault::Nodes(self.node_fault(field, draft.fault, &draft)?),
         };
         Ok(Action::Fault(fault))
     }

@@ -3,12 +3,14 @@ use super::number::go_float;
 use super::object::TemplateObject;
 use crate::error::{Expected, Found, LoadError, Problem};
 use crate::input::{
-    Context, Documents, Erased, ErasedList, ErasedMapping, Failed, Packing, Seed, Segment, Source, Stream,
-    Token, Unpacked, Unpacker, of_source,
+    Context, Documents, Failed, Input, MapReader, OneValue, Packing, Seed, Segment, SeqReader, Serde, Source,
+    Stream, Token, Unpacked, Unpacker, of_source,
 };
 use crate::limits::{Limit, Limits};
 use kubeloupe_core::hash::Value;
 use kubeloupe_core::object::Names;
+use serde::Deserializer;
+use serde::de::Error;
 use std::borrow::Cow;
 
 /// Members of an object that a template, its owner or its label can be in. All others are passed over, the contents of
@@ -215,7 +217,7 @@ impl<'n> Documents<'n> for Pieces<'_, 'n> {
         self.context
     }
 
-    fn document(&mut self, _: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn document(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), Failed> {
         self.object(String::new()).read(input)
     }
 
@@ -228,7 +230,7 @@ impl<'n> Documents<'n> for Pieces<'_, 'n> {
         true
     }
 
-    fn member(&mut self, key: &str, map: &mut ErasedMapping<'_, '_>) -> Result<(), Failed> {
+    fn member(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         match self.open {
             Some(open) if WANTED.contains(&key) => {
                 let tree = Tree {
@@ -243,7 +245,7 @@ impl<'n> Documents<'n> for Pieces<'_, 'n> {
         }
     }
 
-    fn element(&mut self, _: u32, input: Erased<'_, '_>) -> Result<(), Failed> {
+    fn element(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), Failed> {
         let presumed = self.open.as_ref().map(|open| presumed(&open.members));
         self.object(presumed.unwrap_or_default()).read(input)
     }
@@ -286,20 +288,14 @@ impl Document<'_, '_, '_> {
 impl Seed for Document<'_, '_, '_> {
     type Value = ();
 
-    fn read(self, input: Erased<'_, '_>) -> Result<(), Failed> {
-        input.any(|token| match token {
-            Token::Mapping(map) => self.mapping(map),
-            Token::List(list) => self.list(list),
-            _ => Ok(()),
-        })
+    fn token(self, _: Token<'_>) -> Result<(), Failed> {
+        Ok(())
     }
-}
 
-impl Document<'_, '_, '_> {
-    fn mapping(self, mut map: ErasedMapping<'_, '_>) -> Result<(), Failed> {
-        let (mut members, mut key) = (Vec::new(), String::new());
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
+        let mut members = Vec::new();
         let mut values = self.context.limits.get(Limit::TemplateValues);
-        while map.key(&mut key)? {
+        while let Some(key) = map.key()? {
             let read = if key == "items" {
                 map.read(Document {
                     context: self.context,
@@ -318,14 +314,14 @@ impl Document<'_, '_, '_> {
                 map.ignore()
             };
             if let Err(error) = read {
-                self.context.passed(Segment::Field(key));
+                self.context.passed(Segment::Field(key.into()));
                 return Err(error);
             }
         }
         self.object(members)
     }
 
-    fn list(self, mut list: ErasedList<'_, '_>) -> Result<(), Failed> {
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
         let mut index = 0;
         loop {
             let element = Document {
@@ -356,16 +352,21 @@ struct Tree<'c, 'n> {
 impl Seed for Tree<'_, '_> {
     type Value = Value;
 
-    fn read(self, input: Erased<'_, '_>) -> Result<Value, Failed> {
-        let Tree { context, values } = self;
-        match values.checked_sub(1) {
-            Some(left) => *values = left,
+    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Value, Failed> {
+        let context = &mut *self.context;
+        match self.values.checked_sub(1) {
+            Some(left) => *self.values = left,
             None => {
                 let (limit, value) = (Limit::TemplateValues, context.limits.get(Limit::TemplateValues));
                 return Err(context.fail(Problem::Limit { limit, value }));
             }
         }
-        input.any(|token| match token {
+        input.deserialize_any(Serde(self)).map_err(Failed::custom)
+    }
+
+    fn token(self, token: Token<'_>) -> Result<Value, Failed> {
+        let context = self.context;
+        match token {
             Token::Null => Ok(Value::Null),
             Token::Bool(value) => Ok(Value::Bool(value)),
             Token::Signed(value) => Ok(Value::Int(value)),
@@ -373,7 +374,6 @@ impl Seed for Tree<'_, '_> {
                 Ok(value) => Value::Int(value),
                 Err(_) => Value::Number(value.to_string().into()),
             }),
-            Token::Huge(digits) => Ok(Value::Number(digits.into())),
             Token::Float(value) => Ok(Value::Number(go_float(value).into())),
             // What kubectl takes for a text and the parser for a number that is too large, such as `1e999`: how it was
             // written is gone, and a hash of anything else would be wrong.
@@ -381,45 +381,37 @@ impl Seed for Tree<'_, '_> {
                 Err(context.wrong(Expected::Text, Found::Number))
             }
             Token::Text(text) => Ok(Value::text(text)),
-            Token::List(list) => list_of(context, values, list),
-            Token::Mapping(map) => mapping_of(context, values, map),
-        })
+            Token::List | Token::Mapping => unreachable!("collections have their own methods"),
+        }
     }
-}
 
-fn list_of(
-    context: &mut Context<'_>,
-    values: &mut u64,
-    mut list: ErasedList<'_, '_>,
-) -> Result<Value, Failed> {
-    let mut elements = Vec::new();
-    loop {
-        match list.read(Tree { context, values }) {
-            Ok(Some(value)) => elements.push(value),
-            Ok(None) => return Ok(Value::List(elements)),
-            Err(error) => {
-                context.passed(Segment::Index(elements.len()));
-                return Err(error);
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Value, Failed> {
+        let Tree { context, values } = self;
+        let mut elements = Vec::new();
+        loop {
+            match list.read(Tree { context, values }) {
+                Ok(Some(value)) => elements.push(value),
+                Ok(None) => return Ok(Value::List(elements)),
+                Err(error) => {
+                    context.passed(Segment::Index(elements.len()));
+                    return Err(error);
+                }
             }
         }
     }
-}
 
-fn mapping_of(
-    context: &mut Context<'_>,
-    values: &mut u64,
-    mut map: ErasedMapping<'_, '_>,
-) -> Result<Value, Failed> {
-    let mut members: Vec<(Box<str>, Value)> = Vec::new();
-    let mut key = String::new();
-    while map.key(&mut key)? {
-        match map.read(Tree { context, values }) {
-            Ok(value) => members.push((Box::from(&*key), value)),
-            Err(error) => {
-                context.passed(Segment::Field(key));
-                return Err(error);
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
+        let Tree { context, values } = self;
+        let mut members: Vec<(Box<str>, Value)> = Vec::new();
+        while let Some(key) = map.key()? {
+            match map.read(Tree { context, values }) {
+                Ok(value) => members.push((Box::from(&*key), value)),
+                Err(error) => {
+                    context.passed(Segment::Field(key.into()));
+                    return Err(error);
+                }
             }
         }
+        Ok(Value::from(members))
     }
-    Ok(Value::from(members))
 }

@@ -1,0 +1,374 @@
+//! Connects derived `Deserialize` implementations to the reader's [`Context`].
+//!
+//! Names must be interned in the order of the file, because digests depend on it, and a derived implementation takes no
+//! arguments. So [`read_document`] moves the context into a thread-local while it reads. The adapters here add what serde
+//! lacks: typed problems with a field path, limits, and `null` as an empty collection.
+
+use crate::dump::Collector;
+use crate::error::{Expected, LoadError, Problem, Vocabulary, nearest};
+use crate::input::{
+    Context, Documents, Failed, Input, MapReader, PendingError, Seed, Segment, SeqReader, Source, Token,
+    excerpt, read_source,
+};
+use crate::limits::{Limit, Limits};
+use kubeloupe_core::object::Names;
+use serde::de::value::{MapAccessDeserializer, MapDeserializer, StrDeserializer};
+use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, Error, MapAccess};
+use std::borrow::Cow;
+use std::cell::RefCell;
+use std::marker::PhantomData;
+use std::{fmt, iter, mem};
+
+/// An owned [`Context`], and the objects read so far.
+struct State {
+    names: Names,
+    limits: Limits,
+    options: (bool, bool, bool),
+    error: PendingError,
+    objects: Objects,
+}
+
+/// The content of `objects`.
+#[derive(Default)]
+pub(super) struct Objects {
+    pub(super) collector: Collector,
+    pub(super) count: u32,
+}
+
+thread_local! {
+    static STATE: RefCell<Option<State>> = const { RefCell::new(None) };
+}
+
+/// Lends the state of the enclosing [`read_document`]. Calls must not be nested.
+pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut Objects) -> T) -> T {
+    STATE.with_borrow_mut(|state| {
+        let state = state.as_mut().expect("called inside read_document");
+        let mut context = Context::new(&mut state.names, state.limits);
+        (context.yaml, context.workloads, context.keep_nodes) = state.options;
+        context.error = mem::take(&mut state.error);
+        let result = run(&mut context, &mut state.objects);
+        state.error = context.error;
+        result
+    })
+}
+
+pub(super) fn with_context<T>(run: impl FnOnce(&mut Context<'_>) -> T) -> T {
+    with_state(|context, _| run(context))
+}
+
+pub(super) fn fail(problem: Problem) -> Failed {
+    with_context(|context| context.fail(problem))
+}
+
+pub(super) fn wrong_type(expected: Expected, token: Token<'_>) -> Failed {
+    with_context(|context| context.wrong(expected, token.found()))
+}
+
+pub(super) fn check(limit: Limit, count: usize) -> Result<(), Failed> {
+    with_context(|context| context.check(limit, count))
+}
+
+fn add_to_path(segment: Segment) {
+    with_context(|context| context.passed(segment));
+}
+
+type ReadInput<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), Failed>;
+
+/// Passes the only document of `source` to `read`, and returns the objects that it lists.
+pub(super) fn read_document(
+    source: Source<'_>,
+    context: &mut Context<'_>,
+    read: ReadInput<'_>,
+) -> Result<Collector, LoadError> {
+    let mut objects = Objects::default();
+    objects.collector.begin_source(source.name);
+    objects.collector.begin_document(1);
+    let mut reader = SingleDocument {
+        context,
+        objects,
+        read,
+    };
+    read_source(source, &mut reader)?;
+    Ok(reader.objects.collector)
+}
+
+struct SingleDocument<'c, 'n> {
+    context: &'c mut Context<'n>,
+    objects: Objects,
+    read: ReadInput<'c>,
+}
+
+impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
+    fn context(&mut self) -> &mut Context<'n> {
+        self.context
+    }
+
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+        let context = &mut *self.context;
+        if number > 1 {
+            return Err(context.fail(Problem::SecondDocument));
+        }
+        STATE.set(Some(State {
+            names: mem::take(context.names),
+            limits: context.limits,
+            options: (context.yaml, context.workloads, context.keep_nodes),
+            error: PendingError::default(),
+            objects: mem::take(&mut self.objects),
+        }));
+        let result = (self.read)(input);
+        let state = STATE.take().expect("set above");
+        (*context.names, context.error, self.objects) = (state.names, state.error, state.objects);
+        result
+    }
+}
+
+/// Defines value readers. Each works in `#[serde(with = "…")]`, also for an `Option`, and as the element of a [`ListOf`].
+macro_rules! readers {
+    ($($(#[$doc:meta])* $name:ident($input:ident) -> $type:ty $body:block)*) => {$(
+        $(#[$doc])*
+        pub(super) struct $name;
+
+        impl $name {
+            pub(super) fn read<'de>($input: impl serde::Deserializer<'de>) -> Result<$type, Failed> $body
+
+            pub(super) fn deserialize<'de, D: serde::Deserializer<'de>, T: From<$type>>(input: D) -> Result<T, D::Error> {
+                Self::read(input).map(T::from).map_err(serde::de::Error::custom)
+            }
+        }
+
+        impl<'de> serde::de::DeserializeSeed<'de> for &$name {
+            type Value = $type;
+
+            fn deserialize<D: serde::Deserializer<'de>>(self, input: D) -> Result<$type, D::Error> {
+                $name::deserialize(input)
+            }
+        }
+    )*};
+}
+pub(super) use readers;
+
+/// The error of a derived type that does not know a field or variant. It lists the valid names.
+#[derive(Debug)]
+pub(super) struct UnknownName(pub(super) &'static [&'static str]);
+
+impl UnknownName {
+    /// Without a vocabulary, `name` is reported as a field.
+    pub(super) fn report(self, name: &str, vocabulary: Option<Vocabulary>) -> Failed {
+        let (name, known) = (excerpt(name), self.0);
+        let nearest = nearest(&name, known);
+        fail(match vocabulary {
+            None => Problem::UnknownField { name, nearest, known },
+            Some(vocabulary) => Problem::UnknownWord {
+                vocabulary,
+                word: name,
+                nearest,
+                known,
+            },
+        })
+    }
+}
+
+impl fmt::Display for UnknownName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "expected one of {:?}", self.0)
+    }
+}
+
+impl std::error::Error for UnknownName {}
+
+impl Error for UnknownName {
+    fn custom<T: fmt::Display>(_: T) -> Self {
+        UnknownName(&[])
+    }
+
+    fn unknown_field(_: &str, known: &'static [&'static str]) -> Self {
+        UnknownName(known)
+    }
+
+    fn unknown_variant(_: &str, known: &'static [&'static str]) -> Self {
+        UnknownName(known)
+    }
+}
+
+type Probe = MapAccessDeserializer<MapDeserializer<'static, iter::Once<(&'static str, ())>, UnknownName>>;
+
+/// The field or variant names that a derived `deserialize` function accepts.
+pub(super) fn names_of<T>(deserialize: fn(Probe) -> Result<T, UnknownName>) -> &'static [&'static str] {
+    let probe = MapAccessDeserializer::new(MapDeserializer::new(iter::once(("", ()))));
+    deserialize(probe).err().map_or(&[], |error| error.0)
+}
+
+/// A mapping that remembers its current key for the path of an error.
+struct Tracked<'de, A> {
+    map: A,
+    key: Option<Cow<'de, str>>,
+    /// Whether `key` has yet to be passed to the derived type.
+    peeked: bool,
+    vocabulary: Option<Vocabulary>,
+}
+
+impl<'de, A: MapReader<'de>> Tracked<'de, A> {
+    fn run<T>(
+        map: A,
+        vocabulary: Option<Vocabulary>,
+        read: impl FnOnce(&mut Self) -> Result<T, Failed>,
+    ) -> Result<T, Failed> {
+        let mut tracked = Tracked {
+            map,
+            key: None,
+            peeked: false,
+            vocabulary,
+        };
+        let result = read(&mut tracked);
+        if let (Err(_), Some(key)) = (&result, tracked.key) {
+            add_to_path(Segment::Field(key.into()));
+        }
+        result
+    }
+
+    fn peek(&mut self) -> Result<Option<Cow<'de, str>>, Failed> {
+        if !mem::replace(&mut self.peeked, true) {
+            // A syntax error after a value is not part of that field.
+            self.key = None;
+            self.key = self.map.key()?;
+        }
+        Ok(self.key.clone())
+    }
+}
+
+impl<'de, A: MapReader<'de>> MapAccess<'de> for Tracked<'de, A> {
+    type Error = Failed;
+
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
+        let Some(key) = self.peek()? else { return Ok(None) };
+        self.peeked = false;
+        let field = seed.deserialize(StrDeserializer::<UnknownName>::new(&key));
+        field
+            .map(Some)
+            .map_err(|error| error.report(&key, self.vocabulary))
+    }
+
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Failed> {
+        self.map.next_value_seed(seed).map_err(Failed::custom)
+    }
+}
+
+fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, Failed> {
+    match token {
+        Token::Null => Ok(T::default()),
+        other => Err(wrong_type(expected, other)),
+    }
+}
+
+/// A derived struct with `#[serde(default, deny_unknown_fields)]`.
+pub(super) trait Record: DeserializeOwned + Default {
+    /// What error messages call the keys, if not fields.
+    const KEYS: Option<Vocabulary> = None;
+
+    /// The first required field that is absent or empty.
+    fn missing(&self) -> Option<&'static str> {
+        None
+    }
+}
+
+struct RecordSeed<T>(PhantomData<T>);
+
+impl<T: Record> Seed for RecordSeed<T> {
+    type Value = T;
+
+    fn token(self, token: Token<'_>) -> Result<T, Failed> {
+        empty_if_null(token, Expected::Mapping)
+    }
+
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<T, Failed> {
+        Tracked::run(map, T::KEYS, |map| {
+            T::deserialize(MapAccessDeserializer::new(map))
+        })
+    }
+}
+
+pub(super) fn read_record<'de, T: Record>(input: impl Deserializer<'de>) -> Result<T, Failed> {
+    let record = RecordSeed::<T>(PhantomData).read(input)?;
+    match record.missing() {
+        Some(field) => Err(fail(Problem::MissingField(field))),
+        None => Ok(record),
+    }
+}
+
+/// [`read_record`] for `#[serde(deserialize_with)]`.
+pub(super) fn record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T, D::Error> {
+    read_record(input).map_err(Error::custom)
+}
+
+/// Reads each entry of a mapping as a variant of the derived enum `T`, and passes it on with its key.
+pub(super) struct Variants<'f, T>(
+    pub(super) Option<Vocabulary>,
+    pub(super) &'f mut dyn FnMut(&str, T) -> Result<(), Failed>,
+);
+
+impl<T: DeserializeOwned> Seed for Variants<'_, T> {
+    type Value = ();
+
+    fn token(self, token: Token<'_>) -> Result<(), Failed> {
+        empty_if_null(token, Expected::Mapping)
+    }
+
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<(), Failed> {
+        Tracked::run(map, self.0, |map| {
+            while let Some(key) = map.peek()? {
+                (self.1)(&key, T::deserialize(MapAccessDeserializer::new(&mut *map))?)?;
+            }
+            Ok(())
+        })
+    }
+}
+
+/// Reads a mapping with arbitrary keys. `key` also receives the number of entries up to this one.
+pub(super) struct Entries<K, S> {
+    pub(super) key: fn(&str, usize) -> Result<K, Failed>,
+    pub(super) value: S,
+}
+
+impl<K, V, S: Copy + for<'de> DeserializeSeed<'de, Value = V>> Seed for Entries<K, S> {
+    type Value = Vec<(K, V)>;
+
+    fn token(self, token: Token<'_>) -> Result<Self::Value, Failed> {
+        empty_if_null(token, Expected::Mapping)
+    }
+
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, Failed> {
+        Tracked::run(map, None, |map| {
+            let mut entries = Vec::new();
+            while let Some(key) = map.key()? {
+                entries.push((
+                    (self.key)(&key, entries.len() + 1)?,
+                    map.next_value_seed(self.value)?,
+                ));
+            }
+            Ok(entries)
+        })
+    }
+}
+
+/// Reads a list of limited length.
+pub(super) struct ListOf<S>(pub(super) S, pub(super) Limit);
+
+impl<T, S: Copy + for<'de> DeserializeSeed<'de, Value = T>> Seed for ListOf<S> {
+    type Value = Vec<T>;
+
+    fn token(self, token: Token<'_>) -> Result<Vec<T>, Failed> {
+        empty_if_null(token, Expected::List)
+    }
+
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Vec<T>, Failed> {
+        let mut elements = Vec::new();
+        loop {
+            let next = list.next_element_seed(self.0).map_err(Failed::custom);
+            match next.inspect_err(|_| add_to_path(Segment::Index(elements.len())))? {
+                Some(element) => elements.push(element),
+                None => return Ok(elements),
+            }
+            check(self.1, elements.len())?;
+        }
+    }
+}

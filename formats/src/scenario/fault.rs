@@ -1,0 +1,146 @@
+//! The `fault` action.
+
+use super::action::only_verb;
+use super::derive::{Record, Variants, names_of, readers, record};
+use super::fields::{Interned, InternedList, OptionalInteger, Span, first_empty};
+use super::node_fault::DraftNodeFault;
+use crate::error::Vocabulary;
+use crate::input::{Failed, Seed};
+use kubeloupe_core::object::{Duration, Name};
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum DraftFault {
+    #[serde(rename = "zoneOutage", alias = "zoneRecovers")]
+    #[serde(alias = "nodeOutage", alias = "nodeRecovers")]
+    #[serde(alias = "leaseStops", alias = "leaseResumes")]
+    #[serde(alias = "statusStops", alias = "statusResumes")]
+    #[serde(alias = "cacheStalls", alias = "cacheResumes")]
+    #[serde(alias = "clockBack", alias = "kubeletReports", alias = "apiErrors")]
+    Node(#[serde(deserialize_with = "record")] DraftNodeFault),
+    RestartControllers(#[serde(deserialize_with = "record")] NoFields),
+    DiscoveryFails(#[serde(deserialize_with = "record")] Discovery),
+    DiscoveryRecovers(#[serde(deserialize_with = "record")] NoFields),
+    MonitorFails(#[serde(deserialize_with = "record")] Monitor),
+    MonitorRecovers(#[serde(deserialize_with = "record")] Monitor),
+    LagEvents(#[serde(deserialize_with = "record")] Lag),
+    LoseEvents(#[serde(deserialize_with = "record")] Loss),
+    Relist(#[serde(deserialize_with = "record")] Relist),
+    Quota(#[serde(deserialize_with = "record")] Quota),
+    IgnoreExpectations(#[serde(deserialize_with = "record")] NoFields),
+    HeedExpectations(#[serde(deserialize_with = "record")] NoFields),
+}
+
+readers! {
+    OneFault(input) -> DraftFault {
+        let mut faults = Vec::new();
+        let mut add = |key: &str, mut fault| {
+            if let DraftFault::Node(draft) = &mut fault {
+                let name = names_of(DraftFault::deserialize).iter().find(|name| **name == key);
+                draft.complete(name.copied().unwrap_or_default())?;
+            }
+            faults.push(fault);
+            Ok(())
+        };
+        Variants(Some(Vocabulary::Fault), &mut add).read(input)?;
+        only_verb(faults)
+    }
+    /// An integer, clamped to the range of `u32`.
+    Count(input) -> Option<u32> {
+        Ok(OptionalInteger::read(input)?.map(|count| u32::try_from(count.max(0)).unwrap_or(u32::MAX)))
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct NoFields {}
+
+impl Record for NoFields {}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Discovery {
+    #[serde(with = "InternedList")]
+    pub(super) group_versions: Vec<Name>,
+}
+
+impl Record for Discovery {
+    fn missing(&self) -> Option<&'static str> {
+        self.group_versions.is_empty().then_some("groupVersions")
+    }
+}
+
+/// The garbage collector's monitor of one kind.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Monitor {
+    #[serde(with = "Interned")]
+    pub(super) api_version: Name,
+    #[serde(with = "Interned")]
+    pub(super) kind: Name,
+}
+
+impl Record for Monitor {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind)])
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Lag {
+    #[serde(with = "Interned")]
+    pub(super) kind: Name,
+    #[serde(with = "Span")]
+    pub(super) by: Duration,
+}
+
+impl Record for Lag {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind)])
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Loss {
+    #[serde(with = "Interned")]
+    pub(super) kind: Name,
+    #[serde(with = "Count")]
+    pub(super) count: Option<u32>,
+}
+
+impl Record for Loss {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind)])
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Relist {
+    #[serde(with = "Interned")]
+    pub(super) kind: Name,
+}
+
+impl Record for Relist {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind)])
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Quota {
+    #[serde(with = "Interned")]
+    pub(super) namespace: Name,
+    #[serde(with = "Count")]
+    pub(super) pods: Option<u32>,
+}
+
+impl Record for Quota {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("namespace", self.namespace)])
+    }
+}

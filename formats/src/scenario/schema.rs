@@ -1,0 +1,156 @@
+//! The top-level fields of a scenario file.
+
+use super::Until;
+use super::action::{DraftAction, OneAction};
+use super::derive::{
+    Entries, ListOf, Record, check, fail, read_record, readers, record, with_context, with_state, wrong_type,
+};
+use super::expectation::Expect;
+use super::fault::Monitor;
+use super::fields::{
+    Interned, Keyword, OptionalBool, PlainString, Scalar, Span, bounded, first_empty, one_of, parsed,
+    span_of, variant,
+};
+use super::flags::Flags;
+use crate::dump::Document;
+use crate::error::{Expected, Vocabulary};
+use crate::input::{Failed, Seed, Token};
+use crate::limits::Limit;
+use crate::versions::{gate_of, minor_of, switch_of};
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::sim::Schedule;
+use kubeloupe_core::versions::{Gate, Switch};
+use serde::Deserialize;
+
+/// This is an enum because a JSON file can repeat a field such as `actions` to extend it.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum Field {
+    Kubeloupe(#[serde(with = "FormatVersion")] ()),
+    Title(#[serde(with = "PlainString")] String),
+    Kubernetes(#[serde(with = "Minor")] u32),
+    Switches(#[serde(with = "Switches")] Vec<(Switch, Option<bool>)>),
+    FeatureGates(#[serde(with = "Gates")] Vec<(Gate, Option<bool>)>),
+    Seed(#[serde(with = "RandomSeed")] Option<u64>),
+    Schedule(#[serde(with = "ScheduleName")] Schedule),
+    Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
+    Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
+    Flags(#[serde(deserialize_with = "record")] Flags),
+    Latency(#[serde(deserialize_with = "record")] Latency),
+    Finalizers(#[serde(with = "Finalizers")] Vec<(Name, Duration)>),
+    Kinds(#[serde(with = "Kinds")] Vec<StatedKind>),
+    UnsyncedMonitors(#[serde(with = "Monitors")] Vec<Monitor>),
+    Objects(#[serde(with = "Objects")] ()),
+    Files(#[serde(with = "FileNames")] Vec<String>),
+    Actions(#[serde(with = "Actions")] Vec<DraftAction>),
+    Until(#[serde(with = "End")] Until),
+    MaxSteps(#[serde(with = "Steps")] Option<u64>),
+    Expect(#[serde(deserialize_with = "record")] Expect),
+}
+
+#[derive(Deserialize)]
+#[serde(remote = "Schedule", rename_all = "lowercase")]
+pub(super) enum ScheduleDef {
+    Fair,
+    Random,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct Latency {
+    #[serde(with = "Span")]
+    pub(super) watch: Option<Duration>,
+    #[serde(with = "Span")]
+    pub(super) api: Option<Duration>,
+    #[serde(with = "Span")]
+    pub(super) pod_start: Option<Duration>,
+}
+
+impl Record for Latency {}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct FinalizerController {
+    #[serde(with = "Span")]
+    after: Duration,
+}
+
+impl Record for FinalizerController {}
+
+/// One entry of `kinds`.
+#[derive(Clone, Copy, Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct StatedKind {
+    #[serde(with = "Interned")]
+    pub(super) api_version: Name,
+    #[serde(with = "Interned")]
+    pub(super) kind: Name,
+    #[serde(with = "Interned")]
+    pub(super) resource: Name,
+    #[serde(with = "OptionalBool")]
+    pub(super) namespaced: Option<bool>,
+    #[serde(with = "OptionalBool")]
+    pub(super) served: Option<bool>,
+}
+
+impl Record for StatedKind {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("apiVersion", self.api_version), ("kind", self.kind)])
+    }
+}
+
+readers! {
+    FormatVersion(input) -> () { parsed(input, Expected::FormatVersion, |text| (text == "v1").then_some(())) }
+    Minor(input) -> u32 { Scalar(&minor).read(input) }
+    Switches(input) -> Vec<(Switch, Option<bool>)> {
+        Entries { key: |name, _| switch_of(name).map_err(fail), value: &OptionalBool }.read(input)
+    }
+    Gates(input) -> Vec<(Gate, Option<bool>)> {
+        Entries { key: |name, _| gate_of(name).map_err(fail), value: &OptionalBool }.read(input)
+    }
+    RandomSeed(input) -> Option<u64> { bounded(input, 0, u64::MAX) }
+    ScheduleName(input) -> Schedule {
+        variant(input, Vocabulary::Schedule, |word| ScheduleDef::deserialize(word))
+    }
+    Controllers(input) -> Vec<Keyword> { ListOf(&OneController, Limit::Actions).read(input) }
+    OneController(input) -> Keyword { one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
+    Finalizers(input) -> Vec<(Name, Duration)> { Entries { key: finalizer, value: &Delay }.read(input) }
+    Delay(input) -> Duration { Ok(read_record::<FinalizerController>(input)?.after) }
+    Kinds(input) -> Vec<StatedKind> { ListOf(&OneKind, Limit::Actions).read(input) }
+    OneKind(input) -> StatedKind { read_record(input) }
+    Monitors(input) -> Vec<Monitor> { ListOf(&OneMonitor, Limit::Actions).read(input) }
+    OneMonitor(input) -> Monitor { read_record(input) }
+    Objects(input) -> () { ListOf(&OneObject, Limit::Objects).read(input).map(drop) }
+    OneObject(input) -> () {
+        with_state(|context, objects| {
+            objects.count = objects.count.saturating_add(1);
+            Document::element(context, &mut objects.collector, objects.count).read(input)
+        })
+    }
+    FileNames(input) -> Vec<String> { ListOf(&PlainString, Limit::Actions).read(input) }
+    Actions(input) -> Vec<DraftAction> { ListOf(&OneAction, Limit::Actions).read(input) }
+    End(input) -> Until { Scalar(&until).read(input) }
+    Steps(input) -> Option<u64> { bounded(input, 0, with_context(|context| context.limits.get(Limit::Steps))) }
+}
+
+fn minor(token: Token<'_>) -> Result<u32, Failed> {
+    match token {
+        Token::Text(text) => minor_of(text).map_err(fail),
+        // As a number, 1.30 would be 1.3.
+        other => Err(wrong_type(Expected::Version, other)),
+    }
+}
+
+fn until(token: Token<'_>) -> Result<Until, Failed> {
+    match token {
+        Token::Text("quiescent") => Ok(Until::Quiescent),
+        other => Ok(Until::Time(Time::START + span_of(other)?)),
+    }
+}
+
+fn finalizer(name: &str, count: usize) -> Result<Name, Failed> {
+    check(Limit::NameBytes, name.len())?;
+    check(Limit::Finalizers, count)?;
+    Ok(with_context(|context| context.names.intern(name)))
+}
