@@ -1,26 +1,27 @@
 //! Root causes and their steps, independent of language.
 
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Fix, Outcome, TrialResult};
 use kubeloupe_core::object::{Duration, Name, ObjectKey};
+use std::borrow::Cow;
 
-/// A catalogue entry with its arguments.
+/// A message in every language, because causes are found before the language of the report is known.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Message(Phrase, Vec<String>);
+pub(super) struct Message(pub(super) [Cow<'static, str>; Lang::ALL.len()]);
 
 impl Message {
     pub(super) fn text(&self, lang: Lang) -> String {
-        fill_text(
-            self.0,
-            lang,
-            &self.1.iter().map(String::as_str).collect::<Vec<_>>(),
-        )
+        self.0[lang as usize].to_string()
     }
 }
 
-pub(super) fn message(phrase: Phrase, arguments: &[&str]) -> Message {
-    Message(phrase, arguments.iter().map(|&one| one.to_owned()).collect())
+/// Like `tr!` without a language. Returns a [`Message`].
+macro_rules! message {
+    ($($arguments:tt)*) => {
+        $crate::diagnosis::cause::Message($crate::text::Lang::ALL.map(|lang| tr!(lang, $($arguments)*).into()))
+    };
 }
+pub(super) use message;
 
 /// A duration in the largest unit that fits twice, such as `90s` or `4h`.
 pub(super) fn short(duration: Duration) -> String {
@@ -52,7 +53,7 @@ pub(super) struct RootCause {
 }
 
 impl RootCause {
-    pub(super) fn stuck(id: &'static str, title: Message, confirm: Phrase, checks: Vec<String>) -> Self {
+    pub(super) fn stuck(id: &'static str, title: Message, confirm: Message, checks: Vec<String>) -> Self {
         RootCause {
             id,
             outcome: Outcome::Stuck,
@@ -60,7 +61,7 @@ impl RootCause {
             evidence: Vec::new(),
             finalizers: Vec::new(),
             findings: Vec::new(),
-            confirm: message(confirm, &[]),
+            confirm,
             checks,
             remedies: Vec::new(),
             resolution: Vec::new(),
@@ -85,9 +86,9 @@ impl RootCause {
 
 #[derive(Clone, Debug)]
 pub(super) struct Remedy {
-    pub(super) what: Phrase,
+    pub(super) what: Message,
     pub(super) forces: bool,
-    pub(super) risk: Option<Phrase>,
+    pub(super) risk: Option<Message>,
     pub(super) aim: Aim,
     /// Edits that stand for a manual repair or an earlier step. They are simulated, and not printed.
     pub(super) assumed: Vec<Edit>,
@@ -102,7 +103,7 @@ pub(super) struct Remedy {
 
 impl Remedy {
     /// A repair that no kubectl command performs.
-    pub(super) fn manual(what: Phrase, assumed: Vec<Edit>) -> Self {
+    pub(super) fn manual(what: Message, assumed: Vec<Edit>) -> Self {
         Remedy {
             what,
             forces: false,
@@ -117,7 +118,7 @@ impl Remedy {
     }
 
     /// `None` if there are no edits.
-    pub(super) fn commands(what: Phrase, risk: Phrase, edits: Vec<Edit>) -> Option<Self> {
+    pub(super) fn commands(what: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         (!edits.is_empty()).then(|| Remedy {
             risk: Some(risk),
             edits,
@@ -125,7 +126,7 @@ impl Remedy {
         })
     }
 
-    pub(super) fn force(what: Phrase, risk: Phrase, edits: Vec<Edit>) -> Option<Self> {
+    pub(super) fn force(what: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         Some(Remedy {
             forces: true,
             ..Remedy::commands(what, risk, edits)?

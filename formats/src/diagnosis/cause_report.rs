@@ -5,7 +5,7 @@ use super::command::command;
 use super::words::outcome_word;
 use super::{Findings, known_finalizer};
 use crate::forecast::reference;
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome, Problem, TrialResult};
 use kubeloupe_core::object::Object;
@@ -75,12 +75,11 @@ pub struct EffectsReport {
 impl StepReport {
     /// The heading of the step.
     pub fn label(&self, lang: Lang) -> &'static str {
-        let phrase = match self.step {
-            "confirm" => Phrase::StepConfirm,
-            "fix" => Phrase::StepFix,
-            _ => Phrase::StepForce,
-        };
-        phrase.text(lang)
+        match self.step {
+            "confirm" => tr!(lang, diagnosis_step_confirm),
+            "fix" => tr!(lang, diagnosis_step_fix),
+            _ => tr!(lang, diagnosis_step_force),
+        }
     }
 
     /// The risk with its label, followed by the warnings.
@@ -88,7 +87,7 @@ impl StepReport {
         let risk = self
             .risk
             .iter()
-            .map(move |risk| fill_text(Phrase::StepRisk, lang, &[risk]));
+            .map(move |risk| tr!(lang, diagnosis_step_risk, risk = risk));
         risk.chain(self.warnings.iter().cloned())
     }
 }
@@ -111,10 +110,13 @@ impl Findings {
         let known = finalizers.into_iter().filter_map(|name| {
             let known = known_finalizer(name)?;
             let sentences = [known.by(lang), known.when(lang), known.obstacle(lang)].join(" ");
-            Some(fill_text(
-                Phrase::EvidenceKnownFinalizer,
+            Some(tr!(
                 lang,
-                &[name, &known.owner, sentences.trim_end(), &known.source],
+                advice_evidence_known_finalizer,
+                finalizer = name,
+                owner = known.owner,
+                description = sentences.trim_end(),
+                source = known.source
             ))
         });
         let mut confirm = StepReport {
@@ -162,13 +164,13 @@ impl Findings {
     fn step_report(&self, remedy: &Remedy, lang: Lang) -> StepReport {
         let mut step = StepReport {
             step: if remedy.forces { "force" } else { "fix" },
-            what: remedy.what.text(lang).to_owned(),
+            what: remedy.what.text(lang),
             commands: remedy
                 .edits
                 .iter()
                 .filter_map(|edit| command(&self.cluster, edit))
                 .collect(),
-            risk: remedy.risk.map(|risk| risk.text(lang).to_owned()),
+            risk: remedy.risk.as_ref().map(|risk| risk.text(lang)),
             effects: None,
             warnings: Vec::new(),
             notes: Vec::new(),
@@ -181,7 +183,8 @@ impl Findings {
             .iter()
             .any(|edit| matches!(edit, Edit::Delete { .. } | Edit::RepairDiscovery(_)))
         {
-            step.notes.push(Phrase::EffectNoUidCheck.text(lang).to_owned());
+            step.notes
+                .push(tr!(lang, diagnosis_effect_no_uid_check).to_owned());
         }
         step
     }
@@ -213,9 +216,9 @@ impl Findings {
                 .collect(),
         );
         step.warnings
-            .extend(sentence(Phrase::EffectDestroys, &volumes, lang));
+            .extend(list(&volumes, lang).map(|list| tr!(lang, diagnosis_effect_destroys, objects = list)));
         step.warnings
-            .extend(sentence(Phrase::EffectMayDestroy, &claims, lang));
+            .extend(list(&claims, lang).map(|list| tr!(lang, diagnosis_effect_may_destroy, objects = list)));
         [volumes, claims].concat()
     }
 
@@ -241,34 +244,40 @@ impl Findings {
             deletes_later: names(&mut trial.later.values()),
             data_loss,
         };
-        let sentence = |phrase, objects: &[String]| sentence(phrase, objects, lang);
-        step.notes.extend(sentence(Phrase::EffectFrees, &effects.frees));
+
+        step.notes
+            .extend(list(&effects.frees, lang).map(|list| tr!(lang, diagnosis_effect_frees, objects = list)));
         let nothing = if effects.frees.is_empty() {
-            Phrase::EffectNothing
+            tr!(lang, diagnosis_effect_nothing)
         } else {
-            Phrase::EffectNothingElse
+            tr!(lang, diagnosis_effect_nothing_else)
         };
         step.notes.push(
-            sentence(Phrase::EffectDeletes, &effects.deletes)
-                .unwrap_or_else(|| nothing.text(lang).to_owned()),
+            list(&effects.deletes, lang)
+                .map(|list| tr!(lang, diagnosis_effect_deletes, objects = list))
+                .unwrap_or_else(|| nothing.to_owned()),
         );
-        step.notes.extend(sentence(
-            Phrase::EffectDeletesLater,
-            &names(&mut trial.later.values().filter(|one| !stuck.contains(&one.key()))),
-        ));
+        step.notes.extend(
+            list(
+                &names(&mut trial.later.values().filter(|one| !stuck.contains(&one.key()))),
+                lang,
+            )
+            .map(|list| tr!(lang, diagnosis_effect_deletes_later, objects = list)),
+        );
         step.effects = Some(effects);
     }
 }
 
 /// `None` if there are no objects.
-fn sentence(phrase: Phrase, objects: &[String], lang: Lang) -> Option<String> {
+fn list(objects: &[String], lang: Lang) -> Option<String> {
     let mut list = objects[..objects.len().min(NAMED)].join(lang.comma());
     if objects.len() > NAMED {
-        list = fill_text(
-            Phrase::AndMore,
+        list = tr!(
             lang,
-            &[&list, &(objects.len() - NAMED).to_string()],
+            common_and_more,
+            names = list,
+            count = (objects.len() - NAMED).to_string()
         );
     }
-    (!objects.is_empty()).then(|| fill_text(phrase, lang, &[&list]))
+    (!objects.is_empty()).then_some(list)
 }

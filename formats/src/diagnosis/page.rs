@@ -5,7 +5,7 @@ use super::report::{deleted_for_s, monitors};
 use super::words::{OUTCOMES, outcome_mark};
 use super::{CauseReport, Findings};
 use crate::forecast::{harmless, reference};
-use crate::text::{Lang, Phrase, assumption, fill_text, outcome};
+use crate::text::{Lang, assumption, outcome};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::object::{Duration, Time};
@@ -39,7 +39,11 @@ impl Page {
         if total > shown {
             self.line(
                 style,
-                &fill_text(Phrase::MoreInJson, self.lang, &[&(total - shown).to_string()]),
+                &tr!(
+                    self.lang,
+                    diagnosis_more_in_json,
+                    count = (total - shown).to_string()
+                ),
             );
         }
     }
@@ -78,7 +82,13 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         [cluster.minor as usize, diagnosis.objects, diagnosis.deleting].map(|one| one.to_string());
     page.line(
         TITLE,
-        &fill_text(Phrase::DiagnosisTitle, lang, &[&minor, &objects, &deleting]),
+        &tr!(
+            lang,
+            diagnosis_title,
+            minor = minor,
+            objects = objects,
+            terminating = deleting
+        ),
     );
     for line in findings.summary(lang) {
         page.line(PARAGRAPH, &line);
@@ -103,7 +113,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
     let time = findings
         .now()
         .filter(|_| !diagnosis.findings.is_empty())
-        .map(|now| fill_text(Phrase::AssumesTime, lang, &[&now]));
+        .map(|now| tr!(lang, diagnosis_assumes_time, time = now));
     let assumed: Set<_> = diagnosis
         .findings
         .iter()
@@ -115,7 +125,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         .map(|one| assumption(one, &cluster.names, &cluster.kinds, lang));
     for (index, line) in time.into_iter().chain(lines).enumerate() {
         if index == 0 {
-            page.line(SECTION, Phrase::Assumptions.text(lang));
+            page.line(SECTION, tr!(lang, common_assumptions));
         }
         page.line(("   ", "- "), &line);
     }
@@ -130,7 +140,7 @@ fn add_cause(page: &mut Page, findings: &Findings, cause: &CauseReport) {
     }
     page.line(
         STEP,
-        &fill_text(Phrase::Affected, lang, &[&cause.findings.len().to_string()]),
+        &tr!(lang, diagnosis_affected, count = cause.findings.len().to_string()),
     );
     for finding in cause
         .findings
@@ -141,17 +151,17 @@ fn add_cause(page: &mut Page, findings: &Findings, cause: &CauseReport) {
         let mut details = vec![outcome(finding.outcome, lang).to_owned()];
         let since = deleted_for_s(&finding.object).filter(|seconds| *seconds > 0);
         details.extend(since.map(|seconds| {
-            fill_text(
-                Phrase::TerminatingFor,
+            tr!(
                 lang,
-                &[&short(Duration::from_secs(seconds))],
+                diagnosis_terminating_for,
+                duration = short(Duration::from_secs(seconds))
             )
         }));
         details.extend(finding.at.map(|at| {
-            fill_text(
-                Phrase::ExpectedIn,
+            tr!(
                 lang,
-                &[&short(at + Duration::from_millis(999) - Time::START)],
+                diagnosis_expected_in,
+                duration = short(at + Duration::from_millis(999) - Time::START)
             )
         }));
         let (object, what) = (
@@ -171,7 +181,7 @@ fn add_cause(page: &mut Page, findings: &Findings, cause: &CauseReport) {
     for step in &cause.steps {
         page.line(
             STEP,
-            &fill_text(Phrase::StepHeading, lang, &[step.label(lang), &step.what]),
+            &tr!(lang, common_labelled, label = step.label(lang), text = step.what),
         );
         // Warnings come before the commands, so that they are read first.
         for line in step.cautions(lang).chain(step.notes.iter().cloned()) {
@@ -187,42 +197,47 @@ impl Findings {
         let (diagnosis, causes) = (&self.diagnosis, &self.grouping.causes);
         let is_normal = |id| ["in-progress", "finalizing", "incomplete-input"].contains(&id);
         let result = if diagnosis.objects == 0 {
-            Phrase::NothingRead
+            tr!(lang, diagnosis_nothing_read).to_owned()
         } else if causes.is_empty() {
-            Phrase::NoProblems
+            tr!(lang, diagnosis_no_problems).to_owned()
         } else if !self.is_anything_wrong() {
-            Phrase::NoProblemsVerified
+            tr!(lang, diagnosis_no_problems_verified).to_owned()
         } else if self.options.time_is_known && causes.iter().all(|cause| is_normal(cause.id)) {
-            Phrase::NothingStuck
+            tr!(lang, diagnosis_nothing_stuck).to_owned()
         } else {
-            Phrase::CausesFound
+            tr!(
+                lang,
+                diagnosis_causes_found,
+                causes = causes.len().to_string(),
+                findings = diagnosis.findings.len().to_string()
+            )
         };
-        let mut lines = vec![fill_text(
-            result,
-            lang,
-            &[&causes.len().to_string(), &diagnosis.findings.len().to_string()],
-        )];
+        let mut lines = vec![result];
         if let Some(namespace) = self
             .options
             .namespace
             .as_ref()
             .filter(|_| self.grouping.hidden > 0)
         {
-            lines.push(fill_text(
-                Phrase::FindingsElsewhere,
+            lines.push(tr!(
                 lang,
-                &[namespace, &self.grouping.hidden.to_string()],
+                diagnosis_findings_elsewhere,
+                namespace = namespace,
+                count = self.grouping.hidden.to_string()
             ));
         }
         if !self.options.time_is_known && causes.iter().any(|cause| cause.outcome == Outcome::Slow) {
-            lines.push(Phrase::TimeUnknown.text(lang).to_owned());
+            lines.push(tr!(lang, diagnosis_time_unknown).to_owned());
         }
-        lines.extend(self.is_early.then(|| Phrase::TimeTooEarly.text(lang).to_owned()));
+        lines.extend(
+            self.is_early
+                .then(|| tr!(lang, diagnosis_time_too_early).to_owned()),
+        );
         if !diagnosis.waits_for_monitors.is_empty() {
-            lines.push(fill_text(
-                Phrase::CollectorNotStarted,
+            lines.push(tr!(
                 lang,
-                &[&monitors(&self.cluster, diagnosis).join(lang.comma())],
+                diagnosis_collector_not_started,
+                resources = monitors(&self.cluster, diagnosis).join(lang.comma())
             ));
         }
         lines

@@ -5,7 +5,7 @@ use super::{CauseReport, Findings};
 use crate::forecast::{WhyReport, identity_reference, reference, why_report};
 use crate::json::to_json;
 use crate::result::{LeftOut, in_order};
-use crate::text::{Lang, Phrase, assumption, edit_without_command, fill_text, link_text};
+use crate::text::{Lang, assumption, edit_without_command, link_text};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Diagnosis, Edit, Finding, Fix, Link, Problem};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, OwnerReference};
@@ -378,7 +378,7 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
             .map(|one| assumption(one, names, &cluster.kinds, lang))
             .collect(),
         missing: missing_command(cluster, finding)
-            .map(|command| fill_text(Phrase::MissingCommand, lang, &[&command])),
+            .map(|command| tr!(lang, finding_missing_command, command = command)),
     }
 }
 

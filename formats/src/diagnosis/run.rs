@@ -9,7 +9,7 @@ use crate::dump::{Epoch, parse_timestamp};
 use crate::forecast::Forecaster;
 use crate::snapshot::obstacles::{self, Obstacle};
 use crate::snapshot::view::View;
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, Trial};
@@ -48,13 +48,13 @@ impl DiagnosisOptions {
     /// An error message if there is no object to diagnose. An empty report would look like a healthy cluster.
     pub fn check(&self, input: &Forecaster, lang: Lang) -> Option<String> {
         if input.objects().next().is_none() {
-            return Some(Phrase::NothingRead.text(lang).to_owned());
+            return Some(tr!(lang, diagnosis_nothing_read).to_owned());
         }
         let namespace = self.namespace.as_ref()?;
         let is_known = input
             .objects()
             .any(|object| grouping::is_in(input.cluster(), object, namespace));
-        (!is_known).then(|| fill_text(Phrase::NoSuchNamespace, lang, &[namespace]))
+        (!is_known).then(|| tr!(lang, diagnosis_no_such_namespace, namespace = namespace))
     }
 }
 

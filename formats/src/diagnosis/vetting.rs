@@ -1,10 +1,9 @@
 //! The rules that every remedy passes before it is offered.
 
-use super::cause::{Remedy, RootCause, message};
+use super::cause::{Message, Remedy, RootCause, message};
 use super::grouping::STRANDED;
 use crate::dump::is_redacted;
 use crate::snapshot::view::View;
-use crate::text::Phrase;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Finding, Outcome};
 use kubeloupe_core::object::ObjectKey;
@@ -28,7 +27,7 @@ pub(super) fn before_trials(
     for cause in causes {
         let redacted = |index: &usize| is_redacted(&view.cluster.names, findings[*index].object.meta.uid);
         let is_verified = !cause.findings.iter().any(redacted);
-        retain_edits(cause, Phrase::WithheldUnverified, |_, edit| {
+        retain_edits(cause, message!(advice_withheld_unverified), |_, edit| {
             let changes_owners = matches!(edit, Edit::References { .. });
             let (Edit::RemoveFinalizers { object, .. }
             | Edit::References { object, .. }
@@ -54,7 +53,7 @@ pub(super) fn before_trials(
             affected.any(|one| one.problem == STRANDED || has_started(one.object.key())),
             cause.id == "webhook",
         );
-        retain_edits(cause, Phrase::WithheldNotStarted, |remedy, edit| {
+        retain_edits(cause, message!(advice_withheld_not_started), |remedy, edit| {
             let forced = edit
                 .object()
                 .filter(|_| remedy.forces && !is_webhook)
@@ -71,7 +70,7 @@ pub(super) fn before_trials(
                 cause.remedies.clear();
                 cause
                     .evidence
-                    .push(message(Phrase::WithheldLimit, &[&MAX_SIMULATED.to_string()]));
+                    .push(message!(advice_withheld_limit, count = MAX_SIMULATED));
             }
         }
     }
@@ -79,7 +78,7 @@ pub(super) fn before_trials(
 
 /// Removes the commands that did not work in the simulation. The others of their remedy must be simulated again.
 pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
-    retain_edits(cause, Phrase::WithheldFailed, |remedy, edit| {
+    retain_edits(cause, message!(advice_withheld_failed), |remedy, edit| {
         let Some(trial) = &remedy.trial else { return true };
         let is_removed = |key| trial.removed.contains_key(&key) || trial.later.contains_key(&key);
         let is_kept = |key| {
@@ -95,7 +94,7 @@ pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) ->
 }
 
 /// A remedy that loses all its commands is removed, and `reason` is added to the evidence.
-fn retain_edits(cause: &mut RootCause, reason: Phrase, keep: impl Fn(&Remedy, &mut Edit) -> bool) {
+fn retain_edits(cause: &mut RootCause, reason: Message, keep: impl Fn(&Remedy, &mut Edit) -> bool) {
     let mut withheld = false;
     cause.remedies.retain_mut(|remedy| {
         let mut edits = std::mem::take(&mut remedy.edits);
@@ -106,6 +105,6 @@ fn retain_edits(cause: &mut RootCause, reason: Phrase, keep: impl Fn(&Remedy, &m
         remedy.edits = edits;
         before == 0 || !remedy.edits.is_empty()
     });
-    cause.evidence.extend(withheld.then(|| message(reason, &[])));
+    cause.evidence.extend(withheld.then_some(reason));
     cause.evidence.dedup();
 }

@@ -1,6 +1,6 @@
 use super::{DotGraph, DotVertex};
 use crate::json::to_json;
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::sorted::{SortedMap, SortedSet};
 use serde::Serialize;
 
@@ -216,17 +216,24 @@ impl GraphDiff {
 
     /// For people: one difference a line.
     pub fn text(&self, lang: Lang) -> String {
-        let say = |phrase: Phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
         let mut lines: Vec<String> = self
             .differences
             .iter()
             .map(|difference| match difference {
-                Difference::ExtraNode { uid, reference } => say(Phrase::GraphExtraNode, &[reference, uid]),
+                Difference::ExtraNode { uid, reference } => {
+                    tr!(lang, graph_extra_node, object = reference, uid = uid)
+                }
                 Difference::MissingNode { uid, reference } => {
-                    say(Phrase::GraphMissingNode, &[reference, uid])
+                    tr!(lang, graph_missing_node, object = reference, uid = uid)
                 }
                 Difference::Coordinates { uid, real, simulated } => {
-                    say(Phrase::GraphCoordinates, &[uid, real, simulated])
+                    tr!(
+                        lang,
+                        graph_coordinates,
+                        uid = uid,
+                        real = real,
+                        simulated = simulated
+                    )
                 }
                 Difference::Flag {
                     reference,
@@ -234,31 +241,36 @@ impl GraphDiff {
                     real,
                     ..
                 } => {
-                    let phrase = if *real {
-                        Phrase::GraphFlagSet
+                    if *real {
+                        tr!(lang, graph_flag_set, object = reference, flag = flag.word())
                     } else {
-                        Phrase::GraphFlagNotSet
-                    };
-                    say(phrase, &[reference, flag.word()])
+                        tr!(lang, graph_flag_not_set, object = reference, flag = flag.word())
+                    }
                 }
                 Difference::ExtraEdge { dependent, owner } => {
-                    say(Phrase::GraphExtraEdge, &[dependent, owner])
+                    tr!(lang, graph_extra_edge, dependent = dependent, owner = owner)
                 }
                 Difference::MissingEdge { dependent, owner } => {
-                    say(Phrase::GraphMissingEdge, &[dependent, owner])
+                    tr!(lang, graph_missing_edge, dependent = dependent, owner = owner)
                 }
             })
             .collect();
         let (nodes, edges) = (self.nodes.to_string(), self.edges.to_string());
         if lines.is_empty() {
-            lines.push(say(Phrase::GraphSame, &[&nodes, &edges]));
+            lines.push(tr!(lang, graph_same, nodes = nodes, edges = edges));
         } else {
             let count = self.differences.len().to_string();
-            lines.push(say(Phrase::GraphDiffers, &[&count, &nodes, &edges]));
+            lines.push(tr!(
+                lang,
+                graph_differs,
+                count = count,
+                nodes = nodes,
+                edges = edges
+            ));
         }
         if self.edges_put_right > 0 {
-            let count = self.edges_put_right.to_string();
-            lines.push(say(Phrase::GraphPutRight, &[&count]));
+            let count = self.edges_put_right;
+            lines.push(tr!(lang, graph_edges_corrected, count = count));
         }
         lines.join("\n")
     }

@@ -20,7 +20,9 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     reader.header()?;
     while reader.statement()? {}
     if let Some((at, _)) = reader.take()? {
-        return Err(reader.tokens.wrong(at, "something follows the graph".to_owned()));
+        return Err(reader
+            .tokens
+            .wrong(at, "unexpected text after the graph".to_owned()));
     }
     let Reader { mut graph, uids, .. } = reader;
     for edge in &mut graph.edges {
@@ -89,7 +91,7 @@ impl Reader<'_> {
                     seen |= word == "digraph";
                 }
                 (_, Token::Text(word)) if word == "digraph" => seen = true,
-                (at, _) => return Err(self.tokens.wrong(at, "a digraph was expected".to_owned())),
+                (at, _) => return Err(self.tokens.wrong(at, "expected a digraph".to_owned())),
             }
         }
     }
@@ -100,12 +102,10 @@ impl Reader<'_> {
             (_, Token::Mark('}')) => return Ok(false),
             (_, Token::Mark(';')) => return Ok(true),
             (at, Token::Text(id)) => (at, id),
-            (at, _) => return Err(self.tokens.wrong(at, "a node was expected".to_owned())),
+            (at, _) => return Err(self.tokens.wrong(at, "expected a node".to_owned())),
         };
         if id == "subgraph" {
-            return Err(self
-                .tokens
-                .wrong(at, "the collector draws no subgraphs".to_owned()));
+            return Err(self.tokens.wrong(at, "subgraphs are not supported".to_owned()));
         }
         if self.takes(&Token::Mark('='))? {
             self.text()?;
@@ -138,7 +138,7 @@ impl Reader<'_> {
     fn text(&mut self) -> Result<String, LoadError> {
         match self.expect()? {
             (_, Token::Text(text)) => Ok(text),
-            (at, _) => Err(self.tokens.wrong(at, "a name was expected".to_owned())),
+            (at, _) => Err(self.tokens.wrong(at, "expected a name".to_owned())),
         }
     }
 
@@ -157,7 +157,7 @@ impl Reader<'_> {
                         let value = self.text()?;
                         attributes.insert(key, value);
                     }
-                    (at, _) => return Err(self.tokens.wrong(at, "an attribute was expected".to_owned())),
+                    (at, _) => return Err(self.tokens.wrong(at, "expected an attribute".to_owned())),
                 }
             }
         }

@@ -56,7 +56,7 @@ impl<'t> Tokens<'t> {
                 self.check(begin, length)?;
                 Token::Text(rest[..length].to_owned())
             }
-            other => return Err(self.wrong(begin, format!("{other:?} has no meaning in DOT"))),
+            other => return Err(self.wrong(begin, format!("unexpected character {other:?}"))),
         };
         Ok(Some((begin, token)))
     }
@@ -124,7 +124,7 @@ impl<'t> Tokens<'t> {
                     let at = begin + 1 + at;
                     return Err(self.wrong(
                         at,
-                        format!("\\{escaped} is followed by {digits} hexadecimal digits"),
+                        format!("\\{escaped} must be followed by {digits} hexadecimal digits"),
                     ));
                 };
                 // A lone byte above 127 is none of UTF-8.

@@ -3,9 +3,9 @@
 use super::columns::{Columns, escaped, harmless};
 use super::mark::mark;
 use super::report::{cascade_word, reference, refused};
-use super::summary::{Summary, assumptions, finally_stuck, headline, some_of, warnings};
+use super::summary::{Summary, Total, assumptions, finally_stuck, headline, some_of, warnings};
 use super::tree::{Row, rounded, rows};
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Fate, Impact};
 use kubeloupe_core::object::Object;
@@ -28,7 +28,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         return page.text;
     };
     if delete.is_empty() {
-        page.paragraph("", Phrase::NoTargets, &[]);
+        page.paragraph("", tr!(lang, forecast_no_targets));
         return page.text;
     }
     let targets: Vec<String> = delete
@@ -37,20 +37,21 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         .collect();
     page.paragraph(
         "## ",
-        Phrase::ForecastTitle,
-        &[
-            &some_of(&targets, lang),
-            &first.cluster.minor.to_string(),
-            policy(first),
-        ],
+        &tr!(
+            lang,
+            forecast_title,
+            objects = some_of(&targets, lang),
+            minor = first.cluster.minor.to_string(),
+            cascade = policy(first)
+        ),
     );
     page.list(
         headline(first, lang)
             .iter()
-            .map(|(label, value)| fill_text(Phrase::ReasonWith, lang, &[label, value])),
+            .map(|(label, value)| tr!(lang, common_labelled, label = label, text = value)),
     );
     page.section(
-        Phrase::Warnings,
+        tr!(lang, forecast_warnings),
         impacts
             .iter()
             .flat_map(|impact| [request_problems(delete, impact, lang), warnings(impact, lang)].concat()),
@@ -61,18 +62,24 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     for group in same_outcomes(impacts) {
         let (impact, policies) = (group[0], group.iter().map(|one| policy(one)).collect::<Vec<_>>());
         page.tree(
-            Phrase::TreeBuiltIn,
-            &policies,
+            &tr!(
+                lang,
+                forecast_tree_built_in,
+                policies = policies.join(lang.comma())
+            ),
             &rows(impact, &impact.forecast.verdicts, lang),
         );
         page.tree(
-            Phrase::TreeIfFinalized,
-            &policies,
+            &tr!(
+                lang,
+                forecast_tree_if_finalized,
+                policies = policies.join(lang.comma())
+            ),
             &rows(impact, &impact.if_finalized, lang),
         );
     }
     page.section(
-        Phrase::Assumptions,
+        tr!(lang, common_assumptions),
         impacts.iter().flat_map(|impact| assumptions(impact, lang)),
     );
     let unrelated = first
@@ -82,7 +89,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         .filter(|one| !first.concerns(one) && !matches!(one.fate, Fate::Kept | Fate::Created | Fate::Changed))
         .count();
     if unrelated > 0 {
-        page.paragraph("", Phrase::Unrelated, &[&unrelated.to_string()]);
+        page.paragraph("", &tr!(lang, forecast_unrelated, count = unrelated.to_string()));
     }
     page.text
 }
@@ -111,21 +118,28 @@ fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
 
 fn request_problems(delete: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<String> {
     let forecast = &impact.forecast;
-    let about = |phrase, object: &Object| {
-        fill_text(
-            phrase,
-            lang,
-            &[&reference(&impact.cluster, object), policy(impact)],
-        )
-    };
+
     let unchanged = delete
         .iter()
         .filter(|object| object.meta.is_deleting() && forecast.unchanged.contains(&object.key()));
     let cut_off =
-        (!forecast.quiescent).then(|| fill_text(Phrase::ForecastCutOff, lang, &[&rounded(forecast.end)]));
+        (!forecast.quiescent).then(|| tr!(lang, forecast_cut_off, duration = rounded(forecast.end)));
     refused(delete, forecast)
-        .map(|object| about(Phrase::DeletionRefused, object))
-        .chain(unchanged.map(|object| about(Phrase::AlreadyTerminating, object)))
+        .map(|object| {
+            tr!(
+                lang,
+                forecast_deletion_refused,
+                object = reference(&impact.cluster, object)
+            )
+        })
+        .chain(unchanged.map(|object| {
+            tr!(
+                lang,
+                forecast_already_terminating,
+                object = reference(&impact.cluster, object),
+                cascade = policy(impact)
+            )
+        }))
         .chain(cut_off)
         .collect()
 }
@@ -145,11 +159,11 @@ impl Page {
         };
     }
 
-    fn paragraph(&mut self, markup: &str, phrase: Phrase, arguments: &[&str]) {
+    fn paragraph(&mut self, markup: &str, text: &str) {
         if !self.text.is_empty() {
             self.text.push('\n');
         }
-        self.line(markup, "", &fill_text(phrase, self.lang, arguments));
+        self.line(markup, "", text);
         if self.markdown && !markup.is_empty() {
             self.text.push('\n');
         }
@@ -164,15 +178,19 @@ impl Page {
             self.line(
                 "- ",
                 "  ",
-                &fill_text(Phrase::LinesOmitted, self.lang, &[&(total - limit).to_string()]),
+                &tr!(
+                    self.lang,
+                    forecast_lines_omitted,
+                    count = (total - limit).to_string()
+                ),
             );
         }
     }
 
-    fn section(&mut self, title: Phrase, sentences: impl Iterator<Item = String>) {
+    fn section(&mut self, title: &str, sentences: impl Iterator<Item = String>) {
         let sentences: Set<String> = sentences.collect();
         if !sentences.is_empty() {
-            self.paragraph("### ", title, &[]);
+            self.paragraph("### ", title);
             self.list(sentences.iter().take(SENTENCES).cloned());
             self.omitted(sentences.len(), SENTENCES);
         }
@@ -195,7 +213,7 @@ impl Page {
         for (line, &(label, _)) in counts[0].0.iter().enumerate() {
             let cells = counts.iter().zip(impacts).map(|((now, later), impact)| {
                 let now = now[line].1;
-                let finally = if label == Phrase::ObjectsStuck {
+                let finally = if label == Total::ObjectsStuck {
                     finally_stuck(impact)
                 } else {
                     now + later[line].1
@@ -212,7 +230,7 @@ impl Page {
             }
         }
         add(
-            Phrase::ForecastDuration.text(self.lang),
+            tr!(self.lang, forecast_duration),
             impacts
                 .iter()
                 .map(|impact| rounded(impact.forecast.end))
@@ -226,20 +244,25 @@ impl Page {
         }
     }
 
-    fn tree(&mut self, title: Phrase, policies: &[&str], rows: &[Row]) {
+    fn tree(&mut self, title: &str, rows: &[Row]) {
         if rows.is_empty() {
             return;
         }
-        self.paragraph("### ", title, &[&policies.join(self.lang.comma())]);
+        self.paragraph("### ", title);
         let limit = if self.markdown { MARKDOWN_ROWS } else { usize::MAX };
         for row in rows.iter().take(limit) {
             let indent = "  ".repeat(row.depth);
-            let phrase = if row.explanation.is_empty() {
-                Phrase::ReasonWith
+            let line = if row.explanation.is_empty() {
+                tr!(self.lang, common_labelled, label = row.label, text = row.outcome)
             } else {
-                Phrase::RowExplained
+                tr!(
+                    self.lang,
+                    forecast_row_explained,
+                    object = row.label,
+                    outcome = row.outcome,
+                    reason = row.explanation
+                )
             };
-            let line = fill_text(phrase, self.lang, &[&row.label, &row.outcome, &row.explanation]);
             self.line(
                 &format!("{indent}- "),
                 &format!("  {indent}{} ", mark(row.fate)),

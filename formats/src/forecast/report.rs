@@ -2,7 +2,7 @@ use crate::dump::Note;
 use crate::json::to_json;
 use crate::result::LeftOut;
 use crate::result::in_order;
-use crate::text::{Lang, Phrase, assumption, describe_note, explanation, fill_text, waits_for};
+use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
 use crate::versions::switches_set;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict, WaitsFor};
@@ -230,10 +230,10 @@ pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<
         && verdict.waits_for.contains(&WaitsFor::NamespaceContent)
     {
         blockers.extend(groups.iter().map(|group| {
-            fill_text(
-                Phrase::WaitsDiscovery,
+            tr!(
                 lang,
-                &[cluster.names.text(group.group_version)],
+                verdict_waits_discovery,
+                group = cluster.names.text(group.group_version)
             )
         }));
     }

@@ -4,7 +4,7 @@ use super::manifest::read_manifest;
 use super::selector::Selector;
 use super::target::known_kinds;
 use super::{Forecaster, TargetError, describe_target_error};
-use crate::text::{Lang, Phrase, describe_error, fill_text};
+use crate::text::{Lang, describe_error};
 use crate::{LoadError, Source};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{KnownFrom, Name, Object, ObjectKey};
@@ -182,22 +182,34 @@ impl Selection<'_> {
 impl SelectionError {
     /// The message for the user.
     pub fn describe(&self, lang: Lang) -> String {
-        let say = |phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
         match self {
             Self::Target(error) => describe_target_error(error, lang),
             Self::Unreadable(error) => describe_error(error, lang),
-            Self::Selector { text, column } => say(Phrase::SelectorInvalid, &[text, &column.to_string()]),
-            Self::NameWithSelector(target) => say(Phrase::SelectorWithName, &[target]),
+            Self::Selector { text, column } => tr!(
+                lang,
+                target_selector_invalid,
+                selector = text,
+                column = column.to_string()
+            ),
+            Self::NameWithSelector(target) => tr!(lang, target_selector_with_name, text = target),
             Self::MissingField {
                 source,
                 document,
                 field,
-            } => say(
-                Phrase::ManifestMissingField,
-                &[source, &document.to_string(), field],
+            } => tr!(
+                lang,
+                target_manifest_missing_field,
+                file = source,
+                document = document.to_string(),
+                field = field
             ),
-            Self::NotFound { source, object } => say(Phrase::ManifestObjectNotFound, &[source, object]),
-            Self::Empty => say(Phrase::SelectionEmpty, &[]),
+            Self::NotFound { source, object } => tr!(
+                lang,
+                target_manifest_object_not_found,
+                file = source,
+                object = object
+            ),
+            Self::Empty => tr!(lang, target_selection_empty).to_owned(),
         }
     }
 }

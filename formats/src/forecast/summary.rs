@@ -1,7 +1,7 @@
 //! The headline of a forecast, and its warnings and assumptions.
 
 use super::report::{identity_reference, key_reference, reference};
-use crate::text::{Lang, Phrase, assumption, fill_text};
+use crate::text::{Lang, assumption};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Fate, Impact, Verdict};
 use serde::Serialize;
@@ -29,6 +29,30 @@ pub struct Totals {
     pub stuck: usize,
 }
 
+/// A line of the headline.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Total {
+    VolumesDestroyed,
+    VolumesReleased,
+    ObjectsDeleted,
+    ObjectsCreated,
+    ObjectsOrphaned,
+    ObjectsStuck,
+}
+
+impl Total {
+    pub(super) fn text(self, lang: Lang) -> &'static str {
+        match self {
+            Total::VolumesDestroyed => tr!(lang, forecast_volumes_destroyed),
+            Total::VolumesReleased => tr!(lang, forecast_volumes_released),
+            Total::ObjectsDeleted => tr!(lang, forecast_objects_deleted),
+            Total::ObjectsCreated => tr!(lang, forecast_objects_created),
+            Total::ObjectsOrphaned => tr!(lang, forecast_objects_orphaned),
+            Total::ObjectsStuck => tr!(lang, forecast_objects_stuck),
+        }
+    }
+}
+
 impl Totals {
     fn of(impact: &Impact, verdicts: &[Verdict]) -> Self {
         let caused = || verdicts.iter().filter(|verdict| impact.concerns(verdict));
@@ -49,14 +73,14 @@ impl Totals {
         }
     }
 
-    pub(super) fn counts(&self) -> [(Phrase, usize); 6] {
+    pub(super) fn counts(&self) -> [(Total, usize); 6] {
         [
-            (Phrase::VolumesDestroyed, self.volumes_destroyed.len()),
-            (Phrase::VolumesReleased, self.volumes_released.len()),
-            (Phrase::ObjectsDeleted, self.deleted),
-            (Phrase::ObjectsCreated, self.created),
-            (Phrase::ObjectsOrphaned, self.orphaned),
-            (Phrase::ObjectsStuck, self.stuck),
+            (Total::VolumesDestroyed, self.volumes_destroyed.len()),
+            (Total::VolumesReleased, self.volumes_released.len()),
+            (Total::ObjectsDeleted, self.deleted),
+            (Total::ObjectsCreated, self.created),
+            (Total::ObjectsOrphaned, self.orphaned),
+            (Total::ObjectsStuck, self.stuck),
         ]
     }
 }
@@ -120,7 +144,12 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         if names.is_empty() {
             count
         } else {
-            fill_text(Phrase::CountWithNames, lang, &[&count, &some_of(&names, lang)])
+            tr!(
+                lang,
+                forecast_count_with_names,
+                count = count,
+                names = some_of(&names, lang)
+            )
         }
     };
     let mut lines = Vec::new();
@@ -131,18 +160,24 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         .zip(summary.if_finalized.counts())
     {
         let count = match later {
-            0 if now == 0 && matches!(label, Phrase::VolumesReleased | Phrase::ObjectsOrphaned) => continue,
-            _ if label == Phrase::ObjectsStuck && !impact.if_finalized.is_empty() => fill_text(
-                Phrase::CountStuckLater,
+            0 if now == 0 && matches!(label, Total::VolumesReleased | Total::ObjectsOrphaned) => continue,
+            _ if label == Total::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
                 lang,
-                &[&now.to_string(), &finally_stuck(impact).to_string()],
+                forecast_count_stuck_later,
+                now = now.to_string(),
+                later = finally_stuck(impact).to_string()
             ),
             0 => now.to_string(),
-            _ => fill_text(Phrase::CountLater, lang, &[&now.to_string(), &later.to_string()]),
+            _ => tr!(
+                lang,
+                forecast_count_later,
+                now = now.to_string(),
+                later = later.to_string()
+            ),
         };
         let names = match label {
-            Phrase::VolumesDestroyed => claims(Verdict::destroys_data),
-            Phrase::VolumesReleased => claims(Verdict::releases_volume),
+            Total::VolumesDestroyed => claims(Verdict::destroys_data),
+            Total::VolumesReleased => claims(Verdict::releases_volume),
             _ => Vec::new(),
         };
         lines.push((label.text(lang), naming(count, names)));
@@ -152,7 +187,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         lines.insert(
             1,
             (
-                Phrase::VolumesAtRisk.text(lang),
+                tr!(lang, forecast_volumes_at_risk),
                 naming(at_risk.len().to_string(), at_risk),
             ),
         );
@@ -218,32 +253,30 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
             operator,
             object,
             finalizer,
-        } => fill_text(
-            Phrase::OperatorRemoved,
+        } => tr!(
             lang,
-            &[
-                &reference(cluster, operator),
-                cluster.names.text(*finalizer),
-                &reference(cluster, object),
-            ],
+            forecast_operator_removed,
+            operator = reference(cluster, operator),
+            finalizer = cluster.names.text(*finalizer),
+            object = reference(cluster, object)
         ),
-        Caveat::NodeControllersIgnored => Phrase::NodeControllersIgnored.text(lang).to_owned(),
+        Caveat::NodeControllersIgnored => tr!(lang, forecast_node_controllers_ignored).to_owned(),
         Caveat::About(concern, key) => {
-            let phrase = match concern {
-                Concern::DiscoveryBroken => Phrase::DiscoveryBroken,
-                Concern::DataLossDeferred => Phrase::DataLossDeferred,
-                Concern::NamespaceAssumed => Phrase::NamespaceImplied,
-                Concern::WorkloadIncomplete => Phrase::WorkloadIncomplete,
-                Concern::ClaimUsersUnknown => Phrase::ClaimUsersUnknown,
-                Concern::DependentsMissing => Phrase::DependentsMissing,
-                Concern::ClaimsNotDumped => Phrase::ClaimsNotDumped,
-                Concern::VolumeNotReclaimed => Phrase::VolumeNotReclaimed,
-                Concern::Unschedulable => Phrase::Unschedulable,
-                Concern::VolumeUnknown => Phrase::VolumeUnknown,
-                Concern::InventoryIncomplete => Phrase::InventoryIncomplete,
+            let object = key_reference(cluster, *key);
+            match concern {
+                Concern::DiscoveryBroken => tr!(lang, forecast_discovery_broken, object = object),
+                Concern::DataLossDeferred => tr!(lang, forecast_data_loss_deferred, object = object),
+                Concern::NamespaceAssumed => tr!(lang, forecast_namespace_implied, object = object),
+                Concern::WorkloadIncomplete => tr!(lang, forecast_workload_incomplete, object = object),
+                Concern::ClaimUsersUnknown => tr!(lang, forecast_claim_users_unknown, object = object),
+                Concern::DependentsMissing => tr!(lang, forecast_dependents_missing, object = object),
+                Concern::ClaimsNotDumped => tr!(lang, forecast_claims_not_dumped, object = object),
+                Concern::VolumeNotReclaimed => tr!(lang, forecast_volume_not_reclaimed, object = object),
+                Concern::Unschedulable => tr!(lang, forecast_unschedulable, object = object),
+                Concern::VolumeUnknown => tr!(lang, forecast_volume_unknown, object = object),
+                Concern::InventoryIncomplete => tr!(lang, forecast_inventory_incomplete, object = object),
                 _ => return None,
-            };
-            fill_text(phrase, lang, &[&key_reference(cluster, *key)])
+            }
         }
         _ => return None,
     })
@@ -254,12 +287,10 @@ pub(super) fn some_of(names: &[String], lang: Lang) -> String {
     if names.len() <= NAMED {
         return names.join(lang.comma());
     }
-    fill_text(
-        Phrase::NamesAndMore,
+    tr!(
         lang,
-        &[
-            &names[..NAMED].join(lang.comma()),
-            &(names.len() - NAMED).to_string(),
-        ],
+        common_and_more,
+        names = names[..NAMED].join(lang.comma()),
+        count = (names.len() - NAMED).to_string()
     )
 }

@@ -190,76 +190,31 @@ fn near_words<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Vec<Strin
     near
 }
 
-/// What to tell the user about it.
+/// Formats the error, with suggestions if there are any.
 pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
-    match lang {
-        Lang::En => in_english(error),
-        Lang::Zh => in_chinese(error),
-    }
-}
-
-fn in_english(error: &TargetError) -> String {
-    let or = |list: &[String]| list.join(" or ");
+    let alternatives = |list: &[String]| {
+        list.iter()
+            .cloned()
+            .reduce(|first, second| tr!(lang, target_or, first = first, second = second))
+    };
     match error {
-        TargetError::Malformed(text) => {
-            format!(
-                "`{text}` names no object: write KIND/NAME or KIND/NAMESPACE/NAME, such as deploy/shop/web"
-            )
+        TargetError::Malformed(text) => tr!(lang, target_malformed, text = text),
+        TargetError::UnknownKind { word, near } => match alternatives(near) {
+            Some(near) => tr!(lang, target_similar_kind, kind = word, suggestions = near),
+            None => tr!(lang, target_unknown_kind, kind = word),
+        },
+        TargetError::NotNamespaced { kind, namespace } => {
+            tr!(lang, target_cluster_scoped, kind = kind, namespace = namespace)
         }
-        TargetError::UnknownKind { word, near } if near.is_empty() => format!(
-            "no kind is called `{word}`: neither Kubernetes nor a CustomResourceDefinition or object of the dump has it"
+        TargetError::NotFound { text, near } => match alternatives(near) {
+            Some(near) => tr!(lang, target_similar_object, object = text, suggestions = near),
+            None => tr!(lang, target_not_found, object = text),
+        },
+        TargetError::Ambiguous { text, candidates } => tr!(
+            lang,
+            target_ambiguous,
+            object = text,
+            candidates = candidates.join(lang.comma())
         ),
-        TargetError::UnknownKind { word, near } => {
-            format!("no kind is called `{word}`; did you mean {}?", or(near))
-        }
-        TargetError::NotNamespaced { kind, namespace } => {
-            format!("a {kind} has no namespace: leave out `{namespace}/`")
-        }
-        TargetError::NotFound { text, near } if near.is_empty() => {
-            format!("{text} was not found, and no object of that kind was read")
-        }
-        TargetError::NotFound { text, near } => {
-            format!("{text} was not found; did you mean {}?", or(near))
-        }
-        TargetError::Ambiguous { text, candidates } => {
-            format!(
-                "{text} is the name of several objects: say which of {}",
-                candidates.join(", ")
-            )
-        }
-    }
-}
-
-fn in_chinese(error: &TargetError) -> String {
-    let or = |list: &[String]| list.join(" 或 ");
-    match error {
-        TargetError::Malformed(text) => {
-            format!(
-                "`{text}` 不能表示一个对象：请写成 KIND/NAME 或 KIND/NAMESPACE/NAME，例如 deploy/shop/web"
-            )
-        }
-        TargetError::UnknownKind { word, near } if near.is_empty() => {
-            format!(
-                "没有名为 `{word}` 的类型:Kubernetes 自身、转储中的 CustomResourceDefinition 和对象都没有它"
-            )
-        }
-        TargetError::UnknownKind { word, near } => {
-            format!("没有名为 `{word}` 的类型；您是指 {} 吗？", or(near))
-        }
-        TargetError::NotNamespaced { kind, namespace } => {
-            format!("{kind} 不属于任何命名空间：请去掉 `{namespace}/`")
-        }
-        TargetError::NotFound { text, near } if near.is_empty() => {
-            format!("找不到 {text}，也没有读取到该类型的其他对象")
-        }
-        TargetError::NotFound { text, near } => {
-            format!("找不到 {text}；您是指 {} 吗？", or(near))
-        }
-        TargetError::Ambiguous { text, candidates } => {
-            format!(
-                "有多个对象名为 {text}：请指明是 {} 中的哪一个",
-                candidates.join("、")
-            )
-        }
     }
 }

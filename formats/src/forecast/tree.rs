@@ -2,7 +2,7 @@
 
 use super::report::{blockers, identity_reference, reference};
 use super::summary::some_of;
-use crate::text::{Lang, Phrase, explanation, fate, fill_text};
+use crate::text::{Lang, explanation, fate};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Impact, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;
@@ -167,7 +167,7 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
         .max()
         .filter(|at| *at >= Time::from_secs(1))
     {
-        Some(at) => fill_text(Phrase::FateAfter, lang, &[word, &rounded(at)]),
+        Some(at) => tr!(lang, forecast_fate_after, outcome = word, duration = rounded(at)),
         None => word.to_owned(),
     };
     Row {
@@ -182,7 +182,7 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
 fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
         let waits = blockers(cluster, verdict, lang);
-        return Some(fill_text(Phrase::RowWaits, lang, &[&some_of(&waits, lang)]));
+        return Some(tr!(lang, forecast_row_waits, blockers = some_of(&waits, lang)));
     }
     let mut own = verdict.why.iter().filter(|because| because.of.is_none());
     let because = if verdict.destroys_data() {
@@ -213,7 +213,7 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
         if refs.is_empty() || nested && verdict.fate == Fate::Deleted || verdict.releases_volume() {
             words.to_owned()
         } else {
-            fill_text(Phrase::ReasonWith, lang, &[words, &some_of(&refs, lang)])
+            tr!(lang, common_labelled, label = words, text = some_of(&refs, lang))
         },
     )
 }

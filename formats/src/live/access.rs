@@ -1,6 +1,6 @@
 //! What a reader was not allowed to list.
 
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use serde::Serialize;
 
 /// The resources of a live cluster that were not read, or were read only in one namespace.
@@ -22,15 +22,19 @@ pub struct Access {
 impl Access {
     /// One sentence for each list that is not empty.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
-        let sentence = |phrase, resources: &[String]| {
-            let namespace = self.namespace.as_deref().unwrap_or_default();
-            (!resources.is_empty())
-                .then(|| fill_text(phrase, lang, &[&resources.join(lang.comma()), namespace]))
-        };
+        let namespace = self.namespace.as_deref().unwrap_or_default();
+        let list = |resources: &[String]| (!resources.is_empty()).then(|| resources.join(lang.comma()));
         let sentences = [
-            sentence(Phrase::AccessForbidden, &self.forbidden),
-            sentence(Phrase::AccessNamespaceOnly, &self.namespace_only),
-            sentence(Phrase::AccessSkipped, &self.skipped),
+            list(&self.forbidden).map(|list| tr!(lang, live_access_forbidden, resources = list)),
+            list(&self.namespace_only).map(|list| {
+                tr!(
+                    lang,
+                    live_access_namespace_only,
+                    resources = list,
+                    namespace = namespace
+                )
+            }),
+            list(&self.skipped).map(|list| tr!(lang, live_access_skipped, resources = list)),
         ];
         sentences.into_iter().flatten().collect()
     }

@@ -1,4 +1,4 @@
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use std::fmt::{self, Write as _};
 
 /// Where the API is on the page's own origin: a path without a slash at its end, empty for the root.
@@ -20,7 +20,7 @@ pub struct NotANamespace;
 impl NotANamespace {
     /// The message for the user who typed `text`.
     pub fn describe(self, text: &str, lang: Lang) -> String {
-        fill_text(Phrase::NamespaceInvalid, lang, &[text])
+        tr!(lang, live_namespace_invalid, name = text)
     }
 }
 

@@ -7,7 +7,7 @@ use super::resource::{Resource, resources, state};
 use crate::dump::{Assembled, Collector, Document, Draft, DraftFacts, Dump, Epoch, Note, assemble};
 use crate::input::{Context, Seed};
 use crate::limits::{Limit, Limits};
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::needs_body;
 use kubeloupe_core::object::{
@@ -81,14 +81,13 @@ pub enum LiveError {
 impl LiveError {
     /// The message for a user of kubectl.
     pub fn describe(self, lang: Lang) -> String {
-        let (phrase, number) = match self {
-            LiveError::NoApi => (Phrase::LiveNoApi, 0),
-            LiveError::Unreachable => (Phrase::LiveUnreachable, 0),
-            LiveError::Refused(status) => (Phrase::LiveRefused, status.into()),
-            LiveError::Limit(Limit::Objects, most) => (Phrase::LiveTooManyObjects, most),
-            LiveError::Limit(_, most) => (Phrase::LiveTooManyBytes, most),
-        };
-        fill_text(phrase, lang, &[&number.to_string()])
+        match self {
+            LiveError::NoApi => tr!(lang, live_no_api).to_owned(),
+            LiveError::Unreachable => tr!(lang, live_unreachable).to_owned(),
+            LiveError::Refused(status) => tr!(lang, live_refused, status = status),
+            LiveError::Limit(Limit::Objects, max) => tr!(lang, live_too_many_objects, max = max),
+            LiveError::Limit(_, max) => tr!(lang, live_too_many_bytes, max = max),
+        }
     }
 }
 

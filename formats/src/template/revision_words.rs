@@ -1,4 +1,4 @@
-//! The English and Chinese text for comparisons of revisions.
+//! Formats comparisons of revisions.
 
 use super::revisions::{RevisionComparison, RevisionHistory, TemplateChange, TemplateRevision};
 use super::words::{SHOWN, cut};
@@ -8,7 +8,7 @@ use crate::text::Lang;
 const CONTEXT: usize = 20;
 
 pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &mut Vec<String>) {
-    let mut single = 0;
+    let mut single = 0_usize;
     for RevisionHistory {
         reference,
         comparisons,
@@ -19,10 +19,7 @@ pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &m
             continue;
         }
         lines.push(String::new());
-        lines.push(match lang {
-            Lang::En => format!("Revisions of {reference}, newest first"),
-            Lang::Zh => format!("{reference} 的修订版本（从新到旧）"),
-        });
+        lines.push(tr!(lang, revision_heading, object = reference));
         for comparison in comparisons {
             lines.push(format!("  {}", comparison.summary(lang)));
             lines.extend(
@@ -36,13 +33,7 @@ pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &m
     }
     if single > 0 {
         lines.push(String::new());
-        lines.push(match (lang, single) {
-            (Lang::En, 1) => "1 workload has no earlier ReplicaSet in the input to compare with.".to_owned(),
-            (Lang::En, _) => {
-                format!("{single} workloads have no earlier ReplicaSet in the input to compare with.")
-            }
-            (Lang::Zh, _) => format!("{single} 个工作负载在输入中没有更早的 ReplicaSet 可供对比。"),
-        });
+        lines.push(tr!(lang, revision_no_earlier, count = single));
     }
 }
 
@@ -50,21 +41,23 @@ impl RevisionComparison {
     /// One sentence that names both revisions and summarizes the changes. It contains no template values.
     pub fn summary(&self, lang: Lang) -> String {
         let (from, to) = (self.from.title(lang), self.to.title(lang));
-        match (self.changes.as_deref(), lang) {
-            (None, Lang::En) => {
-                format!("{to} cannot be compared with {from}: a template has invalid or unknown fields.")
-            }
-            (None, Lang::Zh) => format!("{to} 无法与 {from} 对比：模板含有无效或未知的字段。"),
-            (Some([]), Lang::En) => format!("{to} has the same template as {from}."),
-            (Some([]), Lang::Zh) => format!("{to} 与 {from} 的模板相同。"),
-            (Some([TemplateChange { field, change, .. }]), _) => match (*change, lang) {
-                ("reordered", Lang::En) => format!("{to} differs from {from} only in the order of {field}."),
-                ("reordered", Lang::Zh) => format!("{to} 与 {from} 只有 {field} 的顺序不同。"),
-                (_, Lang::En) => format!("{to} differs from {from} in 1 field."),
-                (_, Lang::Zh) => format!("{to} 与 {from} 有 1 个字段不同。"),
-            },
-            (Some(changes), Lang::En) => format!("{to} differs from {from} in {} fields.", changes.len()),
-            (Some(changes), Lang::Zh) => format!("{to} 与 {from} 有 {} 个字段不同。", changes.len()),
+        match self.changes.as_deref() {
+            None => tr!(lang, revision_invalid, to = to, from = from),
+            Some([]) => tr!(lang, revision_same, to = to, from = from),
+            Some([only]) if only.change == "reordered" => tr!(
+                lang,
+                revision_order_only,
+                to = to,
+                from = from,
+                field = only.field
+            ),
+            Some(changes) => tr!(
+                lang,
+                revision_differs,
+                to = to,
+                from = from,
+                count = changes.len()
+            ),
         }
     }
 }
@@ -73,12 +66,10 @@ impl TemplateRevision {
     /// For example, `web-5d9c8b7f4 (revision 2)`.
     pub fn title(&self, lang: Lang) -> String {
         let name = &self.name;
-        match (self.kind.as_str(), self.revision, lang) {
-            ("Deployment", _, Lang::En) => format!("Deployment {name} (no matching ReplicaSet)"),
-            ("Deployment", _, Lang::Zh) => format!("Deployment {name}（没有匹配的 ReplicaSet）"),
-            (_, Some(revision), Lang::En) => format!("{name} (revision {revision})"),
-            (_, Some(revision), Lang::Zh) => format!("{name}（修订版本 {revision}）"),
-            (_, None, _) => name.clone(),
+        match (self.kind.as_str(), self.revision) {
+            ("Deployment", _) => tr!(lang, revision_no_replica_set, name = name),
+            (_, Some(revision)) => tr!(lang, revision_title, name = name, revision = revision.to_string()),
+            (_, None) => name.clone(),
         }
     }
 }
@@ -94,12 +85,11 @@ impl TemplateChange {
 
     /// The kind of change, as one word.
     pub fn label(&self, lang: Lang) -> &'static str {
-        match (self.change, lang) {
-            (change, Lang::En) => change,
-            ("added", Lang::Zh) => "新增",
-            ("removed", Lang::Zh) => "移除",
-            ("reordered", Lang::Zh) => "重排",
-            (_, Lang::Zh) => "修改",
+        match self.change {
+            "added" => tr!(lang, revision_added),
+            "removed" => tr!(lang, revision_removed),
+            "reordered" => tr!(lang, revision_reordered),
+            _ => tr!(lang, revision_changed),
         }
     }
 

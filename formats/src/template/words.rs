@@ -1,9 +1,9 @@
-//! What is told about hashes, for people.
+//! Formats hash reports and errors.
 
 use super::collision::CollisionReport;
 use super::report::{Comparison, HashReport, HashRow, LabelReport, MakerRow, TemplateReport, version};
 use super::revision_words::history_lines;
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
     Expected, HashError, MAX_DEPTH, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, MAX_TEXT_BYTES, MAX_VALUES,
@@ -53,24 +53,10 @@ impl HashReport {
             let unsure = template.hashes.iter().filter(|row| !row.certain);
             let unsure = minors(unsure.map(|row| row.minor));
             if !unsure.is_empty() {
-                say(match lang {
-                    Lang::En => format!(
-                        "{reference} is taken for a manifest. What the API server of {unsure} makes of one was not recorded: only the hash of the stored object is certain there."
-                    ),
-                    Lang::Zh => format!(
-                        "{reference} 按清单处理。没有 {unsure} 的 API 服务器如何处理清单的记录：那里只有已存储对象的哈希是确定的。"
-                    ),
-                });
+                say(tr!(lang, hash_unverified, object = reference, versions = unsure));
             }
             if template.hashes.iter().any(|row| row.depends_on_zone) {
-                say(match lang {
-                    Lang::En => format!(
-                        "{reference} has a time in its template's metadata: its hash depends on the time zone of the controller-manager, and is given for one without zone data."
-                    ),
-                    Lang::Zh => format!(
-                        "{reference} 的模板元数据里有时间：它的哈希取决于 controller-manager 的时区，这里按没有时区数据计算。"
-                    ),
-                });
+                say(tr!(lang, hash_time_zone, object = reference));
             }
             for row in &template.hashes {
                 if template.hashes.len() > 1 {
@@ -78,29 +64,23 @@ impl HashReport {
                 }
                 if !row.unknown_fields.is_empty() {
                     let fields = row.unknown_fields.join(lang.comma());
-                    say(match lang {
-                        Lang::En => format!(
-                            "{reference}: {} does not know {fields}; it is left out there.",
-                            row.kubernetes
-                        ),
-                        Lang::Zh => format!(
-                            "{reference}：{} 不认识 {fields}，在那里会被略去。",
-                            row.kubernetes
-                        ),
-                    });
+                    say(tr!(
+                        lang,
+                        hash_ignored_fields,
+                        object = reference,
+                        version = row.kubernetes,
+                        fields = fields
+                    ));
                 }
                 if !row.dropped_fields.is_empty() {
                     let fields = row.dropped_fields.join(lang.comma());
-                    say(match lang {
-                        Lang::En => format!(
-                            "{reference}: the API server of {} drops or rewrites {fields}, since the feature gate is off by default.",
-                            row.kubernetes
-                        ),
-                        Lang::Zh => format!(
-                            "{reference}：{} 的 API 服务器会丢弃或改写 {fields}，因为特性门控默认关闭。",
-                            row.kubernetes
-                        ),
-                    });
+                    say(tr!(
+                        lang,
+                        hash_dropped_fields,
+                        object = reference,
+                        version = row.kubernetes,
+                        fields = fields
+                    ));
                 }
             }
         }
@@ -111,25 +91,18 @@ impl HashReport {
 impl CollisionReport {
     /// For people, in `lang`.
     pub fn text(&self, lang: Lang) -> String {
-        let CollisionReport {
-            kubernetes,
-            reference,
-            hash,
-            annotation,
-            value,
-            image,
-            first,
-            second,
-            ..
-        } = self;
-        match lang {
-            Lang::En => format!(
-                "{reference} has the hash {hash} in {kubernetes}, and so has the template with the image {image} and the annotation {annotation}: {value}\n  first ReplicaSet   {first}\n  second ReplicaSet  {first} is taken, so collisionCount becomes 1 and it is called {second}"
-            ),
-            Lang::Zh => format!(
-                "{reference} 在 {kubernetes} 中的哈希是 {hash}；把镜像换成 {image} 并加上注解 {annotation}: {value} 的模板哈希也是它\n  第一个 ReplicaSet  {first}\n  第二个 ReplicaSet  {first} 已被占用，于是 collisionCount 变为 1，名称为 {second}"
-            ),
-        }
+        tr!(
+            lang,
+            hash_collision,
+            object = self.reference,
+            hash = self.hash,
+            version = self.kubernetes,
+            image = self.image,
+            annotation = self.annotation,
+            value = self.value,
+            first = self.first,
+            second = self.second
+        )
     }
 }
 
@@ -152,10 +125,7 @@ impl TemplateReport {
             lines.push(hash_line(row, oldest));
         }
         if let Some(name) = &self.current_replica_set {
-            lines.push(format!(
-                "  {}",
-                fill_text(Phrase::HashCurrentReplicaSet, lang, &[name])
-            ));
+            lines.push(format!("  {}", tr!(lang, hash_current_replica_set, name = name)));
         }
         if let Some(label) = &self.label {
             label.lines(lang, lines);
@@ -167,18 +137,15 @@ impl TemplateReport {
             && list_fields
             && self.versions_differ.is_empty()
         {
-            lines.push(match lang {
-                Lang::En => format!(
-                    "  hashed in {}: {} bytes, of which these say something (every other field is zero or nil)",
-                    dump.kubernetes,
-                    dump.text.len()
-                ),
-                Lang::Zh => format!(
-                    "  {} 的哈希文本：{} 字节，其中有内容的是（其余字段都是零值或 nil）",
-                    dump.kubernetes,
-                    dump.text.len()
-                ),
-            });
+            lines.push(format!(
+                "  {}",
+                tr!(
+                    lang,
+                    hash_input,
+                    version = dump.kubernetes,
+                    bytes = dump.text.len().to_string()
+                )
+            ));
             for part in dump
                 .parts
                 .iter()
@@ -195,17 +162,19 @@ impl TemplateReport {
     }
 
     fn heading(&self, lang: Lang) -> String {
-        let form = match (self.form, lang) {
-            ("manifest", Lang::En) => "a manifest",
-            ("manifest", Lang::Zh) => "清单",
-            (_, Lang::En) => "as stored",
-            (_, Lang::Zh) => "已存储",
+        let form = match self.form {
+            "manifest" => tr!(lang, hash_manifest),
+            _ => tr!(lang, hash_stored),
         };
-        match (self.collision_count, lang) {
-            (None, Lang::En) => format!("{} ({form})", self.reference),
-            (Some(count), Lang::En) => format!("{} ({form}, collisionCount {count})", self.reference),
-            (None, Lang::Zh) => format!("{}（{form}）", self.reference),
-            (Some(count), Lang::Zh) => format!("{}（{form}，collisionCount {count}）", self.reference),
+        match self.collision_count {
+            None => tr!(lang, hash_heading, object = self.reference, form = form),
+            Some(count) => tr!(
+                lang,
+                hash_heading_with_count,
+                object = self.reference,
+                form = form,
+                count = count.to_string()
+            ),
         }
     }
 }
@@ -226,18 +195,17 @@ impl LabelReport {
     fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
         let (label, most) = (&self.label, self.tried_counts);
         if self.made_by.is_empty() {
-            lines.push(match lang {
-                Lang::En => format!(
-                    "  label {label}: no version from {} to {} makes it of this template, with a collisionCount up to {most} or without: the template was changed, or somebody else made the ReplicaSet",
-                    version(OLDEST_MINOR),
-                    version(NEWEST_MINOR)
-                ),
-                Lang::Zh => format!(
-                    "  标签 {label}：从 {} 到 {}，不论没有 collisionCount 还是不超过 {most}，都不会由这个模板得到它：模板被改过，或者这个 ReplicaSet 是别人创建的",
-                    version(OLDEST_MINOR),
-                    version(NEWEST_MINOR)
-                ),
-            });
+            lines.push(format!(
+                "  {}",
+                tr!(
+                    lang,
+                    hash_label_unmatched,
+                    label = label,
+                    oldest = version(OLDEST_MINOR),
+                    newest = version(NEWEST_MINOR),
+                    max = most
+                )
+            ));
             return;
         }
         let mut rest: Vec<&MakerRow> = self.made_by.iter().collect();
@@ -248,12 +216,19 @@ impl LabelReport {
                 .copied()
                 .partition(|maker| maker.collision_count == count);
             let versions = minors(same.iter().map(|maker| maker.minor));
-            lines.push(match (count, lang) {
-                (None, Lang::En) => format!("  label {label}: made by the controller-manager of {versions}, without a collisionCount"),
-                (Some(count), Lang::En) => format!("  label {label}: made by the controller-manager of {versions}, with collisionCount {count}"),
-                (None, Lang::Zh) => format!("  标签 {label}：由 {versions} 的 controller-manager 得出，没有 collisionCount"),
-                (Some(count), Lang::Zh) => format!("  标签 {label}：由 {versions} 的 controller-manager 得出，collisionCount 为 {count}"),
-            });
+            lines.push(format!(
+                "  {}",
+                match count {
+                    None => tr!(lang, hash_label, label = label, versions = versions),
+                    Some(count) => tr!(
+                        lang,
+                        hash_label_with_count,
+                        label = label,
+                        versions = versions,
+                        count = count.to_string()
+                    ),
+                }
+            ));
             rest = others;
         }
     }
@@ -261,25 +236,15 @@ impl LabelReport {
 
 impl Comparison {
     fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
-        let verdict = match (self.same_hash, self.equal_for_api, lang) {
-            (Some(true), Some(true), Lang::En) => ": the same hash, and equal for the API",
-            (Some(true), Some(false), Lang::En) => {
-                ": the same hash though they are not equal, which is a collision"
-            }
-            (Some(false), Some(true), Lang::En) => {
-                ": different hashes though they are equal for the API, so no new ReplicaSet is made"
-            }
-            (Some(false), Some(false), Lang::En) => ": different hashes, and not equal for the API",
-            (Some(true), Some(true), Lang::Zh) => "：哈希相同，API 也认为相等",
-            (Some(true), Some(false), Lang::Zh) => "：哈希相同但并不相等，这是一次冲突",
-            (Some(false), Some(true), Lang::Zh) => "：哈希不同，但 API 认为相等，所以不会创建新的 ReplicaSet",
-            (Some(false), Some(false), Lang::Zh) => "：哈希不同，API 也认为不相等",
-            _ => "",
+        let (first, second) = (&self.first, &self.second);
+        let verdict = match self.same_hash.zip(self.equal_for_api) {
+            Some((true, true)) => tr!(lang, hash_pair_equal, first = first, second = second),
+            Some((true, false)) => tr!(lang, hash_pair_collision, first = first, second = second),
+            Some((false, true)) => tr!(lang, hash_pair_equivalent, first = first, second = second),
+            Some((false, false)) => tr!(lang, hash_pair_different, first = first, second = second),
+            None => tr!(lang, hash_pair, first = first, second = second),
         };
-        lines.push(match lang {
-            Lang::En => format!("  {} and {}{verdict}", self.first, self.second),
-            Lang::Zh => format!("  {} 与 {}{verdict}", self.first, self.second),
-        });
+        lines.push(format!("  {verdict}"));
         for row in &self.differences {
             let field = if row.field.is_empty() { &row.go } else { &row.field };
             match (&row.first, &row.second) {
@@ -323,197 +288,137 @@ pub(super) fn cut(text: &str) -> String {
 }
 
 fn origin(origin: &'static str, lang: Lang) -> &'static str {
-    match (origin, lang) {
-        (_, Lang::En) => origin,
-        ("given", Lang::Zh) => "给定",
-        ("rewritten", Lang::Zh) => "改写",
-        ("default", Lang::Zh) => "默认",
-        (_, Lang::Zh) => "零值",
+    match origin {
+        "given" => tr!(lang, hash_origin_given),
+        "rewritten" => tr!(lang, hash_origin_rewritten),
+        "default" => tr!(lang, hash_origin_default),
+        other => other,
     }
 }
 
-/// Why there is no hash, in words.
+/// Explains why a template cannot be hashed.
 pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
-    let wrong = |field: &str, expected, found: &str, remedy: &str| match lang {
-        Lang::En => format!(
-            "{field} must be {}, and is {found}{remedy}",
-            self::expected(expected, lang)
-        ),
-        Lang::Zh => format!(
-            "{field} 必须是{}，却是{found}{remedy}",
-            self::expected(expected, lang)
-        ),
+    let (oldest, newest) = (version(OLDEST_MINOR), version(NEWEST_MINOR));
+    let at = |field: &str, cause: String, expected, found| {
+        let error = tr!(lang, common_labelled, label = field, text = cause);
+        match remedy(expected, found, lang) {
+            Some(remedy) => tr!(lang, common_sentences, first = error, second = remedy),
+            None => error,
+        }
+    };
+    let wrong_type = |field, expected, found| {
+        let cause = tr!(
+            lang,
+            error_wrong_type,
+            expected = type_name(expected, lang),
+            found = shape(found, lang)
+        );
+        at(field, cause, expected, found)
+    };
+    let wrong_value = |field, expected, found, text| {
+        let cause = tr!(
+            lang,
+            error_invalid_value,
+            expected = type_name(expected, lang),
+            text = cut(text)
+        );
+        at(field, cause, expected, found)
     };
     match error {
-        HashError::Version(minor) => match lang {
-            Lang::En => format!(
-                "1.{minor} is not known; the versions are {} to {}",
-                version(OLDEST_MINOR),
-                version(NEWEST_MINOR)
-            ),
-            Lang::Zh => format!(
-                "不认识 1.{minor}；可选版本是 {} 到 {}",
-                version(OLDEST_MINOR),
-                version(NEWEST_MINOR)
-            ),
-        },
-        HashError::NotATemplate(found) => wrong("template", Expected::Map, shape(*found, lang), ""),
-        HashError::Limit(limit) => {
-            let (en, zh, most) = match limit {
-                TemplateLimit::Values => ("values", "值", MAX_VALUES),
-                TemplateLimit::TextBytes => ("bytes of text", "字节文本", MAX_TEXT_BYTES),
-                TemplateLimit::Depth => ("levels", "层", MAX_DEPTH),
-            };
-            match lang {
-                Lang::En => format!("the template has more than {most} {en}"),
-                Lang::Zh => format!("模板超过 {most} 个{zh}"),
-            }
-        }
+        HashError::Version(minor) => tr!(
+            lang,
+            hash_unsupported_version,
+            minor = minor.to_string(),
+            oldest = oldest,
+            newest = newest
+        ),
+        HashError::NotATemplate(found) => wrong_type("template", Expected::Map, *found),
+        HashError::Limit(TemplateLimit::Values) => tr!(lang, hash_too_many_values, max = MAX_VALUES),
+        HashError::Limit(TemplateLimit::TextBytes) => tr!(lang, hash_too_many_bytes, max = MAX_TEXT_BYTES),
+        HashError::Limit(TemplateLimit::Depth) => tr!(lang, hash_too_deep, max = MAX_DEPTH),
         HashError::WrongType {
             field,
             expected,
             found,
-        } => wrong(
-            field,
-            *expected,
-            shape(*found, lang),
-            remedy(*expected, *found, lang),
-        ),
+        } => wrong_type(field, *expected, *found),
         HashError::Number {
             field,
             expected,
             text,
-        } => wrong(field, *expected, text, remedy(*expected, Shape::Number, lang)),
+        } => wrong_value(field, *expected, Shape::Number, text),
+        HashError::Time { field, text } => wrong_value(field, Expected::Time, Shape::Text, text),
         HashError::Quantity { field, text, error } => {
-            let why = match (error, lang) {
-                (QuantityError::Absurd, Lang::En) => format!(
-                    "its number would be written out beyond {MAX_QUANTITY_EXPONENT} digits, with which Kubernetes' own parser does not come back"
-                ),
-                (QuantityError::Absurd, Lang::Zh) => {
-                    format!(
-                        "它要写出超过 {MAX_QUANTITY_EXPONENT} 位数字，Kubernetes 自己的解析器会一直算不完"
-                    )
-                }
-                (QuantityError::TooLong, Lang::En) => format!("it has more than {MAX_QUANTITY_BYTES} bytes"),
-                (QuantityError::TooLong, Lang::Zh) => format!("它超过 {MAX_QUANTITY_BYTES} 字节"),
-                (QuantityError::Suffix, Lang::En) => "its suffix is none".to_owned(),
-                (QuantityError::Suffix, Lang::Zh) => "后缀无效".to_owned(),
-                (QuantityError::Format | QuantityError::Numeric, Lang::En) => {
-                    "it is not written like one".to_owned()
-                }
-                (QuantityError::Format | QuantityError::Numeric, Lang::Zh) => "写法不对".to_owned(),
-            };
             let text = cut(text);
-            match lang {
-                Lang::En => format!("{field}: `{text}` is no quantity: {why}{QUANTITY_EN}"),
-                Lang::Zh => format!("{field}：`{text}` 不是数量：{why}{QUANTITY_ZH}"),
-            }
+            let cause = match error {
+                QuantityError::Absurd => tr!(
+                    lang,
+                    hash_quantity_too_large,
+                    text = text,
+                    max = MAX_QUANTITY_EXPONENT
+                ),
+                QuantityError::TooLong => tr!(
+                    lang,
+                    hash_quantity_too_long,
+                    text = text,
+                    max = MAX_QUANTITY_BYTES
+                ),
+                QuantityError::Suffix => tr!(lang, hash_quantity_suffix, text = text),
+                QuantityError::Format | QuantityError::Numeric => {
+                    tr!(lang, hash_quantity_invalid, text = text)
+                }
+            };
+            at(field, cause, Expected::Quantity, Shape::Text)
         }
-        HashError::Time { field, text } => wrong(
-            field,
-            Expected::Time,
-            &format!("`{}`", cut(text)),
-            remedy(Expected::Time, Shape::Text, lang),
+        HashError::Unsupported(field) => tr!(lang, hash_managed_fields, field = field),
+        HashError::UnknownFields(fields) => tr!(
+            lang,
+            hash_unknown_fields,
+            oldest = oldest,
+            newest = newest,
+            fields = fields.join(lang.comma())
         ),
-        HashError::Unsupported(field) => match lang {
-            Lang::En => format!(
-                "{field}: how Go prints the contents of managedFields differs from build to build, so a hash of them would be a guess"
-            ),
-            Lang::Zh => {
-                format!("{field}：managedFields 的内容在不同构建里打印方式不同，算出来的哈希只能是猜测")
-            }
-        },
-        HashError::UnknownFields(fields) => {
-            let fields = fields.join(lang.comma());
-            match lang {
-                Lang::En => format!(
-                    "no version from {} to {} has {fields}: misspelt, or from a version that is not known here",
-                    version(OLDEST_MINOR),
-                    version(NEWEST_MINOR)
-                ),
-                Lang::Zh => format!(
-                    "从 {} 到 {} 都没有 {fields}：拼写有误，或者来自这里不认识的版本",
-                    version(OLDEST_MINOR),
-                    version(NEWEST_MINOR)
-                ),
-            }
-        }
     }
 }
 
-const QUANTITY_EN: &str = "; write one like 500m, 2 or 1Gi";
-const QUANTITY_ZH: &str = "；请写成 500m、2 或 1Gi 这样";
-
-/// What puts a value right, where that can be told from what belongs there and what is there.
-fn remedy(expected: Expected, found: Shape, lang: Lang) -> &'static str {
-    match (expected, found, lang) {
-        (Expected::Int32 | Expected::Int64, Shape::Text, Lang::En) => {
-            "; write a number like 8080, without quotes"
+/// How to correct a value, if the expected and actual types suggest a way.
+fn remedy(expected: Expected, found: Shape, lang: Lang) -> Option<String> {
+    let range = |min: i64, max: i64| tr!(lang, hash_use_range, min = min.to_string(), max = max.to_string());
+    Some(match (expected, found) {
+        (Expected::Int32 | Expected::Int64, Shape::Text) => tr!(lang, hash_use_number).to_owned(),
+        (Expected::Int32, Shape::Number) => range(i32::MIN.into(), i32::MAX.into()),
+        (Expected::Int64, Shape::Number) => range(i64::MIN, i64::MAX),
+        (Expected::Bool, Shape::Text) => tr!(lang, hash_use_boolean).to_owned(),
+        (Expected::Text, Shape::Bool | Shape::Number) => tr!(lang, hash_use_quotes).to_owned(),
+        (Expected::Quantity, _) => tr!(lang, hash_use_quantity).to_owned(),
+        (Expected::List, Shape::Map | Shape::Text | Shape::Number | Shape::Bool) => {
+            tr!(lang, hash_use_list).to_owned()
         }
-        (Expected::Int32 | Expected::Int64, Shape::Text, Lang::Zh) => "；请写数字，例如 8080，不加引号",
-        (Expected::Int32, Shape::Number, Lang::En) => "; write one from -2147483648 to 2147483647",
-        (Expected::Int32, Shape::Number, Lang::Zh) => "；请写 -2147483648 到 2147483647 之间的整数",
-        (Expected::Int64, Shape::Number, Lang::En) => {
-            "; write one from -9223372036854775808 to 9223372036854775807"
-        }
-        (Expected::Int64, Shape::Number, Lang::Zh) => {
-            "；请写 -9223372036854775808 到 9223372036854775807 之间的整数"
-        }
-        (Expected::Bool, Shape::Text, Lang::En) => "; write one of the two without quotes",
-        (Expected::Bool, Shape::Text, Lang::Zh) => "；请写其中之一，不加引号",
-        (Expected::Text, Shape::Bool | Shape::Number, Lang::En) => "; put it in quotes",
-        (Expected::Text, Shape::Bool | Shape::Number, Lang::Zh) => "；请加上引号",
-        (Expected::Quantity, _, Lang::En) => QUANTITY_EN,
-        (Expected::Quantity, _, Lang::Zh) => QUANTITY_ZH,
-        (Expected::Time, _, Lang::En) => "; write one like 2026-01-31T08:00:00Z",
-        (Expected::Time, _, Lang::Zh) => "；请写成 2026-01-31T08:00:00Z 这样",
-        (Expected::List, Shape::Map | Shape::Text | Shape::Number | Shape::Bool, Lang::En) => {
-            "; begin each element with a dash"
-        }
-        (Expected::List, Shape::Map | Shape::Text | Shape::Number | Shape::Bool, Lang::Zh) => {
-            "；每个元素前要有短横线"
-        }
-        _ => "",
-    }
+        _ => return None,
+    })
 }
 
-fn expected(expected: Expected, lang: Lang) -> &'static str {
-    match (expected, lang) {
-        (Expected::Bool, Lang::En) => "true or false",
-        (Expected::Bool, Lang::Zh) => " true 或 false",
-        (Expected::Int32, Lang::En) => "a whole number of 32 bits",
-        (Expected::Int32, Lang::Zh) => " 32 位整数",
-        (Expected::Int64, Lang::En) => "a whole number of 64 bits",
-        (Expected::Int64, Lang::Zh) => " 64 位整数",
-        (Expected::Text, Lang::En) => "a text",
-        (Expected::Text, Lang::Zh) => "文本",
-        (Expected::List, Lang::En) => "a list",
-        (Expected::List, Lang::Zh) => "列表",
-        (Expected::Map, Lang::En) => "a mapping",
-        (Expected::Map, Lang::Zh) => "映射",
-        (Expected::Quantity, Lang::En) => "a quantity",
-        (Expected::Quantity, Lang::Zh) => "数量",
-        (Expected::IntOrText, Lang::En) => "a number or a name",
-        (Expected::IntOrText, Lang::Zh) => "数字或名称",
-        (Expected::Time, Lang::En) => "a time",
-        (Expected::Time, Lang::Zh) => "时间",
+fn type_name(expected: Expected, lang: Lang) -> &'static str {
+    match expected {
+        Expected::Bool => tr!(lang, error_type_boolean),
+        Expected::Int32 => tr!(lang, hash_type_int32),
+        Expected::Int64 => tr!(lang, hash_type_int64),
+        Expected::Text => tr!(lang, error_type_string),
+        Expected::List => tr!(lang, error_type_list),
+        Expected::Map => tr!(lang, error_type_mapping),
+        Expected::Quantity => tr!(lang, hash_type_quantity),
+        Expected::IntOrText => tr!(lang, hash_type_int_or_string),
+        Expected::Time => tr!(lang, error_expected_timestamp),
     }
 }
 
 fn shape(shape: Shape, lang: Lang) -> &'static str {
-    match (shape, lang) {
-        (Shape::Null, Lang::En) => "nothing",
-        (Shape::Null, Lang::Zh) => "空值",
-        (Shape::Bool, Lang::En) => "true or false",
-        (Shape::Bool, Lang::Zh) => "真假值",
-        (Shape::Number, Lang::En) => "a number",
-        (Shape::Number, Lang::Zh) => "数字",
-        (Shape::Text, Lang::En) => "a text",
-        (Shape::Text, Lang::Zh) => "文本",
-        (Shape::List, Lang::En) => "a list",
-        (Shape::List, Lang::Zh) => "列表",
-        (Shape::Map, Lang::En) => "a mapping",
-        (Shape::Map, Lang::Zh) => "映射",
+    match shape {
+        Shape::Null => tr!(lang, error_type_null),
+        Shape::Bool => tr!(lang, error_type_boolean),
+        Shape::Number => tr!(lang, error_type_number),
+        Shape::Text => tr!(lang, error_type_string),
+        Shape::List => tr!(lang, error_type_list),
+        Shape::Map => tr!(lang, error_type_mapping),
     }
 }
 
@@ -527,28 +432,28 @@ mod tests {
         for (container, en, zh) in [
             (
                 r#""ports":[{"containerPort":"80"}]"#,
-                "spec.containers[0].ports[0].containerPort must be a whole number of 32 bits, and is a text; write a number like 8080, without quotes",
-                "spec.containers[0].ports[0].containerPort 必须是 32 位整数，却是文本；请写数字，例如 8080，不加引号",
+                "spec.containers[0].ports[0].containerPort: expected a 32-bit integer, found a string. Use a number without quotes, such as 8080.",
+                "spec.containers[0].ports[0].containerPort：应为整数（32 位），实际为字符串。请使用不带引号的数字，例如 8080。",
             ),
             (
                 r#""resources":{"limits":{"cpu":"1e2147483648"}}"#,
-                "write one like 500m, 2 or 1Gi",
-                "请写成 500m、2 或 1Gi 这样",
+                "Use a value such as 500m, 2 or 1Gi",
+                "请使用 500m、2 或 1Gi 这样",
             ),
             (
                 r#""env":[{"name":"A","value":1}]"#,
-                "; put it in quotes",
-                "；请加上引号",
+                "Put the value in quotes",
+                "请为该值加上引号",
             ),
             (
                 r#""tty":"yes""#,
-                "; write one of the two without quotes",
-                "；请写其中之一，不加引号",
+                "Use true or false without quotes",
+                "请使用不带引号的 true 或 false",
             ),
             (
                 r#""ports":80"#,
-                "; begin each element with a dash",
-                "；每个元素前要有短横线",
+                "Start each list item with a dash",
+                "请在每个列表项前加上短横线",
             ),
         ] {
             let text = format!(r#"{{"spec":{{"containers":[{{"name":"c",{container}}}]}}}}"#);

@@ -1,6 +1,5 @@
 use super::Lang;
-use super::part::{Part, fill, listed, owner, word};
-use super::phrase::Phrase;
+use super::part::{Part, listed, owner, parts, word};
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Name, Names, NamespaceFacts, NamespacePhase, NodeFacts, Object, OwnerReference,
     PodFacts, PodPhase, Taint,
@@ -16,16 +15,16 @@ pub(super) fn object_changes(names: &Names, before: &Object, after: &Object, lan
     changes.deletion(before, after);
     let (old, new) = (&before.meta, &after.meta);
     changes.words(
-        Phrase::ChangeFinalizersAdded,
+        |list| parts!(lang, step_change_finalizers_added, [finalizers = list]),
         new.finalizers.iter().filter(|one| !old.finalizers.contains(one)),
     );
     changes.words(
-        Phrase::ChangeFinalizersRemoved,
+        |list| parts!(lang, step_change_finalizers_removed, [finalizers = list]),
         old.finalizers.iter().filter(|one| !new.finalizers.contains(one)),
     );
     changes.owners(&old.owner_references, &new.owner_references, new.namespace);
     if old.labels != new.labels {
-        changes.push(Phrase::ChangeLabels, &[]);
+        changes.list.push(parts!(lang, step_change_labels, []));
     }
     changes.facts(&before.facts, &after.facts);
     listed(changes.list, lang.semicolon())
@@ -45,13 +44,23 @@ pub(super) fn node_changes(
         lang,
         list: Vec::new(),
     };
-    changes.references(Phrase::ChangeOwnersAdded, added.iter(), namespace);
-    changes.references(Phrase::ChangeOwnersRemoved, removed.iter(), namespace);
+    changes.references(
+        |list| parts!(lang, step_change_owners_added, [owners = list]),
+        added.iter(),
+        namespace,
+    );
+    changes.references(
+        |list| parts!(lang, step_change_owners_removed, [owners = list]),
+        removed.iter(),
+        namespace,
+    );
     if being_deleted {
-        changes.push(Phrase::ChangeBeingDeleted, &[]);
+        changes.list.push(parts!(lang, step_change_being_deleted, []));
     }
     if deleting_dependents {
-        changes.push(Phrase::ChangeDeletingDependents, &[]);
+        changes
+            .list
+            .push(parts!(lang, step_change_deleting_dependents, []));
     }
     listed(changes.list, lang.semicolon())
 }
@@ -63,8 +72,11 @@ struct Changes<'a> {
 }
 
 impl Changes<'_> {
-    fn push(&mut self, phrase: Phrase, arguments: &[&[Part]]) {
-        self.list.push(fill(phrase, self.lang, arguments));
+    /// Adds one change that lists `items`, unless there are none.
+    fn add(&mut self, message: impl Fn(&[Part]) -> Vec<Part>, items: Vec<Vec<Part>>) {
+        if !items.is_empty() {
+            self.list.push(message(&listed(items, self.lang.comma())));
+        }
     }
 
     fn deletion(&mut self, before: &Object, after: &Object) {
@@ -72,45 +84,47 @@ impl Changes<'_> {
         let seconds = [word(grace.to_string())];
         if after.meta.is_deleting() && !before.meta.is_deleting() {
             if grace > 0 {
-                self.push(Phrase::ChangeDeletionBeganWithGrace, &[&seconds]);
+                self.list.push(parts!(
+                    self.lang,
+                    step_change_deletion_began_with_grace,
+                    [seconds = seconds]
+                ));
             } else {
-                self.push(Phrase::ChangeDeletionBegan, &[]);
+                self.list.push(parts!(self.lang, step_change_deletion_began, []));
             }
         } else if before.meta.deletion_grace_period_s != after.meta.deletion_grace_period_s {
-            self.push(Phrase::ChangeGrace, &[&seconds]);
+            self.list
+                .push(parts!(self.lang, step_change_grace, [seconds = seconds]));
         }
     }
 
-    fn words<'n>(&mut self, phrase: Phrase, words: impl Iterator<Item = &'n Name>) {
+    fn words<'n>(&mut self, message: impl Fn(&[Part]) -> Vec<Part>, words: impl Iterator<Item = &'n Name>) {
         let words: Vec<Vec<Part>> = words.map(|&name| vec![word(self.names.text(name))]).collect();
-        if !words.is_empty() {
-            self.push(phrase, &[&listed(words, self.lang.comma())]);
-        }
+        self.add(message, words);
     }
 
     fn references<'r>(
         &mut self,
-        phrase: Phrase,
+        message: impl Fn(&[Part]) -> Vec<Part>,
         references: impl Iterator<Item = &'r OwnerReference>,
         namespace: Name,
     ) {
         let owners: Vec<Vec<Part>> = references
             .map(|reference| vec![owner(self.names, reference, namespace)])
             .collect();
-        if !owners.is_empty() {
-            self.push(phrase, &[&listed(owners, self.lang.comma())]);
-        }
+        self.add(message, owners);
     }
 
     fn owners(&mut self, old: &[OwnerReference], new: &[OwnerReference], namespace: Name) {
+        let lang = self.lang;
         let of_uid = |list: &[OwnerReference], uid: Name| list.iter().find(|one| one.uid == uid).copied();
         self.references(
-            Phrase::ChangeOwnersAdded,
+            |list| parts!(lang, step_change_owners_added, [owners = list]),
             new.iter().filter(|one| of_uid(old, one.uid).is_none()),
             namespace,
         );
         self.references(
-            Phrase::ChangeOwnersRemoved,
+            |list| parts!(lang, step_change_owners_removed, [owners = list]),
             old.iter().filter(|one| of_uid(new, one.uid).is_none()),
             namespace,
         );
@@ -119,17 +133,17 @@ impl Changes<'_> {
                 .filter(move |one| of_uid(old, one.uid).is_some_and(|was| was != **one && wanted(&was, one)))
         };
         self.references(
-            Phrase::ChangeOwnersBlock,
+            |list| parts!(lang, step_change_owners_block, [owners = list]),
             changed(|was, is| !was.blocks() && is.blocks()),
             namespace,
         );
         self.references(
-            Phrase::ChangeOwnersUnblocked,
+            |list| parts!(lang, step_change_owners_unblocked, [owners = list]),
             changed(|was, is| was.blocks() && !is.blocks()),
             namespace,
         );
         self.references(
-            Phrase::ChangeOwnersOther,
+            |list| parts!(lang, step_change_owners_other, [owners = list]),
             changed(|was, is| was.blocks() == is.blocks()),
             namespace,
         );
@@ -141,7 +155,8 @@ impl Changes<'_> {
             (Facts::Node(old), Facts::Node(new)) => self.node(old, new),
             (Facts::Lease(old), Facts::Lease(new)) if old != new => {
                 let renewed = new.renew_time.map_or("-".to_owned(), |time| time.to_string());
-                self.push(Phrase::ChangeRenewed, &[&[word(renewed)]]);
+                self.list
+                    .push(parts!(self.lang, step_change_renewed, [time = [word(renewed)]]));
             }
             (Facts::Namespace(old), Facts::Namespace(new)) => self.namespace(old, new),
             _ => {}
@@ -150,7 +165,11 @@ impl Changes<'_> {
 
     fn pod(&mut self, old: &PodFacts, new: &PodFacts) {
         if old.phase != new.phase {
-            self.push(Phrase::ChangePhase, &[&[word(pod_phase(new.phase))]]);
+            self.list.push(parts!(
+                self.lang,
+                step_change_phase,
+                [phase = [word(pod_phase(new.phase))]]
+            ));
         }
         let ready = |facts: &PodFacts| {
             let detail = facts.detail.as_deref()?;
@@ -159,7 +178,7 @@ impl Changes<'_> {
         self.ready(ready(old), ready(new));
         let conditions = |facts: &PodFacts| facts.detail.as_ref().map(|detail| detail.conditions.clone());
         if ready(old) == ready(new) && conditions(old) != conditions(new) {
-            self.push(Phrase::ChangeConditions, &[]);
+            self.list.push(parts!(self.lang, step_change_conditions, []));
         }
     }
 
@@ -167,7 +186,7 @@ impl Changes<'_> {
         let ready = |facts: &NodeFacts| Some(facts.condition(Name::READY)?.status);
         self.ready(ready(old), ready(new));
         if ready(old) == ready(new) && old.conditions != new.conditions {
-            self.push(Phrase::ChangeConditions, &[]);
+            self.list.push(parts!(self.lang, step_change_conditions, []));
         }
         let only = |one: &NodeFacts, other: &NodeFacts| -> Vec<Vec<Part>> {
             let taints = one
@@ -178,40 +197,50 @@ impl Changes<'_> {
                 .map(|taint| vec![word(taint_text(self.names, taint))])
                 .collect()
         };
-        let lists = [
-            (Phrase::ChangeTaintAdded, only(new, old)),
-            (Phrase::ChangeTaintRemoved, only(old, new)),
-        ];
-        for (phrase, taints) in lists {
-            if !taints.is_empty() {
-                self.push(phrase, &[&listed(taints, self.lang.comma())]);
-            }
-        }
+        let lang = self.lang;
+        let (added, removed) = (only(new, old), only(old, new));
+        self.add(
+            |list| parts!(lang, step_change_taint_added, [taints = list]),
+            added,
+        );
+        self.add(
+            |list| parts!(lang, step_change_taint_removed, [taints = list]),
+            removed,
+        );
     }
 
     fn ready(&mut self, old: Option<ConditionStatus>, new: Option<ConditionStatus>) {
         if let Some(new) = new.filter(|_| old != new) {
-            self.push(Phrase::ChangeReady, &[&[word(new.text())]]);
+            self.list.push(parts!(
+                self.lang,
+                step_change_ready,
+                [status = [word(new.text())]]
+            ));
         }
     }
 
     fn namespace(&mut self, old: &NamespaceFacts, new: &NamespaceFacts) {
+        let lang = self.lang;
         if old.phase != new.phase {
             let phase = match new.phase {
                 NamespacePhase::Active => "Active",
                 NamespacePhase::Terminating => "Terminating",
             };
-            self.push(Phrase::ChangePhase, &[&[word(phase)]]);
+            self.list
+                .push(parts!(lang, step_change_phase, [phase = [word(phase)]]));
         }
         if old.spec_finalizers != new.spec_finalizers {
             if new.spec_finalizers.is_empty() {
-                self.push(Phrase::ChangeNoSpecFinalizers, &[]);
+                self.list.push(parts!(lang, step_change_no_spec_finalizers, []));
             } else {
-                self.words(Phrase::ChangeSpecFinalizers, new.spec_finalizers.iter());
+                self.words(
+                    |list| parts!(lang, step_change_spec_finalizers, [finalizers = list]),
+                    new.spec_finalizers.iter(),
+                );
             }
         }
         if old.conditions != new.conditions {
-            self.push(Phrase::ChangeConditions, &[]);
+            self.list.push(parts!(lang, step_change_conditions, []));
         }
     }
 }

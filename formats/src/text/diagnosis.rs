@@ -1,6 +1,5 @@
 use super::Lang;
-use super::part::{fill_text, join, object};
-use super::phrase::Phrase;
+use super::part::{join, object};
 use crate::condition;
 use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{
@@ -12,22 +11,20 @@ use kubeloupe_core::object::{GroupError, Name};
 
 /// An outcome in words.
 pub fn outcome(outcome: Outcome, lang: Lang) -> &'static str {
-    let phrase = match outcome {
-        Outcome::Stuck => Phrase::OutcomeStuck,
-        Outcome::WillBeDeleted => Phrase::OutcomeWillBeDeleted,
-        Outcome::Slow => Phrase::OutcomeSlow,
-        Outcome::Uncollectable => Phrase::OutcomeUncollectable,
-        Outcome::LosesReference => Phrase::OutcomeLosesReference,
-        Outcome::Stays => Phrase::OutcomeStays,
-        Outcome::CannotVerify => Phrase::OutcomeCannotVerify,
-    };
-    phrase.text(lang)
+    match outcome {
+        Outcome::Stuck => tr!(lang, finding_outcome_stuck),
+        Outcome::WillBeDeleted => tr!(lang, finding_outcome_will_be_deleted),
+        Outcome::Slow => tr!(lang, finding_outcome_slow),
+        Outcome::Uncollectable => tr!(lang, finding_outcome_uncollectable),
+        Outcome::LosesReference => tr!(lang, finding_outcome_loses_reference),
+        Outcome::Stays => tr!(lang, finding_outcome_stays),
+        Outcome::CannotVerify => tr!(lang, finding_outcome_cannot_verify),
+    }
 }
 
 /// What is wrong, in one sentence without the object itself.
 pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
     let others = some(&finding.others, cluster, lang);
-    let say = |phrase| fill_text(phrase, lang, &[&others]);
     match &finding.problem {
         Problem::Terminating => {
             let waits: Vec<String> = finding
@@ -38,64 +35,85 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
                 .collect();
             let waits = shortened(&waits, lang.semicolon(), lang);
             if finding.others.is_empty() {
-                fill_text(Phrase::ProblemTerminating, lang, &[&waits])
+                tr!(lang, finding_problem_terminating, blockers = waits)
             } else {
-                fill_text(Phrase::ProblemTerminatingOwnerGone, lang, &[&waits, &others])
+                tr!(
+                    lang,
+                    finding_problem_terminating_owner_gone,
+                    blockers = waits,
+                    owner = others
+                )
             }
         }
-        Problem::Follows(Reason::NamespaceDeleted) => say(Phrase::ProblemFollowsNamespace),
-        Problem::Follows(Reason::DefinitionDeleted) => say(Phrase::ProblemFollowsDefinition),
+        Problem::Follows(Reason::NamespaceDeleted) => tr!(lang, finding_problem_follows_namespace).to_owned(),
+        Problem::Follows(Reason::DefinitionDeleted) => tr!(lang, finding_problem_follows_crd).to_owned(),
         Problem::Follows(Reason::ServiceRemoved) if finding.rule.is_of_reconciler() => {
-            say(Phrase::ProblemFollowsController)
+            tr!(lang, finding_problem_follows_controller).to_owned()
         }
-        Problem::Follows(Reason::ServiceRemoved) => say(Phrase::ProblemFollowsService),
-        Problem::Follows(Reason::OwnerWaits) => say(Phrase::ProblemFollowsWaiting),
-        Problem::Follows(Reason::Evicted) => say(Phrase::ProblemStranded),
-        Problem::Follows(_) => say(Phrase::ProblemFollowsOwner),
+        Problem::Follows(Reason::ServiceRemoved) => tr!(lang, finding_problem_follows_service).to_owned(),
+        Problem::Follows(Reason::OwnerWaits) => tr!(lang, finding_problem_follows_waiting, owner = others),
+        Problem::Follows(Reason::Evicted) => tr!(lang, finding_problem_stranded, node = others),
+        Problem::Follows(_) => tr!(lang, finding_problem_follows_owner, owner = others),
         Problem::Reference { reference, fault } => {
             let names = &cluster.names;
             let claimed = format!("{} {}", names.text(reference.kind), names.text(reference.name));
             let kind = kind_text(cluster, reference.api_version, reference.kind);
-            let arguments: [&str; 3] = [&claimed, &others, &kind];
+
             let fault = if finding.outcome == Outcome::CannotVerify {
                 ReferenceFault::NotInDump
             } else {
                 *fault
             };
-            fill_text(fault_phrase(fault, !finding.others.is_empty()), lang, &arguments)
+            fault_text(fault, &claimed, &others, &kind, lang)
         }
-        Problem::TwoControllers => Phrase::ProblemTwoControllers.text(lang).to_owned(),
+        Problem::TwoControllers => tr!(lang, finding_problem_two_controllers).to_owned(),
         Problem::UidNamedTwice(reference) => {
             let names = &cluster.names;
             let claimed = format!("{} {}", names.text(reference.kind), names.text(reference.name));
-            fill_text(Phrase::ProblemUidNamedTwice, lang, &[&claimed])
+            tr!(lang, finding_problem_uid_named_twice, owner = claimed)
         }
-        Problem::SharedUid => say(Phrase::ProblemSharedUid),
+        Problem::SharedUid => tr!(lang, finding_problem_shared_uid, objects = others),
         Problem::Circle { blocking } => {
             let alone = finding.others.is_empty();
-            say(match (alone, blocking) {
-                (true, _) => Phrase::ProblemOwnsItself,
-                (false, false) => Phrase::ProblemCircle,
-                (false, true) => Phrase::ProblemBlockingCircle,
-            })
+            match (alone, blocking) {
+                (true, _) => tr!(lang, finding_problem_owns_itself).to_owned(),
+                (false, false) => tr!(lang, finding_problem_cycle, objects = others),
+                (false, true) => tr!(lang, finding_problem_blocking_cycle, objects = others),
+            }
         }
     }
 }
 
-fn fault_phrase(fault: ReferenceFault, found: bool) -> Phrase {
-    match (fault, found) {
-        (ReferenceFault::OtherNamespace, _) => Phrase::FaultOtherNamespace,
-        (ReferenceFault::NamespacedOwner, true) => Phrase::FaultNamespacedOwnerFound,
-        (ReferenceFault::NamespacedOwner, false) => Phrase::FaultNamespacedOwner,
-        (ReferenceFault::WrongKind, _) => Phrase::FaultWrongKind,
-        (ReferenceFault::WrongName, _) => Phrase::FaultWrongName,
-        (ReferenceFault::WrongApiVersion, _) => Phrase::FaultWrongApiVersion,
-        (ReferenceFault::Recreated, _) => Phrase::FaultRecreated,
-        (ReferenceFault::WrongUid, _) => Phrase::FaultWrongUid,
-        (ReferenceFault::NoUid, _) => Phrase::FaultNoUid,
-        (ReferenceFault::UnknownKind, _) => Phrase::FaultUnknownKind,
-        (ReferenceFault::Absent, _) => Phrase::FaultAbsent,
-        (ReferenceFault::NotInDump, _) => Phrase::FaultNotInDump,
+/// `actual` names the objects that the reference partly matches, if any.
+fn fault_text(fault: ReferenceFault, owner: &str, actual: &str, kind: &str, lang: Lang) -> String {
+    match (fault, !actual.is_empty()) {
+        (ReferenceFault::OtherNamespace, _) => tr!(
+            lang,
+            finding_fault_other_namespace,
+            owner = owner,
+            actual = actual
+        ),
+        (ReferenceFault::NamespacedOwner, true) => tr!(
+            lang,
+            finding_fault_namespaced_owner_found,
+            owner = owner,
+            actual = actual
+        ),
+        (ReferenceFault::NamespacedOwner, false) => tr!(lang, finding_fault_namespaced_owner, owner = owner),
+        (ReferenceFault::WrongKind, _) => tr!(lang, finding_fault_wrong_kind, actual = actual, kind = kind),
+        (ReferenceFault::WrongName, _) => tr!(lang, finding_fault_wrong_name, owner = owner, actual = actual),
+        (ReferenceFault::WrongApiVersion, _) => tr!(
+            lang,
+            finding_fault_wrong_api_version,
+            actual = actual,
+            kind = kind
+        ),
+        (ReferenceFault::Recreated, _) => tr!(lang, finding_fault_recreated, owner = owner, actual = actual),
+        (ReferenceFault::WrongUid, _) => tr!(lang, finding_fault_wrong_uid, owner = owner, actual = actual),
+        (ReferenceFault::NoUid, _) => tr!(lang, finding_fault_no_uid, owner = owner),
+        (ReferenceFault::UnknownKind, _) => tr!(lang, finding_fault_unknown_kind, owner = owner, kind = kind),
+        (ReferenceFault::Absent, _) => tr!(lang, finding_fault_absent, owner = owner),
+        (ReferenceFault::NotInDump, _) => tr!(lang, finding_fault_not_in_dump, owner = owner, kind = kind),
     }
 }
 
@@ -109,7 +127,7 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
                 ("PersistentVolumeClaim", "Pod") | ("PersistentVolume", "PersistentVolumeClaim")
             ) =>
         {
-            fill_text(Phrase::BlockerUser, lang, &[object(names, *user).text()])
+            tr!(lang, finding_blocker_user, object = object(names, *user).text())
         }
         other => blocker(other, cluster, lang),
     }
@@ -119,74 +137,104 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
 pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     let of = |identity: &Identity| join(&[object(names, *identity)]);
-    let say = |phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
     match blocker {
-        Blocker::Finalizer(finalizer) => say(Phrase::WaitsFinalizer, &[names.text(*finalizer)]),
-        Blocker::Dependent(dependent) => say(Phrase::BlockerDependent, &[&of(dependent)]),
+        Blocker::Finalizer(finalizer) => {
+            tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
+        }
+        Blocker::Dependent(dependent) => tr!(lang, finding_blocker_dependent, object = of(dependent)),
         Blocker::UnmappedKind {
             dependent,
             api_version,
             kind,
-        } => say(
-            Phrase::BlockerUnmappedKind,
-            &[&of(dependent), &kind_text(cluster, *api_version, *kind)],
+        } => tr!(
+            lang,
+            finding_blocker_unmapped_kind,
+            object = of(dependent),
+            kind = kind_text(cluster, *api_version, *kind)
         ),
-        Blocker::ScopeMismatch(dependent) => say(Phrase::BlockerScopeMismatch, &[&of(dependent)]),
+        Blocker::ScopeMismatch(dependent) => {
+            tr!(lang, finding_blocker_scope_mismatch, object = of(dependent))
+        }
         Blocker::Deadlock(members) => {
             let members: Vec<String> = members.iter().map(of).collect();
-            say(Phrase::BlockerDeadlock, &[&members.join(lang.comma())])
+            tr!(
+                lang,
+                finding_blocker_deadlock,
+                objects = members.join(lang.comma())
+            )
         }
         Blocker::Refusal { dependent, causes } => {
             let causes: Vec<&str> = causes.iter().map(|cause| cause_text(cause, lang)).collect();
-            say(
-                Phrase::BlockerRefusal,
-                &[&of(dependent), &causes.join(lang.comma())],
+            tr!(
+                lang,
+                finding_blocker_refusal,
+                object = of(dependent),
+                reason = causes.join(lang.comma())
             )
         }
-        Blocker::Instance(instance) => say(Phrase::BlockerInstance, &[&of(instance)]),
+        Blocker::Instance(instance) => tr!(lang, finding_blocker_instance, object = of(instance)),
         Blocker::Content {
             object,
             after_pods: false,
-        } => say(Phrase::BlockerContent, &[&of(object)]),
+        } => of(object),
         Blocker::Content {
             object,
             after_pods: true,
-        } => say(Phrase::BlockerContentAfterPods, &[&of(object)]),
+        } => tr!(lang, finding_blocker_content_after_pods, object = of(object)),
         Blocker::Discovery(failure) => {
             let group_version = names.text(failure.group_version);
             let error = match failure.error {
-                GroupError::Unavailable => Phrase::DiscoveryUnavailable.text(lang),
-                GroupError::Stale => Phrase::DiscoveryStale.text(lang),
+                GroupError::Unavailable => tr!(lang, finding_discovery_unavailable),
+                GroupError::Stale => tr!(lang, finding_discovery_stale),
                 GroupError::Other(error) => names.text(error),
             };
-            say(Phrase::BlockerDiscovery, &[group_version, error])
+            tr!(
+                lang,
+                finding_blocker_discovery,
+                group = group_version,
+                error = error
+            )
         }
-        Blocker::WholeDiscovery(error) => say(Phrase::BlockerWholeDiscovery, &[names.text(*error)]),
+        Blocker::WholeDiscovery(error) => {
+            tr!(lang, finding_blocker_whole_discovery, error = names.text(*error))
+        }
         Blocker::Condition(condition) => {
             let message = condition::message(names, "", condition);
-            say(Phrase::BlockerCondition, &[names.text(condition.kind), &message])
+            tr!(
+                lang,
+                finding_blocker_condition,
+                condition = names.text(condition.kind),
+                message = message
+            )
         }
-        Blocker::SpecFinalizer(token) => say(Phrase::BlockerSpecFinalizer, &[names.text(*token)]),
-        Blocker::Grace { node } => say(Phrase::BlockerGrace, &[names.text(*node)]),
-        Blocker::SilentNode(node) => say(Phrase::WaitsSilentNode, &[names.text(*node)]),
-        Blocker::Unconfirmed(node) => say(Phrase::BlockerUnconfirmed, &[names.text(*node)]),
-        Blocker::NoNode => Phrase::WaitsNoNode.text(lang).to_owned(),
-        Blocker::NoKubelet => Phrase::BlockerNoKubelet.text(lang).to_owned(),
-        Blocker::Controller(Name::KUBERNETES) => Phrase::BlockerNamespaceController.text(lang).to_owned(),
-        Blocker::Controller(finalizer) => say(Phrase::BlockerController, &[names.text(*finalizer)]),
-        Blocker::Nothing => Phrase::BlockerNothing.text(lang).to_owned(),
+        Blocker::SpecFinalizer(token) => tr!(
+            lang,
+            finding_blocker_spec_finalizer,
+            finalizer = names.text(*token)
+        ),
+        Blocker::Grace { node } => tr!(lang, finding_blocker_grace, node = names.text(*node)),
+        Blocker::SilentNode(node) => tr!(lang, verdict_waits_unreachable_node, node = names.text(*node)),
+        Blocker::Unconfirmed(node) => tr!(lang, finding_blocker_unconfirmed, node = names.text(*node)),
+        Blocker::NoNode => tr!(lang, verdict_waits_no_node).to_owned(),
+        Blocker::NoKubelet => tr!(lang, finding_blocker_no_kubelet).to_owned(),
+        Blocker::Controller(Name::KUBERNETES) => tr!(lang, finding_blocker_namespace_controller).to_owned(),
+        Blocker::Controller(finalizer) => tr!(
+            lang,
+            finding_blocker_controller,
+            finalizer = names.text(*finalizer)
+        ),
+        Blocker::Nothing => tr!(lang, finding_blocker_nothing).to_owned(),
     }
 }
 
 fn cause_text(cause: &Cause, lang: Lang) -> &'static str {
-    let phrase = match cause.reason {
-        CauseReason::FieldValueRequired => Phrase::CauseRequired,
-        CauseReason::FieldValueInvalid => Phrase::CauseInvalid,
-        CauseReason::FieldValueNotSupported => Phrase::CauseNotSupported,
-        CauseReason::FieldValueForbidden => Phrase::CauseForbidden,
-        CauseReason::NamespaceTerminating => Phrase::CauseNamespaceTerminating,
-    };
-    phrase.text(lang)
+    match cause.reason {
+        CauseReason::FieldValueRequired => tr!(lang, finding_cause_required),
+        CauseReason::FieldValueInvalid => tr!(lang, finding_cause_invalid),
+        CauseReason::FieldValueNotSupported => tr!(lang, finding_cause_not_supported),
+        CauseReason::FieldValueForbidden => tr!(lang, finding_cause_forbidden),
+        CauseReason::NamespaceTerminating => tr!(lang, finding_cause_namespace_terminating),
+    }
 }
 
 /// What the dump would have to hold, in words.
@@ -197,41 +245,44 @@ pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
         group => format!("{}.{}", names.text(resource), names.text(group)),
     };
     match missing {
-        Missing::Kind(kind) => fill_text(
-            Phrase::MissingKind,
+        Missing::Kind(kind) => tr!(
             lang,
-            &[&crate::diagnosis::resource(cluster, *kind)],
+            fix_missing_kind,
+            resource = crate::diagnosis::resource(cluster, *kind)
         ),
-        Missing::Definitions => Phrase::MissingDefinitions.text(lang).to_owned(),
+        Missing::Definitions => tr!(lang, fix_missing_crds).to_owned(),
         Missing::GroupVersion(group_version) => {
-            fill_text(Phrase::MissingGroupVersion, lang, &[names.text(*group_version)])
+            tr!(
+                lang,
+                fix_missing_group_version,
+                group = names.text(*group_version)
+            )
         }
         Missing::Content(resources) => {
             let resources: Vec<String> = resources
                 .iter()
                 .map(|&(group, name)| resource(group, name))
                 .collect();
-            fill_text(Phrase::MissingContent, lang, &[&resources.join(",")])
+            tr!(lang, fix_missing_content, resources = resources.join(","))
         }
-        Missing::Later => Phrase::MissingLater.text(lang).to_owned(),
+        Missing::Later => tr!(lang, fix_missing_later).to_owned(),
     }
 }
 
 /// What a fix is good for, in words.
 pub fn aim(aim: Aim, lang: Lang) -> &'static str {
-    let phrase = match aim {
-        Aim::Frees => Phrase::AimFrees,
-        Aim::Keeps => Phrase::AimKeeps,
-        Aim::Repairs => Phrase::AimRepairs,
-    };
-    phrase.text(lang)
+    match aim {
+        Aim::Frees => tr!(lang, fix_aim_frees),
+        Aim::Keeps => tr!(lang, fix_aim_keeps),
+        Aim::Repairs => tr!(lang, fix_aim_repairs),
+    }
 }
 
 /// What an edit that no command makes consists in.
 pub fn edit_without_command(edit: &Edit, lang: Lang) -> Option<&'static str> {
     match edit {
-        Edit::RepairWholeDiscovery => Some(Phrase::EditRepairDiscovery.text(lang)),
-        Edit::Recreate(_) => Some(Phrase::CauseUids.text(lang)),
+        Edit::RepairWholeDiscovery => Some(tr!(lang, advice_fix_discovery)),
+        Edit::Recreate(_) => Some(tr!(lang, advice_cause_uids)),
         _ => None,
     }
 }
@@ -257,6 +308,6 @@ fn shortened(texts: &[String], separator: &str, lang: Lang) -> String {
     let named = texts[..texts.len().min(NAMED)].join(separator);
     match texts.len().saturating_sub(NAMED) {
         0 => named,
-        more => fill_text(Phrase::AndMore, lang, &[&named, &more.to_string()]),
+        more => tr!(lang, common_and_more, names = named, count = more.to_string()),
     }
 }

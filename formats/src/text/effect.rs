@@ -2,12 +2,11 @@ use super::Lang;
 use super::api_message::event_message;
 use super::changes::{node_changes, object_changes};
 use super::node_effect::node_effect;
-use super::part::{Part, fill, join, object, owner, text, word};
-use super::phrase::Phrase;
+use super::part::{Part, join, object, owner, parts, text, time, word};
 use super::request::{answer, request};
 use kubeloupe_core::apiserver::{Change, Policy};
 use kubeloupe_core::gc::{GraphChangeKind, Identity, Round};
-use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object, Time};
+use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
 use kubeloupe_core::sim::{
     Actor, ClassReason, Decision, Effect, Item, NamespaceDecision, QueueName, ReferenceClass, Watcher, Why,
 };
@@ -19,16 +18,16 @@ pub fn sentence(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> St
 
 /// The same in pieces, so that objects can be made links.
 pub fn sentence_parts(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> Vec<Part> {
-    Teller { names, kinds, lang }.effect(effect)
+    Formatter { names, kinds, lang }.effect(effect)
 }
 
-pub(super) struct Teller<'a> {
+pub(super) struct Formatter<'a> {
     pub(super) names: &'a Names,
     pub(super) kinds: &'a Kinds,
     pub(super) lang: Lang,
 }
 
-impl Teller<'_> {
+impl Formatter<'_> {
     fn effect(&self, effect: &Effect) -> Vec<Part> {
         match effect {
             Effect::Written {
@@ -42,43 +41,65 @@ impl Teller<'_> {
                 let before = before.as_deref().unwrap_or(after);
                 let changes = object_changes(self.names, before, after, self.lang);
                 match change {
-                    Change::Added => self.say(Phrase::ObjectCreated, &[&by, &object]),
-                    Change::Deleted => self.say(Phrase::ObjectRemoved, &[&by, &object]),
+                    Change::Added => parts!(self.lang, step_object_created, [actor = by, object = object]),
+                    Change::Deleted => parts!(self.lang, step_object_removed, [actor = by, object = object]),
                     Change::Modified if changes.is_empty() => {
-                        self.say(Phrase::ObjectRewritten, &[&by, &object])
+                        parts!(self.lang, step_object_rewritten, [actor = by, object = object])
                     }
-                    Change::Modified => self.say(Phrase::ObjectChanged, &[&by, &object, &changes]),
+                    Change::Modified => parts!(
+                        self.lang,
+                        step_object_changed,
+                        [actor = by, object = object, changes = changes]
+                    ),
                 }
             }
             Effect::Call(call) => {
-                let phrase = if call.injected {
-                    Phrase::CallInjected
+                let request = request(self.names, self.kinds, &call.request);
+                let response = answer(&call.response, self.lang);
+                let actor = self.actor(call.by);
+                if call.injected {
+                    parts!(
+                        self.lang,
+                        step_call_injected,
+                        [actor = actor, request = request, response = response]
+                    )
                 } else {
-                    Phrase::CallMade
-                };
-                let asked = request(self.names, self.kinds, &call.request);
-                let answered = answer(&call.response, self.lang);
-                self.say(phrase, &[&self.actor(call.by), &asked, &answered])
+                    parts!(
+                        self.lang,
+                        step_call_made,
+                        [actor = actor, request = request, response = response]
+                    )
+                }
             }
             Effect::Delivered {
                 informer,
                 change,
                 object,
             } => {
-                let phrase = match change {
-                    Change::Added => Phrase::LearnsAdded,
-                    Change::Modified => Phrase::LearnsModified,
-                    Change::Deleted => Phrase::LearnsDeleted,
-                };
-                self.say(phrase, &[&self.watcher(informer.watcher), &self.object(object)])
+                let (actor, object) = (self.watcher(informer.watcher), self.object(object));
+                match change {
+                    Change::Added => parts!(self.lang, step_watch_added, [actor = actor, object = object]),
+                    Change::Modified => {
+                        parts!(self.lang, step_watch_modified, [actor = actor, object = object])
+                    }
+                    Change::Deleted => {
+                        parts!(self.lang, step_watch_deleted, [actor = actor, object = object])
+                    }
+                }
             }
-            Effect::TakenIn { informer, count } => self.say(
-                Phrase::TakesIn,
-                &[&self.watcher(informer.watcher), &[text(count.to_string())]],
+            Effect::TakenIn { informer, count } => parts!(
+                self.lang,
+                step_watch_batch,
+                [actor = self.watcher(informer.watcher)],
+                count = count
             ),
-            Effect::Dropped { informer, object } => self.say(
-                Phrase::Misses,
-                &[&self.watcher(informer.watcher), &self.object(object)],
+            Effect::Dropped { informer, object } => parts!(
+                self.lang,
+                step_watch_missed,
+                [
+                    actor = self.watcher(informer.watcher),
+                    object = self.object(object)
+                ]
             ),
             Effect::Enqueued {
                 queue,
@@ -88,42 +109,82 @@ impl Teller<'_> {
                 why,
                 ..
             } => {
-                let (item, queue, why) = (self.item(item), self.queue(*queue), self.phrase(why_phrase(*why)));
-                let due = due.map(|due| self.time(due));
+                let (item, queue, why) = (self.item(item), self.queue(*queue), why_text(*why, self.lang));
+                let due = due.map(|due| time(due.0));
                 match (due, failures) {
-                    (None, _) => self.say(Phrase::Queued, &[&item, &queue, &why]),
+                    (None, _) => parts!(self.lang, step_queued, [item = item, queue = queue], reason = why),
                     (Some(due), Some(failures)) if *failures > 0 => {
-                        let failures = [text(failures.to_string())];
-                        self.say(Phrase::QueuedAgain, &[&item, &queue, &why, &due, &failures])
+                        parts!(
+                            self.lang,
+                            step_requeued,
+                            [item = item, queue = queue, time = due],
+                            reason = why,
+                            failures = failures
+                        )
                     }
-                    (Some(due), _) => self.say(Phrase::QueuedUntil, &[&item, &queue, &why, &due]),
+                    (Some(due), _) => parts!(
+                        self.lang,
+                        step_queued_until,
+                        [item = item, queue = queue, time = due],
+                        reason = why
+                    ),
                 }
             }
-            Effect::Due { queue, item } => self.say(Phrase::Due, &[&self.item(item), &self.queue(*queue)]),
+            Effect::Due { queue, item } => parts!(
+                self.lang,
+                step_due,
+                [item = self.item(item), queue = self.queue(*queue)]
+            ),
+            Effect::Dequeued {
+                item: Item::GraphChange { change, identity },
+                ..
+            } => parts!(
+                self.lang,
+                step_graph_event_handled,
+                [object = self.identity(*identity)],
+                event = event_text(*change, self.lang)
+            ),
             Effect::Dequeued { queue, item } => {
-                self.say(Phrase::Dequeued, &[&self.item(item), &self.queue(*queue)])
+                parts!(
+                    self.lang,
+                    step_dequeued,
+                    [item = self.item(item), queue = self.queue(*queue)]
+                )
             }
             Effect::Forgotten { queue, item, why, .. } => {
-                let why = self.phrase(why_phrase(*why));
-                self.say(Phrase::Forgotten, &[&self.item(item), &self.queue(*queue), &why])
+                let why = why_text(*why, self.lang);
+                parts!(
+                    self.lang,
+                    step_forgotten,
+                    [item = self.item(item), queue = self.queue(*queue)],
+                    reason = why
+                )
             }
-            Effect::NodeAdded { node, .. } => self.say(Phrase::NodeAdded, &[&self.identity(*node)]),
-            Effect::VirtualAdded { node, dependent, .. } => self.say(
-                Phrase::VirtualAdded,
-                &[&self.identity(*node), &self.identity(*dependent)],
+            Effect::NodeAdded { node, .. } => {
+                parts!(self.lang, step_graph_added, [object = self.identity(*node)])
+            }
+            Effect::VirtualAdded { node, dependent, .. } => parts!(
+                self.lang,
+                step_graph_virtual_added,
+                [
+                    owner = self.identity(*node),
+                    dependent = self.identity(*dependent)
+                ]
             ),
             Effect::NodeObserved { node, was: None, .. } => {
-                self.say(Phrase::NodeObserved, &[&self.identity(*node)])
+                parts!(self.lang, step_graph_observed, [object = self.identity(*node)])
             }
             Effect::NodeObserved {
                 node, was: Some(was), ..
-            } => self.say(
-                Phrase::NodeObservedElse,
-                &[&self.identity(*node), &self.identity(*was)],
+            } => parts!(
+                self.lang,
+                step_graph_corrected,
+                [object = self.identity(*node), previous = self.identity(*was)]
             ),
-            Effect::NodeReidentified { node, was, .. } => self.say(
-                Phrase::NodeReidentified,
-                &[&self.identity(*node), &self.identity(*was)],
+            Effect::NodeReidentified { node, was, .. } => parts!(
+                self.lang,
+                step_graph_reidentified,
+                [object = self.identity(*node), previous = self.identity(*was)]
             ),
             Effect::NodeUpdated {
                 node,
@@ -137,15 +198,23 @@ impl Teller<'_> {
                 let changes = node_changes(self.names, node.namespace, added, removed, flags, self.lang);
                 let node = self.identity(*node);
                 if changes.is_empty() {
-                    self.say(Phrase::NodeTouched, &[&node])
+                    parts!(self.lang, step_graph_unchanged, [object = node])
                 } else {
-                    self.say(Phrase::NodeUpdated, &[&node, &changes])
+                    parts!(self.lang, step_graph_updated, [object = node, changes = changes])
                 }
             }
-            Effect::NodeRemoved { node, .. } => self.say(Phrase::NodeRemoved, &[&self.identity(*node)]),
-            Effect::CacheAdded { owner, .. } => self.say(Phrase::CacheAdded, &[&self.identity(*owner)]),
-            Effect::CacheHit { owner, .. } => self.say(Phrase::CacheHit, &[&self.identity(*owner)]),
-            Effect::CacheEvicted { owner } => self.say(Phrase::CacheEvicted, &[&self.identity(*owner)]),
+            Effect::NodeRemoved { node, .. } => {
+                parts!(self.lang, step_graph_removed, [object = self.identity(*node)])
+            }
+            Effect::CacheAdded { owner, .. } => {
+                parts!(self.lang, step_cache_added, [owner = self.identity(*owner)])
+            }
+            Effect::CacheHit { owner, .. } => {
+                parts!(self.lang, step_cache_hit, [owner = self.identity(*owner)])
+            }
+            Effect::CacheEvicted { owner } => {
+                parts!(self.lang, step_cache_evicted, [owner = self.identity(*owner)])
+            }
             Effect::Classified {
                 item,
                 reference,
@@ -154,49 +223,65 @@ impl Teller<'_> {
                 ..
             } => {
                 let owner = [owner(self.names, reference, item.namespace)];
-                let class = self.phrase(class_phrase(*class));
-                let because = self.phrase(because_phrase(*because));
-                self.say(
-                    Phrase::Classified,
-                    &[&self.identity(*item), &owner, &class, &because],
+                let class = class_text(*class, self.lang);
+                let because = because_text(*because, self.lang);
+                parts!(
+                    self.lang,
+                    step_classified,
+                    [object = self.identity(*item), owner = owner],
+                    class = class,
+                    reason = because
                 )
             }
             Effect::Decided { item, decision, .. } => self.decision(item, decision),
             Effect::EventRecorded(record) => {
                 let message = [text(event_message(self.names, record))];
-                self.say(
-                    Phrase::EventRecorded,
-                    &[&self.identity(record.regarding), &message],
+                parts!(
+                    self.lang,
+                    step_event_recorded,
+                    [object = self.identity(record.regarding), message = message]
                 )
             }
             Effect::Workload(effect) => self.workload(effect),
             Effect::Waits { by, delay, .. } => {
-                self.say(Phrase::Waits, &[&self.actor(*by), &[text(delay.to_string())]])
+                parts!(
+                    self.lang,
+                    step_waits,
+                    [actor = self.actor(*by), duration = time(delay.0)]
+                )
             }
             Effect::Nodes { effect, .. } => node_effect(effect, self.names, self.lang),
-            Effect::DiscoveryRound { round, .. } => self.say(round_phrase(*round), &[]),
-            Effect::MapperReset { .. } => self.say(Phrase::MapperReset, &[]),
+            Effect::DiscoveryRound { round, .. } => vec![text(round_text(*round, self.lang))],
+            Effect::MapperReset { .. } => parts!(self.lang, step_mapper_reset, []),
             Effect::MonitorsStarted { count, .. } => {
-                self.say(Phrase::MonitorsStarted, &[&[text(count.to_string())]])
+                parts!(self.lang, step_monitors_started, [], count = count)
             }
-            Effect::MonitorStarted { kind, .. } => self.say(Phrase::MonitorStarted, &[&self.kind(*kind)]),
-            Effect::MonitorStopped { kind, .. } => self.say(Phrase::MonitorStopped, &[&self.kind(*kind)]),
-            Effect::MonitorBroke { kind, fails } => {
-                let phrase = if *fails {
-                    Phrase::MonitorFails
-                } else {
-                    Phrase::MonitorRecovers
-                };
-                self.say(phrase, &[&self.kind(*kind)])
+            Effect::MonitorStarted { kind, .. } => {
+                parts!(self.lang, step_monitor_started, [kind = self.kind(*kind)])
             }
-            Effect::WorkersStarted { all_synced: true, .. } => self.say(Phrase::WorkersStartSynced, &[]),
+            Effect::MonitorStopped { kind, .. } => {
+                parts!(self.lang, step_monitor_stopped, [kind = self.kind(*kind)])
+            }
+            Effect::MonitorBroke { kind, fails: true } => {
+                parts!(self.lang, step_monitor_fails, [kind = self.kind(*kind)])
+            }
+            Effect::MonitorBroke { kind, fails: false } => {
+                parts!(self.lang, step_monitor_recovers, [kind = self.kind(*kind)])
+            }
+            Effect::WorkersStarted { all_synced: true, .. } => {
+                parts!(self.lang, step_workers_start_synced, [])
+            }
             Effect::WorkersStarted {
                 all_synced: false, ..
-            } => self.say(Phrase::WorkersStartAnyway, &[]),
+            } => parts!(self.lang, step_workers_start_anyway, []),
             Effect::Throttled { by, delay, .. } => {
-                self.say(Phrase::Throttled, &[&self.actor(*by), &[text(delay.to_string())]])
+                parts!(
+                    self.lang,
+                    step_throttled,
+                    [actor = self.actor(*by), duration = time(delay.0)]
+                )
             }
-            Effect::ClockMoved { to } => self.say(Phrase::ClockMoved, &[&self.time(*to)]),
+            Effect::ClockMoved { to } => parts!(self.lang, step_clock_moved, [time = time(to.0)]),
         }
     }
 
@@ -211,27 +296,39 @@ impl Teller<'_> {
 
     fn decision(&self, item: &Identity, decision: &Decision) -> Vec<Part> {
         let object = self.identity(*item);
-        let number = |number: &dyn ToString| [text(number.to_string())];
+
         match decision {
-            Decision::Keep => self.say(Phrase::DecidedKeep, &[&object]),
+            Decision::Keep => parts!(self.lang, step_decided_keep, [object = object]),
             Decision::StripReferences { uids } => {
-                self.say(Phrase::DecidedStrip, &[&object, &number(&uids.len())])
+                parts!(
+                    self.lang,
+                    step_decided_strip,
+                    [object = object],
+                    count = uids.len()
+                )
             }
-            Decision::Delete(policy) => self.say(
-                Phrase::DecidedDelete,
-                &[&object, &[word(policy_word(self.names, *policy))]],
+            Decision::Delete(policy) => parts!(
+                self.lang,
+                step_decided_delete,
+                [object = object, policy = [word(policy_word(self.names, *policy))]]
             ),
-            Decision::Unblock => self.say(Phrase::DecidedUnblock, &[&object]),
-            Decision::RemoveFinalizer(finalizer) => self.say(
-                Phrase::DecidedRemoveFinalizer,
-                &[&object, &[word(self.names.text(*finalizer))]],
+            Decision::Unblock => parts!(self.lang, step_decided_unblock, [object = object]),
+            Decision::RemoveFinalizer(finalizer) => parts!(
+                self.lang,
+                step_decided_remove_finalizer,
+                [object = object, finalizer = [word(self.names.text(*finalizer))]]
             ),
             Decision::WaitForDependents { blocking } => {
-                self.say(Phrase::DecidedWait, &[&object, &number(blocking)])
+                parts!(self.lang, step_decided_wait, [object = object], count = blocking)
             }
-            Decision::NoOwners => self.say(Phrase::DecidedNoOwners, &[&object]),
+            Decision::NoOwners => parts!(self.lang, step_decided_no_owners, [object = object]),
             Decision::OrphanDependents { dependents } => {
-                self.say(Phrase::DecidedOrphan, &[&object, &number(dependents)])
+                parts!(
+                    self.lang,
+                    step_decided_orphan,
+                    [object = object],
+                    count = dependents
+                )
             }
             Decision::UnmappedKind { reference } => {
                 let kind = format!(
@@ -240,14 +337,18 @@ impl Teller<'_> {
                     self.names.text(reference.kind)
                 );
                 let owner = [owner(self.names, reference, item.namespace)];
-                self.say(Phrase::DecidedUnmapped, &[&object, &[word(kind)], &owner])
+                parts!(
+                    self.lang,
+                    step_decided_unmapped,
+                    [object = object, kind = [word(kind)], owner = owner]
+                )
             }
             Decision::ScopeMismatch { reference } => {
                 let owner = [owner(self.names, reference, item.namespace)];
-                self.say(Phrase::DecidedScope, &[&object, &owner])
+                parts!(self.lang, step_decided_scope, [object = object, owner = owner])
             }
-            Decision::Unreadable => self.say(Phrase::DecidedUnreadable, &[&object]),
-            Decision::RetryWithUidOnly => self.say(Phrase::DecidedRetry, &[&object]),
+            Decision::Unreadable => parts!(self.lang, step_decided_unreadable, [object = object]),
+            Decision::RetryWithUidOnly => parts!(self.lang, step_decided_retry, [object = object]),
             Decision::Namespace(decision) => {
                 let namespace = Part::Object {
                     text: self.names.text(item.name).to_owned(),
@@ -256,44 +357,51 @@ impl Teller<'_> {
                 let namespace = [namespace];
                 match decision {
                     NamespaceDecision::PodsFirst { pods } => {
-                        self.say(Phrase::DecidedPodsFirst, &[&namespace, &number(pods)])
+                        parts!(
+                            self.lang,
+                            step_decided_pods_first,
+                            [namespace = namespace],
+                            count = pods
+                        )
                     }
-                    NamespaceDecision::ContentRemains { objects, estimate_s } => self.say(
-                        Phrase::DecidedContentRemains,
-                        &[&namespace, &number(objects), &number(estimate_s)],
+                    NamespaceDecision::ContentRemains { objects, estimate_s } => parts!(
+                        self.lang,
+                        step_decided_content_remains,
+                        [namespace = namespace],
+                        count = objects,
+                        seconds = estimate_s
                     ),
                     NamespaceDecision::ContentFails { resources } => {
-                        self.say(Phrase::DecidedContentFails, &[&namespace, &number(resources)])
+                        parts!(
+                            self.lang,
+                            step_decided_content_fails,
+                            [namespace = namespace],
+                            count = resources
+                        )
                     }
                     NamespaceDecision::DiscoveryIncomplete => {
-                        self.say(Phrase::DecidedDiscovery, &[&namespace])
+                        parts!(self.lang, step_decided_discovery, [namespace = namespace])
                     }
-                    NamespaceDecision::Finalize => self.say(Phrase::DecidedFinalize, &[&namespace]),
+                    NamespaceDecision::Finalize => {
+                        parts!(self.lang, step_decided_finalize, [namespace = namespace])
+                    }
                 }
             }
         }
     }
 
-    pub(super) fn say(&self, phrase: Phrase, arguments: &[&[Part]]) -> Vec<Part> {
-        fill(phrase, self.lang, arguments)
-    }
-
-    pub(super) fn phrase(&self, phrase: Phrase) -> [Part; 1] {
-        [text(phrase.text(self.lang))]
-    }
-
     pub(super) fn actor(&self, actor: Actor) -> [Part; 1] {
-        self.phrase(actor_phrase(actor))
+        [text(actor_text(actor, self.lang))]
     }
 
     fn watcher(&self, watcher: Watcher) -> [Part; 1] {
-        self.phrase(match watcher {
-            Watcher::GarbageCollector => Phrase::GarbageCollector,
-            Watcher::NamespaceController => Phrase::NamespaceController,
-            Watcher::Workloads => Phrase::Workloads,
-            Watcher::NodeLifecycle => Phrase::NodeLifecycle,
-            Watcher::TaintEviction => Phrase::TaintEviction,
-        })
+        [text(match watcher {
+            Watcher::GarbageCollector => tr!(self.lang, step_garbage_collector),
+            Watcher::NamespaceController => tr!(self.lang, step_namespace_controller),
+            Watcher::Workloads => tr!(self.lang, step_workloads),
+            Watcher::NodeLifecycle => tr!(self.lang, step_node_lifecycle),
+            Watcher::TaintEviction => tr!(self.lang, step_taint_eviction),
+        })]
     }
 
     fn queue(&self, queue: QueueName) -> [Part; 1] {
@@ -309,10 +417,6 @@ impl Teller<'_> {
         })]
     }
 
-    fn time(&self, time: Time) -> [Part; 1] {
-        [text(time.to_string())]
-    }
-
     fn identity(&self, identity: Identity) -> [Part; 1] {
         [object(self.names, identity)]
     }
@@ -324,16 +428,13 @@ impl Teller<'_> {
 
     fn item(&self, item: &Item) -> Vec<Part> {
         match item {
-            Item::Node { identity, .. } => self.say(Phrase::ItemNode, &[&self.identity(*identity)]),
-            Item::GraphChange { change, identity } => {
-                let phrase = match change {
-                    GraphChangeKind::Add => Phrase::ItemAdded,
-                    GraphChangeKind::Update => Phrase::ItemUpdated,
-                    GraphChangeKind::Delete => Phrase::ItemDeleted,
-                    GraphChangeKind::VirtualDelete => Phrase::ItemAbsent,
-                };
-                self.say(phrase, &[&self.identity(*identity)])
-            }
+            Item::Node { identity, .. } => self.identity(*identity).into(),
+            Item::GraphChange { change, identity } => parts!(
+                self.lang,
+                step_item_event,
+                [object = self.identity(*identity)],
+                event = event_text(*change, self.lang)
+            ),
             Item::Namespace { name } => {
                 let identity = Identity {
                     api_version: Name::V1,
@@ -345,39 +446,48 @@ impl Teller<'_> {
                     text: self.names.text(*name).to_owned(),
                     identity,
                 };
-                self.say(Phrase::ItemNamespace, &[&[namespace]])
+                parts!(self.lang, step_item_namespace, [name = [namespace]])
             }
             Item::Key { queue, key } => self.key(*queue, *key).to_vec(),
         }
     }
 }
 
-fn round_phrase(round: Round) -> Phrase {
-    match round {
-        Round::NothingFound => Phrase::DiscoveryFindsNothing,
-        Round::Unchanged | Round::Resting => Phrase::DiscoveryUnchanged,
-        Round::MonitorsFailed => Phrase::DiscoveryMonitorsFail,
-        Round::Waiting => Phrase::DiscoveryWaits,
-        Round::TimedOut => Phrase::DiscoveryTimedOut,
-        Round::Accepted => Phrase::DiscoveryAccepted,
+fn event_text(change: GraphChangeKind, lang: Lang) -> &'static str {
+    match change {
+        GraphChangeKind::Add => tr!(lang, step_event_add),
+        GraphChangeKind::Update => tr!(lang, step_event_update),
+        GraphChangeKind::Delete => tr!(lang, step_event_delete),
+        GraphChangeKind::VirtualDelete => tr!(lang, step_event_virtual_delete),
     }
 }
 
-pub(super) fn actor_phrase(actor: Actor) -> Phrase {
+fn round_text(round: Round, lang: Lang) -> &'static str {
+    match round {
+        Round::NothingFound => tr!(lang, step_discovery_finds_nothing),
+        Round::Unchanged | Round::Resting => tr!(lang, step_discovery_unchanged),
+        Round::MonitorsFailed => tr!(lang, step_discovery_monitors_fail),
+        Round::Waiting => tr!(lang, step_discovery_waits),
+        Round::TimedOut => tr!(lang, step_discovery_timed_out),
+        Round::Accepted => tr!(lang, step_discovery_accepted),
+    }
+}
+
+pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
     match actor {
-        Actor::Client => Phrase::Client,
-        Actor::GarbageCollector => Phrase::GarbageCollector,
-        Actor::NamespaceController => Phrase::NamespaceController,
-        Actor::Kubelet => Phrase::Kubelet,
-        Actor::FinalizerController => Phrase::FinalizerController,
-        Actor::CrdCleanup => Phrase::CrdCleanup,
-        Actor::ApiServer => Phrase::ApiServer,
-        Actor::NodeLifecycle => Phrase::NodeLifecycle,
-        Actor::TaintEviction => Phrase::TaintEviction,
-        Actor::ReplicaSetController => Phrase::ReplicaSetController,
-        Actor::DeploymentController => Phrase::DeploymentController,
-        Actor::StatefulSetController => Phrase::StatefulSetController,
-        Actor::DaemonSetController => Phrase::DaemonSetController,
+        Actor::Client => tr!(lang, step_client),
+        Actor::GarbageCollector => tr!(lang, step_garbage_collector),
+        Actor::NamespaceController => tr!(lang, step_namespace_controller),
+        Actor::Kubelet => tr!(lang, step_kubelet),
+        Actor::FinalizerController => tr!(lang, step_finalizer_controller),
+        Actor::CrdCleanup => tr!(lang, step_crd_cleanup),
+        Actor::ApiServer => tr!(lang, step_api_server),
+        Actor::NodeLifecycle => tr!(lang, step_node_lifecycle),
+        Actor::TaintEviction => tr!(lang, step_taint_eviction),
+        Actor::ReplicaSetController => tr!(lang, step_replica_set_controller),
+        Actor::DeploymentController => tr!(lang, step_deployment_controller),
+        Actor::StatefulSetController => tr!(lang, step_stateful_set_controller),
+        Actor::DaemonSetController => tr!(lang, step_daemon_set_controller),
     }
 }
 
@@ -385,48 +495,48 @@ pub(super) fn policy_word(names: &Names, policy: Policy) -> &str {
     crate::wire::policy(names, policy)
 }
 
-fn why_phrase(why: Why) -> Phrase {
+fn why_text(why: Why, lang: Lang) -> &'static str {
     match why {
-        Why::VirtualOwner => Phrase::WhyVirtualOwner,
-        Why::BadCoordinates => Phrase::WhyBadCoordinates,
-        Why::OwnerRemoved => Phrase::WhyOwnerRemoved,
-        Why::OwnerWaits => Phrase::WhyOwnerWaits,
-        Why::StartsWaiting => Phrase::WhyStartsWaiting,
-        Why::StartsOrphaning => Phrase::WhyStartsOrphaning,
-        Why::Unblocked => Phrase::WhyUnblocked,
-        Why::DependentRemoved => Phrase::WhyDependentRemoved,
-        Why::Reidentified => Phrase::WhyReidentified,
-        Why::StillVirtual => Phrase::WhyStillVirtual,
-        Why::Failed => Phrase::WhyFailed,
-        Why::UnmappedKind => Phrase::WhyUnmappedKind,
-        Why::Done => Phrase::WhyDone,
-        Why::StaleVirtual => Phrase::WhyStaleVirtual,
-        Why::AlreadyDeleting => Phrase::WhyAlreadyDeleting,
-        Why::Gone => Phrase::WhyGone,
-        Why::ScopeMismatch => Phrase::WhyScopeMismatch,
-        Why::Remaining => Phrase::WhyRemaining,
-        Why::NamespaceDeleting => Phrase::WhyNamespaceDeleting,
-        Why::Observed => Phrase::WhyObserved,
-        Why::Availability => Phrase::WhyAvailability,
-        Why::ProgressDeadline => Phrase::WhyProgressDeadline,
+        Why::VirtualOwner => tr!(lang, step_why_virtual_owner),
+        Why::BadCoordinates => tr!(lang, step_why_bad_coordinates),
+        Why::OwnerRemoved => tr!(lang, step_why_owner_removed),
+        Why::OwnerWaits => tr!(lang, step_why_owner_waits),
+        Why::StartsWaiting => tr!(lang, step_why_starts_waiting),
+        Why::StartsOrphaning => tr!(lang, step_why_starts_orphaning),
+        Why::Unblocked => tr!(lang, step_why_unblocked),
+        Why::DependentRemoved => tr!(lang, step_why_dependent_removed),
+        Why::Reidentified => tr!(lang, step_why_reidentified),
+        Why::StillVirtual => tr!(lang, step_why_still_virtual),
+        Why::Failed => tr!(lang, step_why_failed),
+        Why::UnmappedKind => tr!(lang, step_why_unmapped_kind),
+        Why::Done => tr!(lang, step_why_done),
+        Why::StaleVirtual => tr!(lang, step_why_stale_virtual),
+        Why::AlreadyDeleting => tr!(lang, step_why_already_deleting),
+        Why::Gone => tr!(lang, step_why_gone),
+        Why::ScopeMismatch => tr!(lang, step_why_scope_mismatch),
+        Why::Remaining => tr!(lang, step_why_remaining),
+        Why::NamespaceDeleting => tr!(lang, step_why_namespace_deleting),
+        Why::Observed => tr!(lang, step_why_observed),
+        Why::Availability => tr!(lang, step_why_availability),
+        Why::ProgressDeadline => tr!(lang, step_why_progress_deadline),
     }
 }
 
-fn class_phrase(class: ReferenceClass) -> Phrase {
+fn class_text(class: ReferenceClass, lang: Lang) -> &'static str {
     match class {
-        ReferenceClass::Solid => Phrase::ClassSolid,
-        ReferenceClass::Dangling => Phrase::ClassDangling,
-        ReferenceClass::Waiting => Phrase::ClassWaiting,
+        ReferenceClass::Solid => tr!(lang, step_class_solid),
+        ReferenceClass::Dangling => tr!(lang, step_class_dangling),
+        ReferenceClass::Waiting => tr!(lang, step_class_waiting),
     }
 }
 
-fn because_phrase(because: ClassReason) -> Phrase {
+fn because_text(because: ClassReason, lang: Lang) -> &'static str {
     match because {
-        ClassReason::CachedAbsent => Phrase::BecauseCachedAbsent,
-        ClassReason::NotFound => Phrase::BecauseNotFound,
-        ClassReason::OtherUid => Phrase::BecauseOtherUid,
-        ClassReason::Lives => Phrase::BecauseLives,
-        ClassReason::DeletingWithoutForeground => Phrase::BecauseDeletingWithoutForeground,
-        ClassReason::DeletingInForeground => Phrase::BecauseDeletingInForeground,
+        ClassReason::CachedAbsent => tr!(lang, step_because_cached_absent),
+        ClassReason::NotFound => tr!(lang, step_because_not_found),
+        ClassReason::OtherUid => tr!(lang, step_because_other_uid),
+        ClassReason::Lives => tr!(lang, step_because_exists),
+        ClassReason::DeletingWithoutForeground => tr!(lang, step_because_deleting_without_foreground),
+        ClassReason::DeletingInForeground => tr!(lang, step_because_deleting_in_foreground),
     }
 }

@@ -1,93 +1,82 @@
 use super::Lang;
-use super::part::fill_text;
-use super::phrase::Phrase;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::Limit;
 use kubeloupe_core::versions::{Gate, GateRefused, GateState};
 
-/// An error with its place, the member at fault, what is wrong, and what to do about it.
+/// Formats an error as `place: field: cause. Remedy.`
 pub fn describe_error(error: &LoadError, lang: Lang) -> String {
-    let (what, remedy) = problem(&error.problem, lang);
-    let subject = match (error.field.as_str(), lang) {
-        ("", Lang::En) => format!("this {what}"),
-        ("", Lang::Zh) => fill_text(Phrase::ErrorDocument, lang, &[&what]),
-        (field, _) => fill_text(Phrase::ErrorField, lang, &[field, &what]),
-    };
-    let sentence = fill_text(Phrase::ErrorRemedy, lang, &[&subject, &remedy]);
-    match place(&error.place, lang) {
-        place if place.is_empty() => sentence,
-        place => fill_text(Phrase::ErrorAt, lang, &[&place, &sentence]),
-    }
+    [&error.field, &place(&error.place, lang)]
+        .into_iter()
+        .filter(|label| !label.is_empty())
+        .fold(problem(&error.problem, lang), |text, label| {
+            tr!(lang, common_labelled, label = label, text = text)
+        })
 }
 
 /// `dump.yaml, document 2, line 10, column 3`, as far as it is known.
 pub(super) fn place(place: &Place, lang: Lang) -> String {
     let mut parts = Vec::new();
     if !place.source.is_empty() {
-        parts.push(fill_text(Phrase::PlaceSource, lang, &[&place.source]));
+        parts.push(place.source.clone());
     }
     if place.document > 0 {
-        parts.push(fill_text(
-            Phrase::PlaceDocument,
+        parts.push(tr!(
             lang,
-            &[&place.document.to_string()],
+            error_place_document,
+            number = place.document.to_string()
         ));
     }
     let (line, column) = (place.line.to_string(), place.column.to_string());
     if place.line > 0 && place.column > 0 {
-        parts.push(fill_text(Phrase::PlaceLineColumn, lang, &[&line, &column]));
+        parts.push(tr!(lang, error_place_line_column, line = line, column = column));
     } else if place.line > 0 {
-        parts.push(fill_text(Phrase::PlaceLine, lang, &[&line]));
+        parts.push(tr!(lang, error_place_line, line = line));
     }
     parts.join(lang.comma())
 }
 
-/// What is wrong, and what to do.
-fn problem(problem: &Problem, lang: Lang) -> (String, String) {
-    let say = |phrase: Phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
-    let both = |what: String, remedy: Phrase| (what, remedy.text(lang).to_owned());
+/// The cause and the remedy.
+fn problem(problem: &Problem, lang: Lang) -> String {
     match problem {
-        Problem::Syntax(message) => both(say(Phrase::ProblemSyntax, &[message]), Phrase::RemedySyntax),
-        Problem::Truncated => both(say(Phrase::ProblemTruncated, &[]), Phrase::RemedyTruncated),
+        Problem::Syntax(detail) => tr!(lang, error_syntax, detail = detail),
+        Problem::Truncated => tr!(lang, error_truncated).to_owned(),
         Problem::WrongType { expected, found } => {
-            let quotes = matches!(expected, Expected::Text | Expected::Version)
+            let needs_quotes = matches!(expected, Expected::Text | Expected::Version)
                 && matches!(found, Found::Bool | Found::Number);
-            let arguments = [
-                self::expected(*expected).text(lang),
-                self::found(*found).text(lang),
-            ];
-            let remedy = if quotes {
-                Phrase::RemedyQuote
+            let (expected, found) = (self::expected(*expected, lang), self::found(*found, lang));
+            if needs_quotes {
+                tr!(lang, error_unquoted, expected = expected, found = found)
             } else {
-                Phrase::RemedyCorrect
-            };
-            both(say(Phrase::ProblemWrongType, &arguments), remedy)
+                tr!(lang, error_wrong_type, expected = expected, found = found)
+            }
         }
-        Problem::Unreadable { expected, text } => {
-            let arguments = [self::expected(*expected).text(lang), text.as_str()];
-            both(say(Phrase::ProblemUnreadable, &arguments), Phrase::RemedyCorrect)
-        }
+        Problem::Unreadable { expected, text } => tr!(
+            lang,
+            error_invalid_value,
+            expected = self::expected(*expected, lang),
+            text = text
+        ),
         Problem::Limit { limit, value } => {
-            let what = say(
-                Phrase::ProblemLimit,
-                &[limit_phrase(*limit).text(lang), &value.to_string()],
-            );
-            let remedy = match limit {
+            let unit = limit_text(*limit, lang);
+            match limit {
                 Limit::InputBytes
                 | Limit::Objects
                 | Limit::Nodes
                 | Limit::Documents
                 | Limit::SourceBytes
                 | Limit::Files
-                | Limit::UnpackedBytes => Phrase::RemedyLimitInput,
-                Limit::Aliases | Limit::AliasExpansion => Phrase::RemedyLimitAlias,
-                _ => Phrase::RemedyLimitOther,
-            };
-            both(what, remedy)
+                | Limit::UnpackedBytes => tr!(lang, error_too_large, max = value, unit = unit),
+                Limit::Aliases | Limit::AliasExpansion => {
+                    tr!(lang, error_too_many_aliases, max = value, unit = unit)
+                }
+                _ => tr!(lang, error_over_limit, max = value, unit = unit),
+            }
         }
-        Problem::UnknownField { name, nearest, known } => (
-            say(Phrase::ProblemUnknownField, &[name]),
-            proposal(*nearest, known, lang),
+        Problem::UnknownField { name, nearest, known } => tr!(
+            lang,
+            error_unknown_field,
+            name = name,
+            hint = proposal(*nearest, known, lang)
         ),
         Problem::UnknownWord {
             vocabulary,
@@ -95,183 +84,174 @@ fn problem(problem: &Problem, lang: Lang) -> (String, String) {
             nearest,
             known,
         } => {
-            let what = say(
-                Phrase::ProblemUnknownWord,
-                &[vocabulary_phrase(*vocabulary).text(lang), word],
-            );
-            let remedy = match (vocabulary, nearest) {
-                // There are too many for a sentence.
-                (Vocabulary::Switch, None) => Phrase::RemedySwitches.text(lang).to_owned(),
+            let hint = match (vocabulary, nearest) {
+                // There are too many switches to list.
+                (Vocabulary::Switch, None) => tr!(lang, error_hint_switches).to_owned(),
                 _ => proposal(*nearest, known, lang),
             };
-            (what, remedy)
-        }
-        Problem::MissingField(name) => both(
-            say(Phrase::ProblemMissingField, &[name]),
-            Phrase::RemedyMissingField,
-        ),
-        Problem::NodesNotSimulated { fault } => (
-            say(Phrase::NodesNotSimulated, &[fault]),
-            Phrase::RemedyNodesNotSimulated.text(lang).to_owned(),
-        ),
-        Problem::NoSuchNode { name } => both(say(Phrase::NoSuchNode, &[name]), Phrase::RemedyNoSuchNode),
-        Problem::NoSuchZone { name } => both(say(Phrase::NoSuchZone, &[name]), Phrase::RemedyNoSuchZone),
-        Problem::OneVerb => both(say(Phrase::ProblemOneVerb, &[]), Phrase::RemedyOneVerb),
-        Problem::Patch(what) => both(say(Phrase::ProblemPatch, &[what]), Phrase::RemedyCorrect),
-        Problem::SecondDocument => both(
-            say(Phrase::ProblemSecondDocument, &[]),
-            Phrase::RemedySecondDocument,
-        ),
-        Problem::UnknownKind { api_version, kind } => {
-            let kind = if api_version.is_empty() {
-                kind.clone()
-            } else {
-                format!("{api_version} {kind}")
-            };
-            both(
-                say(Phrase::ProblemUnknownKind, &[&kind]),
-                Phrase::RemedyUnknownKind,
+            tr!(
+                lang,
+                error_unknown_value,
+                category = vocabulary_text(*vocabulary, lang),
+                value = word,
+                hint = hint
             )
         }
-        Problem::AmbiguousKind { kind, candidates } => (
-            say(Phrase::ProblemAmbiguousKind, &[kind]),
-            say(Phrase::RemedyAmbiguousKind, &[&candidates.join(lang.comma())]),
+        Problem::MissingField(name) => tr!(lang, error_missing_field, name = name),
+        Problem::NodesNotSimulated { fault } => tr!(lang, error_nodes_not_simulated, fault = fault),
+        Problem::NoSuchNode { name } => tr!(lang, error_no_such_node, name = name),
+        Problem::NoSuchZone { name } => tr!(lang, error_no_such_zone, name = name),
+        Problem::OneVerb => tr!(lang, error_one_verb).to_owned(),
+        Problem::Patch(detail) => tr!(lang, error_patch, detail = detail),
+        Problem::SecondDocument => tr!(lang, error_second_document).to_owned(),
+        Problem::UnknownKind { api_version, kind } => tr!(
+            lang,
+            error_unknown_kind,
+            kind = format!("{api_version} {kind}").trim_start()
         ),
-        Problem::NamespaceMissing { kind } => both(
-            say(Phrase::ProblemNamespaceMissing, &[kind]),
-            Phrase::RemedyNamespaceMissing,
+        Problem::AmbiguousKind { kind, candidates } => tr!(
+            lang,
+            error_ambiguous_kind,
+            kind = kind,
+            versions = candidates.join(lang.comma())
         ),
-        Problem::NamespaceNotAllowed { kind } => both(
-            say(Phrase::ProblemNamespaceNotAllowed, &[kind]),
-            Phrase::RemedyNamespaceNotAllowed,
+        Problem::NamespaceMissing { kind } => tr!(lang, error_namespace_missing, kind = kind),
+        Problem::NamespaceNotAllowed { kind } => tr!(lang, error_namespace_not_allowed, kind = kind),
+        Problem::NotAnObject => tr!(lang, error_not_an_object).to_owned(),
+        Problem::File { name, reason } => tr!(lang, error_file, name = name, reason = reason),
+        Problem::NotText => tr!(lang, error_not_text).to_owned(),
+        Problem::Compressed => tr!(lang, error_compressed).to_owned(),
+        Problem::Damaged => tr!(lang, error_damaged).to_owned(),
+        Problem::OutOfRange { least, most, found } => tr!(
+            lang,
+            error_out_of_range,
+            min = least.to_string(),
+            max = most.to_string(),
+            found = found
         ),
-        Problem::NotAnObject => both(say(Phrase::ProblemNotAnObject, &[]), Phrase::RemedyMissingField),
-        Problem::File { name, reason } => both(say(Phrase::ProblemFile, &[name, reason]), Phrase::RemedyFile),
-        Problem::NotText => both(say(Phrase::ProblemNotText, &[]), Phrase::RemedyNotText),
-        Problem::Compressed => both(say(Phrase::ProblemCompressed, &[]), Phrase::RemedyCompressed),
-        Problem::Damaged => both(say(Phrase::ProblemDamaged, &[]), Phrase::RemedyDamaged),
-        Problem::OutOfRange { least, most, found } => (
-            say(
-                Phrase::ProblemOutOfRange,
-                &[&least.to_string(), &most.to_string(), found],
-            ),
-            Phrase::RemedyCorrect.text(lang).to_owned(),
+        Problem::StrayText => tr!(lang, error_stray_text).to_owned(),
+        Problem::YamlNotBuiltIn => tr!(lang, error_yaml_not_loaded).to_owned(),
+        Problem::MinorNotKnown { minor, nearest } => tr!(
+            lang,
+            error_unsupported_version,
+            minor = minor.to_string(),
+            nearest = nearest
         ),
-        Problem::StrayText => both(say(Phrase::ProblemStrayText, &[]), Phrase::RemedyStrayText),
-        Problem::YamlNotBuiltIn => both(say(Phrase::ProblemYaml, &[]), Phrase::RemedyYaml),
-        Problem::MinorNotKnown { minor, nearest } => {
-            let (minor, nearest) = (minor.to_string(), nearest.to_string());
-            (
-                say(Phrase::ProblemMinor, &[&minor]),
-                say(Phrase::RemedyMinor, &[&nearest]),
-            )
-        }
         Problem::Gate { gate, minor, why } => self::gate(*gate, *minor, *why, lang),
-        Problem::NoTemplate => both(say(Phrase::ProblemNoTemplate, &[]), Phrase::RemedyNoTemplate),
-        Problem::NothingFound => both(say(Phrase::ProblemNothing, &[]), Phrase::RemedyNothing),
+        Problem::NoTemplate => tr!(lang, error_no_template).to_owned(),
+        Problem::NothingFound => tr!(lang, error_no_objects).to_owned(),
     }
 }
 
 /// Why a feature gate cannot be set, and what does the same.
-fn gate(gate: Gate, minor: u32, why: GateRefused, lang: Lang) -> (String, String) {
-    let say = |phrase: Phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
+fn gate(gate: Gate, minor: u32, why: GateRefused, lang: Lang) -> String {
     let version = minor.to_string();
     let what = match why {
-        GateRefused::MinorNotCompared => say(Phrase::GateMinorNotCompared, &[&version]),
-        GateRefused::NotThere { since: None } => say(Phrase::GateNotThere, &[&version]),
+        GateRefused::MinorNotCompared => tr!(lang, error_gate_minor_not_compared, minor = version),
+        GateRefused::NotThere { since: None } => tr!(lang, error_gate_unknown, minor = version),
         GateRefused::NotThere { since: Some(since) } => {
-            say(Phrase::GateNotYetThere, &[&version, &since.to_string()])
+            tr!(
+                lang,
+                error_gate_too_new,
+                minor = version,
+                since = since.to_string()
+            )
         }
-        GateRefused::Fixed(GateState::GoneOff) => say(Phrase::GateGoneOff, &[&version]),
-        GateRefused::Fixed(GateState::GoneOn) => say(Phrase::GateGoneOn, &[&version]),
-        GateRefused::Fixed(_) => say(Phrase::GateLocked, &[&version]),
-        GateRefused::Needs(needed) => say(Phrase::GateNeeds, &[needed.name()]),
+        GateRefused::Fixed(GateState::GoneOff) => tr!(lang, error_gate_removed_off, minor = version),
+        GateRefused::Fixed(GateState::GoneOn) => tr!(lang, error_gate_removed_on, minor = version),
+        GateRefused::Fixed(_) => tr!(lang, error_gate_locked, minor = version),
+        GateRefused::Needs(needed) => tr!(lang, error_gate_needs, required = needed.name()),
     };
     let remedy = match (why, gate.switches().next()) {
-        (GateRefused::Needs(needed), _) => say(Phrase::RemedyGateNeeds, &[gate.name(), needed.name()]),
-        (_, Some(switch)) => say(Phrase::RemedyGateSwitch, &[switch.name()]),
-        (_, None) => Phrase::RemedyGateRemove.text(lang).to_owned(),
+        (GateRefused::Needs(needed), _) => tr!(
+            lang,
+            error_remedy_gate_needs,
+            gate = gate.name(),
+            required = needed.name()
+        ),
+        (_, Some(switch)) => tr!(lang, error_remedy_gate_switch, name = switch.name()),
+        (_, None) => tr!(lang, error_remedy_gate_remove).to_owned(),
     };
-    (what, remedy)
+    tr!(lang, common_sentences, first = what, second = remedy)
 }
 
 fn proposal(nearest: Option<&str>, known: &[&str], lang: Lang) -> String {
     match nearest {
-        Some(nearest) => fill_text(Phrase::RemedyNearest, lang, &[nearest]),
-        None => fill_text(Phrase::RemedyKnown, lang, &[&known.join(lang.comma())]),
+        Some(nearest) => tr!(lang, error_hint_nearest, name = nearest),
+        None => tr!(lang, error_hint_known, names = known.join(lang.comma())),
     }
 }
 
-fn expected(expected: Expected) -> Phrase {
+fn expected(expected: Expected, lang: Lang) -> &'static str {
     match expected {
-        Expected::Text => Phrase::ExpectedText,
-        Expected::Bool => Phrase::ExpectedBool,
-        Expected::Integer => Phrase::ExpectedInteger,
-        Expected::Number => Phrase::ExpectedNumber,
-        Expected::List => Phrase::ExpectedList,
-        Expected::Mapping => Phrase::ExpectedMapping,
-        Expected::Timestamp => Phrase::ExpectedTimestamp,
-        Expected::Rate => Phrase::ExpectedRate,
-        Expected::Duration => Phrase::ExpectedDuration,
-        Expected::Reference => Phrase::ExpectedReference,
-        Expected::Comparison => Phrase::ExpectedComparison,
-        Expected::WaitsFor => Phrase::ExpectedWaitsFor,
-        Expected::Version => Phrase::ExpectedVersion,
-        Expected::FormatVersion => Phrase::ExpectedFormatVersion,
-        Expected::Setting => Phrase::ExpectedSetting,
+        Expected::Text => tr!(lang, error_type_string),
+        Expected::Bool => tr!(lang, error_expected_bool),
+        Expected::Integer => tr!(lang, error_type_integer),
+        Expected::Number => tr!(lang, error_type_number),
+        Expected::List => tr!(lang, error_type_list),
+        Expected::Mapping => tr!(lang, error_type_mapping),
+        Expected::Timestamp => tr!(lang, error_expected_timestamp),
+        Expected::Rate => tr!(lang, error_expected_rate),
+        Expected::Duration => tr!(lang, error_expected_duration),
+        Expected::Reference => tr!(lang, error_expected_reference),
+        Expected::Comparison => tr!(lang, error_expected_comparison),
+        Expected::WaitsFor => tr!(lang, error_expected_waits_for),
+        Expected::Version => tr!(lang, error_expected_version),
+        Expected::FormatVersion => tr!(lang, error_expected_format_version),
+        Expected::Setting => tr!(lang, error_expected_setting),
     }
 }
 
-fn found(found: Found) -> Phrase {
+fn found(found: Found, lang: Lang) -> &'static str {
     match found {
-        Found::Null => Phrase::FoundNull,
-        Found::Bool => Phrase::FoundBool,
-        Found::Number => Phrase::FoundNumber,
-        Found::Text => Phrase::FoundText,
-        Found::List => Phrase::FoundList,
-        Found::Mapping => Phrase::FoundMapping,
+        Found::Null => tr!(lang, error_type_null),
+        Found::Bool => tr!(lang, error_type_boolean),
+        Found::Number => tr!(lang, error_type_number),
+        Found::Text => tr!(lang, error_type_string),
+        Found::List => tr!(lang, error_type_list),
+        Found::Mapping => tr!(lang, error_type_mapping),
     }
 }
 
-fn vocabulary_phrase(vocabulary: Vocabulary) -> Phrase {
+fn vocabulary_text(vocabulary: Vocabulary, lang: Lang) -> &'static str {
     match vocabulary {
-        Vocabulary::Controller => Phrase::VocabularyController,
-        Vocabulary::Flag => Phrase::VocabularyFlag,
-        Vocabulary::Fate => Phrase::VocabularyFate,
-        Vocabulary::Schedule => Phrase::VocabularySchedule,
-        Vocabulary::Policy => Phrase::VocabularyPolicy,
-        Vocabulary::Fault => Phrase::VocabularyFault,
-        Vocabulary::PatchType => Phrase::VocabularyPatchType,
-        Vocabulary::Subresource => Phrase::VocabularySubresource,
-        Vocabulary::Switch => Phrase::VocabularySwitch,
-        Vocabulary::Gate => Phrase::VocabularyGate,
+        Vocabulary::Controller => tr!(lang, error_vocabulary_controller),
+        Vocabulary::Flag => tr!(lang, error_vocabulary_flag),
+        Vocabulary::Fate => tr!(lang, error_vocabulary_fate),
+        Vocabulary::Schedule => tr!(lang, error_vocabulary_schedule),
+        Vocabulary::Policy => tr!(lang, error_vocabulary_policy),
+        Vocabulary::Fault => tr!(lang, error_vocabulary_fault),
+        Vocabulary::PatchType => tr!(lang, error_vocabulary_patch_type),
+        Vocabulary::Subresource => tr!(lang, error_vocabulary_subresource),
+        Vocabulary::Switch => tr!(lang, error_vocabulary_switch),
+        Vocabulary::Gate => tr!(lang, error_vocabulary_gate),
     }
 }
 
-fn limit_phrase(limit: Limit) -> Phrase {
+fn limit_text(limit: Limit, lang: Lang) -> &'static str {
     match limit {
-        Limit::InputBytes => Phrase::LimitInputBytes,
-        Limit::Objects => Phrase::LimitObjects,
-        Limit::Documents => Phrase::LimitDocuments,
-        Limit::Depth => Phrase::LimitDepth,
-        Limit::Aliases => Phrase::LimitAliases,
-        Limit::AliasExpansion => Phrase::LimitAliasExpansion,
-        Limit::Finalizers => Phrase::LimitFinalizers,
-        Limit::OwnerReferences => Phrase::LimitOwnerReferences,
-        Limit::Labels => Phrase::LimitLabels,
-        Limit::Versions => Phrase::LimitVersions,
-        Limit::Conditions => Phrase::LimitConditions,
-        Limit::NameBytes => Phrase::LimitNameBytes,
-        Limit::MessageBytes => Phrase::LimitMessageBytes,
-        Limit::Actions => Phrase::LimitActions,
-        Limit::Expectations => Phrase::LimitExpectations,
-        Limit::Steps => Phrase::LimitSteps,
-        Limit::SourceBytes => Phrase::LimitSourceBytes,
-        Limit::Files => Phrase::LimitFiles,
-        Limit::UnpackedBytes => Phrase::LimitUnpackedBytes,
-        Limit::Nodes => Phrase::LimitNodes,
-        Limit::Recorded => Phrase::LimitRecorded,
-        Limit::TemplateValues => Phrase::LimitTemplateValues,
+        Limit::InputBytes => tr!(lang, error_limit_input_bytes),
+        Limit::Objects => tr!(lang, error_limit_objects),
+        Limit::Documents => tr!(lang, error_limit_documents),
+        Limit::Depth => tr!(lang, error_limit_depth),
+        Limit::Aliases => tr!(lang, error_limit_aliases),
+        Limit::AliasExpansion => tr!(lang, error_limit_alias_expansion),
+        Limit::Finalizers => tr!(lang, error_limit_finalizers),
+        Limit::OwnerReferences => tr!(lang, error_limit_owner_references),
+        Limit::Labels => tr!(lang, error_limit_labels),
+        Limit::Versions => tr!(lang, error_limit_versions),
+        Limit::Conditions => tr!(lang, error_limit_conditions),
+        Limit::NameBytes => tr!(lang, error_limit_name_bytes),
+        Limit::MessageBytes => tr!(lang, error_limit_message_bytes),
+        Limit::Actions => tr!(lang, error_limit_actions),
+        Limit::Expectations => tr!(lang, error_limit_expectations),
+        Limit::Steps => tr!(lang, error_limit_steps),
+        Limit::SourceBytes => tr!(lang, error_limit_source_bytes),
+        Limit::Files => tr!(lang, error_limit_files),
+        Limit::UnpackedBytes => tr!(lang, error_limit_unpacked_bytes),
+        Limit::Nodes => tr!(lang, error_limit_nodes),
+        Limit::Recorded => tr!(lang, error_limit_recorded),
+        Limit::TemplateValues => tr!(lang, error_limit_template_values),
     }
 }
 
@@ -296,12 +276,12 @@ mod tests {
         );
         assert_eq!(
             describe_error(&error, Lang::En),
-            "dump.yaml, document 2, line 10, column 3: metadata.labels.version must be a text, but is a number. \
-             Put it in quotes."
+            "dump.yaml, document 2, line 10, column 3: metadata.labels.version: expected a string, found a number. \
+             Put the value in quotes."
         );
         assert_eq!(
             describe_error(&error, Lang::Zh),
-            "dump.yaml、第 2 个文档、第 10 行第 3 列：metadata.labels.version 必须是文本，但却是数字。请加上引号。"
+            "dump.yaml、第 2 个文档、第 10 行第 3 列：metadata.labels.version：应为字符串，实际为数字。请为该值加上引号。"
         );
         let error = LoadError::of_document(
             Place::default(),
@@ -313,7 +293,7 @@ mod tests {
         );
         assert_eq!(
             describe_error(&error, Lang::En),
-            "this has a member `knds` that does not exist. Did you mean `kinds`?"
+            "unknown field `knds`. Did you mean `kinds`?"
         );
     }
 }

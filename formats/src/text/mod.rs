@@ -1,5 +1,5 @@
-//! What people are told, in English and Simplified Chinese: every effect, reason, note and error as a sentence. The
-//! messages that Kubernetes itself writes (refusals, Events) are the same in both, in its own words.
+//! Formats effects, reasons, notes and errors in English and Simplified Chinese. The messages are in `locales`.
+//! Text that Kubernetes itself emits, such as API errors and Events, is not translated.
 
 mod api_message;
 mod changes;
@@ -9,7 +9,7 @@ mod error;
 mod node_effect;
 mod note;
 mod part;
-mod phrase;
+
 mod request;
 mod rule;
 mod switch;
@@ -25,9 +25,7 @@ pub use effect::{sentence, sentence_parts};
 pub use error::describe_error;
 pub use node_effect::{node_effect_word, zone_name};
 pub use note::{describe_note, describe_notes, refusal_note};
-pub(crate) use part::fill_text;
 pub use part::{Part, join};
-pub(crate) use phrase::Phrase;
 pub use request::describe_request;
 pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::switch;

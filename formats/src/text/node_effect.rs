@@ -1,59 +1,70 @@
 use super::Lang;
-use super::part::{Part, fill, text, word};
-use super::phrase::Phrase;
+use super::part::{Part, parts, text, time, word};
 use kubeloupe_core::nodes::{NodeEffect, Rate, SkipReason, ZoneKey, ZoneState};
 use kubeloupe_core::object::{Name, Names};
 
 /// What happened in the nodes' controllers, as a sentence.
 pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec<Part> {
-    let say = |phrase: Phrase, arguments: &[&[Part]]| fill(phrase, lang, arguments);
     let node = |name: &Name| [word(names.text(*name))];
     let zone = |key: &ZoneKey| [word(zone_name(*key, names))];
-    let state = |state: ZoneState| fill(state_phrase(state), lang, &[]);
+    let state = |state: ZoneState| state_text(state, lang);
     let number = |number: &dyn ToString| [text(number.to_string())];
     let pod =
         |namespace: &Name, name: &Name| [word(format!("{}/{}", names.text(*namespace), names.text(*name)))];
     match effect {
-        NodeEffect::Passed { nodes, skipped: 0 } => say(Phrase::NodesPassed, &[&number(nodes)]),
+        NodeEffect::Passed { nodes, skipped: 0 } => parts!(lang, node_checked, [], count = nodes),
         NodeEffect::Passed { nodes, skipped } => {
-            say(Phrase::NodesPassedSome, &[&number(nodes), &number(skipped)])
+            parts!(lang, node_checked_some, [], count = nodes, skipped = skipped)
         }
         NodeEffect::Silent {
             node: name,
             since,
             grace,
-        } => say(Phrase::NodeSilent, &[&node(name), &number(since), &number(grace)]),
-        NodeEffect::Skipped { node: name, why } => say(
-            Phrase::NodeSkipped,
-            &[&node(name), &fill(skip_phrase(*why), lang, &[])],
+        } => parts!(
+            lang,
+            node_no_heartbeat,
+            [node = node(name), time = time(since.0), grace = time(grace.0)]
+        ),
+        NodeEffect::Skipped { node: name, why } => parts!(
+            lang,
+            node_skipped,
+            [node = node(name)],
+            reason = skip_text(*why, lang)
         ),
         NodeEffect::LeaseRecorded { node: name, version } => {
-            say(Phrase::NodeLeaseRecorded, &[&node(name), &number(version)])
+            parts!(
+                lang,
+                node_lease_recorded,
+                [node = node(name), version = number(version)]
+            )
         }
         NodeEffect::Queued {
             node: name,
             zone: key,
-        } => say(Phrase::NodeQueued, &[&node(name), &zone(key)]),
+        } => parts!(lang, node_queued, [node = node(name), zone = zone(key)]),
         NodeEffect::Unqueued {
             node: name,
             zone: key,
-        } => say(Phrase::NodeUnqueued, &[&node(name), &zone(key)]),
+        } => parts!(lang, node_unqueued, [node = node(name), zone = zone(key)]),
         NodeEffect::Token {
             zone: key,
             node: name,
             tainted,
         } => {
-            let phrase = if *tainted {
-                Phrase::NodeToken
+            if *tainted {
+                parts!(lang, node_token, [zone = zone(key), node = node(name)])
             } else {
-                Phrase::NodeTokenWasted
-            };
-            say(phrase, &[&zone(key), &node(name)])
+                parts!(lang, node_token_wasted, [zone = zone(key), node = node(name)])
+            }
         }
         NodeEffect::ZoneAdded { zone: key, qps } => {
-            say(Phrase::ZoneAdded, &[&zone(key), &number(&qps.get())])
+            parts!(
+                lang,
+                node_zone_added,
+                [zone = zone(key), rate = number(&qps.get())]
+            )
         }
-        NodeEffect::ZoneForgotten { zone: key } => say(Phrase::ZoneForgotten, &[&zone(key)]),
+        NodeEffect::ZoneForgotten { zone: key } => parts!(lang, node_zone_forgotten, [zone = zone(key)]),
         NodeEffect::ZoneChanged {
             zone: key,
             from,
@@ -62,35 +73,41 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
             not_ready,
             qps,
             swapped,
-        } => say(
-            Phrase::ZoneChanged,
-            &[
-                &zone(key),
-                &state(*from),
-                &state(*to),
-                &number(not_ready),
-                &number(size),
-                &fill(rate_phrase(*qps, *swapped), lang, &[&number(&qps.get())]),
-            ],
+        } => parts!(
+            lang,
+            node_zone_changed,
+            [zone = zone(key), rate = [text(rate_text(*qps, *swapped, lang))]],
+            from = state(*from),
+            to = state(*to),
+            not_ready = not_ready,
+            count = size
         ),
-        NodeEffect::MasterDisruptionEntered => say(Phrase::MasterDisruptionEntered, &[]),
-        NodeEffect::MasterDisruptionLeft => say(Phrase::MasterDisruptionLeft, &[]),
-        NodeEffect::ReadyWritten { node: name, .. } => say(Phrase::NodeReadyWritten, &[&node(name)]),
+        NodeEffect::MasterDisruptionEntered => parts!(lang, node_master_disruption_entered, []),
+        NodeEffect::MasterDisruptionLeft => parts!(lang, node_master_disruption_left, []),
+        NodeEffect::ReadyWritten { node: name, .. } => parts!(lang, node_ready_written, [node = node(name)]),
         NodeEffect::EvictionSet { namespace, name, at } => {
-            say(Phrase::EvictionSet, &[&pod(namespace, name), &number(at)])
+            parts!(
+                lang,
+                node_eviction_set,
+                [pod = pod(namespace, name), time = time(at.0)]
+            )
         }
         NodeEffect::EvictionCancelled { namespace, name } => {
-            say(Phrase::EvictionCancelled, &[&pod(namespace, name)])
+            parts!(lang, node_eviction_cancelled, [pod = pod(namespace, name)])
         }
         NodeEffect::Heartbeats { leases, statuses } => {
-            say(Phrase::NodeHeartbeats, &[&number(leases), &number(statuses)])
+            parts!(lang, node_heartbeats, [], leases = leases, statuses = statuses)
         }
         NodeEffect::KubeletSilent {
             node: at,
             namespace,
             name,
-        } => say(Phrase::KubeletSilent, &[&node(at), &pod(namespace, name)]),
-        NodeEffect::WouldCrash { node: name } => say(Phrase::NodeWouldCrash, &[&node(name)]),
+        } => parts!(
+            lang,
+            node_kubelet_unreachable,
+            [node = node(at), pod = pod(namespace, name)]
+        ),
+        NodeEffect::WouldCrash { node: name } => parts!(lang, node_would_crash, [node = node(name)]),
     }
 }
 
@@ -104,30 +121,30 @@ pub fn zone_name(zone: ZoneKey, names: &Names) -> String {
     }
 }
 
-fn state_phrase(state: ZoneState) -> Phrase {
+fn state_text(state: ZoneState, lang: Lang) -> &'static str {
     match state {
-        ZoneState::Initial => Phrase::ZoneInitial,
-        ZoneState::Normal => Phrase::ZoneNormal,
-        ZoneState::PartialDisruption => Phrase::ZonePartial,
-        ZoneState::FullDisruption => Phrase::ZoneFull,
-        ZoneState::Empty => Phrase::ZoneEmpty,
+        ZoneState::Initial => tr!(lang, node_zone_initial),
+        ZoneState::Normal => tr!(lang, node_zone_normal),
+        ZoneState::PartialDisruption => tr!(lang, node_zone_partial),
+        ZoneState::FullDisruption => tr!(lang, node_zone_full),
+        ZoneState::Empty => tr!(lang, node_zone_empty),
     }
 }
 
-fn rate_phrase(qps: Rate, swapped: bool) -> Phrase {
+fn rate_text(qps: Rate, swapped: bool, lang: Lang) -> String {
     match (qps.get() > 0.0, swapped) {
-        (true, true) => Phrase::ZoneRate,
-        (true, false) => Phrase::ZoneRateSame,
-        (false, _) => Phrase::ZoneRateNever,
+        (true, true) => tr!(lang, node_zone_rate, rate = qps.get().to_string()),
+        (true, false) => tr!(lang, node_zone_rate_same, rate = qps.get().to_string()),
+        (false, _) => tr!(lang, node_zone_paused).to_owned(),
     }
 }
 
-fn skip_phrase(why: SkipReason) -> Phrase {
+fn skip_text(why: SkipReason, lang: Lang) -> &'static str {
     match why {
-        SkipReason::Stale => Phrase::SkipStale,
-        SkipReason::Lookup => Phrase::SkipLookup,
-        SkipReason::RetriesExhausted => Phrase::SkipRetries,
-        SkipReason::Other => Phrase::SkipOther,
+        SkipReason::Stale => tr!(lang, node_skip_stale),
+        SkipReason::Lookup => tr!(lang, node_skip_lookup),
+        SkipReason::RetriesExhausted => tr!(lang, node_skip_retries),
+        SkipReason::Other => tr!(lang, node_skip_other),
     }
 }
 

@@ -1,7 +1,5 @@
 use super::Lang;
 use super::error::{describe_error, place};
-use super::part::fill_text;
-use super::phrase::Phrase;
 use super::switch::switch;
 use crate::dump::{Note, PassedOver, Skipped};
 use crate::live::NotListed;
@@ -16,40 +14,72 @@ const NAMED: usize = 3;
 /// That an action of the scenario was refused, as a sentence.
 pub fn refusal_note(lang: Lang, at: &str, asked: &str, code: &str, message: &str, rule: &str) -> String {
     let message = message.trim_end_matches('.');
-    fill_text(Phrase::ActionRefused, lang, &[at, asked, code, message, rule])
+    tr!(
+        lang,
+        note_action_refused,
+        time = at,
+        request = asked,
+        status = code,
+        message = message,
+        rule = rule
+    )
 }
 
 /// A note of the reader as a sentence.
 pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
     let (names, kinds) = (&cluster.names, &cluster.kinds);
-    let say = |phrase: Phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
     match note {
-        Note::Duplicates(keys) => say(Phrase::NoteDuplicates, &[&objects(cluster, keys, lang)]),
-        Note::Recreated(keys) => say(Phrase::NoteRecreated, &[&objects(cluster, keys, lang)]),
-        Note::SharedUid(keys) => say(Phrase::NoteSharedUid, &[&objects(cluster, keys, lang)]),
-        Note::UidMadeUp(keys) => say(Phrase::NoteUidMadeUp, &[&objects(cluster, keys, lang)]),
-        Note::OwnerWithoutUid(keys) => say(Phrase::NoteOwnerWithoutUid, &[&objects(cluster, keys, lang)]),
-        Note::OwnerGuessed(keys) => say(Phrase::NoteOwnerGuessed, &[&objects(cluster, keys, lang)]),
-        Note::UidFromReferences(keys) => say(Phrase::NoteUidFromReferences, &[&objects(cluster, keys, lang)]),
-        Note::NamespaceAssumed(keys) => say(Phrase::NoteNamespaceAssumed, &[&objects(cluster, keys, lang)]),
-        Note::NamespaceDropped(keys) => say(Phrase::NoteNamespaceDropped, &[&objects(cluster, keys, lang)]),
-        Note::ApiVersionAssumed(keys) => say(Phrase::NoteApiVersionAssumed, &[&objects(cluster, keys, lang)]),
+        Note::Duplicates(keys) => tr!(lang, note_duplicates, objects = objects(cluster, keys, lang)),
+        Note::Recreated(keys) => tr!(lang, note_recreated, objects = objects(cluster, keys, lang)),
+        Note::SharedUid(keys) => tr!(lang, note_shared_uid, objects = objects(cluster, keys, lang)),
+        Note::UidMadeUp(keys) => tr!(lang, note_uid_generated, objects = objects(cluster, keys, lang)),
+        Note::OwnerWithoutUid(keys) => tr!(
+            lang,
+            note_owner_without_uid,
+            objects = objects(cluster, keys, lang)
+        ),
+        Note::OwnerGuessed(keys) => tr!(lang, note_owner_guessed, objects = objects(cluster, keys, lang)),
+        Note::UidFromReferences(keys) => tr!(
+            lang,
+            note_uid_from_references,
+            objects = objects(cluster, keys, lang)
+        ),
+        Note::NamespaceAssumed(keys) => tr!(
+            lang,
+            note_namespace_assumed,
+            objects = objects(cluster, keys, lang)
+        ),
+        Note::NamespaceDropped(keys) => tr!(
+            lang,
+            note_namespace_dropped,
+            objects = objects(cluster, keys, lang)
+        ),
+        Note::ApiVersionAssumed(keys) => tr!(
+            lang,
+            note_api_version_assumed,
+            objects = objects(cluster, keys, lang)
+        ),
         Note::KindAssumed(kind) => {
             let kind = kinds.get(*kind);
             let scope = if kind.is_namespaced() {
-                Phrase::NoteNamespaced
+                tr!(lang, note_namespaced)
             } else {
-                Phrase::NoteClusterScoped
+                tr!(lang, note_cluster_scoped)
             };
             let text = format!("{} {}", names.text(kind.preferred()), names.text(kind.kind));
-            say(
-                Phrase::NoteKindAssumed,
-                &[&text, names.text(kind.resource), scope.text(lang)],
+            tr!(
+                lang,
+                note_kind_assumed,
+                kind = text,
+                resource = names.text(kind.resource),
+                scope = scope
             )
         }
-        Note::VersionAssumed { kind, api_version } => say(
-            Phrase::NoteVersionAssumed,
-            &[names.text(*api_version), names.text(kinds.get(*kind).kind)],
+        Note::VersionAssumed { kind, api_version } => tr!(
+            lang,
+            note_version_assumed,
+            version = names.text(*api_version),
+            kind = names.text(kinds.get(*kind).kind)
         ),
         Note::FromGraph {
             place: at,
@@ -57,58 +87,89 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             unobserved,
             doubtful_edges,
         } => {
-            let said = say(
-                Phrase::NoteFromGraph,
-                &[&place(at, lang), &objects.to_string(), &unobserved.to_string()],
+            let note = tr!(
+                lang,
+                note_from_graph,
+                place = place(at, lang),
+                count = objects,
+                unobserved = unobserved
             );
             match doubtful_edges {
-                0 => said,
-                count => format!("{said}{}", say(Phrase::NoteDoubtfulEdges, &[&count.to_string()])),
+                0 => note,
+                count => tr!(
+                    lang,
+                    common_sentences,
+                    first = note,
+                    second = tr!(lang, note_doubtful_edges, count = count)
+                ),
             }
         }
         Note::Skipped { place: at, item, why } => {
             let mut place = place(at, lang);
             if let Some(item) = item {
                 place.push_str(lang.comma());
-                place.push_str(&say(Phrase::PlaceItem, &[&item.to_string()]));
+                place.push_str(&format!("items[{item}]"));
             }
-            say(Phrase::NoteSkipped, &[&place, skipped(*why).text(lang)])
+            tr!(lang, note_skipped, place = place, reason = skipped(*why, lang))
         }
-        Note::MoreSkipped(count) => say(Phrase::NoteMoreSkipped, &[&count.to_string()]),
-        Note::FileSkipped(error) => say(Phrase::NoteFileSkipped, &[&describe_error(error, lang)]),
+        Note::MoreSkipped(count) => tr!(lang, note_more_skipped, count = count),
+        Note::FileSkipped(error) => tr!(lang, note_file_skipped, error = describe_error(error, lang)),
         Note::FilesPassedOver { why, first, count } => {
             let why = match why {
-                PassedOver::Name => Phrase::PassedOverName,
-                PassedOver::Link => Phrase::PassedOverLink,
-                PassedOver::Special => Phrase::PassedOverSpecial,
-                PassedOver::Unreadable => Phrase::PassedOverUnreadable,
+                PassedOver::Name => tr!(lang, note_skipped_extension),
+                PassedOver::Link => tr!(lang, note_skipped_link),
+                PassedOver::Special => tr!(lang, note_skipped_special),
+                PassedOver::Unreadable => tr!(lang, note_skipped_unreadable),
             };
-            let arguments = [first.as_str(), why.text(lang), &count.to_string()];
-            say(Phrase::NoteFilesPassedOver, &arguments)
+            tr!(
+                lang,
+                note_files_skipped,
+                first = first,
+                reason = why,
+                count = count
+            )
         }
         Note::StrayText { place: at, count } => {
-            say(Phrase::NoteStrayText, &[&place(at, lang), &count.to_string()])
+            tr!(lang, note_stray_text, place = place(at, lang), count = count)
         }
-        Note::TextPassedOver { place: at, count } => say(
-            Phrase::NoteTextPassedOver,
-            &[&place(at, lang), &count.to_string()],
+        Note::TextPassedOver { place: at, count } => {
+            tr!(lang, note_logs_skipped, place = place(at, lang), count = count)
+        }
+        Note::IncompleteDiscovery { place: at, groups } => tr!(
+            lang,
+            note_incomplete_discovery,
+            place = place(at, lang),
+            groups = groups.join(lang.comma())
         ),
-        Note::IncompleteDiscovery { place: at, groups } => say(
-            Phrase::NoteIncompleteDiscovery,
-            &[&place(at, lang), &groups.join(lang.comma())],
+        Note::ApiServiceUnavailable { name, reason } => tr!(
+            lang,
+            note_api_service_unavailable,
+            name = names.text(*name),
+            reason = names.text(*reason)
         ),
-        Note::ApiServiceUnavailable { name, reason } => say(
-            Phrase::NoteApiServiceUnavailable,
-            &[names.text(*name), names.text(*reason)],
+        Note::NotRead { what, why } => tr!(
+            lang,
+            note_not_read,
+            resource = what,
+            reason = not_listed(*why, lang)
         ),
-        Note::NotRead { what, why } => say(Phrase::NoteNotRead, &[what, &not_listed(*why, lang)]),
         Note::OneNamespaceRead { namespace, beyond } => {
-            say(Phrase::NoteOneNamespaceRead, &[namespace, &beyond.to_string()])
+            tr!(
+                lang,
+                note_one_namespace_read,
+                namespace = namespace,
+                count = beyond
+            )
         }
-        Note::EventsNotRead => say(Phrase::NoteEventsNotRead, &[]),
-        Note::PodsTakenAsRunning(count) => say(Phrase::NotePodsTakenAsRunning, &[&count.to_string()]),
+        Note::EventsNotRead => tr!(lang, note_events_not_read).to_owned(),
+        Note::PodsTakenAsRunning(count) => tr!(lang, note_pods_assumed_running, count = count),
         Note::OtherVersion { server, simulated } => {
-            say(Phrase::NoteOtherVersion, &[server, &simulated.to_string()])
+            tr!(
+                lang,
+                note_other_version,
+                version = server,
+                minor = simulated.to_string()
+            )
         }
         Note::Omitted {
             calls,
@@ -116,52 +177,57 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             steps,
             nodes,
         } => {
-            let counts = [calls, events, steps, nodes].map(u64::to_string);
-            say(Phrase::NoteOmitted, &counts.each_ref().map(String::as_str))
+            tr!(
+                lang,
+                note_omitted,
+                requests = calls,
+                events = events,
+                steps = steps,
+                changes = nodes
+            )
         }
         Note::DiscoveryFailureTold(namespace) => {
-            say(Phrase::NoteDiscoveryFailureTold, &[&object(cluster, namespace)])
+            tr!(
+                lang,
+                note_discovery_failure_reported,
+                namespace = object(cluster, namespace)
+            )
         }
-        Note::ControllerWithoutPods(controller) => say(Phrase::NoteController, &[controller]),
-        Note::FlagWithoutEffect(flag) => say(Phrase::NoteFlag, &[flag]),
+        Note::ControllerWithoutPods(controller) => tr!(lang, note_controller, name = controller),
+        Note::FlagWithoutEffect(flag) => tr!(lang, note_flag, name = flag),
         Note::OlderMinor(minor) => older_minor(*minor, lang),
-        Note::SwitchWithoutEffect(switch) => say(Phrase::NoteSwitch, &[switch.name()]),
-        Note::GateWithoutEffect(gate) => say(Phrase::NoteGate, &[gate.name()]),
+        Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch, name = switch.name()),
+        Note::GateWithoutEffect(gate) => tr!(lang, note_gate, name = gate.name()),
     }
 }
 
 fn not_listed(why: NotListed, lang: Lang) -> String {
-    let phrase = match why {
-        NotListed::Unauthorized => Phrase::NotListedUnauthorized,
-        NotListed::Forbidden => Phrase::NotListedForbidden,
-        NotListed::NotFound => Phrase::NotListedNotFound,
-        NotListed::WholeObjectsOnly => Phrase::NotListedWholeObjectsOnly,
-        NotListed::ChangesTooFast => Phrase::NotListedChangesTooFast,
-        NotListed::Unreachable => Phrase::NotListedUnreachable,
-        NotListed::Unreadable => Phrase::NotListedUnreadable,
+    let text = match why {
+        NotListed::Unauthorized => tr!(lang, note_not_listed_unauthorized),
+        NotListed::Forbidden => tr!(lang, note_not_listed_forbidden),
+        NotListed::NotFound => tr!(lang, note_not_listed_not_found),
+        NotListed::WholeObjectsOnly => tr!(lang, note_not_listed_whole_objects_only),
+        NotListed::ChangesTooFast => tr!(lang, note_not_listed_changes_too_fast),
+        NotListed::Unreachable => tr!(lang, note_not_listed_unreachable),
+        NotListed::Unreadable => tr!(lang, note_not_listed_unreadable),
         NotListed::Status(status) => {
-            return fill_text(Phrase::NotListedStatus, lang, &[&status.to_string()]);
+            return tr!(lang, note_not_listed_status, status = status.to_string());
         }
     };
-    phrase.text(lang).to_owned()
+    text.to_owned()
 }
 
 /// What is certain of a minor that was not compared.
 fn older_minor(minor: u32, lang: Lang) -> String {
-    let known: Vec<&str> = what_changes(*COMPARED.start(), minor)
+    let known = what_changes(*COMPARED.start(), minor)
         .into_iter()
         .filter(|change| change.switch.is_simulated())
-        .map(|change| switch(change.switch, change.on, lang))
-        .collect();
-    let minor = minor.to_string();
-    if known.is_empty() {
-        return fill_text(Phrase::NoteOlderMinorSame, lang, &[&minor]);
+        .map(|change| switch(change.switch, change.on, lang).to_owned())
+        .reduce(|first, second| tr!(lang, common_sentences, first = first, second = second));
+    match known {
+        Some(known) => tr!(lang, note_older_minor, minor = minor, differences = known),
+        None => tr!(lang, note_older_minor_same, minor = minor),
     }
-    let between = match lang {
-        Lang::En => " ",
-        Lang::Zh => "",
-    };
-    fill_text(Phrase::NoteOlderMinor, lang, &[&minor, &known.join(between)])
 }
 
 /// Notes as sentences, folded: of many things that were left out for one reason the first is named, and the others are
@@ -184,12 +250,13 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
                 if count <= NAMED as u64 {
                     lines.push(describe_note(note, cluster, lang));
                 } else if told.insert(key) {
-                    let arguments = [
-                        &place(at, lang),
-                        &(count - 1).to_string(),
-                        skipped(*why).text(lang),
-                    ];
-                    lines.push(fill_text(Phrase::NoteSkippedMore, lang, &arguments));
+                    lines.push(tr!(
+                        lang,
+                        note_skipped_more,
+                        place = place(at, lang),
+                        count = count - 1,
+                        reason = skipped(*why, lang)
+                    ));
                 }
             }
             Note::FileSkipped(_) => {
@@ -202,19 +269,19 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
         }
     }
     if files > NAMED {
-        let more = (files - NAMED).to_string();
-        lines.push(fill_text(Phrase::NoteFilesSkippedMore, lang, &[&more]));
+        let more = files - NAMED;
+        lines.push(tr!(lang, note_files_skipped_more, count = more));
     }
     lines
 }
 
-fn skipped(why: Skipped) -> Phrase {
+fn skipped(why: Skipped, lang: Lang) -> &'static str {
     match why {
-        Skipped::Scalar => Phrase::SkippedScalar,
-        Skipped::List => Phrase::SkippedList,
-        Skipped::NoKind => Phrase::SkippedNoKind,
-        Skipped::NoApiVersion => Phrase::SkippedNoApiVersion,
-        Skipped::NoName => Phrase::SkippedNoName,
+        Skipped::Scalar => tr!(lang, note_skipped_scalar),
+        Skipped::List => tr!(lang, note_skipped_list),
+        Skipped::NoKind => tr!(lang, note_skipped_no_kind),
+        Skipped::NoApiVersion => tr!(lang, note_skipped_no_api_version),
+        Skipped::NoName => tr!(lang, note_skipped_no_name),
     }
 }
 
@@ -223,7 +290,7 @@ fn objects(cluster: &Cluster, keys: &[ObjectKey], lang: Lang) -> String {
     let named = named.join(lang.comma());
     match keys.len().checked_sub(NAMED) {
         None | Some(0) => named,
-        Some(more) => fill_text(Phrase::AndMore, lang, &[&named, &more.to_string()]),
+        Some(more) => tr!(lang, common_and_more, names = named, count = more.to_string()),
     }
 }
 

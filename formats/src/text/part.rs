@@ -1,6 +1,6 @@
-use super::{Lang, phrase::Phrase};
+use crate::catalogue::Piece;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Name, Names, OwnerReference};
+use kubeloupe_core::object::{Duration, Name, Names, OwnerReference};
 
 /// A piece of a sentence. Put together, the pieces are the sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,29 +71,51 @@ pub(super) fn listed(parts: impl IntoIterator<Item = Vec<Part>>, separator: &str
     all
 }
 
-/// A phrase with `arguments` in the places `{0}`, `{1}` …
-pub(super) fn fill(phrase: Phrase, lang: Lang, arguments: &[&[Part]]) -> Vec<Part> {
-    let mut parts = Vec::new();
-    let mut rest = phrase.text(lang);
-    while let Some((before, after)) = rest.split_once('{') {
-        if !before.is_empty() {
-            parts.push(text(before));
+/// Like `tr_parts!`, where each slot is a list of [`Part`]s. Returns one flat list.
+macro_rules! parts {
+    ($lang:expr, $id:ident, [$($slot:ident = $content:expr),*] $(, $name:ident = $value:expr)*) => {
+        $crate::text::part::flatten(
+            tr_parts!($lang, $id, [$($slot = stringify!($slot)),*] $(, $name = $value)*),
+            &[$((stringify!($slot), &$content[..])),*],
+        )
+    };
+}
+pub(super) use parts;
+
+/// Replaces the name of each slot with its content.
+pub(super) fn flatten(pieces: Vec<Piece<&str>>, slots: &[(&str, &[Part])]) -> Vec<Part> {
+    let mut parts = Vec::with_capacity(pieces.len());
+    for piece in pieces {
+        match piece {
+            Piece::Text(text) => parts.push(Part::Text(text)),
+            Piece::Slot(name) => parts.extend(
+                slots
+                    .iter()
+                    .filter(|slot| slot.0 == name)
+                    .flat_map(|slot| slot.1)
+                    .cloned(),
+            ),
         }
-        let (index, after) = after.split_once('}').unwrap_or((after, ""));
-        if let Some(argument) = index.parse().ok().and_then(|index: usize| arguments.get(index)) {
-            parts.extend_from_slice(argument);
-        }
-        rest = after;
-    }
-    if !rest.is_empty() {
-        parts.push(text(rest));
     }
     parts
 }
 
-/// The same for arguments that are words.
-pub(crate) fn fill_text(phrase: Phrase, lang: Lang, arguments: &[&str]) -> String {
-    let parts: Vec<Vec<Part>> = arguments.iter().map(|&argument| vec![word(argument)]).collect();
-    let parts: Vec<&[Part]> = parts.iter().map(Vec::as_slice).collect();
-    join(&fill(phrase, lang, &parts))
+/// A time or duration in nanoseconds, rounded to milliseconds unless that would make it zero: `50ms`, `30.05s`.
+pub(super) fn time(nanoseconds: i64) -> [Part; 1] {
+    [text(match nanoseconds.saturating_add(500_000) / 1_000_000 {
+        ..=0 => Duration(nanoseconds).to_string(),
+        millis @ 1..1000 => format!("{millis}ms"),
+        millis => Duration::from_millis(millis).to_string(),
+    })]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_are_rounded_to_milliseconds() {
+        let times = [0, 1_000, 49_999_999, 999_999_999, 30_050_000_001].map(|one| join(&time(one)));
+        assert_eq!(times, ["0s", "0.000001s", "50ms", "1s", "30.05s"]);
+    }
 }

@@ -1,7 +1,6 @@
 use super::Lang;
 use super::effect::policy_word;
-use super::part::{Part, fill, join, object, text, word};
-use super::phrase::Phrase;
+use super::part::{Part, join, object, parts, text, word};
 use crate::wire;
 use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Verb};
 use kubeloupe_core::gc::Identity;
@@ -103,10 +102,11 @@ pub(super) fn answer(response: &Response, lang: Lang) -> Vec<Part> {
         None => response.code.to_string(),
     };
     match &response.body {
-        Body::List(objects) => fill(
-            Phrase::AnswerList,
+        Body::List(objects) => parts!(
             lang,
-            &[&[word(code)], &[text(objects.len().to_string())]],
+            step_list_response,
+            [status = [word(code)]],
+            count = objects.len()
         ),
         Body::Object(_) | Body::Status(_) => vec![word(code)],
     }

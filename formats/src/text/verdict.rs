@@ -1,52 +1,49 @@
 use super::Lang;
-use super::part::{Part, fill, fill_text, join, listed, object, text, word};
-use super::phrase::Phrase;
+use super::part::{Part, join, listed, object, parts, text};
 use kubeloupe_core::analyse::{Assumption, Because, Fate, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
 /// A fate in words.
 pub fn fate(fate: Fate, lang: Lang) -> &'static str {
-    let phrase = match fate {
-        Fate::Deleted => Phrase::FateDeleted,
-        Fate::Orphaned => Phrase::FateOrphaned,
-        Fate::Kept => Phrase::FateKept,
-        Fate::Stuck => Phrase::FateStuck,
-        Fate::Uncollectable => Phrase::FateUncollectable,
-        Fate::Deleting => Phrase::FateDeleting,
-        Fate::Created => Phrase::FateCreated,
-        Fate::Changed => Phrase::FateChanged,
-        Fate::Untouched => Phrase::FateUntouched,
-    };
-    phrase.text(lang)
+    match fate {
+        Fate::Deleted => tr!(lang, verdict_fate_deleted),
+        Fate::Orphaned => tr!(lang, verdict_fate_orphaned),
+        Fate::Kept => tr!(lang, verdict_fate_kept),
+        Fate::Stuck => tr!(lang, verdict_fate_stuck),
+        Fate::Uncollectable => tr!(lang, verdict_fate_uncollectable),
+        Fate::Deleting => tr!(lang, verdict_fate_deleting),
+        Fate::Created => tr!(lang, verdict_fate_created),
+        Fate::Changed => tr!(lang, verdict_fate_changed),
+        Fate::Untouched => tr!(lang, verdict_fate_untouched),
+    }
 }
 
 /// A reason in words, without the objects that it is about.
 pub fn reason(reason: Reason, lang: Lang) -> &'static str {
-    let phrase = match reason {
-        Reason::Requested => Phrase::ReasonRequested,
-        Reason::OwnersAbsent => Phrase::ReasonOwnersAbsent,
-        Reason::OwnerWaits => Phrase::ReasonOwnerWaits,
-        Reason::SolidOwner => Phrase::ReasonSolidOwner,
-        Reason::OrphanedByOwner => Phrase::ReasonOrphanedByOwner,
-        Reason::ReferencesStripped => Phrase::ReasonReferencesStripped,
-        Reason::LastFinalizerRemoved => Phrase::ReasonLastFinalizerRemoved,
-        Reason::WaitsForDependents => Phrase::ReasonWaitsForDependents,
-        Reason::HeldByFinalizer => Phrase::ReasonHeldByFinalizer,
-        Reason::GracePeriod => Phrase::ReasonGracePeriod,
-        Reason::GraceOver => Phrase::ReasonGraceOver,
-        Reason::NamespaceDeleted => Phrase::ReasonNamespaceDeleted,
-        Reason::DefinitionDeleted => Phrase::ReasonDefinitionDeleted,
-        Reason::ServiceRemoved => Phrase::ReasonServiceRemoved,
-        Reason::Evicted => Phrase::ReasonEvicted,
-        Reason::ScaledDown => Phrase::ReasonScaledDown,
-        Reason::HistoryCleanedUp => Phrase::ReasonHistoryCleanedUp,
-        Reason::UnmappedOwner => Phrase::ReasonUnmappedOwner,
-        Reason::ScopeMismatch => Phrase::ReasonScopeMismatch,
-        Reason::CycleBroken => Phrase::ReasonCycleBroken,
-        Reason::Deadlock => Phrase::ReasonDeadlock,
-        Reason::Refused => Phrase::ReasonRefused,
-    };
-    phrase.text(lang)
+    match reason {
+        Reason::Requested => tr!(lang, verdict_reason_requested),
+        Reason::OwnersAbsent => tr!(lang, verdict_reason_owners_absent),
+        Reason::OwnerWaits => tr!(lang, verdict_reason_owner_waits),
+        Reason::SolidOwner => tr!(lang, verdict_reason_solid_owner),
+        Reason::OrphanedByOwner => tr!(lang, verdict_reason_orphaned_by_owner),
+        Reason::ReferencesStripped => tr!(lang, verdict_reason_references_stripped),
+        Reason::LastFinalizerRemoved => tr!(lang, verdict_reason_last_finalizer_removed),
+        Reason::WaitsForDependents => tr!(lang, verdict_reason_waits_for_dependents),
+        Reason::HeldByFinalizer => tr!(lang, verdict_reason_held_by_finalizer),
+        Reason::GracePeriod => tr!(lang, verdict_reason_grace_period),
+        Reason::GraceOver => tr!(lang, verdict_reason_grace_over),
+        Reason::NamespaceDeleted => tr!(lang, verdict_reason_namespace_deleted),
+        Reason::DefinitionDeleted => tr!(lang, verdict_reason_crd_deleted),
+        Reason::ServiceRemoved => tr!(lang, verdict_reason_service_removed),
+        Reason::Evicted => tr!(lang, verdict_reason_evicted),
+        Reason::ScaledDown => tr!(lang, verdict_reason_scaled_down),
+        Reason::HistoryCleanedUp => tr!(lang, verdict_reason_history_cleaned_up),
+        Reason::UnmappedOwner => tr!(lang, verdict_reason_unmapped_owner),
+        Reason::ScopeMismatch => tr!(lang, verdict_reason_scope_mismatch),
+        Reason::CycleBroken => tr!(lang, verdict_reason_cycle_broken),
+        Reason::Deadlock => tr!(lang, verdict_reason_deadlock),
+        Reason::Refused => tr!(lang, verdict_reason_refused),
+    }
 }
 
 /// Like [`reason`], but a reconciler's write is explained by its rule.
@@ -61,29 +58,35 @@ pub fn reason_sentence(because: &Because, names: &Names, lang: Lang) -> Vec<Part
         return vec![words];
     }
     let objects = because.refs.iter().map(|&identity| vec![object(names, identity)]);
-    fill(
-        Phrase::ReasonWith,
+    parts!(
         lang,
-        &[&[words], &listed(objects, lang.comma())],
+        common_labelled,
+        [label = [words], text = listed(objects, lang.comma())]
     )
 }
 
 /// What an object waits for, in words. In English this is also how scenario files and results write it.
 pub fn waits_for(waits: &WaitsFor, names: &Names, lang: Lang) -> String {
     match waits {
-        WaitsFor::Finalizer(finalizer) => fill_text(Phrase::WaitsFinalizer, lang, &[names.text(*finalizer)]),
+        WaitsFor::Finalizer(finalizer) => {
+            tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
+        }
         WaitsFor::Dependent(one) | WaitsFor::Instance(one) => join(&[object(names, *one)]),
         WaitsFor::Refusal(dependent) => {
-            join(&fill(Phrase::WaitsRefusal, lang, &[&[object(names, *dependent)]]))
+            tr!(
+                lang,
+                verdict_waits_refusal,
+                object = object(names, *dependent).text()
+            )
         }
-        WaitsFor::Kubelet => Phrase::WaitsKubelet.text(lang).to_owned(),
-        WaitsFor::NoNode => Phrase::WaitsNoNode.text(lang).to_owned(),
-        WaitsFor::SilentNode(node) => fill_text(Phrase::WaitsSilentNode, lang, &[names.text(*node)]),
-        WaitsFor::NamespaceContent => Phrase::WaitsNamespaceContent.text(lang).to_owned(),
-        WaitsFor::UnmappedKind { api_version, kind } => fill_text(
-            Phrase::WaitsUnmappedKind,
+        WaitsFor::Kubelet => tr!(lang, verdict_waits_kubelet).to_owned(),
+        WaitsFor::NoNode => tr!(lang, verdict_waits_no_node).to_owned(),
+        WaitsFor::SilentNode(node) => tr!(lang, verdict_waits_unreachable_node, node = names.text(*node)),
+        WaitsFor::NamespaceContent => tr!(lang, verdict_waits_namespace_content).to_owned(),
+        WaitsFor::UnmappedKind { api_version, kind } => tr!(
             lang,
-            &[&kind_text(names, *api_version, *kind)],
+            verdict_waits_unmapped_kind,
+            kind = kind_text(names, *api_version, *kind)
         ),
     }
 }
@@ -95,31 +98,31 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
         Assumption::KindFromObjects(kind) => {
             let kind = kinds.get(*kind);
             let kind = kind_text(names, kind.preferred(), kind.kind);
-            fill_text(Phrase::AssumesKindFromObjects, lang, &[&kind])
+            tr!(lang, verdict_assumes_kind_from_objects, kind = kind)
         }
-        Assumption::KindNotServed { api_version, kind } => fill_text(
-            Phrase::AssumesKindNotServed,
+        Assumption::KindNotServed { api_version, kind } => tr!(
             lang,
-            &[&kind_text(names, *api_version, *kind)],
+            verdict_assumes_kind_not_served,
+            kind = kind_text(names, *api_version, *kind)
         ),
         Assumption::OwnerOutside { kind, name, .. } => {
-            fill_text(Phrase::AssumesOwnerOutside, lang, &[&named(*kind, *name)])
+            tr!(lang, verdict_assumes_owner_outside, owner = named(*kind, *name))
         }
         Assumption::OwnerExists { kind, name, .. } => {
-            fill_text(Phrase::AssumesOwnerExists, lang, &[&named(*kind, *name)])
+            tr!(lang, verdict_assumes_owner_exists, owner = named(*kind, *name))
         }
         Assumption::OwnerGuessed { kind, name, .. } => {
-            fill_text(Phrase::AssumesOwnerGuessed, lang, &[&named(*kind, *name)])
+            tr!(lang, verdict_assumes_owner_guessed, owner = named(*kind, *name))
         }
         Assumption::FinalizerStays(finalizer) => {
-            fill_text(Phrase::AssumesFinalizerStays, lang, &[names.text(*finalizer)])
+            tr!(
+                lang,
+                verdict_assumes_finalizer_stays,
+                finalizer = names.text(*finalizer)
+            )
         }
-        Assumption::PodUsesGrace(seconds) => join(&fill(
-            Phrase::AssumesPodUsesGrace,
-            lang,
-            &[&[word(seconds.to_string())]],
-        )),
-        Assumption::NoKubelet => Phrase::AssumesNoKubelet.text(lang).to_owned(),
+        Assumption::PodUsesGrace(seconds) => tr!(lang, verdict_assumes_pod_uses_grace, seconds = seconds),
+        Assumption::NoKubelet => tr!(lang, verdict_assumes_no_kubelet).to_owned(),
     }
 }
 

@@ -1,6 +1,5 @@
-use super::effect::Teller;
-use super::part::{Part, listed, object, text, word};
-use super::phrase::Phrase;
+use super::effect::Formatter;
+use super::part::{Part, listed, object, parts, text, word};
 use super::workload::{Words, sync_error};
 use crate::dump::Epoch;
 use kubeloupe_core::gc::Identity;
@@ -101,7 +100,7 @@ pub fn workload_event(
     }
 }
 
-impl Teller<'_> {
+impl Formatter<'_> {
     pub(super) fn workload(&self, effect: &WorkloadEffect) -> Vec<Part> {
         let key = self.key(effect.queue, effect.key);
         let number = |number: &dyn ToString| [text(number.to_string())];
@@ -109,24 +108,49 @@ impl Teller<'_> {
         match &effect.what {
             WorkloadWhat::Gate { verdict, expected } => {
                 let left = self.counters(expected.as_ref());
-                let phrase = match verdict {
-                    Verdict::NothingExpected => Phrase::GateNothingExpected,
-                    Verdict::Fulfilled => Phrase::GateFulfilled,
-                    Verdict::Expired => Phrase::GateExpired,
-                    Verdict::Waiting => Phrase::GateWaiting,
-                };
-                self.say(phrase, &[&key, &left])
+                match verdict {
+                    Verdict::NothingExpected => {
+                        parts!(self.lang, workload_expectations_absent, [object = key])
+                    }
+                    Verdict::Fulfilled => parts!(
+                        self.lang,
+                        workload_expectations_satisfied,
+                        [object = key],
+                        pending = left
+                    ),
+                    Verdict::Expired => parts!(
+                        self.lang,
+                        workload_expectations_expired,
+                        [object = key],
+                        pending = left
+                    ),
+                    Verdict::Waiting => parts!(
+                        self.lang,
+                        workload_expectations_pending,
+                        [object = key],
+                        pending = left
+                    ),
+                }
             }
             WorkloadWhat::Pods {
                 active,
                 desired,
                 terminating,
-            } => self.say(
-                Phrase::PodsCounted,
-                &[&key, &number(active), &number(desired), &number(terminating)],
+            } => parts!(
+                self.lang,
+                workload_pods_counted,
+                [object = key],
+                active = active,
+                desired = desired,
+                terminating = terminating
             ),
             WorkloadWhat::ExpectsCreations(count) => {
-                self.say(Phrase::CreationsExpected, &[&key, &number(count)])
+                parts!(
+                    self.lang,
+                    workload_creations_expected,
+                    [object = key],
+                    count = count
+                )
             }
             WorkloadWhat::ExpectsDeletions(pods) => {
                 let mut shown: Vec<Vec<Part>> = pods
@@ -138,30 +162,63 @@ impl Teller<'_> {
                     shown.push(vec![text("…")]);
                 }
                 let shown = listed(shown, self.lang.comma());
-                self.say(Phrase::DeletionsExpected, &[&key, &number(&pods.len()), &shown])
+                parts!(
+                    self.lang,
+                    workload_deletions_expected,
+                    [object = key, pods = shown],
+                    count = pods.len()
+                )
             }
             WorkloadWhat::CreationObserved { left } => {
-                self.say(Phrase::CreationObserved, &[&key, &self.counters(left.as_ref())])
+                parts!(
+                    self.lang,
+                    workload_creation_observed,
+                    [object = key],
+                    pending = self.counters(left.as_ref())
+                )
             }
             WorkloadWhat::DeletionObserved { pod, tracked, left } => {
-                let phrase = if *tracked {
-                    Phrase::DeletionObserved
+                let (pod, left) = (self.pod(*pod), self.counters(left.as_ref()));
+                if *tracked {
+                    parts!(
+                        self.lang,
+                        workload_deletion_observed,
+                        [object = key, pod = pod],
+                        pending = left
+                    )
                 } else {
-                    Phrase::DeletionNotTracked
-                };
-                self.say(phrase, &[&key, &self.pod(*pod), &self.counters(left.as_ref())])
+                    parts!(
+                        self.lang,
+                        workload_deletion_not_tracked,
+                        [object = key, pod = pod],
+                        pending = left
+                    )
+                }
             }
-            WorkloadWhat::ExpectationsDeleted => self.say(Phrase::ExpectationsDeleted, &[&key]),
+            WorkloadWhat::ExpectationsDeleted => {
+                parts!(self.lang, workload_expectations_deleted, [object = key])
+            }
             WorkloadWhat::Batch { number: batch, size } => {
-                self.say(Phrase::BatchStarted, &[&key, &number(batch), &number(size)])
+                parts!(
+                    self.lang,
+                    workload_batch_started,
+                    [object = key],
+                    batch = batch,
+                    count = size
+                )
             }
-            WorkloadWhat::Skipped { number: count, left } => self.say(
-                Phrase::CreationsSkipped,
-                &[&key, &number(count), &self.counters(left.as_ref())],
+            WorkloadWhat::Skipped { number: count, left } => parts!(
+                self.lang,
+                workload_creations_skipped,
+                [object = key],
+                count = count,
+                pending = self.counters(left.as_ref())
             ),
-            WorkloadWhat::DeletionFailed { pod, left } => self.say(
-                Phrase::DeletionFailed,
-                &[&key, &self.pod(*pod), &self.counters(left.as_ref())],
+            WorkloadWhat::DeletionFailed { pod, left } => parts!(
+                self.lang,
+                workload_deletion_failed,
+                [object = key, pod = self.pod(*pod)],
+                pending = self.counters(left.as_ref())
             ),
             WorkloadWhat::Named {
                 name,
@@ -169,36 +226,51 @@ impl Teller<'_> {
             } => {
                 let count = match collision_count {
                     Some(count) => number(count),
-                    None => self.phrase(Phrase::NoCount),
+                    None => [text(tr!(self.lang, workload_no_count))],
                 };
-                self.say(
-                    Phrase::NameComputed,
-                    &[&key, &[word(self.names.text(*name))], &count],
+                parts!(
+                    self.lang,
+                    workload_name_computed,
+                    [object = key, name = [word(self.names.text(*name))], count = count]
                 )
             }
             WorkloadWhat::Collided {
                 name,
                 collision_count,
-            } => self.say(
-                Phrase::NameCollided,
-                &[&key, &[word(self.names.text(*name))], &number(collision_count)],
+            } => parts!(
+                self.lang,
+                workload_name_collided,
+                [object = key, name = [word(self.names.text(*name))]],
+                count = collision_count
             ),
-            WorkloadWhat::RevisionChosen { name, number: count } => self.say(
-                Phrase::RevisionChosen,
-                &[&key, &[word(self.names.text(*name))], &number(count)],
+            WorkloadWhat::RevisionChosen { name, number: count } => parts!(
+                self.lang,
+                workload_revision_chosen,
+                [
+                    object = key,
+                    name = [word(self.names.text(*name))],
+                    revision = number(count)
+                ]
             ),
             WorkloadWhat::Event(event) => {
                 let name = self.names.text(effect.key).rsplit('/').next().unwrap_or_default();
                 let (_, reason, message) = workload_event(self.words(), name, event);
-                self.say(
-                    Phrase::WorkloadEvent,
-                    &[&key, &[text(format!("{reason}: {message}"))]],
+                parts!(
+                    self.lang,
+                    workload_event,
+                    [object = key, message = [text(format!("{reason}: {message}"))]]
                 )
             }
             WorkloadWhat::Reported(why) => {
-                self.say(Phrase::WorkloadReported, &[&self.actor(effect.by), &error(why)])
+                parts!(
+                    self.lang,
+                    workload_reported,
+                    [actor = self.actor(effect.by), error = error(why)]
+                )
             }
-            WorkloadWhat::Failed(why) => self.say(Phrase::WorkloadFailed, &[&key, &error(why)]),
+            WorkloadWhat::Failed(why) => {
+                parts!(self.lang, workload_failed, [object = key, error = error(why)])
+            }
         }
     }
 
@@ -209,12 +281,16 @@ impl Teller<'_> {
         }
     }
 
-    fn counters(&self, expected: Option<&Expected>) -> Vec<Part> {
-        let Some(expected) = expected else {
-            return self.phrase(Phrase::NoCounters).to_vec();
-        };
-        let (add, del) = ([text(expected.add.to_string())], [text(expected.del.to_string())]);
-        self.say(Phrase::Counters, &[&add, &del])
+    fn counters(&self, expected: Option<&Expected>) -> String {
+        match expected {
+            Some(expected) => tr!(
+                self.lang,
+                workload_counters,
+                creations = expected.add,
+                deletions = expected.del
+            ),
+            None => tr!(self.lang, workload_no_counters).to_owned(),
+        }
     }
 
     fn pod(&self, pod: PodKey) -> [Part; 1] {

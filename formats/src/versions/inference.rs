@@ -1,6 +1,6 @@
 //! Infers the Kubernetes version of a cluster from its objects.
 
-use crate::text::{Lang, Phrase, fill_text};
+use crate::text::Lang;
 use kubeloupe_core::hash::analyse::{MAX_COUNT, makers_of};
 use kubeloupe_core::hash::{Form, Template};
 use serde::Serialize;
@@ -57,22 +57,22 @@ impl InferredVersion {
 
     /// States the version and the evidence for it.
     pub fn describe(&self, lang: Lang) -> String {
-        let phrase = if self.from == KUBELET {
-            Phrase::VersionFromKubelet
+        let sentence = if self.from == KUBELET {
+            tr!(lang, versions_from_kubelet, version = self.kubernetes)
         } else {
-            Phrase::VersionFromHash
+            tr!(lang, versions_from_hash, version = self.kubernetes)
         };
-        let sentence = fill_text(phrase, lang, &[&self.kubernetes]);
+
         let simulated = format!("1.{}", self.minor);
         if simulated == self.kubernetes {
             sentence
         } else {
-            fill_text(Phrase::VersionNearest, lang, &[&sentence, &simulated])
+            tr!(lang, versions_nearest, evidence = sentence, version = simulated)
         }
     }
 
     pub(crate) fn describe_with_hint(&self, lang: Lang) -> String {
-        fill_text(Phrase::VersionOverrideHint, lang, &[&self.describe(lang)])
+        tr!(lang, versions_override_hint, evidence = self.describe(lang))
     }
 }
 

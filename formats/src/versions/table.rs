@@ -1,15 +1,19 @@
 use super::minor_note;
-use crate::text::{Lang, Phrase, describe_note, fill_text, switch};
+use crate::text::{Lang, describe_note, switch};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::{COMPARED, KNOWN, OnIn, Priority, Switch, SwitchChange, what_changes};
 
 /// Every switch, the newest first, for people.
 pub fn table_text(lang: Lang) -> String {
-    let say = |phrase: Phrase, arguments: &[&str]| fill_text(phrase, lang, arguments);
-    let range =
-        [*KNOWN.start(), *KNOWN.end(), *COMPARED.start(), *COMPARED.end()].map(|minor| minor.to_string());
-    let mut lines = vec![say(Phrase::VersionsHead, &range.each_ref().map(String::as_str))];
+    let mut lines = vec![tr!(
+        lang,
+        versions_head,
+        oldest = KNOWN.start(),
+        newest = KNOWN.end(),
+        first = COMPARED.start(),
+        last = COMPARED.end()
+    )];
     let mut ways: Vec<OnIn> = Vec::new();
     for &one in Switch::ALL {
         if !ways.contains(&one.on_in()) {
@@ -24,9 +28,9 @@ pub fn table_text(lang: Lang) -> String {
     for way in ways {
         lines.push(String::new());
         lines.push(match way {
-            OnIn::Since(first) => say(Phrase::VersionsSince, &[&first.to_string()]),
-            OnIn::Until(last) => say(Phrase::VersionsUntil, &[&last.to_string()]),
-            OnIn::None => Phrase::VersionsNever.text(lang).to_owned(),
+            OnIn::Since(first) => tr!(lang, versions_since, minor = first),
+            OnIn::Until(last) => tr!(lang, versions_until, minor = last),
+            OnIn::None => tr!(lang, versions_never).to_owned(),
         });
         for &one in Switch::ALL.iter().filter(|one| one.on_in() == way) {
             lines.push(format!("  {}", head(one, lang)));
@@ -42,13 +46,13 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
     let changes = what_changes(from, to);
     let mut lines = Vec::new();
     if changes.is_empty() {
-        lines.push(fill_text(Phrase::VersionsSame, lang, &[&old, &new]));
+        lines.push(tr!(lang, versions_same, from = old, to = new));
     } else {
-        lines.push(fill_text(Phrase::VersionsFromTo, lang, &[&old, &new]));
+        lines.push(tr!(lang, versions_from_to, from = old, to = new));
     }
     for (priority, title) in [
-        (Priority::Outcome, Phrase::VersionsOutcomes),
-        (Priority::Requests, Phrase::VersionsRequests),
+        (Priority::Outcome, tr!(lang, versions_outcomes)),
+        (Priority::Requests, tr!(lang, versions_requests)),
     ] {
         let of_it: Vec<&SwitchChange> = changes
             .iter()
@@ -58,7 +62,7 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
             continue;
         }
         lines.push(String::new());
-        lines.push(title.text(lang).to_owned());
+        lines.push(title.to_owned());
         for change in of_it {
             lines.push(format!("  {}", head(change.switch, lang)));
             lines.push(format!("  - {}", switch(change.switch, !change.on, lang)));
@@ -76,13 +80,13 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
 fn head(one: Switch, lang: Lang) -> String {
     let mut remarks = vec![super::part_word(one.part()).to_owned()];
     if let Some(gate) = one.gate() {
-        remarks.push(fill_text(Phrase::VersionsGate, lang, &[gate.name()]));
+        remarks.push(tr!(lang, versions_gate, name = gate.name()));
     }
     if let Some(patch) = one.patch() {
-        remarks.push(fill_text(Phrase::VersionsPatch, lang, &[patch]));
+        remarks.push(tr!(lang, versions_patch, version = patch));
     }
     if !one.is_simulated() {
-        remarks.push(Phrase::VersionsNotSimulated.text(lang).to_owned());
+        remarks.push(tr!(lang, versions_not_simulated).to_owned());
     }
     format!("{} ({})", one.name(), remarks.join(lang.comma()))
 }

@@ -28,8 +28,8 @@ impl fmt::Display for WireError {
         match self.problem {
             WireProblem::Missing => write!(f, "{field}: missing"),
             WireProblem::Expected(what) => write!(f, "{field}: must be {what}"),
-            WireProblem::UnknownKind => write!(f, "{field}: no such kind, or several"),
-            WireProblem::UnknownWord => write!(f, "{field}: unknown word"),
+            WireProblem::UnknownKind => write!(f, "{field}: unknown or ambiguous kind"),
+            WireProblem::UnknownWord => write!(f, "{field}: unsupported value"),
         }
     }
 }

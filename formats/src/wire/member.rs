@@ -56,7 +56,7 @@ impl<'a> Member<'a> {
         match self.value {
             Value::Null => Ok(None),
             Value::String(text) => Ok(Some(text)),
-            _ => Err(self.expected("a text")),
+            _ => Err(self.expected("a string")),
         }
     }
 
@@ -81,7 +81,7 @@ impl<'a> Member<'a> {
             value => value
                 .as_i64()
                 .map(Some)
-                .ok_or_else(|| self.expected("a whole number")),
+                .ok_or_else(|| self.expected("an integer")),
         }
     }
 

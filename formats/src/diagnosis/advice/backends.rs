@@ -4,7 +4,6 @@ use super::{Context, delete};
 use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
 use crate::diagnosis::command::{api_service, word};
 use crate::snapshot::obstacles::{Backend, Obstacle, Webhook};
-use crate::text::Phrase;
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::apiserver::Held;
 use kubeloupe_core::controllers::is_operator_finalizer;
@@ -32,18 +31,18 @@ pub(in crate::diagnosis) fn webhook(
         .clone()
         .map(|(object, _)| cx.conditions(object))
         .find(|one| !one.is_empty());
-    let title = message(Phrase::CauseWebhook, &[&webhook.name]);
+    let title = message!(advice_cause_webhook, webhook = webhook.name);
     let list = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'custom-columns=KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name'";
-    let mut cause = RootCause::stuck("webhook", title, Phrase::ConfirmBackend, Vec::new())
+    let mut cause = RootCause::stuck("webhook", title, message!(advice_confirm_backend), Vec::new())
         .because(conditions.unwrap_or_default());
     let Some(configuration) = &webhook.configuration else {
-        (cause.confirm, cause.checks) = (message(Phrase::ConfirmFindWebhook, &[]), vec![list.to_owned()]);
-        return cause.then(Remedy::manual(Phrase::FixWebhook, Vec::new()));
+        (cause.confirm, cause.checks) = (message!(advice_confirm_find_webhook), vec![list.to_owned()]);
+        return cause.then(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
     };
     cause.checks = cx.check("get", [configuration], "");
     cause
         .evidence
-        .push(message(Phrase::EvidenceWebhook, &[&cx.name(configuration)]));
+        .push(message!(advice_evidence_webhook, object = cx.name(configuration)));
     if let Some((namespace, name)) = &webhook.service {
         cause.checks.push(endpoints(namespace, name));
         cause.evidence.extend(backend(webhook.backend, namespace, name));
@@ -65,8 +64,8 @@ pub(in crate::diagnosis) fn webhook(
             })
         });
     let removals = Remedy::force(
-        Phrase::ForceAfterWebhook,
-        Phrase::RiskFinalizer,
+        message!(advice_force_after_webhook),
+        message!(advice_risk_finalizer),
         removals.collect(),
     );
     let repaired = |remedy| Remedy {
@@ -75,10 +74,10 @@ pub(in crate::diagnosis) fn webhook(
         ..remedy
     };
     cause
-        .then(repaired(Remedy::manual(Phrase::FixWebhook, Vec::new())))
+        .then(repaired(Remedy::manual(message!(advice_fix_webhook), Vec::new())))
         .then(Remedy::force(
-            Phrase::ForceWebhook,
-            Phrase::RiskWebhook,
+            message!(advice_force_webhook),
+            message!(advice_risk_webhook),
             vec![delete(configuration, false)],
         ))
         .then(removals.map(repaired))
@@ -94,12 +93,16 @@ pub(in crate::diagnosis) fn api(
     let checks = vec![format!("kubectl get {}", word(&format!("apiservice/{name}")))];
     let mut cause = RootCause::stuck(
         "api-unavailable",
-        message(Phrase::CauseApi, &[group_version]),
-        Phrase::ConfirmBackend,
+        message!(advice_cause_api, group = group_version),
+        message!(advice_confirm_backend),
         checks,
     );
     let repair = vec![Edit::RepairDiscovery(failure)];
-    let mut force = Remedy::force(Phrase::ForceApi, Phrase::RiskApi, repair.clone());
+    let mut force = Remedy::force(
+        message!(advice_force_api),
+        message!(advice_risk_api),
+        repair.clone(),
+    );
     if let Some(object) = cx.view.named(API_SERVICE, "", &name) {
         let service = &cx.view.fields(object)["spec"]["service"];
         let failed = cx
@@ -108,14 +111,11 @@ pub(in crate::diagnosis) fn api(
             .discovery_failure
             .as_ref()
             .is_some_and(|one| one.concerns(failure.group_version));
-        cause.evidence.push(message(
-            if failed {
-                Phrase::EvidenceApi
-            } else {
-                Phrase::EvidenceApiLoses
-            },
-            &[&name],
-        ));
+        cause.evidence.push(if failed {
+            message!(advice_evidence_api, name = name)
+        } else {
+            message!(advice_evidence_api_loses, name = name)
+        });
         if let Some((namespace, name)) = service["namespace"].as_str().zip(service["name"].as_str()) {
             cause.checks.push(endpoints(namespace, name));
             cause
@@ -130,20 +130,20 @@ pub(in crate::diagnosis) fn api(
         cause.evidence.extend(cx.conditions(namespace));
     }
     cause
-        .then(Remedy::manual(Phrase::FixApi, repair))
+        .then(Remedy::manual(message!(advice_fix_api), repair))
         .then(force.filter(|_| group_version.contains('/')))
 }
 
 pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCause {
-    let title = message(Phrase::CauseDiscovery, &[cx.view.text(error)]);
+    let title = message!(advice_cause_discovery, error = cx.view.text(error));
     RootCause::stuck(
         "api-unavailable",
         title,
-        Phrase::ConfirmState,
+        message!(advice_confirm_state),
         vec!["kubectl get apiservices".to_owned()],
     )
     .then(Remedy::manual(
-        Phrase::EditRepairDiscovery,
+        message!(advice_fix_discovery),
         vec![Edit::RepairWholeDiscovery],
     ))
 }
@@ -157,9 +157,8 @@ fn endpoints(namespace: &str, service: &str) -> String {
 }
 
 fn backend(state: Option<Backend>, namespace: &str, name: &str) -> Option<Message> {
-    let phrase = match state? {
-        Backend::NoService => Phrase::EvidenceNoService,
-        Backend::NoReadyPod => Phrase::EvidenceNoReadyPod,
-    };
-    Some(message(phrase, &[namespace, name]))
+    Some(match state? {
+        Backend::NoService => message!(advice_evidence_no_service, namespace = namespace, name = name),
+        Backend::NoReadyPod => message!(advice_evidence_no_ready_pod, namespace = namespace, name = name),
+    })
 }

@@ -4,7 +4,6 @@
 use super::Context;
 use crate::diagnosis::cause::{Message, message, short};
 use crate::snapshot::view::{items, string};
-use crate::text::Phrase;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey, ZoneState, comparing, tolerated_for};
@@ -56,24 +55,25 @@ pub(in crate::diagnosis) fn stranded(cx: &Context<'_>) -> Map<Name, Vec<Stranded
                 .get(&pod.key())
                 .is_some_and(|now| now.meta.uid == pod.meta.uid && !now.meta.is_deleting())
         {
-            let (rule, (phrase, [first, second])) = match tainted(cx, pod, node) {
+            let (rule, (why, tolerates)) = match tainted(cx, pod, node) {
                 Some(reason) => ("TE-5", reason),
-                None => ("ZN-3", untainted(&zones, node)),
+                None => ("ZN-3", (untainted(&zones, node, cx.view.text(facts.node)), false)),
             };
             found.entry(facts.node).or_default().push(Stranded {
                 pod: pod.clone(),
                 node: node.clone(),
                 rule,
-                why: message(phrase, &[cx.view.text(facts.node), &first, &second]),
-                tolerates: phrase == Phrase::StaysTolerates,
+                why,
+                tolerates,
             });
         }
     }
     found
 }
 
+/// The reason, and whether the pod tolerates the taint indefinitely.
 /// `None` if the node lifecycle controller has not added its NoExecute taint.
-fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Phrase, [String; 2])> {
+fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
     let fields = cx.view.fields(node);
     let is_failure = |key: &str| {
         [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE]
@@ -83,16 +83,22 @@ fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Phrase, [St
     let taint = items(&fields["spec"]["taints"])
         .iter()
         .find(|one| one["effect"] == "NoExecute" && is_failure(string(&one["key"])))?;
-    let reason = |phrase, time: Duration| Some((phrase, [string(&taint["key"]).to_owned(), short(time)]));
+    let (name, taint_key) = (cx.view.text(node.meta.name), string(&taint["key"]));
     let (Facts::Pod(facts), Facts::Node(node)) = (&pod.facts, &node.facts) else {
-        return reason(Phrase::StaysUnknown, Duration::ZERO);
+        return Some((
+            message!(advice_stays_unknown, node = name, taint = taint_key),
+            false,
+        ));
     };
     let Some(detail) = facts
         .detail
         .as_ref()
         .filter(|detail| !detail.tolerations.is_empty())
     else {
-        return reason(Phrase::StaysUnknown, Duration::ZERO);
+        return Some((
+            message!(advice_stays_unknown, node = name, taint = taint_key),
+            false,
+        ));
     };
     let taints: Vec<Taint> = node
         .taints
@@ -111,26 +117,54 @@ fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Phrase, [St
         .unwrap_or_default()
         .min(pod_age);
     match limit.0.saturating_sub(elapsed.0) {
-        _ if limit < Duration::ZERO => reason(Phrase::StaysTolerates, Duration::ZERO),
-        left @ 0.. => reason(Phrase::StaysTimer, Duration(left)),
-        left => reason(Phrase::StaysOverdue, Duration(left.saturating_neg())),
+        _ if limit < Duration::ZERO => Some((
+            message!(advice_stays_tolerates, node = name, taint = taint_key),
+            true,
+        )),
+        left @ 0.. => Some((
+            message!(
+                advice_stays_timer,
+                node = name,
+                taint = taint_key,
+                duration = short(Duration(left))
+            ),
+            false,
+        )),
+        left => Some((
+            message!(
+                advice_stays_overdue,
+                node = name,
+                taint = taint_key,
+                duration = short(Duration(left.saturating_neg()))
+            ),
+            false,
+        )),
     }
 }
 
-fn untainted(zones: &Zones, node: &Object) -> (Phrase, [String; 2]) {
+fn untainted(zones: &Zones, node: &Object, name: &str) -> Message {
     let flags = NodeFlags::DEFAULT;
     let state = |&[ready, failed]: &[u32; 2]| ZoneState::of(ready, failed, &flags);
     let zone @ [ready, failed] = zones.get(&ZoneKey::of(node)).copied().unwrap_or_default();
-    let phrase = match state(&zone) {
+    match state(&zone) {
         _ if zones
             .values()
             .all(|zone| state(zone) == ZoneState::FullDisruption) =>
         {
-            Phrase::StaysAllZonesDown
+            message!(advice_stays_all_zones_down, node = name)
         }
-        ZoneState::PartialDisruption if flags.reduced_rate(ready + failed) == 0.0 => Phrase::StaysZoneStopped,
-        ZoneState::PartialDisruption => Phrase::StaysZoneSlowed,
-        _ => Phrase::StaysQueued,
-    };
-    (phrase, [failed, ready + failed].map(|count| count.to_string()))
+        ZoneState::PartialDisruption if flags.reduced_rate(ready + failed) == 0.0 => message!(
+            advice_stays_zone_stopped,
+            node = name,
+            not_ready = failed,
+            count = ready + failed
+        ),
+        ZoneState::PartialDisruption => message!(
+            advice_stays_zone_slowed,
+            node = name,
+            not_ready = failed,
+            count = ready + failed
+        ),
+        _ => message!(advice_stays_queued, node = name),
+    }
 }

@@ -3,7 +3,6 @@
 use super::{Context, EXAMPLES, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::word;
-use crate::text::Phrase;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::object::{Name, Object};
@@ -31,15 +30,15 @@ pub(in crate::diagnosis) fn abandoned(
         .cloned()
         .collect();
     let risk = if inventories().all(|(_, complete)| *complete) {
-        Phrase::RiskCleanup
+        message!(advice_risk_cleanup)
     } else {
-        Phrase::RiskInventory
+        message!(advice_risk_inventory)
     };
-    let title = message(Phrase::CauseFinalizer, &[cx.view.text(finalizer)]);
+    let title = message!(advice_cause_finalizer, finalizer = cx.view.text(finalizer));
     let cause = RootCause::stuck(
         "finalizer",
         title,
-        Phrase::ConfirmFinalizer,
+        message!(advice_confirm_finalizer),
         cx.check("get", objects, COLUMNS),
     );
     RootCause {
@@ -49,11 +48,11 @@ pub(in crate::diagnosis) fn abandoned(
     .because(cx.duration(objects))
     .then(Remedy {
         risk: Some(risk),
-        ..Remedy::manual(Phrase::FixOperator, cleanup)
+        ..Remedy::manual(message!(advice_fix_operator), cleanup)
     })
     .then(Remedy::force(
-        Phrase::ForceFinalizer,
-        Phrase::RiskFinalizer,
+        message!(advice_force_finalizer),
+        message!(advice_risk_finalizer),
         removals,
     ))
 }
@@ -65,7 +64,7 @@ pub(in crate::diagnosis) fn finalizing(
 ) -> RootCause {
     RootCause {
         id: "finalizing",
-        title: message(Phrase::CauseFinalizing, &[cx.view.text(finalizer)]),
+        title: message!(advice_cause_finalizing, finalizer = cx.view.text(finalizer)),
         finalizers: vec![finalizer],
         resolution: abandoned(cx, finalizer, objects).resolution,
         ..in_progress(cx, objects)
@@ -76,15 +75,12 @@ pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>
     let checks = cx.check("get", objects, "--ignore-not-found");
     let cause = RootCause::stuck(
         "in-progress",
-        message(
-            if cx.options.time_is_known {
-                Phrase::CauseInProgress
-            } else {
-                Phrase::CauseMaybeInProgress
-            },
-            &[],
-        ),
-        Phrase::ConfirmLater,
+        if cx.options.time_is_known {
+            message!(advice_cause_in_progress)
+        } else {
+            message!(advice_cause_maybe_in_progress)
+        },
+        message!(advice_confirm_later),
         checks,
     );
     RootCause {
@@ -100,8 +96,8 @@ pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>
     checks.extend(definitions.map(|one| format!("kubectl get {} -A", word(cx.view.text(one.meta.name)))));
     let cause = RootCause::stuck(
         "unexplained",
-        message(Phrase::CauseUnexplained, &[]),
-        Phrase::ConfirmUnexplained,
+        message!(advice_cause_unexplained),
+        message!(advice_confirm_unexplained),
         checks,
     );
     RootCause {
@@ -123,14 +119,14 @@ pub(in crate::diagnosis) fn interrupted(cx: &Context<'_>, objects: &[Arc<Object>
         .collect();
     RootCause::stuck(
         "interrupted",
-        message(Phrase::CauseInterrupted, &[]),
-        Phrase::ConfirmState,
+        message!(advice_cause_interrupted),
+        message!(advice_confirm_state),
         cx.check("get", objects, COLUMNS),
     )
     .because(cx.duration(objects))
     .then(Remedy::force(
-        Phrase::ForceDeleteAgain,
-        Phrase::RiskDeleteAgain,
+        message!(advice_force_delete_again),
+        message!(advice_risk_delete_again),
         deletions,
     ))
 }

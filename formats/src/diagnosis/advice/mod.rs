@@ -14,7 +14,6 @@ use super::command::place;
 use crate::forecast::reference;
 use crate::snapshot::obstacles::{Obstacle, age, conditions};
 use crate::snapshot::view::View;
-use crate::text::Phrase;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::apiserver::Policy;
@@ -102,11 +101,12 @@ impl Context<'_> {
             .filter(|object| object.meta.is_deleting())
             .min_by_key(|object| object.meta.deletion_timestamp)?;
         Some(if !self.options.time_is_known && age(oldest) < PATIENCE {
-            message(Phrase::EvidenceNoClock, &[])
+            message!(advice_evidence_no_clock)
         } else {
-            message(
-                Phrase::EvidenceTerminating,
-                &[&self.name(oldest), &short(age(oldest))],
+            message!(
+                advice_evidence_terminating,
+                object = self.name(oldest),
+                duration = short(age(oldest))
             )
         })
     }
@@ -119,9 +119,11 @@ impl Context<'_> {
                 self.view.text(namespace.meta.name),
                 condition,
             );
-            message(
-                Phrase::EvidenceCondition,
-                &[&self.name(namespace), self.view.text(condition.kind), &text],
+            message!(
+                advice_evidence_condition,
+                namespace = self.name(namespace),
+                condition = self.view.text(condition.kind),
+                message = text
             )
         });
         quoted.collect()

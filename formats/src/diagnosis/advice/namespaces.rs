@@ -5,7 +5,6 @@ use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::{qualified, word};
 use crate::snapshot::obstacles::{OVERDUE, age, conditions, remaining_finalizers};
-use crate::text::Phrase;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::object::{Name, Object, ResourceCount, Time};
@@ -34,11 +33,20 @@ pub(in crate::diagnosis) fn unseen_content(
         _ => Outcome::Stuck,
     };
     let title = if names.is_empty() {
-        Phrase::CauseContent
+        message!(
+            advice_cause_content,
+            namespace = name,
+            resources = resources.join(", ")
+        )
     } else {
-        Phrase::CauseContentFinalizers
+        message!(
+            advice_cause_content_finalizers,
+            namespace = name,
+            resources = resources.join(", "),
+            finalizers = names.join(", ")
+        )
     };
-    let title = message(title, &[name, &resources.join(", "), &names.join(", ")]);
+
     let checks = vec![format!(
         "kubectl get {} -n {}",
         word(&resources.join(",")),
@@ -47,22 +55,30 @@ pub(in crate::diagnosis) fn unseen_content(
     RootCause {
         outcome,
         finalizers,
-        ..RootCause::stuck("namespace-content", title, Phrase::ConfirmMissing, checks)
+        ..RootCause::stuck(
+            "namespace-content",
+            title,
+            message!(advice_confirm_missing),
+            checks,
+        )
     }
     .because(cx.duration([namespace]).filter(|_| outcome == Outcome::Stuck))
     .because(cx.conditions(namespace))
     .then(
         (needs_operator && outcome == Outcome::Stuck)
-            .then(|| Remedy::manual(Phrase::FixOperator, Vec::new())),
+            .then(|| Remedy::manual(message!(advice_fix_operator), Vec::new())),
     )
 }
 
 pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
-    let title = message(Phrase::CauseContentError, &[cx.view.text(namespace.meta.name)]);
+    let title = message!(
+        advice_cause_content_error,
+        namespace = cx.view.text(namespace.meta.name)
+    );
     let cause = RootCause::stuck(
         "namespace-error",
         title,
-        Phrase::ConfirmState,
+        message!(advice_confirm_state),
         cx.check("describe", [namespace], ""),
     );
     RootCause {
@@ -74,7 +90,7 @@ pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Obje
         ..cause
     }
     .because(cx.conditions(namespace))
-    .then(Remedy::manual(Phrase::FixContentError, Vec::new()))
+    .then(Remedy::manual(message!(advice_fix_content_error), Vec::new()))
 }
 
 pub(in crate::diagnosis) fn spec_finalizer(
@@ -94,16 +110,21 @@ pub(in crate::diagnosis) fn spec_finalizer(
         namespaces,
         "-o custom-columns=UID:.metadata.uid,FINALIZERS:.spec.finalizers",
     );
-    let title = message(Phrase::CauseSpecFinalizer, &[cx.view.text(token)]);
+    let title = message!(advice_cause_spec_finalizer, finalizer = cx.view.text(token));
     RootCause {
         finalizers: vec![token],
-        ..RootCause::stuck("namespace-finalizer", title, Phrase::ConfirmFinalizer, checks)
+        ..RootCause::stuck(
+            "namespace-finalizer",
+            title,
+            message!(advice_confirm_finalizer),
+            checks,
+        )
     }
     .because(cx.duration(namespaces))
-    .then(Remedy::manual(Phrase::FixOperator, removals.clone()))
+    .then(Remedy::manual(message!(advice_fix_operator), removals.clone()))
     .then(Remedy::force(
-        Phrase::ForceFinalizer,
-        Phrase::RiskFinalizer,
+        message!(advice_force_finalizer),
+        message!(advice_risk_finalizer),
         removals,
     ))
 }

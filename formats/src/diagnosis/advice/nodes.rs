@@ -5,7 +5,6 @@ use super::{Context, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message, short};
 use crate::diagnosis::command::word;
 use crate::snapshot::obstacles::age;
-use crate::text::Phrase;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::GroupKind;
 use kubeloupe_core::controllers::kinds::NODE;
@@ -31,18 +30,22 @@ pub(in crate::diagnosis) fn failed(
     let renewed = lease.and_then(|lease| cx.options.since(&cx.view.fields(lease)["spec"]["renewTime"]));
     let is_silent = cx.run.world().is_silent(node);
     let (id, title) = match ready["status"].as_str() {
-        _ if is_silent => ("node-down", Phrase::CauseNodeUnreachable),
-        Some("False" | "Unknown") => ("node-down", Phrase::CauseNodeNotReady),
-        _ => ("kubelet", Phrase::CauseKubelet),
+        _ if is_silent => ("node-down", message!(advice_cause_node_unreachable, node = name)),
+        Some("False" | "Unknown") => ("node-down", message!(advice_cause_node_not_ready, node = name)),
+        _ => ("kubelet", message!(advice_cause_kubelet, node = name)),
     };
     let status = match (
         ready["status"].as_str(),
         cx.options.since(&ready["lastTransitionTime"]),
     ) {
-        (None, _) => message(Phrase::EvidenceNoNode, &[]),
-        (Some("True"), _) if is_silent => message(Phrase::EvidenceStaleReady, &[]),
-        (Some(status), Some(since)) => message(Phrase::EvidenceReadySince, &[status, &short(since)]),
-        (Some(status), None) => message(Phrase::EvidenceReady, &[status]),
+        (None, _) => message!(advice_evidence_no_node),
+        (Some("True"), _) if is_silent => message!(advice_evidence_stale_ready),
+        (Some(status), Some(since)) => message!(
+            advice_evidence_ready_since,
+            status = status,
+            duration = short(since)
+        ),
+        (Some(status), None) => message!(advice_evidence_ready, status = status),
     };
     let overdue = pods
         .iter()
@@ -67,7 +70,7 @@ pub(in crate::diagnosis) fn failed(
         .filter(|one| one.tolerates)
         .map(|one| delete(&one.pod, false))
         .collect();
-    let cause = RootCause::stuck(id, message(title, &[name]), Phrase::ConfirmNode, checks);
+    let cause = RootCause::stuck(id, title, message!(advice_confirm_node), checks);
     RootCause {
         outcome: if pods.is_empty() {
             Outcome::Stays
@@ -76,21 +79,31 @@ pub(in crate::diagnosis) fn failed(
         },
         ..cause
     }
-    .because(renewed.map(|since| message(Phrase::EvidenceLease, &[&short(since)])))
+    .because(renewed.map(|since| message!(advice_evidence_lease, duration = short(since))))
     .because([status])
-    .because(overdue.map(|pod| message(Phrase::EvidenceGraceEnded, &[&cx.name(pod), &short(age(pod))])))
+    .because(overdue.map(|pod| {
+        message!(
+            advice_evidence_grace_ended,
+            object = cx.name(pod),
+            duration = short(age(pod))
+        )
+    }))
     .then(Remedy::manual(
         if id == "kubelet" {
-            Phrase::FixKubelet
+            message!(advice_fix_kubelet)
         } else {
-            Phrase::FixNode
+            message!(advice_fix_node)
         },
         stops,
     ))
-    .then(Remedy::commands(Phrase::FixEvict, Phrase::RiskEvict, evictions))
+    .then(Remedy::commands(
+        message!(advice_fix_evict),
+        message!(advice_risk_evict),
+        evictions,
+    ))
     .then(Remedy::force(
-        Phrase::ForcePod,
-        Phrase::RiskForcePod,
+        message!(advice_force_pod),
+        message!(advice_risk_force_pod),
         forced.collect(),
     ))
 }

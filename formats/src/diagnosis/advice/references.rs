@@ -3,7 +3,6 @@
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::{missing_command, place, word};
-use crate::text::Phrase;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{
     Aim, Edit, Finding, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
@@ -24,17 +23,22 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
         object: dependent.clone(),
         changes: blocking.map(|one| (*one, ReferenceChange::Unblock)).collect(),
     };
-    let unblock = Remedy::commands(Phrase::FixUnblock, Phrase::RiskUnblock, vec![edit]);
-    let title = message(Phrase::CauseCycle, &[&cx.name(owner)]);
+    let unblock = Remedy::commands(
+        message!(advice_fix_unblock),
+        message!(advice_risk_unblock),
+        vec![edit],
+    );
+    let title = message!(advice_cause_cycle, object = cx.name(owner));
     RootCause::stuck(
         "cycle",
         title,
-        Phrase::ConfirmReferences,
+        message!(advice_confirm_references),
         cx.check("get", [owner, dependent], OWNERS),
     )
-    .because([message(
-        Phrase::EvidenceBlocks,
-        &[&cx.name(dependent), &cx.name(owner)],
+    .because([message!(
+        advice_evidence_blocks,
+        dependent = cx.name(dependent),
+        owner = cx.name(owner)
     )])
     .then(unblock.map(|unblock| Remedy {
         must_free: Some(owner.key()),
@@ -50,10 +54,16 @@ pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait])
         OWNERS,
     );
     let edits = waits.iter().filter_map(|wait| wait.edit.clone()).collect();
-    let title = message(Phrase::CauseInvalidDependent, &[&cx.name(&waits[0].object)]);
-    RootCause::stuck("invalid-dependent", title, Phrase::ConfirmReferences, checks).then(Remedy::commands(
-        Phrase::FixDependent,
-        Phrase::RiskDependent,
+    let title = message!(advice_cause_invalid_dependent, object = cx.name(&waits[0].object));
+    RootCause::stuck(
+        "invalid-dependent",
+        title,
+        message!(advice_confirm_references),
+        checks,
+    )
+    .then(Remedy::commands(
+        message!(advice_fix_dependent),
+        message!(advice_risk_dependent),
         edits,
     ))
 }
@@ -69,14 +79,14 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
             fault: ReferenceFault::Absent,
         } => (
             "owner-absent",
-            message(Phrase::CauseOwnerAbsent, &[cx.view.text(reference.kind)]),
+            message!(advice_cause_owner_absent, kind = cx.view.text(reference.kind)),
         ),
         Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => (
             "invalid-reference",
-            message(Phrase::CauseReference, &[cx.view.text(reference.kind)]),
+            message!(advice_cause_reference, kind = cx.view.text(reference.kind)),
         ),
-        Problem::Circle { .. } => ("ownership-cycle", message(Phrase::CauseOwnershipCycle, &[])),
-        _ => ("invalid-reference", message(Phrase::CauseTwoControllers, &[])),
+        Problem::Circle { .. } => ("ownership-cycle", message!(advice_cause_ownership_cycle)),
+        _ => ("invalid-reference", message!(advice_cause_two_controllers)),
     };
     let remedy = |aim, what, risk| {
         let fixes = findings
@@ -94,22 +104,26 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
     };
     let cause = RootCause {
         outcome: first.outcome,
-        ..RootCause::stuck(id, title, Phrase::ConfirmReferences, checks)
+        ..RootCause::stuck(id, title, message!(advice_confirm_references), checks)
     };
     match id {
         // This is every background deletion in progress, and every dump that a label selector has filtered.
         "owner-absent" => cause,
         "ownership-cycle" => cause.then(remedy(
             Aim::Repairs,
-            Phrase::FixBreakCycle,
-            Phrase::RiskRemoveReference,
+            message!(advice_fix_break_cycle),
+            message!(advice_risk_remove_reference),
         )),
         _ => cause
-            .then(remedy(Aim::Repairs, Phrase::FixReference, Phrase::RiskReference))
+            .then(remedy(
+                Aim::Repairs,
+                message!(advice_fix_reference),
+                message!(advice_risk_reference),
+            ))
             .then(remedy(
                 Aim::Keeps,
-                Phrase::FixRemoveReference,
-                Phrase::RiskRemoveReference,
+                message!(advice_fix_remove_reference),
+                message!(advice_risk_remove_reference),
             )),
     }
 }
@@ -151,16 +165,16 @@ pub(in crate::diagnosis) fn unverified(cx: &Context<'_>, findings: &[&Finding]) 
     let cause = match missing_command(cx.view.cluster, first) {
         Some(check) => RootCause::stuck(
             "incomplete-input",
-            message(Phrase::CauseIncomplete, &[]),
-            Phrase::ConfirmMissing,
+            message!(advice_cause_incomplete),
+            message!(advice_confirm_missing),
             vec![check],
         ),
         None => {
             let checks = cx.check("get", findings.iter().map(|finding| &finding.object), OWNERS);
             RootCause::stuck(
                 "overwritten-uids",
-                message(Phrase::CauseUids, &[]),
-                Phrase::ConfirmReferences,
+                message!(advice_cause_uids),
+                message!(advice_confirm_references),
                 checks,
             )
         }

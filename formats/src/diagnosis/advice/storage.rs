@@ -5,7 +5,6 @@ use super::{Context, EXAMPLES, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::snapshot::obstacles::{OVERDUE, age};
 use crate::snapshot::view::string;
-use crate::text::Phrase;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Outcome, Wait};
 use kubeloupe_core::object::{Facts, Object};
@@ -26,36 +25,36 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
         let Facts::Pod(facts) = &pod.facts else {
             return None;
         };
-        Some(message(
-            Phrase::EvidenceMount,
-            &[
-                &cx.name(pod),
-                &cx.name(claim),
-                cx.view.text(facts.node),
-                &format!("{:?}", facts.phase),
-            ],
+        Some(message!(
+            advice_evidence_mount,
+            pod = cx.name(pod),
+            claim = cx.name(claim),
+            node = cx.view.text(facts.node),
+            phase = format!("{:?}", facts.phase)
         ))
     });
     let owner = controller_of(pod).map(|owner| {
-        message(
-            Phrase::EvidenceController,
-            &[cx.view.text(owner.kind), cx.view.text(owner.name)],
+        message!(
+            advice_evidence_controller,
+            kind = cx.view.text(owner.kind),
+            name = cx.view.text(owner.name)
         )
     });
     let deletions: Map<_, _> = uses().map(|(_, pod)| (pod.key(), delete(pod, false))).collect();
     let stop = Remedy::commands(
-        Phrase::FixStopPod,
-        Phrase::RiskStopPod,
+        message!(advice_fix_stop_pod),
+        message!(advice_risk_stop_pod),
         deletions.into_values().collect(),
     );
-    let title = message(
-        Phrase::CauseClaimInUse,
-        &[&cx.name(pod), &cx.name(&waits[0].object)],
+    let title = message!(
+        advice_cause_claim_in_use,
+        pod = cx.name(pod),
+        claim = cx.name(&waits[0].object)
     );
     let cause = RootCause::stuck(
         "claim-in-use",
         title,
-        Phrase::ConfirmClaim,
+        message!(advice_confirm_claim),
         cx.check("describe", uses().map(|(claim, _)| claim), ""),
     );
     RootCause {
@@ -71,11 +70,11 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
 }
 
 pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
-    let title = message(Phrase::CauseClaimUsersUnknown, &[]);
+    let title = message!(advice_cause_claim_users_unknown);
     let cause = RootCause::stuck(
         "claim-users-unknown",
         title,
-        Phrase::ConfirmClaim,
+        message!(advice_confirm_claim),
         cx.check("describe", claims, ""),
     );
     let is_stuck = !cx.is_snapshot() || age(&claims[0]) >= OVERDUE;
@@ -95,15 +94,17 @@ pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object
             spec["claimRef"]["name"].as_str()?
         );
         let policy = spec["persistentVolumeReclaimPolicy"].as_str()?;
-        Some(message(
-            Phrase::EvidenceBound,
-            &[&cx.name(volume), &claim, policy],
+        Some(message!(
+            advice_evidence_bound,
+            volume = cx.name(volume),
+            claim = claim,
+            policy = policy
         ))
     });
     RootCause::stuck(
         "volume-bound",
-        message(Phrase::CauseVolumeBound, &[]),
-        Phrase::ConfirmVolume,
+        message!(advice_cause_volume_bound),
+        message!(advice_confirm_volume),
         cx.check("get", volumes, ""),
     )
     .because(evidence)

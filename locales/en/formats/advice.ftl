@@ -1,0 +1,116 @@
+### Root causes, their evidence and their fixes.
+
+advice_cause_finalizer = No controller has removed the finalizer { $finalizer }.
+advice_cause_finalizing = Recent deletions are waiting for the finalizer { $finalizer }. Its controller is assumed to be working.
+advice_cause_spec_finalizer = No controller has removed { $finalizer } from a Namespace's spec.finalizers.
+advice_cause_claim_in_use = { $pod } still uses { $claim }.
+advice_cause_node_unreachable = Node { $node } is unreachable: its kubelet has stopped sending heartbeats.
+advice_cause_node_not_ready = Node { $node } is not ready.
+advice_cause_kubelet = The kubelet of Node { $node } has not finished stopping pods.
+advice_cause_webhook = The admission webhook { $webhook } cannot be called.
+advice_cause_api = The API { $group } is unavailable, so no namespace deletion can finish.
+advice_cause_discovery = API discovery fails, so no namespace deletion can finish: { $error }
+advice_cause_content = Namespace { $namespace } still contains { $resources }, which the input does not include.
+advice_cause_content_finalizers = Namespace { $namespace } is waiting for the finalizer { $finalizers }. The input does not include its { $resources }.
+advice_cause_content_error = The API server refuses to delete the content of Namespace { $namespace }.
+advice_cause_owner_absent = An owner of kind { $kind } was deleted, or was left out of the input.
+advice_cause_reference = Owner references of kind { $kind } cannot be resolved.
+advice_cause_in_progress = These deletions are proceeding normally.
+advice_cause_maybe_in_progress = These deletions are proceeding normally only if the input was taken just after they started.
+advice_cause_unexplained = The input does not show what blocks these deletions.
+advice_cause_interrupted = These deletions were interrupted: no finalizer or kubelet is left to complete them.
+advice_cause_claim_users_unknown = A claim is deleted only when no pod uses it, and the pods that use these claims could not be determined.
+advice_cause_volume_bound = Deleted volumes are still bound to claims.
+advice_cause_cycle = { $object } is in a cycle of deletions that wait for each other.
+advice_cause_invalid_dependent = A dependent of { $object } has an invalid owner reference.
+advice_cause_ownership_cycle = Objects own each other in a cycle.
+advice_cause_two_controllers = Objects have more than one controller.
+advice_cause_incomplete = The input lacks objects that these checks need.
+advice_cause_uids = The uids in the input are not the cluster's own, so owners cannot be verified.
+
+## Evidence
+
+advice_evidence_condition = { $namespace } reports { $condition }: { $message }
+advice_evidence_known_finalizer = { $finalizer } belongs to { $owner }. { $description } Source: { $source }
+advice_evidence_mount = { $pod } ({ $phase }, on Node { $node }) lists { $claim } in spec.volumes.
+advice_evidence_controller = { $kind } { $name } controls the pod. If it creates a replacement, that pod cannot start until the claim exists again.
+advice_evidence_bound = { $volume } is bound to the claim { $claim }, and its reclaim policy is { $policy }.
+advice_evidence_lease = The node's Lease was last renewed { $duration } ago.
+advice_evidence_ready = The node's Ready condition is { $status }.
+advice_evidence_ready_since = The node's Ready condition has been { $status } for { $duration }.
+advice_evidence_api = APIService { $name } is not available.
+advice_evidence_api_loses = A deletion in progress removes the backend of APIService { $name }.
+advice_evidence_no_clock = The input does not show when it was taken, so this deletion may have only just started. Include Leases in the dump, or pass --now.
+advice_evidence_no_node = The input does not include the node's status. The Node was not dumped, or has been deleted.
+advice_evidence_no_service = Its Service { $namespace }/{ $name } is not among the Services in the input.
+advice_evidence_no_ready_pod = Its Service { $namespace }/{ $name } selects no ready pod in the input.
+advice_evidence_blocks = { $dependent } refers to { $owner } with blockOwnerDeletion: true, and also waits for it.
+advice_evidence_terminating = { $object } has been terminating for at least { $duration }.
+advice_evidence_stale_ready = Its Ready condition is still True, because the node lifecycle controller has not updated it.
+advice_evidence_grace_ended = The grace period of { $object } ended { $duration } ago.
+advice_evidence_webhook = { $object } defines the webhook with failurePolicy Fail, so the API server rejects the requests that it intercepts.
+advice_withheld_unverified = Some commands are not offered, because the input does not verify their objects.
+advice_withheld_not_started = No commands are offered for deletions that have not started in the input.
+advice_withheld_failed = Some commands are not offered, because they did not work in the simulation.
+advice_withheld_limit = Fixes are simulated for the first { $count } causes only. Fix those first, or select one namespace.
+
+## Why a pod remains on a failed node
+
+advice_stays_zone_stopped = it is not evicted from Node { $node }: { $not_ready } of { $count } nodes in the zone are not ready (PartialDisruption), which by default stops eviction in zones of up to 50 nodes
+advice_stays_zone_slowed = Node { $node } has no NoExecute taint yet: { $not_ready } of { $count } nodes in the zone are not ready (PartialDisruption), so by default one node is tainted every 100 seconds
+advice_stays_tolerates = it is never evicted from Node { $node }, because it tolerates the NoExecute taint { $taint } without tolerationSeconds
+advice_stays_timer = it will be evicted from Node { $node } in { $duration }, when its tolerationSeconds for { $taint } expire
+advice_stays_overdue = its toleration of { $taint } on Node { $node } expired { $duration } ago; check the taint eviction controller, whose timers reset when it restarts
+advice_stays_unknown = Node { $node } has the taint { $taint }, and the pod's tolerations are not known
+advice_stays_all_zones_down = it is not evicted from Node { $node }, because no node in the input is ready, and eviction stops when all zones are down
+advice_stays_queued = Node { $node } has no NoExecute taint yet; by default the node lifecycle controller taints one node per zone every 10 seconds
+
+## Steps
+
+advice_confirm_state = Check that this is still the current state.
+advice_confirm_finalizer = Check that the finalizer is still there. Some controllers need several minutes.
+advice_confirm_later = If these deletions are intended, check later that the objects are gone.
+advice_confirm_unexplained = If the objects still exist, the input probably lacks their dependents or content. Diagnose the whole cluster with kubectl loupe, then check the control plane's logs.
+advice_confirm_claim = The field Used By lists the pods that hold a claim. The claim is deleted when they are gone.
+advice_confirm_volume = Check which claim is bound. The volume is removed when that claim is deleted, so forecast that deletion first.
+advice_confirm_node = Check the node's conditions, Lease and events.
+advice_confirm_backend = Check whether the backend has any endpoints.
+advice_confirm_find_webhook = Find the webhook's configuration. Add it to the dump and diagnose again for more steps.
+advice_confirm_missing = List these objects. Add them to the dump with -o json, and diagnose again.
+advice_confirm_references = Check the owner references in the cluster.
+advice_fix_discovery = Resolve the discovery error.
+advice_fix_operator = Restore the controller that owns the finalizer. If it is running, resolve the error in its logs.
+advice_fix_stop_pod = If the claim is meant to be deleted, stop the pods that use it.
+advice_fix_node = Restore the node, its network connection or its kubelet.
+advice_fix_kubelet = Find in the kubelet's logs why it cannot stop the containers or unmount the volumes, and resolve that.
+advice_fix_evict = If the node stays down, delete the pods that tolerate it. They remain Terminating until its kubelet responds. Set tolerationSeconds in their templates to prevent this.
+advice_fix_webhook = Restore the webhook's Service and pods. This is not possible if their own namespace is terminating.
+advice_fix_api = Restore the Service and the pods behind the APIService.
+advice_fix_content_error = Resolve the error that the condition reports. The namespace controller retries automatically.
+advice_fix_unblock = Break the cycle by making one owner reference non-blocking.
+advice_fix_dependent = Change the dependent's owner references so that it no longer blocks its owner.
+advice_fix_break_cycle = Remove one owner reference of the cycle.
+advice_fix_reference = Correct the owner reference, also in the tool that wrote it.
+advice_fix_remove_reference = To keep the object without this owner, remove the reference.
+advice_force_finalizer = If the controller cannot be restored, remove the finalizer.
+advice_force_after_webhook = If objects are still terminating after the webhook is fixed, and their controller cannot be restored, remove their finalizers.
+advice_force_delete_again = Delete the objects again.
+advice_force_pod = After you have verified that the containers are no longer running, force-delete the pods.
+advice_force_webhook = If the webhook was uninstalled, delete its configuration. Controllers can take a minute or more to retry.
+advice_force_api = If the API was uninstalled, delete its APIService. The namespace controller retries within a minute.
+
+## Risks
+
+advice_risk_cleanup = The controller then runs its own cleanup, which can delete resources that the input does not show.
+advice_risk_inventory = The controller then deletes the resources that it manages, and the input does not include all of them.
+advice_risk_finalizer = The controller's cleanup is skipped, so external resources such as disks or load balancers can be left behind.
+advice_risk_delete_again = The objects are removed immediately, and their dependents are deleted.
+advice_risk_stop_pod = The application stops, and the claim's deletion cannot be undone. Back up the data first.
+advice_risk_evict = A pod without a controller is not replaced, and a replacement can run while the old containers are still running.
+advice_risk_force_pod = The containers can keep running, so a StatefulSet can have two pods with the same identity writing to one volume.
+advice_risk_webhook = Every webhook in this configuration stops checking and changing requests, in all namespaces.
+advice_risk_api = The API disappears for the whole cluster, and its objects in deleted namespaces are never cleaned up.
+advice_risk_unblock = The owner is removed before its dependent.
+advice_risk_dependent = The dependent remains after its owner is removed.
+advice_risk_reference = The object is then managed by that owner, and deleted with it.
+advice_risk_remove_reference = The object is no longer managed by that owner, or deleted with it.

@@ -1,0 +1,114 @@
+### Input errors. The file, position and field precede each message.
+
+error_place_document = document { $number }
+error_place_line = line { $line }
+error_place_line_column = line { $line }, column { $column }
+
+## Problems
+
+error_syntax = syntax error: { $detail }. Fix the syntax, or export the file again.
+error_truncated = unexpected end of input. The file may be truncated; export it again.
+error_wrong_type = expected { $expected }, found { $found }.
+error_unquoted = expected { $expected }, found { $found }. Put the value in quotes.
+error_invalid_value = expected { $expected }, found `{ $text }`.
+error_out_of_range = expected an integer from { $min } to { $max }, found { $found }.
+error_too_large = the limit of { $max } { $unit } is exceeded. Split the input, or include only the relevant resources.
+error_too_many_aliases = the limit of { $max } { $unit } is exceeded. Replace the YAML aliases with their values.
+error_over_limit = the limit of { $max } { $unit } is exceeded. Check this part of the input, and reduce it.
+error_unknown_field = unknown field `{ $name }`. { $hint }
+error_unknown_value = unknown { $category } `{ $value }`. { $hint }
+error_hint_nearest = Did you mean `{ $name }`?
+error_hint_known = Use one of: { $names }.
+error_hint_switches = Run `kubeloupe versions` to list the switches.
+error_missing_field = missing required field `{ $name }`.
+error_one_verb = an action needs exactly one of create, update, delete, patch, finalize or fault.
+error_patch = invalid request body: { $detail }.
+error_second_document = a scenario must be a single document. Put objects under `objects`, or in a separate file listed under `files`.
+error_unknown_kind = unknown kind { $kind }. Specify its apiVersion, or declare it under `kinds`.
+error_ambiguous_kind = the kind { $kind } exists in several API groups. Set apiVersion to one of: { $versions }.
+error_namespace_missing = { $kind } is a namespaced kind. Add a namespace.
+error_namespace_not_allowed = { $kind } is a cluster-scoped kind. Remove the namespace.
+error_not_an_object = not a Kubernetes object. Specify apiVersion, kind and metadata.name.
+error_file = cannot read { $name }: { $reason }. Check the path, which is relative to the scenario file.
+error_not_text = the file is not UTF-8 or UTF-16 text. Save it as UTF-8.
+error_compressed = unsupported archive format. Extract the files first, or use gzip or tar.
+error_damaged = the gzip file or tar archive is corrupt. Copy or download it again.
+error_stray_text = this line is neither JSON nor a kubectl message. Remove it.
+error_yaml_not_loaded = the YAML parser is not loaded. Use JSON instead: kubectl get -o json.
+error_no_template = no pod template found. Provide a Deployment, ReplicaSet, DaemonSet or StatefulSet, as a manifest or from `kubectl get -o yaml`.
+error_no_objects = no Kubernetes objects found. Export them with kubectl get -o json or -o yaml.
+error_nodes_not_simulated = the fault { $fault } needs a node controller. Add nodelifecycle or tainteviction to `controllers`.
+error_no_such_node = the scenario has no node { $name }. Check the name, or add the Node.
+error_no_such_zone = no node is in the zone { $name }. Use region:zone from the nodes' topology labels, only the zone if there is no region label, or "" for nodes without these labels.
+
+## Versions and feature gates
+
+error_unsupported_version = Kubernetes 1.{ $minor } is not supported. Use the nearest supported version, 1.{ $nearest }, which may behave differently.
+error_gate_minor_not_compared = feature gates are not simulated for Kubernetes 1.{ $minor }.
+error_gate_unknown = this feature gate does not exist in Kubernetes 1.{ $minor }.
+error_gate_too_new = this feature gate does not exist in Kubernetes 1.{ $minor }; it was added in 1.{ $since }.
+error_gate_locked = this feature gate is locked to true in Kubernetes 1.{ $minor }.
+error_gate_removed_on = this feature gate was removed, and the feature is always enabled in Kubernetes 1.{ $minor }.
+error_gate_removed_off = this feature gate was removed, and the feature is always disabled in Kubernetes 1.{ $minor }.
+error_gate_needs = this feature gate requires { $required }, which is disabled.
+error_remedy_gate_needs = Disable { $gate } too, or enable { $required }.
+error_remedy_gate_switch = To simulate the behaviour anyway, set the switch { $name }.
+error_remedy_gate_remove = Remove this setting.
+
+## Values of $expected and $found
+
+error_type_string = a string
+error_type_boolean = a boolean
+error_type_null = null
+error_type_number = a number
+error_type_integer = an integer
+error_type_list = a list
+error_type_mapping = a mapping
+error_expected_bool = true or false
+error_expected_timestamp = a timestamp such as 2026-01-31T12:00:00Z
+error_expected_rate = a number of requests per second (such as 20 or 0.5, or -1 for no limit)
+error_expected_duration = a duration such as 30s, 5ms or 1m
+error_expected_reference = an object reference such as `Pod shop/web-1`
+error_expected_comparison = a comparison such as `<= 40s`
+error_expected_waits_for = `finalizer NAME`, `kubelet`, `namespace content` or an object reference
+error_expected_version = a Kubernetes minor version such as 1.37
+error_expected_format_version = the scenario format version `v1`
+error_expected_setting = a setting such as NAME=on or NAME=false
+
+## Values of $category
+
+error_vocabulary_controller = controller
+error_vocabulary_flag = flag
+error_vocabulary_fate = fate
+error_vocabulary_schedule = schedule
+error_vocabulary_policy = propagation policy
+error_vocabulary_fault = fault
+error_vocabulary_patch_type = patch type
+error_vocabulary_subresource = subresource
+error_vocabulary_switch = switch
+error_vocabulary_gate = feature gate
+
+## Values of $unit
+
+error_limit_input_bytes = bytes of input
+error_limit_objects = objects
+error_limit_documents = documents per file
+error_limit_depth = levels of nesting
+error_limit_aliases = aliases per document
+error_limit_alias_expansion = values expanded from aliases
+error_limit_finalizers = finalizers per object
+error_limit_owner_references = owner references per object
+error_limit_labels = labels per object
+error_limit_versions = versions per CRD
+error_limit_conditions = conditions per object
+error_limit_name_bytes = bytes per name
+error_limit_message_bytes = bytes per message
+error_limit_actions = actions per scenario
+error_limit_expectations = expected results per scenario
+error_limit_steps = steps
+error_limit_source_bytes = bytes per file
+error_limit_files = files
+error_limit_unpacked_bytes = uncompressed bytes per file
+error_limit_nodes = nodes with simulated kubelets
+error_limit_recorded = requests per result
+error_limit_template_values = values per object

@@ -1,0 +1,42 @@
+### The forecast report.
+
+forecast_title = Deleting { $objects } (Kubernetes 1.{ $minor }, --cascade={ $cascade })
+forecast_volumes_destroyed = Volumes destroyed
+forecast_volumes_at_risk = Volumes at risk
+forecast_volumes_released = Volumes released
+forecast_objects_deleted = Objects deleted
+forecast_objects_created = Objects re-created
+forecast_objects_orphaned = Objects orphaned
+forecast_objects_stuck = Objects stuck
+forecast_duration = Duration
+forecast_count_with_names = { $count } ({ $names })
+forecast_count_later = { $now }, and { $later } more once operators remove their finalizers
+forecast_count_stuck_later = { $now }, then { $later } once operators remove their finalizers
+forecast_fate_after = { $outcome } after { $duration }
+forecast_row_explained = { $object }: { $outcome } ({ $reason })
+forecast_row_waits = It waits for { $blockers }
+forecast_tree_built_in = What the built-in controllers do ({ $policies })
+forecast_tree_if_finalized = Once operators remove their finalizers ({ $policies })
+forecast_warnings = Warnings
+forecast_lines_omitted = The JSON output lists the remaining { $count }.
+forecast_unrelated = Objects with problems or pending deletions of their own: { $count }. The diagnose command lists them.
+forecast_no_targets = No object matches, so nothing is deleted.
+
+## Warnings and assumptions
+
+forecast_cut_off = The cluster was still changing when the simulation stopped after { $duration }.
+forecast_deletion_refused = The API server refuses to delete { $object }.
+forecast_already_terminating = { $object } is already terminating; deleting it again with --cascade={ $cascade } changes nothing.
+forecast_operator_removed = This deletion removes { $operator }, which appears to be the operator that must remove finalizer { $finalizer } from { $object }. Delete the objects with that finalizer first.
+forecast_discovery_broken = { $object } loses its backend, so API discovery fails and no namespace can finish terminating. Delete the APIService too.
+forecast_data_loss_deferred = { $object } stays terminating for now. Its volume's data is destroyed as soon as nothing holds the claim.
+forecast_namespace_implied = { $object } is not in the dump. It is assumed to exist, because the dump has objects in it.
+forecast_workload_incomplete = The dump lacks the spec or some dependents of { $object }, so it is assumed to replace nothing. A real controller would.
+forecast_claim_users_unknown = { $object } is assumed to be in use, because the dump lacks pods or their specs. If it is not, it is deleted and its data may be destroyed.
+forecast_volume_unknown = The dump lacks { $object } or its volume. With reclaim policy Delete, its data is destroyed. Add pvc,pv to the dump.
+forecast_inventory_incomplete = { $object } may also delete objects that are not in the dump or are in another cluster.
+forecast_node_controllers_ignored = The nodelifecycle and tainteviction controllers run only in scenarios. Nodes are assumed to keep their health.
+forecast_dependents_missing = The dump may lack objects that are deleted with { $object }. They are not counted.
+forecast_claims_not_dumped = The dump has no PersistentVolumeClaims, so { $object } is assumed to contain only those that its workloads name.
+forecast_volume_not_reclaimed = The reclaim policy of the volume of { $object } destroys data. That was not simulated, because persistentvolume-binder is not selected or the volume has no claimRef.
+forecast_unschedulable = The new { $object } stays Pending: one of its claims is gone or terminating, or no node fits.

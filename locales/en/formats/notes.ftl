@@ -1,0 +1,104 @@
+### Notes about input that was skipped, corrected or assumed.
+
+note_duplicates = The input has duplicates of { $objects }. The newest copy is used.
+note_recreated = The input has { $objects } with different uids. The most recently created object is used.
+note_shared_uid = The uids in this input are not unique or were overwritten, so owners cannot be verified: { $objects }.
+note_uid_generated = A missing uid was generated for { $objects }.
+note_owner_without_uid = An owner reference of { $objects } has no uid and matches no object by kind and name, so a uid was generated.
+note_owner_guessed = An owner reference of { $objects } has no uid, so the owner was matched by kind and name.
+note_uid_from_references = The missing uid of { $objects } was copied from the dependents' owner references.
+note_namespace_assumed = No namespace is set on { $objects }, so `default` is used.
+note_namespace_dropped = The namespace of { $objects } is ignored, because the kind is cluster-scoped.
+note_api_version_assumed = The missing apiVersion of { $objects } was inferred from the kind.
+note_kind_assumed = The input has no CRD for { $kind }. The kind is assumed to be served as { $resource } ({ $scope }).
+note_namespaced = namespaced
+note_cluster_scoped = cluster-scoped
+note_version_assumed = { $version } { $kind } is not built into this Kubernetes version. It is assumed to be served.
+note_from_graph =
+    { $count ->
+        [one] { $place }: { $count } object was read from a garbage collector graph. The graph omits finalizers, labels, grace periods, blockOwnerDeletion (assumed false), and objects without owners or dependents. Virtual nodes skipped: { $unobserved }.
+       *[other] { $place }: { $count } objects were read from a garbage collector graph. The graph omits finalizers, labels, grace periods, blockOwnerDeletion (assumed false), and objects without owners or dependents. Virtual nodes skipped: { $unobserved }.
+    }
+note_doubtful_edges =
+    { $count ->
+        [one] { $count } reference to a missing owner may be wrong, because the graph can confuse that owner with one of its dependents.
+       *[other] { $count } references to a missing owner may be wrong, because the graph can confuse that owner with one of its dependents.
+    }
+
+## Skipped input
+
+note_skipped = { $place } was skipped: { $reason }.
+note_skipped_more = { $place } and { $count } more entries in that file were skipped: { $reason }.
+note_skipped_scalar = it is a scalar value, not an object
+note_skipped_list = the list contains no objects
+note_skipped_no_kind = it has no kind
+note_skipped_no_api_version = it has no apiVersion
+note_skipped_no_name = it has no name
+note_more_skipped =
+    { $count ->
+        [one] Skipped { $count } more entry that is not a Kubernetes object.
+       *[other] Skipped { $count } more entries that are not Kubernetes objects.
+    }
+note_file_skipped = Skipped { $error }
+note_files_skipped =
+    { $count ->
+        [one] Skipped { $first }: { $reason }.
+       *[other] Skipped { $count } files, including { $first }: { $reason }.
+    }
+note_skipped_extension = the file extension is not JSON or YAML
+note_skipped_link = links are not followed
+note_skipped_special = only regular files are read
+note_skipped_unreadable = permission denied
+note_files_skipped_more =
+    { $count ->
+        [one] { $count } more file was skipped. Use --json for the full list.
+       *[other] { $count } more files were skipped. Use --json for the full list.
+    }
+note_stray_text =
+    { $count ->
+        [one] { $place }: skipped { $count } line of unrecognized text.
+       *[other] { $place }: skipped { $count } lines of unrecognized text.
+    }
+note_logs_skipped =
+    { $count ->
+        [one] { $place }: skipped { $count } line of kubectl messages or logs.
+       *[other] { $place }: skipped { $count } lines of kubectl messages or logs.
+    }
+
+## Incomplete input
+
+note_incomplete_discovery = { $place }: kubectl could not list { $groups }, so objects may be missing and namespace deletions cannot finish.
+note_api_service_unavailable = APIService { $name } is not available ({ $reason }), so API discovery fails and namespace deletions cannot finish.
+note_discovery_failure_reported = A condition of { $namespace } reports that API discovery fails. Add APIServices to the dump to confirm this.
+note_not_read = Could not list { $resource }: { $reason }. The result omits these objects.
+note_not_listed_unauthorized = authentication failed (401)
+note_not_listed_forbidden = access is forbidden (403)
+note_not_listed_not_found = the resource was not found (404)
+note_not_listed_whole_objects_only = the server does not support metadata-only requests (406)
+note_not_listed_changes_too_fast = the continue token expired (410)
+note_not_listed_status = the server returned status { $status }
+note_not_listed_unreachable = the server did not respond
+note_not_listed_unreadable = the response is not a list of objects
+note_one_namespace_read =
+    { $count ->
+        [one] Only the namespace { $namespace } was read. Other namespaces and { $count } cluster-scoped resource type were skipped, and owners among them are assumed to exist.
+       *[other] Only the namespace { $namespace } was read. Other namespaces and { $count } cluster-scoped resource types were skipped, and owners among them are assumed to exist.
+    }
+note_events_not_read = Events were not read, because the garbage collector ignores them.
+note_pods_assumed_running =
+    { $count ->
+        [one] Only the metadata of { $count } pod was read. It is assumed to be running, with a grace period of 30s.
+       *[other] Only the metadata of { $count } pods was read. They are assumed to be running, with a grace period of 30s.
+    }
+
+## Limits of the simulation
+
+note_other_version = The cluster reports version { $version } and is simulated as 1.{ $minor }.
+note_action_refused = At { $time }, the API server rejected { $request } ({ $status }, { $rule }): { $message }.
+note_omitted = The result is truncated. Omitted requests: { $requests }; Events: { $events }; trace steps: { $steps }; node and zone changes: { $changes }.
+note_controller = The simulated { $name } controller manages only ControllerRevisions and does not create pods.
+note_flag = The flag { $name } has no effect, because its controller is not simulated.
+note_older_minor = Kubernetes 1.{ $minor } is older than the verified versions (1.29 to 1.37), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29, except for these known differences: { $differences }
+note_older_minor_same = Kubernetes 1.{ $minor } is older than the verified versions (1.29 to 1.37), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29.
+note_switch = The switch { $name } has no effect, because that behaviour is not simulated.
+note_gate = The feature gate { $name } has no effect on the simulation.

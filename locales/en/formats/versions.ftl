@@ -1,0 +1,17 @@
+### Kubernetes versions and their differences.
+
+versions_from_kubelet = Kubernetes { $version } is inferred from the newest kubelet version; the control plane may be newer.
+versions_from_hash = Kubernetes { $version } is inferred from pod-template-hash labels; the control plane may run another version.
+versions_nearest = { $evidence } The nearest supported version, { $version }, is used.
+versions_override_hint = { $evidence } Use --kubernetes to set the version.
+versions_head = Supported versions: Kubernetes 1.{ $oldest } to 1.{ $newest }. Verified against the Kubernetes source: 1.{ $first } to 1.{ $last }.
+versions_since = Since 1.{ $minor }
+versions_until = Up to 1.{ $minor }
+versions_never = Disabled by default in all versions
+versions_gate = feature gate { $name }
+versions_patch = from { $version }
+versions_not_simulated = not simulated
+versions_from_to = From Kubernetes 1.{ $from } to 1.{ $to }
+versions_same = There are no known differences between Kubernetes 1.{ $from } and 1.{ $to }.
+versions_outcomes = Changes to which objects are deleted or evicted, and when:
+versions_requests = Changes to requests, retries, status codes, Events or messages:

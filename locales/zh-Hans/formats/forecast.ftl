@@ -1,0 +1,38 @@
+forecast_title = 删除 { $objects }（Kubernetes 1.{ $minor }，--cascade={ $cascade }）
+forecast_volumes_destroyed = 销毁的卷
+forecast_volumes_at_risk = 有风险的卷
+forecast_volumes_released = 释放的卷
+forecast_objects_deleted = 删除的对象
+forecast_objects_created = 重建的对象
+forecast_objects_orphaned = 被孤立的对象
+forecast_objects_stuck = 卡住的对象
+forecast_duration = 用时
+forecast_count_with_names = { $count }（{ $names }）
+forecast_count_later = { $now }，Operator 移除 finalizer 后另有 { $later } 个
+forecast_count_stuck_later = { $now }，Operator 移除 finalizer 后为 { $later } 个
+forecast_fate_after = { $outcome }（{ $duration } 后）
+forecast_row_explained = { $object }：{ $outcome }（{ $reason }）
+forecast_row_waits = 正在等待：{ $blockers }
+forecast_tree_built_in = 内置控制器的行为（{ $policies }）
+forecast_tree_if_finalized = Operator 移除 finalizer 之后（{ $policies }）
+forecast_warnings = 警告
+forecast_lines_omitted = 其余 { $count } 项见 JSON 输出。
+forecast_unrelated = 另有 { $count } 个对象本身存在问题或正待删除。运行 diagnose 命令可查看详情。
+forecast_no_targets = 没有匹配的对象，因此不会删除任何内容。
+
+forecast_cut_off = 模拟在 { $duration } 后停止时，集群仍在变化。
+forecast_deletion_refused = API 服务器拒绝删除 { $object }。
+forecast_already_terminating = { $object } 已在终止中；以 --cascade={ $cascade } 再次删除不起作用。
+forecast_operator_removed = 此次删除会移除 { $operator }，而它很可能是负责从 { $object } 移除 finalizer { $finalizer } 的 Operator。请先删除带有该 finalizer 的对象。
+forecast_discovery_broken = { $object } 将失去后端，API 发现会因此失败，任何命名空间都无法完成终止。请同时删除该 APIService。
+forecast_data_loss_deferred = { $object } 暂时保持终止中。一旦不再有对象占用该申领，其卷中的数据就会被销毁。
+forecast_namespace_implied = 转储中没有 { $object }。由于转储包含其中的对象，假设它存在。
+forecast_workload_incomplete = 转储缺少 { $object } 的规约或部分依赖对象，因此假设它不会重建任何对象；真实的控制器会重建。
+forecast_claim_users_unknown = 转储缺少 Pod 或其规约，因此假设 { $object } 正在使用中。否则它会被删除，其数据可能被销毁。
+forecast_volume_unknown = 转储中缺少 { $object } 或其卷。若回收策略为 Delete，其数据会被销毁。请在转储中加入 pvc,pv。
+forecast_inventory_incomplete = { $object } 还可能删除不在转储中或位于其他集群的对象。
+forecast_node_controllers_ignored = nodelifecycle 和 tainteviction 控制器仅在场景中运行。假设节点的健康状况不变。
+forecast_dependents_missing = 转储可能缺少随 { $object } 一起删除的对象，这些对象未计入。
+forecast_claims_not_dumped = 转储中没有 PersistentVolumeClaim，因此假设 { $object } 只包含其工作负载所引用的申领。
+forecast_volume_not_reclaimed = { $object } 的卷的回收策略会销毁数据。由于未选择 persistentvolume-binder 或该卷没有 claimRef，此过程未被模拟。
+forecast_unschedulable = 新建的 { $object } 将保持 Pending：其申领已不存在或正在终止，或者没有合适的节点。

@@ -1,0 +1,15 @@
+versions_from_kubelet = Kubernetes { $version } 是根据最新的 kubelet 版本推断的；控制平面可能更新。
+versions_from_hash = Kubernetes { $version } 是根据 pod-template-hash 标签推断的；控制平面可能运行其他版本。
+versions_nearest = { $evidence }使用最接近的受支持版本 { $version }。
+versions_override_hint = { $evidence }可使用 --kubernetes 指定版本。
+versions_head = 支持的版本：Kubernetes 1.{ $oldest } 至 1.{ $newest }。已对照 Kubernetes 源码验证：1.{ $first } 至 1.{ $last }。
+versions_since = 自 1.{ $minor } 起
+versions_until = 至 1.{ $minor } 为止
+versions_never = 所有版本均默认禁用
+versions_gate = 特性门控 { $name }
+versions_patch = 从 { $version } 起
+versions_not_simulated = 未模拟
+versions_from_to = 从 Kubernetes 1.{ $from } 到 1.{ $to }
+versions_same = Kubernetes 1.{ $from } 与 1.{ $to } 之间没有已知的差异。
+versions_outcomes = 影响哪些对象被删除或驱逐及其时间的变更：
+versions_requests = 影响请求、重试、状态码、事件或消息的变更：
