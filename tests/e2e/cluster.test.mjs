@@ -57,7 +57,7 @@ test("the cluster behind the page is read when asked for, page by page, and meta
   const lists = cluster.requests.filter(({ url }) => url.includes("limit="));
   assert.ok(lists.length > 40, `${lists.length} pages`);
   assert.ok(lists.every(({ accept }) => accept === "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"));
-  assert.match(await notes(page), /metadata was read of the pods \(17\)/);
+  assert.match(await notes(page), /metadata of 17 pods was read/);
   await page.keyboard.press("Escape");
   // The very forecast that the whole dump gives.
   assert.deepEqual((await forecast(page, "kind:deployment ns:shop web")).map((text) => Number.parseInt(text, 10)), [6]);
@@ -107,7 +107,7 @@ test("an older server, another path, an expired page, and what may not be read",
   // 2 secrets, 3 jobs and 1 disruption budget are missing.
   assert.match(await page.locator(".source").innerText(), /133 objects/);
   const told = await notes(page);
-  for (const note of [/secrets was not read: .*403/, /jobs\.batch was not read: .*500/, /policy\/v1 was not read: .*503/]) {
+  for (const note of [/Could not list secrets: .*403/, /Could not list jobs\.batch: .*500/, /Could not list policy\/v1: .*503/]) {
     assert.match(told, note);
   }
   const first = cluster.requests.filter(({ url }) => url.endsWith("/api/v1/configmaps?limit=500"));
@@ -168,7 +168,7 @@ test("whoever may read one namespace reads that one, and is told what is not kno
   assert.ok(lists.every(({ url }) => url.includes("/namespaces/shop/")), "nothing else is asked for");
   const told = await notes(page);
   assert.match(told, /Only the namespace shop was read/);
-  assert.doesNotMatch(told, /was not read: .*403/);
+  assert.doesNotMatch(told, /Could not list .*403/);
   await page.keyboard.press("Escape");
   // As many go as with the whole cluster, since all of them are in the namespace. What else they own may have owners that
   // were not read.

@@ -41,9 +41,9 @@ test("the collector's metrics are shown, and its graph is saved and compared", a
   const lines = text.split("\n");
   const edge = lines.findIndex((line) => line.includes("->"));
   await compare("other.dot", lines.toSpliced(edge, 1).join("\n"));
-  await sheet.getByText(/Only in the simulated graph .* depends on /).waitFor();
+  await sheet.getByText(/is owned by .* only in the simulated graph/).waitFor();
   await compare("same.dot", text);
-  await sheet.getByText(/Only in the simulated graph/).waitFor({ state: "detached" });
+  await sheet.getByText(/is owned by .* only in the simulated graph/).waitFor({ state: "detached" });
   assert.equal(await sheet.locator("[role=status] li").count(), 1, "it says that they are the same");
   await page.keyboard.press("Escape");
   await sheet.waitFor({ state: "detached" });

@@ -96,10 +96,10 @@ test("an edit is compared with what it was; what cannot be read changes nothing"
     await page.locator(".hash-text-foot .hash-wrong", { hasText }).waitFor();
   };
   // A quantity with which Kubernetes' own parser does not come back is refused at once; each message has place and remedy.
-  await refused(before.replace("resources: {}", 'resources: {limits: {cpu: "1e2147483648"}}'), /limits\[cpu\]: `1e2147483648` .*write one like 500m/);
-  await refused(before.replace("resources: {}", "resources: {limits: {cpu: 1e2147483648}}"), /line 18.*limits\.cpu .*Put it in quotes/);
-  await refused(before.replace("resources: {}", "ports: [{containerPort: http}]"), /ports\[0\]\.containerPort .*write a number like 8080/);
-  await refused(bomb(before), /nodes expanded from aliases\. Write the values out/);
+  await refused(before.replace("resources: {}", 'resources: {limits: {cpu: "1e2147483648"}}'), /limits\[cpu\]: the quantity `1e2147483648` .*Use a value such as 500m/);
+  await refused(before.replace("resources: {}", "resources: {limits: {cpu: 1e2147483648}}"), /line 18.*limits\.cpu: .*Put the value in quotes/);
+  await refused(before.replace("resources: {}", "ports: [{containerPort: http}]"), /ports\[0\]\.containerPort: .*Use a number without quotes, such as 8080/);
+  await refused(bomb(before), /values expanded from aliases is exceeded\. Replace the YAML aliases/);
   await text.fill(before.replace("resources: {}", "resorces: {}"));
   await page.locator(".hash-text-foot .hash-wrong", { hasText: "spec.containers[0].resorces" }).waitFor();
 });
@@ -128,9 +128,9 @@ test("what is too much is refused at once, and what was open stays", async (t) =
   const env = Array.from({ length: 9_000 }, (_, number) => ({ name: `VARIABLE_${number}`, value: "a value of some length, to fill the room" }));
   const large = { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "large", namespace: "a" }, spec: { template: { spec: { containers: [{ name: "c", env }] } } } };
   for (const [text, why] of [
-    [bomb(before), /nodes expanded from aliases\. Write the values out/],
-    [JSON.stringify(large), /at most 20000 values in one object/],
-    [`kind: Deployment\nmetadata: {name: large}\nspec:\n  template:\n    spec:\n      containers:\n      - env:\n${env.map(({ name, value }) => `        - name: ${name}\n          value: ${value}\n`).join("")}`, /at most 20000 values in one object/],
+    [bomb(before), /values expanded from aliases is exceeded\. Replace the YAML aliases/],
+    [JSON.stringify(large), /limit of 20,000 values per object/],
+    [`kind: Deployment\nmetadata: {name: large}\nspec:\n  template:\n    spec:\n      containers:\n      - env:\n${env.map(({ name, value }) => `        - name: ${name}\n          value: ${value}\n`).join("")}`, /limit of 20,000 values per object/],
   ]) {
     await paste(page, text);
     await page.locator(".hash-problem", { hasText: why }).waitFor();

@@ -105,11 +105,11 @@ fn differences_are_told() {
     assert_eq!(
         found.text(Lang::En).lines().collect::<Vec<_>>(),
         [
-            "uid p is v1 Pod shop/web-1-a in the real graph and v1 Pod shop/web-1-b in the simulated one.",
-            "ReplicaSet shop/web-1 is beingDeleted in the real graph alone.",
-            "Only the simulated graph has Secret shop/s (uid x).",
-            "Only in the real graph p depends on r.",
-            "Differences: 4. The real graph has 3 nodes and 3 edges.",
+            "The uid p belongs to v1 Pod shop/web-1-a in the cluster's graph, but to v1 Pod shop/web-1-b in the simulated graph.",
+            "ReplicaSet shop/web-1 is marked beingDeleted only in the cluster's graph.",
+            "Secret shop/s (uid x) is only in the simulated graph.",
+            "p is owned by r only in the cluster's graph.",
+            "Differences: 4. The cluster's graph has 3 nodes and 3 edges.",
         ]
     );
     let json: serde_json::Value = serde_json::from_str(&found.to_json()).expect("JSON");

@@ -277,7 +277,7 @@ fn json_is_taken_exactly_where_its_parser_takes_it() {
         let ours = outcome(&bytes, usize::MAX);
         if parsed.is_ok() {
             taken += 1;
-            let allowed = !ours.contains("cannot be parsed") && !ours.contains("ends too early");
+            let allowed = !ours.contains("syntax error") && !ours.contains("unexpected end of input");
             assert!(allowed, "{}: {ours}", String::from_utf8_lossy(&bytes));
         } else if parsed.is_err_and(|error| error.is_eof()) {
             refused += 1;

@@ -218,7 +218,7 @@ fn reports_group_versions_and_tell_the_names() {
         &report(&[("d.yaml", DEPLOYMENT)], None, false, Lang::En),
         Lang::En,
         expect![[r#"
-            Deployment shop/nginx (a manifest)
+            Deployment shop/nginx (manifest)
               1.37         69b9cdbbdd  nginx-69b9cdbbdd"#]],
     );
     check(
@@ -250,7 +250,7 @@ fn reports_group_versions_and_tell_the_names() {
               1.10         56f766d96f  nginx-56f766d96f  1293228529
               1.9          7d7cbfc4f   nginx-7d7cbfc4f  383769709
               1.8          745b5d6499  nginx-745b5d6499  3016182055
-            ! Deployment shop/nginx 按清单处理。没有 1.8 – 1.28, 1.31 的 API 服务器如何处理清单的记录：那里只有已存储对象的哈希是确定的。"#]],
+            ! Deployment shop/nginx 按清单处理。1.8 – 1.28, 1.31 的 API 服务器默认值未经验证，请使用已存储的对象以获得可靠的哈希。"#]],
     );
 }
 
@@ -269,9 +269,9 @@ fn reports_explain_labels_fields_and_differences() {
         &told,
         Lang::En,
         expect![[r#"
-        ReplicaSet shop/nginx-6799fc88d8 (as stored)
-          1.37         69b9cdbbdd
-          label 6799fc88d8: made by the controller-manager of 1.19 – 1.22, without a collisionCount"#]],
+            ReplicaSet shop/nginx-6799fc88d8 (stored object)
+              1.37         69b9cdbbdd
+              label 6799fc88d8: matches Kubernetes 1.19 – 1.22, without a collisionCount"#]],
     );
     let changed = stored.replace("\"image\":\"nginx\"", "\"image\":\"nginx:2\"");
     let told = report(&[("rs.json", &changed)], None, false, Lang::En);
@@ -280,9 +280,9 @@ fn reports_explain_labels_fields_and_differences() {
         &told,
         Lang::En,
         expect![[r#"
-        ReplicaSet shop/nginx-6799fc88d8 (as stored)
-          1.37         5947fb78f6
-          label 6799fc88d8: no version from 1.8 to 1.37 makes it of this template, with a collisionCount up to 20 or without: the template was changed, or somebody else made the ReplicaSet"#]],
+            ReplicaSet shop/nginx-6799fc88d8 (stored object)
+              1.37         5947fb78f6
+              label 6799fc88d8: does not match this template in any version from 1.8 to 1.37, with any collisionCount up to 20. The template was changed, or the Deployment controller did not create this ReplicaSet."#]],
     );
 
     let other = DEPLOYMENT.replace("image: nginx", "image: nginx:2");
@@ -291,37 +291,37 @@ fn reports_explain_labels_fields_and_differences() {
         &report(&two, None, true, Lang::En),
         Lang::En,
         expect![[r#"
-        Deployment shop/nginx (a manifest)
-          1.37         69b9cdbbdd  nginx-69b9cdbbdd
-          hashed in 1.37: 3489 bytes, of which these say something (every other field is zero or nil)
-            given     metadata.labels[app]  app:nginx
-            given     spec.containers[0].name  Name:(string)nginx
-            given     spec.containers[0].image  Image:(string)nginx
-            default   spec.containers[0].terminationMessagePath  TerminationMessagePath:(string)/dev/termination-log
-            default   spec.containers[0].terminationMessagePolicy  TerminationMessagePolicy:(v1.TerminationMessagePolicy)File
-            default   spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)Always
-            default   spec.restartPolicy  RestartPolicy:(v1.RestartPolicy)Always
-            default   spec.terminationGracePeriodSeconds  TerminationGracePeriodSeconds:(*int64)30
-            default   spec.dnsPolicy  DNSPolicy:(v1.DNSPolicy)ClusterFirst
-            default   spec.schedulerName  SchedulerName:(string)default-scheduler
+            Deployment shop/nginx (manifest)
+              1.37         69b9cdbbdd  nginx-69b9cdbbdd
+              Hash input in 1.37: 3489 bytes. Fields that are not zero or nil:
+                given     metadata.labels[app]  app:nginx
+                given     spec.containers[0].name  Name:(string)nginx
+                given     spec.containers[0].image  Image:(string)nginx
+                default   spec.containers[0].terminationMessagePath  TerminationMessagePath:(string)/dev/termination-log
+                default   spec.containers[0].terminationMessagePolicy  TerminationMessagePolicy:(v1.TerminationMessagePolicy)File
+                default   spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)Always
+                default   spec.restartPolicy  RestartPolicy:(v1.RestartPolicy)Always
+                default   spec.terminationGracePeriodSeconds  TerminationGracePeriodSeconds:(*int64)30
+                default   spec.dnsPolicy  DNSPolicy:(v1.DNSPolicy)ClusterFirst
+                default   spec.schedulerName  SchedulerName:(string)default-scheduler
 
-        Deployment shop/nginx (a manifest)
-          1.37         77575c794b  nginx-77575c794b
-          hashed in 1.37: 3497 bytes, of which these say something (every other field is zero or nil)
-            given     metadata.labels[app]  app:nginx
-            given     spec.containers[0].name  Name:(string)nginx
-            given     spec.containers[0].image  Image:(string)nginx:2
-            default   spec.containers[0].terminationMessagePath  TerminationMessagePath:(string)/dev/termination-log
-            default   spec.containers[0].terminationMessagePolicy  TerminationMessagePolicy:(v1.TerminationMessagePolicy)File
-            default   spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)IfNotPresent
-            default   spec.restartPolicy  RestartPolicy:(v1.RestartPolicy)Always
-            default   spec.terminationGracePeriodSeconds  TerminationGracePeriodSeconds:(*int64)30
-            default   spec.dnsPolicy  DNSPolicy:(v1.DNSPolicy)ClusterFirst
-            default   spec.schedulerName  SchedulerName:(string)default-scheduler
+            Deployment shop/nginx (manifest)
+              1.37         77575c794b  nginx-77575c794b
+              Hash input in 1.37: 3497 bytes. Fields that are not zero or nil:
+                given     metadata.labels[app]  app:nginx
+                given     spec.containers[0].name  Name:(string)nginx
+                given     spec.containers[0].image  Image:(string)nginx:2
+                default   spec.containers[0].terminationMessagePath  TerminationMessagePath:(string)/dev/termination-log
+                default   spec.containers[0].terminationMessagePolicy  TerminationMessagePolicy:(v1.TerminationMessagePolicy)File
+                default   spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)IfNotPresent
+                default   spec.restartPolicy  RestartPolicy:(v1.RestartPolicy)Always
+                default   spec.terminationGracePeriodSeconds  TerminationGracePeriodSeconds:(*int64)30
+                default   spec.dnsPolicy  DNSPolicy:(v1.DNSPolicy)ClusterFirst
+                default   spec.schedulerName  SchedulerName:(string)default-scheduler
 
-          Deployment shop/nginx and Deployment shop/nginx: different hashes, and not equal for the API
-            ~ spec.containers[0].image  Image:(string)nginx  →  Image:(string)nginx:2
-            ~ spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)Always  →  ImagePullPolicy:(v1.PullPolicy)IfNotPresent"#]],
+              Deployment shop/nginx and Deployment shop/nginx: different templates with different hashes
+                ~ spec.containers[0].image  Image:(string)nginx  →  Image:(string)nginx:2
+                ~ spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)Always  →  ImagePullPolicy:(v1.PullPolicy)IfNotPresent"#]],
     );
     check(
         &report(&[("d.yaml", DEPLOYMENT)], Some("1.30"), true, Lang::Zh),
@@ -329,7 +329,7 @@ fn reports_explain_labels_fields_and_differences() {
         expect![[r#"
             Deployment shop/nginx（清单）
               1.30         bf5d5cf98   nginx-bf5d5cf98
-              1.30 的哈希文本：3153 字节，其中有内容的是（其余字段都是零值或 nil）
+              1.30 中的哈希输入：3153 字节。不是零值或 nil 的字段：
                 给定        metadata.labels[app]  app:nginx
                 给定        spec.containers[0].name  Name:(string)nginx
                 给定        spec.containers[0].image  Image:(string)nginx
@@ -349,8 +349,8 @@ fn reports_explain_labels_fields_and_differences() {
         &told,
         Lang::En,
         expect![[r#"
-        Deployment shop/nginx (a manifest)
-          spec.containers[0].ports[0].containerPort must be a whole number of 32 bits, and is a text; write a number like 8080, without quotes"#]],
+            Deployment shop/nginx (manifest)
+              spec.containers[0].ports[0].containerPort: expected a 32-bit integer, found a string. Use a number without quotes, such as 8080."#]],
     );
 }
 
@@ -371,7 +371,7 @@ fn sources_without_templates_and_large_ones_are_refused() {
     let message = refused(&number, limits);
     assert!(message.contains("app") && message.contains("quotes"), "{message}");
     let small = limits.with(Limit::TemplateValues, 8);
-    assert!(refused(DEPLOYMENT, small).contains("values in one object"));
+    assert!(refused(DEPLOYMENT, small).contains("values per object"));
     assert!(
         refused(
             &format!("{DEPLOYMENT}---{DEPLOYMENT}"),

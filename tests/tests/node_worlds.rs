@@ -512,13 +512,17 @@ fn what_happens_to_nodes_is_listed_up_to_the_limit_and_a_note_says_what_is_not()
     assert_eq!(limited.nodes[..], all.nodes[..1]);
     let left_out = all.nodes.len() + all.zones.len() - 2;
     assert!(left_out > 0);
-    let said = format!("changes of nodes and zones ({left_out})");
+    let said = format!("node and zone changes: {left_out}.");
     assert!(
         limited.notes.iter().any(|note| note.contains(&said)),
         "{:?}",
         limited.notes
     );
-    assert!(all.notes.iter().all(|note| !note.contains("changes of nodes")));
+    assert!(
+        all.notes
+            .iter()
+            .all(|note| !note.contains("node and zone changes"))
+    );
 }
 
 #[test]

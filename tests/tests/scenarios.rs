@@ -463,7 +463,7 @@ fn unknown_members_and_words_come_with_a_proposal() {
         };
         assert_eq!((*of, *nearest), (vocabulary, proposed), "{found}");
         if nearest.is_none() {
-            assert!(found.to_string().contains("There are: "), "{found}");
+            assert!(found.to_string().contains("Use one of: "), "{found}");
         }
     }
 }
@@ -528,20 +528,20 @@ fn numbers_beyond_their_bounds_are_refused_with_the_bounds_and_the_line() {
         (
             "flags:\n  concurrent-gc-syncs: 0",
             "flags.concurrent-gc-syncs",
-            "from 1 to 10000, but is 0",
+            "from 1 to 10000, found 0",
         ),
         (
             "flags:\n  concurrent-namespace-syncs: 1000000000",
             "flags.concurrent-namespace-syncs",
-            "from 1 to 10000, but is 1000000000",
+            "from 1 to 10000, found 1000000000",
         ),
-        ("maxSteps:\n  -1", "maxSteps", "from 0 to 100000000, but is -1"),
-        ("maxSteps:\n  2.5", "maxSteps", "from 0 to 100000000, but is 2.5"),
-        ("seed:\n  -1", "seed", "from 0 to 18446744073709551615, but is -1"),
+        ("maxSteps:\n  -1", "maxSteps", "from 0 to 100000000, found -1"),
+        ("maxSteps:\n  2.5", "maxSteps", "from 0 to 100000000, found 2.5"),
+        ("seed:\n  -1", "seed", "from 0 to 18446744073709551615, found -1"),
         (
             "seed:\n  18446744073709551616",
             "seed",
-            "from 0 to 18446744073709551615, but is 1844674407370955",
+            "from 0 to 18446744073709551615, found 1844674407370955",
         ),
     ] {
         let found = error(&format!("kubeloupe: v1\n{member}\n"));
@@ -558,25 +558,19 @@ fn numbers_beyond_their_bounds_are_refused_with_the_bounds_and_the_line() {
 #[test]
 fn a_member_that_does_not_exist_is_named_once() {
     for (text, message) in [
-        (
-            "kubeloupe: v1\nkuberntes: x\n",
-            "this has a member `kuberntes` that does not exist",
-        ),
+        ("kubeloupe: v1\nkuberntes: x\n", "unknown field `kuberntes`"),
         (
             "kubeloupe: v1\nlatency: {wach: 1s}\n",
-            "latency has a member `wach` that does not exist",
+            "latency: unknown field `wach`",
         ),
-        (
-            "kubeloupe: v1\nflags: {wach: 1s}\n",
-            "flags names the flag `wach`, which does not exist",
-        ),
+        ("kubeloupe: v1\nflags: {wach: 1s}\n", "flags: unknown flag `wach`"),
         (
             "kubeloupe: v1\nactions: [{at: 1s, fault: {outage: {}}}]\n",
-            "actions[0].fault names the fault `outage`, which does not exist",
+            "actions[0].fault: unknown fault `outage`",
         ),
         (
             "kubeloupe: v1\nexpect: {objects: [{ref: Pod a/b, fate: fate}]}\n",
-            "expect.objects[0].fate names the fate `fate`, which does not exist",
+            "expect.objects[0].fate: unknown fate `fate`",
         ),
     ] {
         let found = error(text);
@@ -603,7 +597,7 @@ actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, prop
     assert_eq!(cut.trace.map(|trace| trace.len()), Some(2));
     assert_eq!((cut.steps, &cut.digest), (whole.steps, &whole.digest));
     let left_out = format!(
-        "requests ({}), Events (0), traced steps ({}), and changes of nodes and zones (0)",
+        "requests: {}; Events: 0; trace steps: {}; node and zone changes: 0",
         whole.calls.len() - 2,
         whole.steps - 2
     );
@@ -714,7 +708,7 @@ fn a_burst_is_not_throttled() {
         .map(|effect| effect.text)
         .collect();
     assert_eq!(said.len(), 2, "{said:?}");
-    assert!(said[0].contains("waits 0.025s"), "{said:?}");
+    assert!(said[0].contains("delays its next request by 25ms"), "{said:?}");
 }
 
 #[test]

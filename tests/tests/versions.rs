@@ -150,7 +150,7 @@ fn what_a_version_does_not_allow_is_refused_with_what_does() {
             &["Kubernetes 1.38", "nearest", "1.37"][..],
         ),
         ("kubernetes: '1.12'", "kubernetes", &["nearest", "1.16"]),
-        ("kubernetes: 1.30", "kubernetes", &["Put it in quotes"]),
+        ("kubernetes: 1.30", "kubernetes", &["Put the value in quotes"]),
         (
             "switches: {namespace_pod_first: true}",
             "switches.namespace_pod_first",
@@ -159,12 +159,12 @@ fn what_a_version_does_not_allow_is_refused_with_what_does() {
         (
             "switches: {quite_another_thing: true}",
             "switches.quite_another_thing",
-            &["`kubeloupe versions` lists"],
+            &["`kubeloupe versions` to list"],
         ),
         (
             "switches: {namespace_pods_first: yes please}",
             "switches.namespace_pods_first",
-            &["must be true or false"],
+            &["expected true or false"],
         ),
         (
             "featureGates: {OrderedNamespaceDeletions: true}",
@@ -179,20 +179,20 @@ fn what_a_version_does_not_allow_is_refused_with_what_does() {
         (
             "kubernetes: '1.29'\nfeatureGates: {OrderedNamespaceDeletion: true}",
             "featureGates.OrderedNamespaceDeletion",
-            &["does not exist in Kubernetes 1.29", "came with 1.30"],
+            &["does not exist in Kubernetes 1.29", "added in 1.30"],
         ),
         (
             "kubernetes: '1.36'\nfeatureGates: {AtomicFIFO: false}",
             "featureGates.StaleControllerConsistencyReplicaSet",
             &[
-                "needs AtomicFIFO",
-                "Set StaleControllerConsistencyReplicaSet to false",
+                "requires AtomicFIFO",
+                "Disable StaleControllerConsistencyReplicaSet too",
             ],
         ),
         (
             "kubernetes: '1.25'\nfeatureGates: {RetryGenerateName: true}",
             "featureGates.RetryGenerateName",
-            &["not known", "switch api_generate_name_retries"],
+            &["not simulated", "switch api_generate_name_retries"],
         ),
     ] {
         let text = format!("kubeloupe: v1\n{text}\n");
@@ -235,7 +235,7 @@ fn what_is_certain_of_an_older_version_is_said() {
     assert_eq!(result.kubernetes, "1.24");
     assert_eq!(result.notes.len(), 1);
     assert!(
-        result.notes[0].contains("1.24 is older") && result.notes[0].contains("nothing is known to differ")
+        result.notes[0].contains("1.24 is older") && result.notes[0].ends_with("built-in kinds of 1.29.")
     );
     let result = run_scenario(
         &scenario(

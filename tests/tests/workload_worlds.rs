@@ -85,13 +85,13 @@ fn expired_expectations_double_the_pods_until_the_informer_catches_up() {
     assert!(result.quiescent);
     assert_eq!((most, pods(&result)), (6, 3));
     let told = texts(&result);
-    assert!(told.contains("older than five minutes"), "{told}");
+    assert!(told.contains("expired after five minutes"), "{told}");
     assert!(
-        told.contains("ReplicaSet prod/web expects 3 creations from now on."),
+        told.contains("ReplicaSet prod/web now expects to observe 3 pod creations."),
         "{told}"
     );
     assert!(
-        told.contains("ReplicaSet prod/web expects 3 deletions from now on"),
+        told.contains("ReplicaSet prod/web now expects to observe 3 pod deletions"),
         "{told}"
     );
 }
@@ -109,7 +109,7 @@ fn expiry_alone_brings_no_sync() {
     let (result, most) = run_and_count(&case("45-expectations-expire-while-informer-lags.c"), traced());
     assert!(result.quiescent);
     assert_eq!((most, pods(&result)), (3, 3));
-    assert!(!texts(&result).contains("older than five minutes"));
+    assert!(!texts(&result).contains("expired after five minutes"));
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn a_quota_costs_seven_calls_instead_of_five_hundred() {
         assert!(told.contains(batch), "{told}");
     }
     assert!(!told.contains("batch 4"), "{told}");
-    assert!(told.contains("495 creations were not made or failed"), "{told}");
+    assert!(told.contains("stops expecting 495 pod creations"), "{told}");
     assert!(result.events.iter().any(|event| event.reason == "FailedCreate"));
 }
 
@@ -189,7 +189,7 @@ fn without_expectations_pods_are_made_twice() {
     assert_eq!(pods(&without), 3, "in the end there are as many as wanted");
     assert!(most_without > 3, "{most_without} at most");
     assert_eq!(calls(&with, "replicaset", "create", "Pod").count(), 3);
-    assert!(texts(&with).contains("has to wait: still expected are creations 3, deletions 0"));
+    assert!(texts(&with).contains("its earlier changes (pending creations: 3, pending deletions: 0)"));
 }
 
 const ROLLOUT: &str = r#"

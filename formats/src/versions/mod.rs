@@ -169,7 +169,7 @@ mod tests {
         };
         assert!(forth.on && forth.simulated && forth.priority == 1);
         assert_eq!(forth.gate, Some("OrderedNamespaceDeletion"));
-        assert!(forth.after.contains("pods go first"), "{}", forth.after);
+        assert!(forth.after.contains("pods are deleted first"), "{}", forth.after);
         let back = what_changes(33, 32, Lang::En);
         let back = back.iter().find(|change| change.switch == forth.switch);
         let back = back.expect("it is there both ways");

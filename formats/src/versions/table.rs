@@ -106,7 +106,7 @@ mod tests {
         assert!(text.contains("statefulset_semantic_revision_comparison (workloads, feature gate StatefulSetSemanticRevisionComparison, from 1.34.2"));
         assert_eq!(
             changes_text(37, 37, Lang::En),
-            "Kubernetes 1.37 and 1.37 behave the same, as far as is known."
+            "There are no known differences between Kubernetes 1.37 and 1.37."
         );
         assert!(changes_text(21, 37, Lang::Zh).contains("1.21 早于"));
         for lang in Lang::ALL {

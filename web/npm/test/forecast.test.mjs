@@ -94,7 +94,7 @@ test("a dump is read from the standard input, from gzip, from YAML and from a fo
   assert.equal(code, 0, stderr);
   assert.deepEqual(fates(JSON.parse(stdout).forecasts[0]), expected);
   assert.match(stderr, /settings\.json/, "what was left out is said");
-  assert.match(stderr, /Files left out .*: 1, such as .*kubelet\.log/);
+  assert.match(stderr, /Skipped \S*kubelet\.log: the file extension/);
 });
 
 test("what was not read of a folder is told, folded for people and whole in JSON", async () => {
@@ -117,7 +117,7 @@ test("what was not read of a folder is told, folded for people and whole in JSON
   assert.equal(leftOut.filter(({ reason }) => reason === "file").length, 10);
   const counts = Object.fromEntries(leftOut.map(({ reason, count }) => [reason, count]));
   assert.deepEqual([counts.name, counts.link], [9, 3]);
-  assert.match(stderr, /7 more files were left out/);
+  assert.match(stderr, /7 more files were skipped/);
   assert.ok(stderr.trimEnd().split("\n").length < 10, stderr);
   assert.equal((await kubeloupe(args)).stdout, stdout, "the order of files is that of their names");
   const few = await kubeloupe(args, { env: { KUBELOUPE_MOST_FILES: "5" } });
@@ -179,9 +179,9 @@ test("a kind is named as kubectl takes it", async () => {
 const refused = [
   ["deploy/wep", /deploy\/wep was not found; did you mean deployments\.apps\/shop\/web\?/],
   ["deploy/data/web", /deployments\.apps\/shop\/web/],
-  ["deploymnt/web", /no kind is called `deploymnt`; did you mean .*deployment/i],
+  ["deploymnt/web", /unknown resource type `deploymnt`; did you mean .*deployment/i],
   ["node/shop/node-1", /Node has no namespace/],
-  ["web", /names no object: write KIND\/NAME/],
+  ["web", /invalid object name `web`: use KIND\/NAME/],
 ];
 
 for (const [target, message] of refused) {
@@ -203,7 +203,7 @@ test("a broken dump is refused with its place", async () => {
   await writeFile(damaged, gzipSync("{}").subarray(0, 12));
   const unpacked = await kubeloupe(["forecast", damaged, "--delete", "po/x"]);
   assert.equal(unpacked.code, 2);
-  assert.match(unpacked.stderr, /damaged\.json\.gz: this is a damaged gzip file/);
+  assert.match(unpacked.stderr, /damaged\.json\.gz: the gzip file or tar archive is corrupt/);
 });
 
 test("what the API server refuses is said", async () => {

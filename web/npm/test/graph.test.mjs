@@ -45,7 +45,7 @@ test("a graph is compared with itself, and with one that lost an edge", async ()
   const other = await saved("other.dot", lines.toSpliced(edge, 1).join("\n"));
   const different = await graph("--compare", other);
   assert.equal(different.code, 1, different.stderr);
-  assert.match(different.stdout, /Only in the simulated graph .* depends on /);
+  assert.match(different.stdout, /is owned by .* only in the simulated graph/);
   const report = JSON.parse((await graph("--compare", other, "--json")).stdout);
   assert.equal(report.differences.length, 1);
 });

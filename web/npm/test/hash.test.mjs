@@ -53,7 +53,7 @@ after(() => rm(folder, { recursive: true }));
 test("hash computes the hash of one version, and of all", async () => {
   const one = await kubeloupe(["hash", file("nginx.yaml")]);
   assert.equal(one.code, 0, one.stderr);
-  assert.match(one.stdout, /Deployment shop\/nginx \(a manifest\)\n {2}1\.37 +69b9cdbbdd +nginx-69b9cdbbdd\n/);
+  assert.match(one.stdout, /Deployment shop\/nginx \(manifest\)\n {2}1\.37 +69b9cdbbdd +nginx-69b9cdbbdd\n/);
   const all = await kubeloupe(["hash", file("nginx.yaml"), "--kubernetes", "all", "--json"]);
   const { templates } = JSON.parse(all.stdout);
   assert.equal(templates[0].hashes.length, 30);
@@ -70,10 +70,10 @@ test("hash computes the hash of one version, and of all", async () => {
 test("hash tells who made a ReplicaSet's label, and fails when nobody did", async () => {
   const made = await kubeloupe(["hash", file("made.json")]);
   assert.equal(made.code, 0, made.stderr);
-  assert.match(made.stdout, /label 6799fc88d8: made by the controller-manager of 1\.19 – 1\.22, without a collisionCount/);
+  assert.match(made.stdout, /label 6799fc88d8: matches Kubernetes 1\.19 – 1\.22, without a collisionCount/);
   const changed = await kubeloupe(["hash", file("changed.json"), "--lang", "zh"]);
   assert.equal(changed.code, 1);
-  assert.match(changed.stdout, /标签 6799fc88d8：从 1\.8 到 1\.37/);
+  assert.match(changed.stdout, /标签 6799fc88d8：在 1\.8 至 1\.37/);
 });
 
 test("hash explains what makes two hashes differ", async () => {
@@ -94,7 +94,7 @@ test("hash explains what makes two hashes differ", async () => {
 test("hash refuses what it cannot hash right", async () => {
   const absurd = await kubeloupe(["hash", file("absurd.yaml")]);
   assert.equal(absurd.code, 2);
-  assert.match(absurd.stdout, /spec\.containers\[0\]\.resources\.limits\[cpu\].*parser does not come back/);
+  assert.match(absurd.stdout, /spec\.containers\[0\]\.resources\.limits\[cpu\].*would stall the Kubernetes parser/);
   const unknown = await kubeloupe(["hash", file("nginx.yaml"), "--kubernetes", "1.38"]);
   assert.equal(unknown.code, 2);
   const negative = await kubeloupe(["hash", file("nginx.yaml"), "--collision-count", "x"]);

@@ -135,10 +135,10 @@ test("a trace of a ReplicaSet tells its calls, and how what it expects rises and
   assert.equal(creations.length, 6, "three, and three more when the expectation has expired");
   const told = effects.filter(({ type, ref }) => type === "workload" && ref === "ReplicaSet prod/web");
   const count = (pattern, rule) => told.filter((effect) => pattern.test(effect.text) && effect.rule === rule).length;
-  assert.equal(count(/expects 3 creations from now on/, "RS-15"), 2);
-  assert.equal(count(/a creation was observed/, "RS-5"), 6);
-  assert.equal(count(/older than five minutes/, "EX-7"), 1);
-  assert.equal(count(/expects 3 deletions from now on/, "RS-17"), 1);
+  assert.equal(count(/now expects to observe 3 pod creations/, "RS-15"), 2);
+  assert.equal(count(/observes a new pod/, "RS-5"), 6);
+  assert.equal(count(/expired after five minutes/, "EX-7"), 1);
+  assert.equal(count(/now expects to observe 3 pod deletions/, "RS-17"), 1);
 });
 
 test("the cases of the repository are run, one line each", async () => {

@@ -384,12 +384,12 @@ mod tests {
         let large = format!("spec: {{containers: [{{name: c, env: [{env}]}}]}}\n");
         for (text, why) in [
             (&bomb, "expanded from aliases"),
-            (&large, "20000 values in one object"),
+            (&large, "20,000 values per object"),
         ] {
             let said = edited(&entries[0], text, Lang::En).expect_err(why);
             assert!(said.contains(why), "{said}");
             let said = edited(&entries[0], text, Lang::Zh).expect_err(why);
-            assert!(said.contains("超出限制"), "{said}");
+            assert!(said.contains("超出上限"), "{said}");
             let file = ("f.yaml".to_owned(), Cow::Owned(text.clone().into_bytes()), false);
             let mut reading = TemplateReading::new(vec![file], Lang::En);
             let said = loop {
