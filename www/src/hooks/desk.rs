@@ -58,6 +58,8 @@ pub(super) struct Inner {
     pub(super) pending: RefCell<Option<Document>>,
     /// The tab keeps what is drawn over a reload.
     pub(super) kept: Cell<bool>,
+    /// The mounted lenses.
+    pub(super) lenses: RefCell<[Option<Rc<crate::state::LensExports>>; Lens::ALL.len()]>,
 }
 
 /// Where what is open can be read again. Contents of templates are passed over when a dump is read, and what was read is
@@ -131,6 +133,7 @@ impl Desk {
             settled: RefCell::default(),
             pending: RefCell::default(),
             kept: Cell::new(false),
+            lenses: RefCell::default(),
         }))
     }
 
@@ -146,6 +149,7 @@ impl Desk {
         self.0.origin.take();
         self.0.receiver.take();
         self.0.painter.take();
+        self.0.lenses.take();
         self.0.drawing.take();
         self.0.settled.take();
         self.0.pending.take();

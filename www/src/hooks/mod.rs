@@ -13,6 +13,7 @@ mod drawing;
 mod files;
 mod fixes;
 mod gather;
+mod lens_state;
 mod moving;
 mod palette;
 mod picture;

@@ -28,7 +28,9 @@ impl Desk {
     pub(super) fn open_script(&self, script: Script, next: Next) {
         let task = self.begin();
         self.0.preparing.set(task);
-        self.act(Act::Look(Lens::Deletion));
+        if matches!(next, Next::Plays(Some(_))) {
+            self.act(Act::Look(Lens::Deletion));
+        }
         self.act(Act::Busy(Some(Busy::Reading(0, 0))));
         self.act(Act::Problem(None));
         self.act(Act::Sheet(None));
@@ -52,6 +54,10 @@ impl Desk {
                 Ok(rehearsal) => rehearsal,
                 Err(problem) => return desk.refuse(problem),
             };
+            // A change of version reopens the file, which must not reset the lens.
+            if matches!(next, Next::Plays(None)) && rehearsal.script.minor.is_none() {
+                desk.route_scenario(rehearsal.script.clone(), rehearsal.scenario.clone());
+            }
             let mut breath = Breath::new();
             while !rehearsal.advance(STRIDE) {
                 let paused = breath.take().await;

@@ -9,4 +9,4 @@ mod props;
 pub use expectations::ExpectationsLens;
 pub use hash::HashLens;
 pub use nodes::NodesLens;
-pub use props::LensProps;
+pub use props::{LensProps, use_lens_state};

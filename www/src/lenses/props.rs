@@ -1,13 +1,37 @@
-use crate::state::View;
+//! The contract between a lens and the shell.
+//!
+//! A lens calls [`use_lens_state`] once. The shell then provides Share, links, restoring after a reload, and the
+//! routing of scenario files. A lens never touches the address or browser storage.
+//!
+//! - **Short links.** A preset that the user changed is still `LensSource::Preset`, with the changes in the options.
+//!   Give the options `#[serde(default)]`: top-level fields that equal their default are left out of links. Slugs,
+//!   field names and the unit of the position are part of the link format.
+//! - **Privacy.** Options are stored and shared without a warning. They must hold no pod templates or file contents.
+//! - **The open cluster.** For `LensSource::Cluster`, the shell carries the cluster and reopens it before it calls
+//!   `open`. `view.source` and `Desk::read_again` then return it, with the fields that the node and ReplicaSet
+//!   controllers read. Refer to objects by name or UID text, never by interned `Name`.
+//! - **The version.** The shell carries `view.minor` and sets it no later than the render in which it calls `open`.
+//!   Call the hook after any effect that resets the lens when `view.minor` or `view.source` changes.
+//! - **Scenario files.** A file that is opened while the lens is shown arrives as `LensSource::Scenario`, with position
+//!   0 and default options, if `Lens::plays` accepts it. It also becomes the open cluster shortly afterwards.
+//!   `Script::read` parses it again, for example with another `minor`.
+
+use crate::hooks::{use_desk, use_lang};
+use crate::state::{Act, Lens, LensExports, LensState, View};
+use kubeloupe_formats::scenario::Scenario;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
 use std::rc::Rc;
+use std::sync::Arc;
 use yew::prelude::*;
 
-/// What every lens is given.
+/// The properties of every lens.
 #[derive(Properties, Clone)]
 pub struct LensProps {
-    /// How the page is looked at: its language, what is open, the version that is simulated.
+    /// The state of the shell: the language, the open cluster, the simulated version and requests to lenses.
     pub view: Rc<View>,
-    /// Another lens is looked through: nothing may move or listen to keys.
+    /// Another lens is shown, so this one must stop playback and ignore keys.
     pub hidden: bool,
 }
 
@@ -15,4 +39,77 @@ impl PartialEq for LensProps {
     fn eq(&self, other: &Self) -> bool {
         self.hidden == other.hidden && Rc::ptr_eq(&self.view, &other.view)
     }
+}
+
+/// Connects a lens to Share, links, reload and scenario files. The closures of the latest render are used.
+///
+/// - `state` returns the current state. It is called on Share and when the page is hidden or unloaded.
+/// - `scenario` returns a scenario file, in YAML or JSON, that includes the user's actions. For the open cluster, leave
+///   out `objects` and the shell adds them.
+/// - `open` shows a state, paused. It runs in an effect, once per request, and also gets the parsed file of a
+///   `LensSource::Scenario`. The state is untrusted: clamp the position, and check slugs, indexes and sizes. To reject
+///   it, change nothing and return the cause as a sentence, such as `share_unknown_preset` or `share_invalid_option`.
+#[hook]
+pub fn use_lens_state<O, S, E, F>(lens: Lens, view: &View, state: S, scenario: E, open: F)
+where
+    O: Serialize + DeserializeOwned + Default + 'static,
+    S: Fn() -> LensState<O> + 'static,
+    E: Fn() -> String + 'static,
+    F: FnOnce(LensState<O>, Option<Arc<Scenario>>) -> Result<(), String> + 'static,
+{
+    let (desk, lang) = (use_desk(), use_lang());
+    let state = Box::new(move || {
+        let LensState {
+            source,
+            position,
+            options,
+        } = state();
+        LensState {
+            source,
+            position,
+            options: without_defaults(&options),
+        }
+    });
+    desk.register_lens(
+        lens,
+        LensExports {
+            state,
+            scenario: Box::new(scenario),
+        },
+    );
+    use_effect_with(view.requests[lens as usize].clone(), move |request| {
+        let Some(request) = request else { return };
+        let LensState {
+            source,
+            position,
+            options,
+        } = request.state.clone();
+        let opened = serde_json::from_value::<Option<O>>(options)
+            .map_err(|_| tr!(lang, share_invalid_options).to_owned())
+            .map(Option::unwrap_or_default)
+            .and_then(|options| {
+                open(
+                    LensState {
+                        source,
+                        position,
+                        options,
+                    },
+                    request.scenario.clone(),
+                )
+            });
+        if let Err(cause) = opened {
+            desk.act(Act::Problem(Some(
+                tr!(lang, share_rejected, cause = cause).into(),
+            )));
+        }
+    });
+}
+
+fn without_defaults<O: Serialize + Default>(options: &O) -> Value {
+    let [mut options, defaults] =
+        [options, &O::default()].map(|one| serde_json::to_value(one).unwrap_or_default());
+    if let Some(fields) = options.as_object_mut() {
+        fields.retain(|name, value| defaults.get(name) != Some(value));
+    }
+    options
 }

@@ -1,4 +1,6 @@
 use super::Lens::{Deletion, Expectations, Hash, Nodes};
+use kubeloupe_core::sim::Action;
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 
 /// A way of looking at a cluster. Each has a place of its own in the page's address, so that it can be linked to.
@@ -37,6 +39,34 @@ impl Lens {
     /// The lens with this slug.
     pub fn of_slug(slug: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|lens| lens.slug() == slug)
+    }
+
+    /// Whether the lens has anything to show for a scenario.
+    pub fn plays(self, scenario: &Scenario) -> bool {
+        let created = scenario.actions.iter().filter_map(|timed| match &timed.action {
+            Action::Client(request) => Some(request.target.kind),
+            _ => None,
+        });
+        let mut kinds = scenario.objects.iter().map(|object| object.kind).chain(created);
+        let cluster = &scenario.cluster;
+        let mut has = |wanted: &[&str]| {
+            kinds.any(|kind| wanted.contains(&cluster.names.text(cluster.kinds.get(kind).kind)))
+        };
+        match self {
+            Deletion => true,
+            Nodes => scenario.config.nodes.lifecycle && has(&["Node"]),
+            Expectations => scenario.config.replica_set_controller && has(&["ReplicaSet", "Deployment"]),
+            Hash => has(&[
+                "Deployment",
+                "ReplicaSet",
+                "StatefulSet",
+                "DaemonSet",
+                "Job",
+                "CronJob",
+                "ReplicationController",
+                "PodTemplate",
+            ]),
+        }
     }
 
     /// The lens that follows in the page, or the one before it.

@@ -70,7 +70,10 @@ pub use queues::{ItemList, QueueItem, QueueView, Queues};
 pub use reading::{Input, Inputs, Read, Reading, Written};
 pub use script::{Rehearsed, Script, Told};
 pub use session::Session;
-pub use share::{Chosen, LinkError, Shared, SharedPlace, link, mermaid, read_deed, read_link, scenario};
+pub use share::{
+    Chosen, LensExports, LensRequest, LensSource, LensState, LinkError, Shared, SharedPlace, link, mermaid,
+    read_deed, read_link, scenario,
+};
 pub use source::{Sample, Source};
 #[cfg(test)]
 pub use tests::opened_sample;

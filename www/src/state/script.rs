@@ -100,8 +100,8 @@ impl Script {
         })
     }
 
-    /// Reads it, and makes ready to find out what it comes to. What is wrong with it is told in `language`.
-    pub fn rehearse(self, language: Lang) -> Result<Rehearsal, String> {
+    /// Parses the file. A YAML file needs the parser to be loaded.
+    pub fn read(&self, language: Lang) -> Result<Scenario, String> {
         let choice = VersionChoice {
             minor: self.minor,
             ..VersionChoice::default()
@@ -121,10 +121,15 @@ impl Script {
             read_scenario_without_reconcilers
         };
         let read = reader(text, &mut loader, Limits::default(), &choice);
-        let scenario = read.map_err(|error| {
+        read.map_err(|error| {
             let why = describe_error(&error, language);
             format!("{} {why}", tr!(language, open_failed, name = self.name))
-        })?;
+        })
+    }
+
+    /// Parses the file and prepares its first run.
+    pub fn rehearse(self, language: Lang) -> Result<Rehearsal, String> {
+        let scenario = self.read(language)?;
         Ok(Rehearsal {
             run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
             scenario: Arc::new(scenario),
@@ -143,8 +148,10 @@ pub(super) fn is_file(given: &str, named: &str) -> bool {
 /// A scenario that is run once before it is shown: so that what comes into being has its place from the start, and the
 /// answer is there before anything is watched.
 pub struct Rehearsal {
-    script: Script,
-    scenario: Arc<Scenario>,
+    /// The file.
+    pub script: Script,
+    /// The parsed file.
+    pub scenario: Arc<Scenario>,
     run: ScenarioRun<'static>,
 }
 

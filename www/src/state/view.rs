@@ -22,6 +22,8 @@ pub struct View {
     pub lens: Lens,
     /// Which lenses were looked through: they keep what they show.
     pub visited: [bool; Lens::ALL.len()],
+    /// The latest request to each lens.
+    pub requests: [Option<Rc<super::LensRequest>>; Lens::ALL.len()],
     /// What is open.
     pub source: Option<Rc<Source>>,
     /// The minor that is simulated: 37 for Kubernetes 1.37.
@@ -206,6 +208,8 @@ pub enum Act {
     Paint(Theme),
     /// Another lens.
     Look(Lens),
+    /// Mounts a lens and asks it to show a state.
+    Request(Lens, Rc<super::LensRequest>),
     /// A source was opened.
     Open(Rc<Source>),
     /// The same source, under the rules of another version.
@@ -317,6 +321,7 @@ impl Default for View {
             theme: Theme::default(),
             lens: Lens::default(),
             visited: [false; Lens::ALL.len()],
+            requests: Default::default(),
             source: None,
             minor: *COMPARED.end(),
             came_from: *COMPARED.end(),
@@ -363,6 +368,10 @@ impl View {
             Act::Speak(language) => view.language = language,
             Act::Paint(theme) => view.theme = theme,
             Act::Look(lens) => view.look_through(lens),
+            Act::Request(lens, request) => {
+                view.visited[lens as usize] = true;
+                view.requests[lens as usize] = Some(request);
+            }
             Act::Open(source) => view.open(source),
             Act::Reopen(source) => view.reopen(source),
             Act::Redraw(source) => view.redraw(source),

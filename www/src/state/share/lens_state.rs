@@ -1,0 +1,50 @@
+use crate::state::Script;
+use kubeloupe_formats::scenario::Scenario;
+use serde_json::Value;
+use std::sync::Arc;
+
+/// What a lens plays.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LensSource {
+    /// One of the lens's presets, by its slug.
+    Preset(String),
+    /// A file that the user opened. It is not filtered, so Share warns about it and the tab may not store it.
+    Scenario(Script),
+    /// The open cluster.
+    Cluster,
+}
+
+/// Everything that a lens needs to show the same moment again.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LensState<O = Value> {
+    /// What is played.
+    pub source: LensSource,
+    /// The position on the timeline, in a unit that the lens chooses.
+    pub position: u64,
+    /// The user's actions, changed settings and view options.
+    pub options: O,
+}
+
+/// Asks a lens to show a state.
+#[derive(Debug)]
+pub struct LensRequest {
+    /// Its options are null for a file that was just opened.
+    pub state: LensState,
+    /// The parsed file, if the source is a scenario.
+    pub scenario: Option<Arc<Scenario>>,
+}
+
+impl PartialEq for LensRequest {
+    /// Opening the same file twice makes two requests.
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+/// How the shell reads the current state of a mounted lens.
+pub struct LensExports {
+    /// Returns the state.
+    pub state: Box<dyn Fn() -> LensState>,
+    /// Returns the text of a scenario file.
+    pub scenario: Box<dyn Fn() -> String>,
+}
