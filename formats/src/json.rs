@@ -1,5 +1,6 @@
 //! Compact JSON output for reports, and decimal number parsing.
 
+use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use serde_json::ser::{Formatter, Serializer};
 use std::io::{self, Write};
@@ -45,6 +46,14 @@ pub(crate) fn number_of(text: &str) -> Option<f64> {
         None => digits.to_owned(),
     };
     serde_json::from_slice(digits.as_bytes()).ok()
+}
+
+/// Writes a map as an object whose members are in the map's order.
+pub(crate) fn in_order<K: Serialize, V: Serialize, S: serde::Serializer>(
+    map: &SortedMap<K, V>,
+    output: S,
+) -> Result<S::Ok, S::Error> {
+    output.collect_map(map)
 }
 
 #[cfg(test)]

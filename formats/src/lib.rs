@@ -52,10 +52,12 @@ pub mod condition;
 pub mod diagnosis;
 pub mod dot;
 pub mod dump;
+mod epoch;
 pub mod error;
 pub mod forecast;
 pub mod input;
 mod json;
+mod left_out;
 pub mod limits;
 pub mod live;
 pub mod provenance;
@@ -67,6 +69,7 @@ pub mod template;
 pub mod text;
 #[cfg(test)]
 mod typescript;
+mod version_choice;
 pub mod versions;
 pub mod wire;
 

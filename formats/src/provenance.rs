@@ -1,9 +1,9 @@
 //! What a report states about its input: an inferred version, and resources that were not read.
 
+use crate::catalogue::Lang;
+use crate::dump::inference::InferredVersion;
 use crate::json::to_json;
 use crate::live::Access;
-use crate::text::Lang;
-use crate::versions::InferredVersion;
 use serde::Serialize;
 
 /// How the input of a report was obtained.

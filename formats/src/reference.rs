@@ -1,7 +1,8 @@
 //! How scenario files and results name an object: `Kind namespace/name`, `Kind name`, either with `#uid` behind it.
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{KindId, KnownFrom, Name, Object, ObjectKey};
 use std::fmt;
 
 /// The name of an object.
@@ -78,6 +79,56 @@ impl fmt::Display for ObjectRef {
             None => Ok(()),
         }
     }
+}
+
+/// `Kind namespace/name`.
+pub(crate) fn reference(cluster: &Cluster, object: &Object) -> String {
+    key_reference(cluster, object.key())
+}
+
+pub(crate) fn key_reference(cluster: &Cluster, key: ObjectKey) -> String {
+    coordinates(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
+}
+
+/// The same for what the collector calls an object by. It gives owners the namespace of their dependent, which those of
+/// cluster-scoped kinds do not have.
+pub(crate) fn identity_reference(cluster: &Cluster, identity: &Identity) -> String {
+    let known = cluster.kinds.known(identity.api_version, identity.kind);
+    let namespaced = known.is_none_or(|kind| cluster.kinds.get(kind).is_namespaced());
+    let namespace = if namespaced {
+        identity.namespace
+    } else {
+        Name::EMPTY
+    };
+    coordinates(cluster, identity.kind, namespace, identity.name)
+}
+
+fn coordinates(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> String {
+    let text = |name| cluster.names.text(name);
+    if namespace == Name::EMPTY {
+        format!("{} {}", text(kind), text(name))
+    } else {
+        format!("{} {}/{}", text(kind), text(namespace), text(name))
+    }
+}
+
+/// `NAME.GROUP`, or `NAME` in the core group.
+pub(crate) fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
+    match group {
+        Name::EMPTY => cluster.names.text(name).to_owned(),
+        _ => format!("{}.{}", cluster.names.text(name), cluster.names.text(group)),
+    }
+}
+
+/// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind.
+pub(crate) fn resource(cluster: &Cluster, kind: KindId) -> String {
+    let kind = cluster.kinds.get(kind);
+    let is_defined = matches!(kind.known_from, KnownFrom::BuiltIn | KnownFrom::Crd);
+    qualified(
+        cluster,
+        if is_defined { kind.resource } else { kind.kind },
+        kind.group,
+    )
 }
 
 #[cfg(test)]

@@ -10,10 +10,10 @@ use crate::{
     bindgen::Bindgen,
     npm,
     process::{self, say},
-    setup::{self, WASM},
+    setup,
     site::{self, APP, Names, YAML},
     sizes::{self, Shipped},
-    tools,
+    tools::{self, WASM},
     workspace::Workspace,
 };
 

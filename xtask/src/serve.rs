@@ -11,9 +11,8 @@ use crate::{
     bindgen::Bindgen,
     process::{self, say},
     server::Server,
-    setup::WASM,
     site::{self, Names},
-    tools,
+    tools::{self, WASM},
     workspace::Workspace,
 };
 

@@ -2,16 +2,13 @@ use std::time::Instant;
 
 use crate::{Outcome, bindgen::Bindgen, chromium::Chromium, npm, process::say, tools, workspace::Workspace};
 
-/// The target of everything that runs in browsers and Node.
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
-
 /// A target without a standard library, which shows that `core` needs none.
 pub(crate) const NO_STD: &str = "wasm32v1-none";
 
 /// Finds or installs everything that any task needs.
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
     let start = Instant::now();
-    tools::rust_targets(&[WASM, NO_STD])?;
+    tools::rust_targets(&[tools::WASM, NO_STD])?;
     packages(workspace)?;
     npm::ready(&workspace.lint_package())?;
     tools::test_runner(workspace)?;

@@ -9,7 +9,7 @@ use crate::{
     bindgen::Bindgen,
     page::{Asset, AssetKind, Page},
     process,
-    setup::WASM,
+    tools::WASM,
     workspace::Workspace,
 };
 

@@ -12,10 +12,11 @@ use crate::{
     process::{self, cargo},
     serve,
     server::Server,
-    setup::{self, NO_STD, WASM},
+    setup::{self, NO_STD},
     site::{self, Names},
     tally::Tally,
-    tools, trunk,
+    tools::{self, WASM},
+    trunk,
     workspace::Workspace,
 };
 

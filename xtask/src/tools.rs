@@ -10,6 +10,9 @@ use crate::{
     workspace::Workspace,
 };
 
+/// The target of everything that runs in browsers and Node.
+pub(crate) const WASM: &str = "wasm32-unknown-unknown";
+
 /// The program of this name on the PATH.
 pub(crate) fn on_path(name: &str) -> Option<PathBuf> {
     let paths = env::var_os("PATH")?;

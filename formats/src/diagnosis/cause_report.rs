@@ -4,7 +4,7 @@ use super::cause::{Remedy, RootCause};
 use super::command::command;
 use super::words::outcome_word;
 use super::{Findings, known_finalizer};
-use crate::forecast::reference;
+use crate::reference::reference;
 use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome, Problem, TrialResult};

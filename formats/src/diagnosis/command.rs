@@ -1,8 +1,9 @@
 use crate::forecast::harmless;
 use crate::json::to_json;
+use crate::reference::{qualified, resource};
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};
 use kubeloupe_core::apiserver::{Cluster, Policy};
-use kubeloupe_core::object::{Facts, KindId, KnownFrom, Name, Object, ObjectKey, OwnerReference};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference};
 use serde_json::{Value, json};
 
 /// The command that makes an edit; `None` if there is none. A patch tests the object's uid and what it changes, so it
@@ -113,25 +114,6 @@ fn patch_flags(cluster: &Cluster, object: &Object, operations: &[Value]) -> Stri
 pub(super) fn api_service(group_version: &str) -> String {
     let (group, version) = group_version.split_once('/').unwrap_or(("", group_version));
     format!("{version}.{group}")
-}
-
-/// `NAME.GROUP`, or `NAME` in the core group.
-pub(super) fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
-    match group {
-        Name::EMPTY => text(cluster, name),
-        _ => format!("{}.{}", text(cluster, name), text(cluster, group)),
-    }
-}
-
-/// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind.
-pub(crate) fn resource(cluster: &Cluster, kind: KindId) -> String {
-    let kind = cluster.kinds.get(kind);
-    let is_defined = matches!(kind.known_from, KnownFrom::BuiltIn | KnownFrom::Crd);
-    qualified(
-        cluster,
-        if is_defined { kind.resource } else { kind.kind },
-        kind.group,
-    )
 }
 
 /// `RESOURCE.GROUP/NAME -n NAMESPACE`.

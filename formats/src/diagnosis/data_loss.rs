@@ -1,7 +1,7 @@
 //! The data that is at stake when an object is deleted. A deletion cannot be undone, so this counts even if the
 //! simulation leaves the object terminating.
 
-use crate::forecast::reference;
+use crate::reference::reference;
 use crate::snapshot::view::{View, items, string};
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::ObjectKey;

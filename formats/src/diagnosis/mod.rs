@@ -20,7 +20,6 @@ mod vetting;
 mod words;
 
 pub use cause_report::{CauseReport, EffectsReport, StepReport};
-pub(crate) use command::resource;
 pub use finalizer::{KnownFinalizer, known_finalizer, known_finalizers};
 pub use report::{AdvisedFix, FullReport};
 pub use report::{EditReport, FinalizerReport, FindingReport, FixReport, LinkReport, OwnerReport, Report};

@@ -1,10 +1,13 @@
-use super::command::{command, missing_command, qualified};
+use super::command::{command, missing_command};
 use super::finalizer::{KnownFinalizer, known_finalizer};
 use super::words::{aim_word, blocker_word, edit_word, outcome_word, problem_word};
 use super::{CauseReport, Findings};
-use crate::forecast::{WhyReport, identity_reference, reference, why_report};
+use crate::forecast::{WhyReport, why_report};
+use crate::json::in_order;
 use crate::json::to_json;
-use crate::result::{LeftOut, in_order};
+use crate::left_out::LeftOut;
+use crate::reference::qualified;
+use crate::reference::{identity_reference, reference};
 use crate::text::{Lang, assumption, edit_without_command, link_text};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Diagnosis, Edit, Finding, Fix, Link, Problem};
 use kubeloupe_core::apiserver::Cluster;

@@ -5,7 +5,7 @@ use super::advice::nodes::LEASE;
 use super::cause::RootCause;
 use super::data_loss::DataAtStake;
 use super::{Findings, finding_fixes, grouping, vetting};
-use crate::dump::{Epoch, parse_timestamp};
+use crate::epoch::{Epoch, parse_timestamp};
 use crate::forecast::Forecaster;
 use crate::snapshot::obstacles::{self, Obstacle};
 use crate::snapshot::view::View;

@@ -1,6 +1,6 @@
 use super::{DotGraph, DotVertex};
+use crate::catalogue::Lang;
 use crate::json::to_json;
-use crate::text::Lang;
 use kubeloupe_core::sorted::{SortedMap, SortedSet};
 use serde::Serialize;
 

@@ -2,14 +2,10 @@
 
 mod diff;
 mod graph;
-mod objects;
 mod read;
-mod simulated;
 mod token;
 
+pub use crate::snapshot::simulated_graph::SimulatedGraph;
 pub use diff::{Difference, Flag, GraphDiff, diff};
 pub use graph::{DotEdge, DotGraph, DotVertex};
 pub use read::read;
-pub use simulated::SimulatedGraph;
-
-pub(crate) use objects::{drafts, note};

@@ -2,9 +2,9 @@ use super::allow_list::Filter;
 use super::collector::{Collector, Graph};
 use super::definition::{CustomKind, api_version, define, group_of, plural_of};
 use super::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
-use super::epoch::Epoch;
 use super::leases::Leases;
 use super::note::{Note, Skipped};
+use crate::epoch::Epoch;
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, CrdFacts, DiscoveryFailure, Facts, GroupError, GroupFailure,
     IpAddressFacts, KindId, Kinds, KnownFrom, LeaseFacts, List, Name, Names, NamespaceFacts, NamespacePhase,

@@ -1,9 +1,11 @@
 use super::document::Open;
+use super::dot_objects;
 use super::draft::{Draft, Origin};
-use super::note::{Note, PassedOver, Skipped};
+use super::note::{Note, Skipped};
 use crate::dot;
 use crate::error::{LoadError, Place};
 use crate::input::Chatter;
+use crate::input::source::PassedOver;
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 use kubeloupe_core::sorted::SortedSet;
@@ -78,8 +80,8 @@ impl Collector {
         for graph in &self.graphs {
             let text = String::from_utf8_lossy(&graph.text);
             let read = dot::read(&graph.source, &text, limits)?;
-            self.drafts.extend(dot::drafts(&read, names, self.newest));
-            self.notes.push(dot::note(&graph.source, &read));
+            self.drafts.extend(dot_objects::drafts(&read, names, self.newest));
+            self.notes.push(dot_objects::note(&graph.source, &read));
         }
         Ok(())
     }

@@ -21,7 +21,7 @@ impl Leases {
     }
 
     /// The nodes whose kubelets stopped renewing their leases.
-    pub(super) fn silent(&self, now: super::Epoch) -> Vec<Name> {
+    pub(super) fn silent(&self, now: crate::epoch::Epoch) -> Vec<Name> {
         // A Lease that is newer than the dump comes from a fast clock.
         let newest = self
             .newest

@@ -7,22 +7,23 @@ mod assemble;
 mod collector;
 mod definition;
 mod document;
+mod dot_objects;
 mod draft;
-mod epoch;
 mod feed;
+pub(crate) mod inference;
 mod leases;
 mod metadata;
 mod node_parts;
 mod node_status;
-mod note;
+pub(crate) mod note;
 mod parts;
 mod reader;
 mod shared_uids;
 
+pub use crate::epoch::Epoch;
+pub use crate::input::source::PassedOver;
 pub use collector::Graph;
-pub use epoch::Epoch;
-pub(crate) use epoch::parse_timestamp;
-pub use note::{Note, PassedOver, Skipped};
+pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 
 pub(crate) use assemble::{Assembled, assemble, fields_of, object_of};

@@ -1,6 +1,6 @@
 //! What the controllers of nodes read of nodes, pods and leases. It is kept where a scenario or a lens asks for it.
 
-use super::epoch::Epoch;
+use crate::epoch::Epoch;
 use crate::input::{
     Context, Element, Elements, Failed, Fields, LooseBool, LooseInteger, LooseText, MapReader, Members, Seed,
 };
@@ -235,5 +235,7 @@ fn word<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result
 
 fn time<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Option<i64>, Failed> {
     let text = word(context, map)?;
-    Ok(super::parse_timestamp(context.names.text(text)).ok().flatten())
+    Ok(crate::epoch::parse_timestamp(context.names.text(text))
+        .ok()
+        .flatten())
 }

@@ -1,8 +1,8 @@
 //! What the status of Nodes reveals about a dump: its Kubernetes version and its time.
 
 use super::draft::{Draft, DraftFields};
-use super::parse_timestamp;
-use crate::versions::{InferredVersion, kubelet_minor};
+use crate::dump::inference::{InferredVersion, kubelet_minor};
+use crate::epoch::parse_timestamp;
 use kubeloupe_core::object::Names;
 use kubeloupe_core::versions::KNOWN;
 use serde_json::Value;

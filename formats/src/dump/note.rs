@@ -1,5 +1,5 @@
 use crate::error::{LoadError, Place};
-use crate::live::NotListed;
+use crate::input::source::PassedOver;
 use kubeloupe_core::object::{KindId, Name, ObjectKey};
 use kubeloupe_core::versions::{Gate, Switch};
 
@@ -150,39 +150,6 @@ pub enum Note {
     GateWithoutEffect(Gate),
 }
 
-/// Why a file was not looked into.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum PassedOver {
-    /// Its name is not that of a JSON or YAML file.
-    Name,
-    /// It is a link: what it leads to is read where it is, or is not part of the folder.
-    Link,
-    /// It is no ordinary file: a device, a pipe, a socket.
-    Special,
-    /// It may not be read.
-    Unreadable,
-}
-
-impl PassedOver {
-    /// All reasons.
-    pub const ALL: [PassedOver; 4] = [
-        PassedOver::Name,
-        PassedOver::Link,
-        PassedOver::Special,
-        PassedOver::Unreadable,
-    ];
-
-    /// The word for it in JSON.
-    pub fn word(self) -> &'static str {
-        match self {
-            PassedOver::Name => "name",
-            PassedOver::Link => "link",
-            PassedOver::Special => "special",
-            PassedOver::Unreadable => "unreadable",
-        }
-    }
-}
-
 /// Why something is no object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Skipped {
@@ -207,6 +174,41 @@ impl Skipped {
             Skipped::NoKind => "noKind",
             Skipped::NoApiVersion => "noApiVersion",
             Skipped::NoName => "noName",
+        }
+    }
+}
+
+/// Why the objects of a resource, or a whole group version, could not be read.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum NotListed {
+    /// 401: the server does not know who asks.
+    Unauthorized,
+    /// 403: whoever asks may not list it.
+    Forbidden,
+    /// 404: it is not there, though discovery names it.
+    NotFound,
+    /// 406: the server does not hand out metadata alone, and nothing else was asked for.
+    WholeObjectsOnly,
+    /// 410 again and again: the list changed faster than its pages could be read.
+    ChangesTooFast,
+    /// Another status.
+    Status(u16),
+    /// Nobody answered.
+    Unreachable,
+    /// The answer is not what was asked for.
+    Unreadable,
+}
+
+impl NotListed {
+    /// What a status other than success means.
+    pub(crate) fn of_status(status: u16) -> Self {
+        match status {
+            401 => NotListed::Unauthorized,
+            403 => NotListed::Forbidden,
+            404 => NotListed::NotFound,
+            406 => NotListed::WholeObjectsOnly,
+            410 => NotListed::ChangesTooFast,
+            _ => NotListed::Status(status),
         }
     }
 }

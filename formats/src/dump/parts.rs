@@ -413,7 +413,9 @@ impl Fields for Spec<'_> {
             }
             "renewTime" if wanted.is(Wanted::Lease) => {
                 let renewed = map.read(LooseText::new(context))?.unwrap_or_default();
-                parts.renewed = super::parse_timestamp(context.names.text(renewed)).ok().flatten();
+                parts.renewed = crate::epoch::parse_timestamp(context.names.text(renewed))
+                    .ok()
+                    .flatten();
             }
             _ => map.ignore()?,
         }
@@ -635,7 +637,9 @@ impl Fields for Condition {
             }
             "lastTransitionTime" => {
                 let text = map.read(LooseText::new(context))?.unwrap_or_default();
-                self.last_transition = super::parse_timestamp(context.names.text(text)).ok().flatten();
+                self.last_transition = crate::epoch::parse_timestamp(context.names.text(text))
+                    .ok()
+                    .flatten();
                 return Ok(());
             }
             _ => return map.ignore(),

@@ -1,7 +1,8 @@
-use super::{Assembled, Collector, Dump, Feed, Options, PassedOver, assemble};
+use super::{Assembled, Collector, Dump, Feed, Options, assemble};
+use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
 use crate::input::Context;
-use crate::versions::InferredVersion;
+use crate::input::source::PassedOver;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::builtin_kinds;
 use std::borrow::Cow;

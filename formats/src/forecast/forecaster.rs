@@ -1,9 +1,10 @@
 use super::target::{TargetError, resolve};
 use crate::LoadError;
 use crate::Source;
-use crate::dump::{Dump, Epoch, Note, Options, read_dump};
+use crate::dump::{Dump, Note, Options, read_dump};
+use crate::epoch::Epoch;
 use crate::snapshot::Snapshot;
-use crate::versions::minor_note;
+use crate::version_choice::minor_note;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastRun, Question};
 use kubeloupe_core::apiserver::Cluster;

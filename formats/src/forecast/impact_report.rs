@@ -2,8 +2,9 @@
 
 use super::report::{ForecastReport, ObjectReport, Report, forecast_report, object_reports};
 use super::summary::{Summary, assumptions, warnings};
+use crate::json::in_order;
 use crate::json::to_json;
-use crate::result::{LeftOut, in_order};
+use crate::left_out::LeftOut;
 use crate::text::Lang;
 use kubeloupe_core::analyse::Impact;
 use kubeloupe_core::sorted::SortedMap;

@@ -22,7 +22,7 @@ pub(crate) use columns::harmless;
 pub use forecaster::{Forecaster, Preparation, built_in};
 pub use impact_report::impact_json;
 pub use report::{ForecastReport, ObjectReport, Report, WhyReport, forecast_report};
-pub(crate) use report::{fate_word, identity_reference, reference, why_report};
+pub(crate) use report::{fate_word, why_report};
 pub use selection::{Selection, SelectionError};
 pub use summary::{Summary, Totals, assumptions, headline, warnings};
 pub use target::{TargetError, describe_target_error};

@@ -2,9 +2,10 @@
 
 use super::columns::{Columns, escaped, harmless};
 use super::mark::mark;
-use super::report::{cascade_word, reference, refused};
+use super::report::{cascade_word, refused};
 use super::summary::{Summary, Total, assumptions, finally_stuck, headline, some_of, warnings};
 use super::tree::{Row, rounded, rows};
+use crate::reference::reference;
 use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Fate, Impact};

@@ -1,14 +1,14 @@
 use crate::dump::Note;
+use crate::json::in_order;
 use crate::json::to_json;
-use crate::result::LeftOut;
-use crate::result::in_order;
+use crate::left_out::LeftOut;
+use crate::reference::{identity_reference, reference};
 use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
 use crate::versions::switches_set;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{DiscoveryFailure, Name, Object, ObjectKey};
+use kubeloupe_core::object::{DiscoveryFailure, Object};
 use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use std::sync::Arc;
@@ -280,37 +280,6 @@ impl References {
         } else {
             text
         }
-    }
-}
-
-/// `Kind namespace/name`.
-pub(crate) fn reference(cluster: &Cluster, object: &Object) -> String {
-    key_reference(cluster, object.key())
-}
-
-pub(super) fn key_reference(cluster: &Cluster, key: ObjectKey) -> String {
-    coordinates(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
-}
-
-/// The same for what the collector calls an object by. It gives owners the namespace of their dependent, which those of
-/// cluster-scoped kinds do not have.
-pub(crate) fn identity_reference(cluster: &Cluster, identity: &Identity) -> String {
-    let known = cluster.kinds.known(identity.api_version, identity.kind);
-    let namespaced = known.is_none_or(|kind| cluster.kinds.get(kind).is_namespaced());
-    let namespace = if namespaced {
-        identity.namespace
-    } else {
-        Name::EMPTY
-    };
-    coordinates(cluster, identity.kind, namespace, identity.name)
-}
-
-fn coordinates(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> String {
-    let text = |name| cluster.names.text(name);
-    if namespace == Name::EMPTY {
-        format!("{} {}", text(kind), text(name))
-    } else {
-        format!("{} {}/{}", text(kind), text(namespace), text(name))
     }
 }
 

@@ -1,6 +1,6 @@
 //! The headline of a forecast, and its warnings and assumptions.
 
-use super::report::{identity_reference, key_reference, reference};
+use crate::reference::{identity_reference, key_reference, reference};
 use crate::text::{Lang, assumption};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Fate, Impact, Verdict};

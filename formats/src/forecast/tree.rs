@@ -1,7 +1,8 @@
 //! Arranges verdicts by what caused them, with replicas folded into one row.
 
-use super::report::{blockers, identity_reference, reference};
+use super::report::blockers;
 use super::summary::some_of;
+use crate::reference::{identity_reference, reference};
 use crate::text::{Lang, explanation, fate};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Impact, Reason, Verdict};

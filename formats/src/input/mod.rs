@@ -12,7 +12,7 @@ mod members;
 mod parser;
 mod scalar;
 mod seed;
-mod source;
+pub(crate) mod source;
 mod stream;
 mod tar;
 mod unpack;

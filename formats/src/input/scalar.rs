@@ -1,5 +1,5 @@
 use super::{Context, Failed, Seed, Serde, Token};
-use crate::dump::parse_timestamp;
+use crate::epoch::parse_timestamp;
 use crate::error::{Expected, Problem};
 use crate::limits::Limit;
 use kubeloupe_core::object::Name;

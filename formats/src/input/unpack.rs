@@ -1,6 +1,6 @@
 use super::tar::{self, BLOCK, Header, Kind};
-use crate::dump::PassedOver;
 use crate::error::Problem;
+use crate::input::source::PassedOver;
 use crate::limits::{Limit, Limits};
 use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;

@@ -1,6 +1,6 @@
 //! What a reader was not allowed to list.
 
-use crate::text::Lang;
+use crate::catalogue::Lang;
 use serde::Serialize;
 
 /// The resources of a live cluster that were not read, or were read only in one namespace.

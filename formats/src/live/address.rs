@@ -1,4 +1,4 @@
-use crate::text::Lang;
+use crate::catalogue::Lang;
 use std::fmt::{self, Write as _};
 
 /// Where the API is on the page's own origin: a path without a slash at its end, empty for the root.

@@ -1,4 +1,4 @@
-use super::reply::NotListed;
+use crate::dump::note::NotListed;
 use kubeloupe_core::sorted::sort_by_key;
 use serde::Deserialize;
 

@@ -1,5 +1,6 @@
-use super::reply::{NotListed, Reply};
+use super::reply::Reply;
 use crate::dump::Draft;
+use crate::dump::note::NotListed;
 use serde::Deserialize;
 
 /// The list of one resource, page after page.

@@ -10,7 +10,8 @@ mod reading;
 mod reply;
 mod resource;
 
+pub use crate::dump::note::NotListed;
 pub use access::Access;
 pub use address::{Base, Namespace, NotABase, NotANamespace};
 pub use reading::{LiveError, LiveOptions, LiveRead, LiveReading, Progress, Request, Ticket};
-pub use reply::{NotListed, Reply};
+pub use reply::Reply;

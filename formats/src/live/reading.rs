@@ -2,12 +2,14 @@ use super::access::Access;
 use super::address::{Base, Namespace};
 use super::discovery::{self, Found, GroupVersion, read_group_version, read_root};
 use super::listing::{Listing, Next};
-use super::reply::{NotListed, Reply};
+use super::reply::Reply;
 use super::resource::{Resource, resources, state};
-use crate::dump::{Assembled, Collector, Document, Draft, DraftFacts, Dump, Epoch, Note, assemble};
+use crate::catalogue::Lang;
+use crate::dump::note::NotListed;
+use crate::dump::{Assembled, Collector, Document, Draft, DraftFacts, Dump, Note, assemble};
+use crate::epoch::Epoch;
 use crate::input::{Context, Seed};
 use crate::limits::{Limit, Limits};
-use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::needs_body;
 use kubeloupe_core::object::{

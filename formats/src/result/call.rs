@@ -1,5 +1,5 @@
-use crate::forecast::identity_reference;
 use crate::json::to_json;
+use crate::reference::identity_reference;
 use crate::wire;
 use kubeloupe_core::apiserver::{Cluster, DeleteOptions, Verb};
 use kubeloupe_core::gc::Identity;

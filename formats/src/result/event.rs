@@ -1,5 +1,5 @@
-use crate::forecast::identity_reference;
 use crate::json::to_json;
+use crate::reference::identity_reference;
 use crate::text::{event_message, workload_event, workload_key};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;

@@ -3,25 +3,23 @@
 mod call;
 mod event;
 mod expectation;
-mod in_order;
-mod left_out;
 mod metrics;
 mod namespace;
 mod nodes;
 mod object;
 mod refusal;
+pub(crate) mod run;
 mod scenario;
 mod step;
 
+pub use crate::left_out::LeftOut;
 pub use call::{CallResult, Preconditions};
 pub use event::EventResult;
 pub use expectation::ExpectationResult;
-pub use left_out::LeftOut;
 pub use metrics::{CacheResult, ClientResult, GraphResult, MetricsResult, QueueResult, ZoneMetricsResult};
 pub use namespace::{ConditionResult, NamespaceResult, PassResult};
 pub use refusal::RefusalResult;
 
-pub(crate) use in_order::in_order;
 pub(crate) use namespace::Passes;
 pub use nodes::{NodeResult, ZoneResult};
 pub use object::{ObjectResult, ReasonResult};

@@ -1,11 +1,12 @@
 use super::expectation::judge;
-use super::in_order;
 use super::{
-    CallResult, EventResult, ExpectationResult, LeftOut, MetricsResult, NamespaceResult, NodeResult,
-    ObjectResult, RefusalResult, StepResult, ZoneResult,
+    CallResult, EventResult, ExpectationResult, MetricsResult, NamespaceResult, NodeResult, ObjectResult,
+    RefusalResult, StepResult, ZoneResult,
 };
 use crate::forecast::forecast_report;
+use crate::json::in_order;
 use crate::json::to_json;
+use crate::left_out::LeftOut;
 use crate::scenario::Scenario;
 use crate::text::{Lang, describe_note};
 use crate::versions::switches_set;

@@ -1,6 +1,6 @@
 use super::call::actor;
-use crate::forecast::identity_reference;
 use crate::reference::ObjectRef;
+use crate::reference::identity_reference;
 use crate::text::{Lang, describe_request, node_effect_word, sentence, workload_key, zone_name};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault, ZoneOrder};

@@ -11,22 +11,24 @@ mod file;
 mod flags;
 mod node_fault;
 mod resolve;
-mod run;
 mod schema;
+mod step;
 mod words;
 
+pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::with_actions;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, Operator, WaitsExpected};
-pub use run::{Course, NextStep, RunOptions, ScenarioRun, next_step, run_scenario};
+pub use step::{Course, NextStep, next_step};
 pub use words::words;
 
-use crate::dump::{Epoch, Note};
+use crate::dump::Note;
+use crate::epoch::Epoch;
 use crate::error::LoadError;
 use crate::input::Source;
 use crate::limits::Limits;
 use crate::snapshot::Snapshot;
-use crate::versions::VersionChoice;
+use crate::version_choice::VersionChoice;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, Time};

@@ -5,9 +5,10 @@ use super::node_fault::DraftNodeFault;
 use super::schema::StatedKind;
 use super::{Scenario, Timed, Until};
 use crate::dump::{
-    Assembled, CustomKind, Draft, DraftFacts, Epoch, Note, assemble, define, fields_of, group_of, object_of,
+    Assembled, CustomKind, Draft, DraftFacts, Note, assemble, define, fields_of, group_of, object_of,
     plural_of,
 };
+use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::wire::{MINOR, read_patch};
 use kubeloupe_core::apiserver::{Cluster, Create, Finalize, Patch, Reason, Request, Target, Verb};

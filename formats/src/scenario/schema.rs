@@ -16,7 +16,7 @@ use crate::dump::Document;
 use crate::error::{Expected, Vocabulary};
 use crate::input::{Failed, Seed, Token};
 use crate::limits::Limit;
-use crate::versions::{gate_of, minor_of, switch_of};
+use crate::version_choice::{gate_of, minor_of, switch_of};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::Schedule;

@@ -2,6 +2,7 @@
 
 mod implied;
 pub(crate) mod obstacles;
+pub(crate) mod simulated_graph;
 pub(crate) mod view;
 mod webhooks;
 mod workloads;

@@ -5,7 +5,7 @@
 //! current ReplicaSet, and the hash state is recovered from that ReplicaSet's `pod-template-hash`.
 
 use super::view::fields;
-use crate::dump::Epoch;
+use crate::epoch::Epoch;
 use crate::wire::{
     Hashed, TemplateHasher, WorkloadReader, is_read_annotation, read_deployment, read_pod, read_replica_set,
     with_defaults,

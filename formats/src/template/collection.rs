@@ -3,7 +3,7 @@
 use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
 use super::revisions::same_template;
-use crate::versions::{InferredVersion, kubelet_minor};
+use crate::dump::inference::{InferredVersion, kubelet_minor};
 use kubeloupe_core::hash::Value;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::sorted::sort_by_key;

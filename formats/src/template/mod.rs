@@ -3,7 +3,6 @@
 mod collection;
 mod collision;
 mod lineage;
-mod number;
 mod object;
 mod reader;
 mod report;
@@ -11,10 +10,10 @@ mod revision_words;
 mod revisions;
 mod words;
 
+pub use crate::wire::number::go_float;
 pub use collection::Templates;
 pub use collision::{CollisionReport, with_image};
 pub use lineage::Lineage;
-pub use number::go_float;
 pub use object::TemplateObject;
 pub use reader::{TemplateReader, read_templates};
 pub use report::{HashQuestion, HashReport, minors_of};

@@ -1,5 +1,4 @@
 use super::collection::Templates;
-use super::number::go_float;
 use super::object::TemplateObject;
 use crate::error::{Expected, Found, LoadError, Problem};
 use crate::input::{
@@ -7,6 +6,7 @@ use crate::input::{
     Stream, Token, Unpacked, Unpacker, of_source,
 };
 use crate::limits::{Limit, Limits};
+use crate::wire::number::go_float;
 use kubeloupe_core::hash::Value;
 use kubeloupe_core::object::Names;
 use serde::Deserializer;

@@ -248,7 +248,7 @@ pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
         Missing::Kind(kind) => tr!(
             lang,
             fix_missing_kind,
-            resource = crate::diagnosis::resource(cluster, *kind)
+            resource = crate::reference::resource(cluster, *kind)
         ),
         Missing::Definitions => tr!(lang, fix_missing_crds).to_owned(),
         Missing::GroupVersion(group_version) => {
@@ -297,7 +297,7 @@ fn kind_text(cluster: &Cluster, api_version: Name, kind: Name) -> String {
 fn some(identities: &[Identity], cluster: &Cluster, lang: Lang) -> String {
     let texts: Vec<String> = identities
         .iter()
-        .map(|identity| crate::forecast::identity_reference(cluster, identity))
+        .map(|identity| crate::reference::identity_reference(cluster, identity))
         .collect();
     shortened(&texts, lang.comma(), lang)
 }

@@ -1,8 +1,9 @@
 use super::Lang;
-use super::error::{describe_error, place};
 use super::switch::switch;
-use crate::dump::{Note, PassedOver, Skipped};
-use crate::live::NotListed;
+use crate::dump::note::NotListed;
+use crate::dump::{Note, Skipped};
+use crate::error::message::{describe_error, place};
+use crate::input::source::PassedOver;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sorted::{SortedMap, SortedSet};

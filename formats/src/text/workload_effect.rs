@@ -1,7 +1,7 @@
 use super::effect::Formatter;
 use super::part::{Part, listed, object, parts, text, word};
-use super::workload::{Words, sync_error};
-use crate::dump::Epoch;
+use crate::epoch::Epoch;
+use crate::wire::workload_message::{Words, sync_error};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;

@@ -1,13 +1,9 @@
 //! What differs between the minors of Kubernetes, for programs and for people.
 
-mod choice;
-mod inference;
 mod table;
 
-pub use choice::VersionChoice;
-pub(crate) use choice::{gate_of, minor_note, minor_of, switch_of};
-pub use inference::InferredVersion;
-pub(crate) use inference::kubelet_minor;
+pub use crate::dump::inference::InferredVersion;
+pub use crate::version_choice::VersionChoice;
 pub use table::{changes_text, table_text};
 
 use crate::json::to_json;

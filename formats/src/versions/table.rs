@@ -1,5 +1,5 @@
-use super::minor_note;
 use crate::text::{Lang, describe_note, switch};
+use crate::version_choice::minor_note;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::{COMPARED, KNOWN, OnIn, Priority, Switch, SwitchChange, what_changes};

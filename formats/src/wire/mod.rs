@@ -5,6 +5,7 @@ mod body;
 mod error;
 mod member;
 mod metadata;
+pub(crate) mod number;
 mod object;
 mod patch;
 mod request;
@@ -14,6 +15,7 @@ mod template;
 mod tolerations;
 mod words;
 mod workload;
+pub(crate) mod workload_message;
 mod written;
 
 pub use body::body;

@@ -2,7 +2,7 @@ use super::member::Member;
 use super::metadata::{read_labels, read_names};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
-use crate::template::go_float;
+use crate::wire::number::go_float;
 use kubeloupe_core::hash::{self, Form, Template, form_of, prepare};
 use kubeloupe_core::object::{Name, Names, PodDetail, PodFacts, PodPhase, PodTemplate};
 use kubeloupe_core::sorted::sort_by;

@@ -4,8 +4,8 @@ use super::revised_set::{read_revised_set, read_revision};
 use super::template::{POD_DELETION_COST, TemplateHasher, deletion_cost, read_annotations, read_template};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
-use crate::dump::Epoch;
-use crate::text::condition_message;
+use crate::epoch::Epoch;
+use crate::wire::workload_message::condition_message;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{
     ConditionStatus, DeploymentFacts, DeploymentSpec, DeploymentStatus, Expression, IntOrPercent,
@@ -193,7 +193,7 @@ fn time(epoch: Epoch, member: &Member<'_>) -> Result<Option<Time>, WireError> {
     let Some(text) = member.text()? else {
         return Ok(None);
     };
-    match crate::dump::parse_timestamp(text) {
+    match crate::epoch::parse_timestamp(text) {
         Ok(moment) => Ok(moment.map(|moment| epoch.time(moment))),
         Err(_) => Err(member.wrong(WireProblem::Expected("a time"))),
     }

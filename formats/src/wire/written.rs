@@ -1,5 +1,5 @@
 use super::metadata;
-use crate::dump::Epoch;
+use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, Kind, KnownFrom, Name, NamespacePhase, Object, PodPhase, Scope, Time};
 use serde_json::{Value, json};

@@ -11,7 +11,7 @@ pub(super) mod storage;
 use super::DiagnosisOptions;
 use super::cause::{Message, message, short};
 use super::command::place;
-use crate::forecast::reference;
+use crate::reference::reference;
 use crate::snapshot::obstacles::{Obstacle, age, conditions};
 use crate::snapshot::view::View;
 use kubeloupe_core::analyse::ForecastRun;

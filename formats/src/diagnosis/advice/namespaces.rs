@@ -3,7 +3,8 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::diagnosis::command::{qualified, word};
+use crate::diagnosis::command::word;
+use crate::reference::qualified;
 use crate::snapshot::obstacles::{OVERDUE, age, conditions, remaining_finalizers};
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::is_operator_finalizer;

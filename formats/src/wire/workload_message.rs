@@ -1,7 +1,7 @@
 //! What the controllers of workloads write into conditions, Events and their logs, in their own words: the same in every
 //! language.
 
-use crate::dump::Epoch;
+use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Reason};
 use kubeloupe_core::object::{IntOrPercent, KindId, Kinds, Message, Name, Names, Operator, Subject, Time};
 use kubeloupe_core::workloads::{ApiError, CannotAdopt, SyncError};

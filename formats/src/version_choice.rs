@@ -1,3 +1,5 @@
+//! The Kubernetes version, switches and feature gates that a user selects.
+
 use crate::dump::Note;
 use crate::error::{LoadError, Place, Problem, Vocabulary, nearest};
 use crate::input::excerpt;

@@ -1,3 +1,5 @@
+//! Converts between API timestamps and simulated time.
+
 use kubeloupe_core::object::{Time, Timestamp, format_api_time};
 
 /// The moment that is [`Time::START`]: between the core's time and the wall clock.

@@ -1,4 +1,4 @@
-use super::Lang;
+use crate::catalogue::Lang;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::Limit;
 use kubeloupe_core::versions::{Gate, GateRefused, GateState};
@@ -14,7 +14,7 @@ pub fn describe_error(error: &LoadError, lang: Lang) -> String {
 }
 
 /// `dump.yaml, document 2, line 10, column 3`, as far as it is known.
-pub(super) fn place(place: &Place, lang: Lang) -> String {
+pub(crate) fn place(place: &Place, lang: Lang) -> String {
     let mut parts = Vec::new();
     if !place.source.is_empty() {
         parts.push(place.source.clone());

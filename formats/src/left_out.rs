@@ -1,6 +1,10 @@
+//! Skipped input, as the JSON reports list it.
+
+use crate::catalogue::Lang;
 use crate::dump::Note;
+use crate::error::message::describe_error;
 use crate::json::to_json;
-use crate::text::{Lang, describe_error, describe_note};
+use crate::text::describe_note;
 use kubeloupe_core::apiserver::Cluster;
 use serde::Serialize;
 

@@ -1,8 +1,11 @@
 //! Why an input is not read.
 
+pub(crate) mod message;
+
+use crate::catalogue::Lang;
 use crate::limits::Limit;
-use crate::text::{Lang, describe_error};
 use kubeloupe_core::versions::{Gate, GateRefused};
+use message::describe_error;
 use std::fmt;
 
 /// Why an input was not read. Nothing of it was loaded.

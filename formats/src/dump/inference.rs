@@ -1,6 +1,6 @@
 //! Infers the Kubernetes version of a cluster from its objects.
 
-use crate::text::Lang;
+use crate::catalogue::Lang;
 use kubeloupe_core::hash::analyse::{MAX_COUNT, makers_of};
 use kubeloupe_core::hash::{Form, Template};
 use serde::Serialize;

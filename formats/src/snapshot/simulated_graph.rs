@@ -1,4 +1,4 @@
-use super::{DotGraph, GraphDiff, diff};
+use crate::dot::{DotGraph, GraphDiff, diff};
 use crate::dump::{Dump, Note};
 use kubeloupe_core::analyse::warm_up;
 use kubeloupe_core::apiserver::Cluster;

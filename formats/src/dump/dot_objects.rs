@@ -1,4 +1,4 @@
-use super::DotGraph;
+use crate::dot::DotGraph;
 use crate::dump::{Draft, Note};
 use crate::error::Place;
 use kubeloupe_core::object::{Name, Names, ObjectMeta, OwnerReference, Time};
