@@ -494,6 +494,51 @@ expect:
 }
 
 #[test]
+fn names_are_interned_in_file_order_and_secrets_are_skipped() {
+    let scenario = read(
+        "kubeloupe: v1
+actions:
+- patch: {name: first, namespace: second, kind: Secret, data: {key: hunter2}, metadata: {annotations: {key: hunter2}}}
+objects: [{apiVersion: v1, kind: Namespace, metadata: {name: third}}]
+finalizers: {fourth: {after: 1s}}
+",
+    );
+    let names = ["first", "second", "third", "fourth"].map(|text| scenario.cluster.names.find(text).unwrap());
+    assert!(names.is_sorted(), "{names:?}");
+    assert!(!format!("{scenario:?}").contains("hunter2"));
+}
+
+#[test]
+fn repeated_json_fields_are_merged_or_reported() {
+    let actions = r#""actions": [{"fault": {"restartControllers": null}}]"#;
+    assert_eq!(
+        read(&format!(r#"{{"kubeloupe": "v1", {actions}, {actions}}}"#))
+            .actions
+            .len(),
+        2
+    );
+    let found = error(r#"{"kubeloupe": "v1", "latency": {"api": 1, "api": 2}}"#);
+    assert_eq!(found.field, "latency.api");
+    assert_eq!(found.problem, Problem::Syntax("duplicate field `api`".to_owned()));
+}
+
+#[test]
+fn a_list_over_its_limit_is_reported() {
+    let found = error(&format!(
+        "kubeloupe: v1\nactions: [{{finalize: {{name: a, finalizers: [{}]}}}}]",
+        "a,".repeat(1001)
+    ));
+    assert_eq!(found.field, "actions[0].finalize.finalizers");
+    assert_eq!(
+        found.problem,
+        Problem::Limit {
+            limit: Limit::Finalizers,
+            value: 1000
+        }
+    );
+}
+
+#[test]
 fn the_same_scenario_gives_the_same_result() {
     let text = format!(
         "{DEPLOYMENT}
