@@ -3,11 +3,13 @@
 mod icon;
 mod job;
 mod playback;
+mod select;
 mod speed;
 mod step_bar;
 
 pub use icon::{Icon, Shape};
 pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
+pub use select::Select;
 pub use speed::Speed;
 pub use step_bar::{StepBar, StepCommand};
 
@@ -16,3 +18,4 @@ pub use step_bar::{StepBar, StepCommand};
 pub fn use_lang() -> kubeloupe_formats::text::Lang {
     yew::use_context().unwrap_or_default()
 }
+pub mod chart;
