@@ -140,9 +140,9 @@ fn a_quota_costs_seven_calls_instead_of_five_hundred() {
     assert!(!retries.is_empty() && retries.iter().all(|(_, code)| *code == 403));
     let told = texts(&result);
     for batch in [
-        "batch 1 creates 1 pods",
-        "batch 2 creates 2 pods",
-        "batch 3 creates 4 pods",
+        "creates 1 pod in slow-start batch 1",
+        "creates 2 pods in slow-start batch 2",
+        "creates 4 pods in slow-start batch 3",
     ] {
         assert!(told.contains(batch), "{told}");
     }

@@ -108,22 +108,13 @@ impl Formatter<'_> {
         match &effect.what {
             WorkloadWhat::Gate { verdict, expected } => {
                 let left = self.counters(expected.as_ref());
+                // The counters are read after the sync has set new expectations, so they explain only `Waiting`.
                 match verdict {
                     Verdict::NothingExpected => {
                         parts!(self.lang, workload_expectations_absent, [object = key])
                     }
-                    Verdict::Fulfilled => parts!(
-                        self.lang,
-                        workload_expectations_satisfied,
-                        [object = key],
-                        pending = left
-                    ),
-                    Verdict::Expired => parts!(
-                        self.lang,
-                        workload_expectations_expired,
-                        [object = key],
-                        pending = left
-                    ),
+                    Verdict::Fulfilled => parts!(self.lang, workload_expectations_satisfied, [object = key]),
+                    Verdict::Expired => parts!(self.lang, workload_expectations_expired, [object = key]),
                     Verdict::Waiting => parts!(
                         self.lang,
                         workload_expectations_pending,

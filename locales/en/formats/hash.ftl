@@ -19,8 +19,8 @@ hash_pair_equivalent = { $first } and { $second }: different hashes, but the tem
 hash_pair_different = { $first } and { $second }: different templates with different hashes
 hash_collision =
     { $object } has the hash { $hash } in { $version }. It collides with the template that has the image { $image } and the annotation { $annotation }: { $value }
-      first ReplicaSet   { $first }
-      second ReplicaSet  { $second } ({ $first } is in use, so collisionCount becomes 1)
+    { "  " }first ReplicaSet   { $first }
+    { "  " }second ReplicaSet  { $second } ({ $first } is in use, so collisionCount becomes 1)
 
 ## Notes
 

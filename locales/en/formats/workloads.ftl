@@ -1,8 +1,8 @@
 ### Captions of the workload controllers' steps.
 
 workload_expectations_absent = { $object } has no recorded expectations, so it may create or delete pods.
-workload_expectations_satisfied = { $object } has observed all the pod changes that it expected ({ $pending }), so it may create or delete pods.
-workload_expectations_expired = The expectations of { $object } expired after five minutes ({ $pending }), so it may create or delete pods again.
+workload_expectations_satisfied = { $object } has observed all the pod changes that it expected, so it may create or delete pods.
+workload_expectations_expired = The expectations of { $object } expired after five minutes, so it may create or delete pods again.
 workload_expectations_pending = { $object } does not create or delete pods until it observes its earlier changes ({ $pending }).
 workload_counters = pending creations: { $creations }, pending deletions: { $deletions }
 workload_no_counters = no expectations recorded

@@ -17,8 +17,8 @@ hash_pair_equivalent = { $first } 与 { $second }：哈希不同，但模板在�
 hash_pair_different = { $first } 与 { $second }：模板不同，哈希也不同
 hash_collision =
     { $object } 在 { $version } 中的哈希为 { $hash }，与使用镜像 { $image } 和注解 { $annotation }: { $value } 的模板冲突
-      第一个 ReplicaSet  { $first }
-      第二个 ReplicaSet  { $second }（{ $first } 已被占用，因此 collisionCount 变为 1）
+    { "  " }第一个 ReplicaSet  { $first }
+    { "  " }第二个 ReplicaSet  { $second }（{ $first } 已被占用，因此 collisionCount 变为 1）
 
 hash_unverified = { $object } 按清单处理。{ $versions } 的 API 服务器默认值未经验证，请使用已存储的对象以获得可靠的哈希。
 hash_time_zone = { $object } 的模板元数据中有时间戳，因此其哈希取决于 kube-controller-manager 的时区。此处假定没有时区数据。

@@ -1,6 +1,6 @@
 workload_expectations_absent = { $object } 没有期望记录，因此可以创建或删除 Pod。
-workload_expectations_satisfied = { $object } 已观察到期望的所有 Pod 变更（{ $pending }），因此可以创建或删除 Pod。
-workload_expectations_expired = { $object } 的期望已超过五分钟而过期（{ $pending }），因此可以再次创建或删除 Pod。
+workload_expectations_satisfied = { $object } 已观察到期望的所有 Pod 变更，因此可以创建或删除 Pod。
+workload_expectations_expired = { $object } 的期望已超过五分钟而过期，因此可以再次创建或删除 Pod。
 workload_expectations_pending = { $object } 在观察到先前的变更之前，不会创建或删除 Pod（{ $pending }）。
 workload_counters = 待观察的创建：{ $creations }，待观察的删除：{ $deletions }
 workload_no_counters = 没有期望记录

@@ -180,7 +180,7 @@ const refused = [
   ["deploy/wep", /deploy\/wep was not found; did you mean deployments\.apps\/shop\/web\?/],
   ["deploy/data/web", /deployments\.apps\/shop\/web/],
   ["deploymnt/web", /unknown resource type `deploymnt`; did you mean .*deployment/i],
-  ["node/shop/node-1", /Node has no namespace/],
+  ["node/shop/node-1", /Node is cluster-scoped/],
   ["web", /invalid object name `web`: use KIND\/NAME/],
 ];
 
