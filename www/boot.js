@@ -3,39 +3,25 @@
 import init, { rescue, startPage, useYaml } from "./kubeloupe-www.js";
 import initYaml, * as yaml from "./kubeloupe-yaml.js";
 
-const WORDS = {
-  en: {
-    title: "kubeloupe stopped because of an internal error.",
-    kept: "Your objects are not lost. Save them as a scenario, or restart and restore them.",
-    lost: "The loaded objects could not be recovered. Your files are unchanged.",
-    again: "Restart and restore",
-    anew: "Restart",
-    save: "Save the scenario",
-    report: "Save the report",
-    text: "Report",
-    about: "The report describes the error and the simulation, for use in a bug report. It is not uploaded.",
-    large: "The cluster is too large to restore automatically. Save the scenario, restart, then open the file.",
-    start: "kubeloupe could not start",
-  },
-  zh: {
-    title: "kubeloupe 因内部错误而停止。",
-    kept: "对象没有丢失。可将其保存为场景，或重启并恢复。",
-    lost: "无法恢复已加载的对象。你的文件未被更改。",
-    again: "重启并恢复",
-    anew: "重启",
-    save: "保存场景",
-    report: "保存报告",
-    text: "报告",
-    about: "报告描述了错误和模拟的状态，可用于反馈问题。报告不会被上传。",
-    large: "集群过大，无法自动恢复。请保存场景，重启后再打开该文件。",
-    start: "kubeloupe 无法启动",
-  },
+// Generated from locales/*/npm/crash.ftl by web/npm/build.mjs, so that the app builds without Node. Do not edit.
+const MESSAGES = {
+  crash_title: ["kubeloupe stopped because of an internal error.", "kubeloupe 因内部错误而停止。"],
+  crash_recovered: ["Your work was recovered. You can restore it, or save it as a scenario file.", "你的工作内容已保留，可以恢复，也可以保存为场景文件。"],
+  crash_not_recovered: ["Your work could not be recovered. Your files are unchanged.", "无法恢复你的工作内容。你的文件没有被修改。"],
+  crash_restore: ["Restart and restore", "重启并恢复"],
+  crash_restart: ["Restart", "重启"],
+  crash_save_scenario: ["Save scenario", "保存场景"],
+  crash_save_report: ["Save error report", "保存错误报告"],
+  crash_report: ["Error report", "错误报告"],
+  crash_privacy: ["The report describes the error and what was open. It is not sent anywhere.", "报告记录了错误以及当时打开的内容，不会发送到任何地方。"],
+  crash_too_large: ["The scenario is too large to restore automatically. Save it, reload the page, and open the saved file.", "场景太大，无法自动恢复。请先保存场景，刷新页面后再打开保存的文件。"],
+  crash_start_failed: ["kubeloupe could not start", "kubeloupe 无法启动"],
 };
 
 /** Where what was open is put for the next start; www/src/hooks/settings.rs takes it from there. */
 const CARRIED = "kubeloupe.carried";
 
-const words = () => (document.documentElement.lang.startsWith("zh") ? WORDS.zh : WORDS.en);
+const tr = (id) => MESSAGES[id][document.documentElement.lang.startsWith("zh") ? 1 : 0];
 
 addEventListener("error", ({ error }) => watch(error));
 addEventListener("unhandledrejection", ({ reason }) => watch(reason));
@@ -51,7 +37,7 @@ try {
 } catch (error) {
   const notice = document.createElement("p");
   notice.setAttribute("role", "alert");
-  notice.textContent = `${words().start}: ${error instanceof Error ? error.message : error}`;
+  notice.textContent = `${tr("crash_start_failed")}: ${error instanceof Error ? error.message : error}`;
   document.body.append(notice);
   throw error;
 }
@@ -68,7 +54,6 @@ function show(error) {
   if (document.getElementById("crash") !== null) {
     return;
   }
-  const said = words();
   let saved;
   try {
     saved = JSON.parse(rescue(0));
@@ -87,23 +72,23 @@ function show(error) {
   notice.setAttribute("role", "alertdialog");
   notice.setAttribute("aria-labelledby", "crash-title");
   notice.tabIndex = -1;
-  const again = button(saved.content === null ? said.anew : said.again, () => carry(saved.content, notice));
+  const again = button(saved.content === null ? tr("crash_restart") : tr("crash_restore"), () => carry(saved.content, notice));
   again.className = "primary";
   const deeds = document.createElement("p");
   deeds.className = "deeds";
   deeds.append(again);
   if (saved.content !== null) {
-    deeds.append(button(said.save, () => save("kubeloupe-scenario.json", JSON.stringify(saved.content.scenario, null, 2))));
+    deeds.append(button(tr("crash_save_scenario"), () => save("kubeloupe-scenario.json", JSON.stringify(saved.content.scenario, null, 2))));
   }
-  deeds.append(button(said.report, () => save("kubeloupe-report.txt", report)));
+  deeds.append(button(tr("crash_save_report"), () => save("kubeloupe-report.txt", report)));
   const text = document.createElement("textarea");
   text.readOnly = true;
   text.value = report;
-  text.setAttribute("aria-label", said.text);
+  text.setAttribute("aria-label", tr("crash_report"));
   const title = document.createElement("h1");
   title.id = "crash-title";
-  title.textContent = said.title;
-  notice.append(title, paragraph(saved.content === null ? said.lost : said.kept), deeds, paragraph(said.about), text);
+  title.textContent = tr("crash_title");
+  notice.append(title, paragraph(saved.content === null ? tr("crash_not_recovered") : tr("crash_recovered")), deeds, paragraph(tr("crash_privacy")), text);
   place.append(notice);
   document.body.append(place);
   notice.focus();
@@ -115,7 +100,7 @@ function carry(content, notice) {
       sessionStorage.setItem(CARRIED, JSON.stringify(content));
     }
   } catch {
-    notice.append(paragraph(words().large));
+    notice.append(paragraph(tr("crash_too_large")));
     return;
   }
   // What the address said is part of what is carried over.

@@ -27,6 +27,7 @@
 mod recorder;
 mod run;
 mod session;
+pub mod view;
 
 pub use recorder::{RecordedStep, Recorder};
 pub use run::{Branch, Run};

@@ -148,8 +148,8 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
     const notice = page.getByRole("alertdialog");
     await notice.waitFor();
     assert.ok(errors.some((message) => /unreachable|memory|RuntimeError/i.test(message)), errors.join("; "));
-    assert.match(await page.getByLabel("Report").inputValue(), new RegExp(`delete Deployment web with Orphan[\\s\\S]*lens ${lens}`));
-    const [download] = await Promise.all([page.waitForEvent("download"), notice.getByRole("button", { name: "Save the scenario" }).click()]);
+    assert.match(await page.getByLabel("Error report").inputValue(), new RegExp(`delete Deployment web with Orphan[\\s\\S]*lens ${lens}`));
+    const [download] = await Promise.all([page.waitForEvent("download"), notice.getByRole("button", { name: "Save scenario" }).click()]);
     const scenario = JSON.parse(readFileSync(await download.path()));
     assert.equal(scenario.kubeloupe, "v1");
     assert.equal(scenario.objects.length, 139);

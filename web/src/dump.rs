@@ -1,10 +1,11 @@
 use crate::Sources;
-use crate::failure::{failure, no_option, no_target, refused, stopped};
+use crate::failure::{failure, invalid_option, no_target, refused, stopped};
 use crate::scenario::Question;
+use crate::value::{report_to_js, to_js};
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings};
+use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings, FullReport};
 use kubeloupe_formats::dump::{DumpReader, Note};
 use kubeloupe_formats::forecast::{
     Answer, Asking, Forecaster, Preparation, Selection, built_in, parse_cascade,
@@ -125,6 +126,13 @@ impl DumpHandle {
         Ok(format!("1.{}", self.ready()?.cluster().minor))
     }
 
+    /// The parts of the input that were skipped.
+    #[wasm_bindgen(js_name = leftOutValue)]
+    pub fn left_out_value(&self) -> Result<JsValue, JsValue> {
+        let forecaster = self.ready()?;
+        to_js(&LeftOut::of_notes(forecaster.notes(), forecaster.cluster()))
+    }
+
     /// What was in the input and is not among the objects, as JSON.
     #[wasm_bindgen(js_name = leftOut)]
     pub fn left_out(&self) -> Result<String, JsValue> {
@@ -157,10 +165,11 @@ impl DumpHandle {
         ignore_not_found: bool,
     ) -> Result<ForecastHandle, JsValue> {
         let cascades = parse_cascade(cascade.as_deref()).ok_or_else(|| {
-            no_option(
+            invalid_option(
                 "cascade",
                 &cascade.unwrap_or_default(),
                 &["background", "foreground", "orphan", "default"],
+                self.question.lang,
             )
         })?;
         let forecaster = self.ready()?;
@@ -259,7 +268,7 @@ impl DumpHandle {
     fn ready(&self) -> Result<&Rc<Forecaster>, JsValue> {
         match &self.stage {
             Stage::Ready(forecaster) => Ok(forecaster),
-            _ => Err(stopped("a dump was asked before it was read")),
+            _ => Err(stopped("the dump has not finished loading")),
         }
     }
 }
@@ -300,6 +309,11 @@ impl ForecastHandle {
         Ok(self.provenance.annotate_json(self.answer()?.json()))
     }
 
+    /// The report as a plain object.
+    pub fn value(&self) -> Result<JsValue, JsValue> {
+        report_to_js(&self.answer()?.full_report(), &self.provenance, || self.json())
+    }
+
     /// Whether data is or may be destroyed under any of the policies.
     #[wasm_bindgen(js_name = losesData)]
     pub fn loses_data(&self) -> Result<bool, JsValue> {
@@ -329,7 +343,7 @@ impl ForecastHandle {
     fn answer(&self) -> Result<&Answer, JsValue> {
         self.answer
             .as_ref()
-            .ok_or_else(|| stopped("an answer was read before it was there"))
+            .ok_or_else(|| stopped("the forecast has not finished"))
     }
 }
 
@@ -360,9 +374,12 @@ impl DiagnosisHandle {
 
     /// For programs: one JSON document in one line, its sentences in the language `en` or `zh`.
     pub fn json(&self, language: &str) -> Result<String, JsValue> {
-        let mut report = self.findings()?.full_report(Lang::of_tag(language));
-        report.left_out.clone_from(&self.left_out);
-        Ok(self.provenance.annotate_json(report.to_json()))
+        Ok(self.provenance.annotate_json(self.report(language)?.to_json()))
+    }
+
+    /// The report as a plain object.
+    pub fn value(&self, language: &str) -> Result<JsValue, JsValue> {
+        report_to_js(&self.report(language)?, &self.provenance, || self.json(language))
     }
 
     /// For people.
@@ -387,9 +404,15 @@ impl DiagnosisHandle {
 }
 
 impl DiagnosisHandle {
+    fn report(&self, language: &str) -> Result<FullReport, JsValue> {
+        let mut report = self.findings()?.full_report(Lang::of_tag(language));
+        report.left_out.clone_from(&self.left_out);
+        Ok(report)
+    }
+
     fn findings(&self) -> Result<&Findings, JsValue> {
         self.findings
             .as_ref()
-            .ok_or_else(|| stopped("a diagnosis was read before it was there"))
+            .ok_or_else(|| stopped("the diagnosis has not finished"))
     }
 }

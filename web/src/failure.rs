@@ -1,7 +1,7 @@
 use js_sys::{Error, JsString, Object, Reflect};
 use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
-use kubeloupe_formats::{LoadError, Problem};
+use kubeloupe_formats::{LoadError, Problem, tr};
 use wasm_bindgen::JsValue;
 
 /// The error of an input that was refused. Its `code` tells programs what is wrong: `yaml` when it is YAML and nobody
@@ -52,23 +52,24 @@ pub(crate) fn no_target(error: &SelectionError, lang: Lang) -> JsValue {
     failure(&error.describe(lang), code)
 }
 
-/// The error of a word that is none of those allowed, with the code `option`.
-pub(crate) fn no_option(name: &str, word: &str, known: &[&str]) -> JsValue {
-    failure(
-        &format!("{name} cannot be `{word}`; it is one of {}", known.join(", ")),
-        "option",
-    )
+/// The error for a value that is not one of an option's choices, with the code `option`.
+pub(crate) fn invalid_option(option: &str, value: &str, choices: &[&str], lang: Lang) -> JsValue {
+    let choices = choices.join(lang.comma());
+    let message = tr!(
+        lang,
+        error_invalid_option,
+        option = option,
+        value = value,
+        choices = choices
+    );
+    failure(&message, "option")
 }
 
-/// The error of a template that cannot be hashed, with the code `input`.
-pub(crate) fn no_hash(message: &str) -> JsValue {
-    failure(message, "input")
-}
-
-/// The error of a broken invariant, with the code `stopped`.
+/// The error of a broken invariant, with the code `stopped`. The panic hook calls this, so it must not use the
+/// catalogue, which may be what panicked.
 pub(crate) fn stopped(panic: &str) -> JsValue {
     let message = format!(
-        "kubeloupe has stopped because of a mistake of its own: {panic} Please report it with the input that led to it."
+        "kubeloupe stopped because of an internal error. Please report it with your input. Details: {panic}"
     );
     failure(&message, "stopped")
 }

@@ -1,5 +1,5 @@
 use crate::Sources;
-use crate::failure::{no_option, refused};
+use crate::failure::{invalid_option, refused};
 use crate::versions::choice;
 use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
@@ -82,7 +82,7 @@ pub fn graph(
     let form = match form.as_deref() {
         None | Some("corrected") => DotForm::Corrected,
         Some("upstream") => DotForm::Upstream,
-        Some(other) => return Err(no_option("form", other, &["corrected", "upstream"])),
+        Some(other) => return Err(invalid_option("form", other, &["corrected", "upstream"], lang)),
     };
     let mut config = Config::default();
     choice(kubernetes.as_deref(), switches, gates, lang)?

@@ -1,6 +1,6 @@
 use crate::Sources;
-use crate::failure::no_hash;
-use crate::failure::{no_option, refused};
+use crate::failure::{failure, invalid_option, refused};
+use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::analyse::MAX_COUNT;
 use kubeloupe_core::hash::{safe_decode, safe_encode};
@@ -12,6 +12,7 @@ use kubeloupe_formats::template::{
     CollisionReport, HashQuestion, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
 };
 use kubeloupe_formats::text::{Lang, describe_notes};
+use kubeloupe_formats::tr;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -36,6 +37,11 @@ impl HashAnswer {
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         self.provenance.annotate_text(self.report.text(lang), lang)
+    }
+
+    /// The report as a plain object.
+    pub fn value(&self) -> Result<JsValue, JsValue> {
+        report_to_js(&self.report, &self.provenance, || Ok(self.json()))
     }
 
     /// Appends the inferred version, if there is one, to a report.
@@ -79,7 +85,12 @@ pub fn hash_templates(
     let lang = Lang::of_tag(language);
     let minors = minors_of(kubernetes.as_deref()).ok_or_else(|| {
         let known = ["1.8 … 1.37", "all"];
-        no_option("kubernetes", kubernetes.as_deref().unwrap_or_default(), &known)
+        invalid_option(
+            "kubernetes",
+            kubernetes.as_deref().unwrap_or_default(),
+            &known,
+            lang,
+        )
     })?;
     let (templates, mut notes) = templates(sources, lang)?;
     let provenance = provenance(&templates, kubernetes.as_deref());
@@ -168,10 +179,11 @@ pub fn find_collision(
     let lang = Lang::of_tag(language);
     let minors = minors_of(kubernetes.as_deref()).unwrap_or_default();
     let &[minor] = &minors[..] else {
-        return Err(no_option(
+        return Err(invalid_option(
             "kubernetes",
             kubernetes.as_deref().unwrap_or_default(),
             &["1.8 … 1.37"],
+            lang,
         ));
     };
     let (templates, _) = templates(sources, lang)?;
@@ -186,8 +198,8 @@ pub fn find_collision(
     };
     match found {
         Ok(Some(report)) => Ok(CollisionAnswer { report, provenance }),
-        Ok(None) => Err(no_hash("nothing collides")),
-        Err(error) => Err(no_hash(&describe_hash_error(&error, lang))),
+        Ok(None) => Err(failure(tr!(lang, error_no_collision), "input")),
+        Err(error) => Err(failure(&describe_hash_error(&error, lang), "input")),
     }
 }
 

@@ -1,5 +1,4 @@
-//! The WebAssembly module: what JavaScript can ask of the core and the formats. There is nothing here but the way in
-//! and out; whatever computes is in the crates below.
+//! The WebAssembly bindings that the npm package wraps.
 
 mod dump;
 mod failure;
@@ -10,9 +9,15 @@ mod panic;
 mod scenario;
 mod simulation;
 mod sources;
+mod value;
 mod versions;
-mod view;
 mod yaml;
+
+/// The ids and variables of this crate's messages in `locales`.
+mod messages {
+    use kubeloupe_formats::catalogue::Catalogue;
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
 
 pub use dump::{DiagnosisHandle, DumpHandle, ForecastHandle};
 pub use graph::{GraphComparison, GraphReport, graph};

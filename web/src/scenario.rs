@@ -1,5 +1,6 @@
 use crate::Sources;
-use crate::failure::{failure, no_option, refused};
+use crate::failure::{failure, invalid_option, refused};
+use crate::value::report_to_js;
 use crate::versions::choice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Schedule;
@@ -8,6 +9,7 @@ use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{self, RunOptions, Scenario, ScenarioRun, read_scenario_as};
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::tr;
 use kubeloupe_formats::versions::VersionChoice;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -48,19 +50,16 @@ impl Question {
 
     /// The controllers that run on a dump or a live cluster. `*`, the default, is all of them.
     pub fn controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
-        self.controllers = ControllerSet::from_names(names.iter().map(String::as_str))
-            .map_err(|unknown| no_option("controllers", unknown, ControllerSet::known_names()))?;
+        self.controllers =
+            ControllerSet::from_names(names.iter().map(String::as_str)).map_err(|unknown| {
+                invalid_option("controllers", unknown, ControllerSet::known_names(), self.lang)
+            })?;
         Ok(())
     }
 
     /// The time at which a dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp.
     pub fn now(&mut self, time: &str) -> Result<(), JsValue> {
-        let invalid = || {
-            failure(
-                &format!("now cannot be `{time}`; use an RFC 3339 time such as 2026-03-09T14:00:00Z"),
-                "option",
-            )
-        };
+        let invalid = || failure(&tr!(self.lang, error_invalid_time, value = time), "option");
         self.now = Some(Epoch::parse(time).ok_or_else(invalid)?);
         Ok(())
     }
@@ -72,7 +71,14 @@ impl Question {
             Some("fair") => Some(Schedule::Fair),
             Some("random") => Some(Schedule::Random),
             Some("manual") => Some(Schedule::Manual),
-            Some(other) => return Err(no_option("schedule", other, &["fair", "random", "manual"])),
+            Some(other) => {
+                return Err(invalid_option(
+                    "schedule",
+                    other,
+                    &["fair", "random", "manual"],
+                    self.lang,
+                ));
+            }
         };
         self.seed = seed;
         Ok(())
@@ -99,7 +105,7 @@ pub(crate) fn read(
     let mut load = |wanted: &str| {
         let file = files.files().iter().find(|file| file.name == wanted);
         file.map(|file| file.bytes.clone())
-            .ok_or_else(|| "it was not given".to_owned())
+            .ok_or_else(|| tr!(question.lang, error_file_missing).to_owned())
     };
     let source = Source {
         name,
@@ -152,6 +158,11 @@ impl RunHandle {
     /// Virtual time.
     pub fn time(&self) -> String {
         self.run.world().now().to_string()
+    }
+
+    /// The report as a plain object.
+    pub fn value(&self) -> Result<JsValue, JsValue> {
+        report_to_js(&self.run.finish(), &Default::default(), || Ok(self.json()))
     }
 
     /// The result: one JSON document in one line.

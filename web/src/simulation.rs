@@ -1,16 +1,18 @@
 use crate::Sources;
-use crate::failure::{no_option, not_possible, refused, stopped};
+use crate::failure::{failure, not_possible, refused, stopped};
 use crate::scenario::{Question, read};
-use crate::view::{self, Choice, Out, Plain, Taken};
+use crate::value::{PLAIN, to_js, to_json};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError};
+use kubeloupe_engine::view::{Context, Rejection, Step, ToView, find_action};
 use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::result::{CallResult, EventResult};
+use kubeloupe_formats::result::{CallResult, EventResult, MetricsResult};
 use kubeloupe_formats::scenario::{Scenario, Until, parse_duration, read_action};
 use kubeloupe_formats::text::{Lang, describe_notes};
+use kubeloupe_formats::tr;
+use serde::{Serialize, Serializer};
 use std::sync::Arc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -63,20 +65,16 @@ struct Log<T> {
     list: Vec<(usize, T)>,
 }
 
-impl<T: Plain> Log<T> {
+impl<T> Log<T> {
     fn record(&mut self, step: usize, one: T) {
         if (self.list.len() as u64) < Limits::default().get(Limit::Recorded) {
             self.list.push((step, one));
         }
     }
 
-    fn write(&self, before: usize, out: &mut Out<'_>) {
-        out.open('[');
-        for (_, one) in self.list.iter().take_while(|(step, _)| *step < before) {
-            out.next();
-            one.write(out);
-        }
-        out.close(']');
+    fn before(&self, position: usize) -> impl Iterator<Item = &T> {
+        let entries = self.list.iter().take_while(move |(step, _)| *step < position);
+        entries.map(|(_, entry)| entry)
     }
 }
 
@@ -115,49 +113,22 @@ impl SimulationHandle {
         format!("1.{}", self.run().world().cluster().minor)
     }
 
-    /// Every step that is possible now, as JSON.
-    pub fn enabled(&self) -> String {
-        let mut out = self.out();
-        let actions = self.run().world().enabled();
-        let choices: Vec<Choice<'_>> = actions.iter().map(Choice).collect();
-        choices.write(&mut out);
-        out.json
+    /// Applies the enabled action with this id, and returns the step.
+    #[wasm_bindgen(js_name = applyValue)]
+    pub fn apply_value(&mut self, id: &str) -> Result<JsValue, JsValue> {
+        to_js(&self.apply_id(id)?)
     }
 
-    /// Takes the step with this id, one of those that are possible.
-    pub fn apply(&mut self, id: &str) -> Result<String, JsValue> {
-        let world = self.run().world();
-        let action = view::find(world.cluster(), &world.enabled(), id)
-            .ok_or_else(|| not_possible(&format!("`{id}` is not possible now"), "notEnabled"))?;
-        self.take(&action)
+    /// Applies a request or fault, and returns the step. `action` is a scenario action in JSON, without `at`.
+    #[wasm_bindgen(js_name = requestValue)]
+    pub fn request_value(&mut self, action: &str) -> Result<JsValue, JsValue> {
+        to_js(&self.apply_request(action)?)
     }
 
-    /// Makes a request or a fault, as the actions of scenario files are written, in JSON and without `at`.
-    pub fn request(&mut self, action: &str) -> Result<String, JsValue> {
-        let source = Source {
-            name: "action",
-            bytes: action.as_bytes(),
-        };
-        let (epoch, lang) = (self.scenario.epoch, self.lang);
-        let action = read_action(
-            source,
-            self.run_mut().world_mut().map_err(of_history)?,
-            epoch,
-            Limits::default(),
-        )
-        .map_err(|error| refused(&error, lang))?;
-        self.take(&action)
-    }
-
-    /// The next step of the schedule and the scenario's actions, as JSON; nothing where there is none.
-    pub fn step(&mut self) -> Result<Option<String>, JsValue> {
-        let until = self.scenario.until;
-        let moved = self.run_mut().step(until).map_err(of_history)?;
-        Ok(self
-            .run()
-            .last_action()
-            .filter(|_| moved)
-            .map(|action| self.last_step(action)))
+    /// Takes the next step and returns it, or `null` at the end.
+    #[wasm_bindgen(js_name = stepValue)]
+    pub fn step_value(&mut self) -> Result<JsValue, JsValue> {
+        to_js(&self.next_step()?)
     }
 
     /// Takes steps until there is none, up to `steps` of them: to the end of the scenario, or with `until` to that span
@@ -167,12 +138,14 @@ impl SimulationHandle {
             None => self.scenario.until,
             Some(text) => {
                 let span = parse_duration(&text);
-                let span = span.ok_or_else(|| no_option("until", &text, &["0s", "90s", "5m", "…"]))?;
+                let span = span.ok_or_else(|| {
+                    failure(&tr!(self.lang, error_invalid_duration, value = text), "option")
+                })?;
                 Until::Time(Time::START + span)
             }
         };
         for _ in 0..steps {
-            if !self.run_mut().step(until).map_err(of_history)? {
+            if !self.run_mut().step(until).map_err(history_error(self.lang))? {
                 return Ok(true);
             }
         }
@@ -182,16 +155,16 @@ impl SimulationHandle {
     /// Goes to the state after as many steps.
     pub fn seek(&mut self, step: usize) -> Result<(), JsValue> {
         if step > self.session.length() {
-            return Err(of_history(HistoryError::NoSuchStep));
+            return Err(history_error(self.lang)(HistoryError::NoSuchStep));
         }
-        self.session.seek(step).map_err(of_history)
+        self.session.seek(step).map_err(history_error(self.lang))
     }
 
     /// A simulation of its own that has taken the first `step` steps of this one.
     pub fn fork(&self, step: usize) -> Result<SimulationHandle, JsValue> {
         let mut fork = self.clone();
         fork.seek(step)?;
-        fork.session.truncate().map_err(of_history)?;
+        fork.session.truncate().map_err(history_error(self.lang))?;
         Ok(fork)
     }
 
@@ -222,37 +195,80 @@ impl SimulationHandle {
         format!("{:032x}", self.run().world().digest())
     }
 
-    /// The view of this name, as JSON; nothing where there is none.
-    pub fn view(&self, name: &str) -> Option<String> {
-        let mut out = self.out();
-        let before = self.session.position();
-        match name {
-            "calls" => self.run().recorder.calls.write(before, &mut out),
-            "events" => self.run().recorder.events.write(before, &mut out),
-            name => view::write(self.run().world(), name, &mut out)?,
-        }
-        Some(out.json)
+    /// The view with this name, or `undefined` if there is none.
+    #[wasm_bindgen(js_name = viewValue)]
+    pub fn view_value(&self, name: &str) -> Result<JsValue, JsValue> {
+        let view = self.serialize_view(name, &PLAIN).transpose()?;
+        Ok(view.unwrap_or(JsValue::UNDEFINED))
     }
 
-    /// The stored object that `reference` names (`Kind namespace/name`), as JSON; nothing where there is none.
+    /// The stored object named `Kind namespace/name`, or `null`.
+    #[wasm_bindgen(js_name = objectValue)]
+    pub fn object_value(&self, reference: &str) -> Result<JsValue, JsValue> {
+        to_js(&self.context().object(reference))
+    }
+}
+
+/// The same results as JSON, for Rust callers. Exporting these would link a second serializer for every view.
+impl SimulationHandle {
+    /// The actions that are possible now.
+    pub fn enabled(&self) -> String {
+        to_json(&self.context().enabled())
+    }
+
+    /// See [`Self::apply_value`].
+    pub fn apply(&mut self, id: &str) -> Result<String, JsValue> {
+        Ok(to_json(&self.apply_id(id)?))
+    }
+
+    /// See [`Self::request_value`].
+    pub fn request(&mut self, action: &str) -> Result<String, JsValue> {
+        Ok(to_json(&self.apply_request(action)?))
+    }
+
+    /// See [`Self::step_value`].
+    pub fn step(&mut self) -> Result<Option<String>, JsValue> {
+        Ok(self.next_step()?.as_ref().map(to_json))
+    }
+
+    /// See [`Self::view_value`].
+    pub fn view(&self, name: &str) -> Option<String> {
+        let mut json = Vec::new();
+        self.serialize_view(name, &mut serde_json::Serializer::new(&mut json))?
+            .ok()?;
+        String::from_utf8(json).ok()
+    }
+
+    /// See [`Self::object_value`].
     pub fn object(&self, reference: &str) -> Option<String> {
-        let reference = ObjectRef::parse(reference)?;
-        let mut out = self.out();
-        let mut stored = self.run().world().api().objects();
-        let object = stored.find(|object| reference.names(out.cluster, object))?;
-        object.write(&mut out);
-        Some(out.json)
+        self.context().object(reference).as_ref().map(to_json)
     }
 }
 
 impl SimulationHandle {
-    fn out(&self) -> Out<'_> {
-        Out {
-            epoch: self.scenario.epoch,
-            lang: self.lang,
-            at: self.run().world().now(),
-            ..Out::of_cluster(self.run().world().cluster())
-        }
+    fn context(&self) -> Context<'_> {
+        Context::new(self.run().world(), self.scenario.epoch, self.lang)
+    }
+
+    fn serialize_view<S: Serializer>(&self, name: &str, output: S) -> Option<Result<S::Ok, S::Error>> {
+        let context = self.context();
+        Some(match name {
+            "objects" => output.collect_seq(context.objects()),
+            "graph" => output.collect_seq(context.graph()),
+            "events" => output.collect_seq(self.run().recorder.events.before(self.position())),
+            "calls" => output.collect_seq(self.run().recorder.calls.before(self.position())),
+            "enabled" => context.enabled().serialize(output),
+            "queues" => context.queues().serialize(output),
+            "absentOwners" => context.absent_owners().serialize(output),
+            "informers" => context.informers().serialize(output),
+            "zones" => context.zones().serialize(output),
+            "nodes" => context.nodes().serialize(output),
+            "evictions" => context.evictions().serialize(output),
+            "expectations" => context.expectations().serialize(output),
+            "nextDue" => context.next_due().serialize(output),
+            "metrics" => MetricsResult::of(self.run().world()).serialize(output),
+            _ => return None,
+        })
     }
 
     fn run(&self) -> &Run<Logs> {
@@ -263,36 +279,50 @@ impl SimulationHandle {
         &mut self.session.runs_mut()[0]
     }
 
-    fn take(&mut self, action: &Action) -> Result<String, JsValue> {
-        self.run_mut().overwrite(action).map_err(of_history)?;
+    fn apply_id(&mut self, id: &str) -> Result<Step, JsValue> {
+        let action = find_action(&self.context(), id)
+            .ok_or_else(|| not_possible(&tr!(self.lang, error_action_not_enabled, id = id), "notEnabled"))?;
+        self.take(&action)
+    }
+
+    fn apply_request(&mut self, action: &str) -> Result<Step, JsValue> {
+        let source = Source {
+            name: "action",
+            bytes: action.as_bytes(),
+        };
+        let (epoch, lang) = (self.scenario.epoch, self.lang);
+        let world = self.run_mut().world_mut().map_err(history_error(lang))?;
+        let action = read_action(source, world, epoch, Limits::default());
+        self.take(&action.map_err(|error| refused(&error, lang))?)
+    }
+
+    fn next_step(&mut self) -> Result<Option<Step>, JsValue> {
+        let until = self.scenario.until;
+        let moved = self.run_mut().step(until).map_err(history_error(self.lang))?;
+        let action = self.run().last_action().filter(|_| moved);
+        Ok(action.map(|action| self.last_step(action)))
+    }
+
+    fn take(&mut self, action: &Action) -> Result<Step, JsValue> {
+        self.run_mut()
+            .overwrite(action)
+            .map_err(history_error(self.lang))?;
         Ok(self.last_step(action))
     }
 
-    fn last_step(&self, action: &Action) -> String {
-        let mut out = self.out();
-        let taken = Taken {
-            number: self.session.position() - 1,
-            action,
-            effects: self.run().effects(),
-        };
-        taken.write(&mut out);
-        out.json
+    fn last_step(&self, action: &Action) -> Step {
+        (self.position() - 1, action, self.run().effects()).to_view(&self.context())
     }
 }
 
-fn of_history(error: HistoryError) -> JsValue {
-    match error {
-        HistoryError::Rejected(why) => {
-            let cluster = kubeloupe_core::apiserver::Cluster::default();
-            let mut out = Out::of_cluster(&cluster);
-            why.write(&mut out);
-            not_possible("this is not possible now", out.json.trim_matches('"'))
+fn history_error(lang: Lang) -> impl Fn(HistoryError) -> JsValue {
+    move |error| match error {
+        HistoryError::Rejected(reason) => {
+            let reason = Rejection::from(reason).to_string();
+            not_possible(&tr!(lang, error_action_rejected, reason = reason), &reason)
         }
-        HistoryError::TooManySteps => not_possible(
-            "the history holds as many steps as it may; fork it at a later step",
-            "tooManySteps",
-        ),
-        HistoryError::TooManyBranches => stopped("a line of steps has branched"),
-        HistoryError::NoSuchStep => not_possible("there is no such step", "noSuchStep"),
+        HistoryError::TooManySteps => not_possible(tr!(lang, error_too_many_steps), "tooManySteps"),
+        HistoryError::TooManyBranches => stopped("a linear history has branched"),
+        HistoryError::NoSuchStep => not_possible(tr!(lang, error_no_such_step), "noSuchStep"),
     }
 }

@@ -68,7 +68,12 @@ impl Answer {
 
     /// [`Answer::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each forecast.
     pub fn json(&self) -> String {
-        super::impact_report::json(self.report(), &self.impacts)
+        crate::json::to_json(&self.full_report())
+    }
+
+    /// The data of [`Answer::json`], for other serializers.
+    pub fn full_report(&self) -> impl serde::Serialize {
+        super::impact_report::document(self.report(), &self.impacts)
     }
 
     /// The same with more to say, before what the reader has to say.

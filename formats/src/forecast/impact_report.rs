@@ -62,7 +62,7 @@ pub fn impact_json(impact: &Impact) -> String {
     ))
 }
 
-pub(super) fn json(report: Report, impacts: &[Impact]) -> String {
+pub(super) fn document(report: Report, impacts: &[Impact]) -> impl Serialize {
     let Report {
         kubeloupe,
         kubernetes,
@@ -76,7 +76,7 @@ pub(super) fn json(report: Report, impacts: &[Impact]) -> String {
         .into_iter()
         .zip(impacts)
         .map(|(forecast, impact)| ImpactReport::new(forecast, impact));
-    to_json(&Document {
+    Document {
         kubeloupe,
         kubernetes,
         switches,
@@ -84,5 +84,5 @@ pub(super) fn json(report: Report, impacts: &[Impact]) -> String {
         forecasts: forecasts.collect(),
         notes,
         left_out,
-    })
+    }
 }

@@ -1,3 +1,5 @@
+import * as messages from "../dist/locales/messages.js";
+import type { RunHandle } from "../dist/wasm/engine.js";
 import { Dump, type Deletion, type DiagnosisScope, type Parts, type TextForm } from "./dump.js";
 import { InputError } from "./errors.js";
 import { type Bindings, type Host, using, withEngine } from "./host.js";
@@ -17,36 +19,36 @@ import { type Simulation, type SimulationOptions, begun } from "./simulation.js"
 import { type LongCall, inSlices } from "./slices.js";
 import type { Diagnosis, ForecastReport, HashReport, ScenarioResult } from "./types.js";
 
-/** How a dump is read. */
+/** Options for loading a dump. */
 export interface LoadOptions extends SimulationOptions, LongCall {
   /** The time at which the dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp. */
   readonly now?: string | undefined;
 }
 
-/** The files that a scenario names, under the names by which it calls them. */
+/** The contents of the files that a scenario lists under `files`, by name. */
 export interface ScenarioFiles {
   readonly files?: Readonly<Record<string, Data>> | undefined;
 }
 
-/** How a scenario is run. */
+/** Options for running a scenario. */
 export interface ScenarioOptions extends Version, Order, ScenarioFiles, LongCall {
-  /** Every step is told with its effects. */
+  /** Includes every step and its effects in the result. */
   readonly trace?: boolean | undefined;
 }
 
-/** How templates are hashed. */
+/** Options for hashing pod templates. */
 export interface HashOptions {
   /** The version of the controller-manager, such as `1.37`, or `all`. */
   readonly kubernetes?: string | undefined;
-  /** The collisionCount, instead of that in the object's status. */
+  /** Overrides the object's `status.collisionCount`. */
   readonly collisionCount?: number | undefined;
   /** Adds what each field contributes, and the differences between revisions, two templates or two versions. */
   readonly explain?: boolean | undefined;
-  /** The language of sentences. */
+  /** The language of messages. */
   readonly lang?: Language | undefined;
 }
 
-/** What the package can do. */
+/** The functions that the package exports. */
 export interface Api {
   load(input: DumpInput, options?: LoadOptions): Promise<Dump>;
   forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
@@ -89,7 +91,7 @@ export function api(host: Host): Api {
         try {
           const answer = engine.hashTemplates(inputs, kubernetes, collisionCount, explain, lang);
           try {
-            return JSON.parse(answer.json()) as HashReport;
+            return answer.value() as HashReport;
           } finally {
             answer.free();
           }
@@ -101,11 +103,11 @@ export function api(host: Host): Api {
   }
 
   async function run(scenario: ScenarioInput, options: ScenarioOptions = {}): Promise<ScenarioResult> {
-    return JSON.parse(await runJson(host, scenarioOf(scenario), filesOf(options), options));
+    return runToEnd(host, scenarioOf(scenario, options.lang), filesOf(options), options, (handle) => handle.value());
   }
 
   async function simulate(scenario: ScenarioInput, options: Version & Order & ScenarioFiles = {}): Promise<Simulation> {
-    const source = scenarioOf(scenario);
+    const source = scenarioOf(scenario, options.lang);
     const files = filesOf(options);
     return withEngine(host, [source, ...files].some(isYaml), async (engine) => begun(engine, source, files, options));
   }
@@ -181,15 +183,16 @@ export async function prepared(parts: Parts & { readonly options: LoadOptions })
 }
 
 /**
- * Runs a scenario in slices; the result is JSON.
+ * Runs a scenario in slices, and passes the finished run to `read`.
  * @internal
  */
-export async function runJson(
+export async function runToEnd<T>(
   host: Host,
   scenario: Source,
   files: readonly Source[],
   options: Version & Order & LongCall & { readonly trace?: boolean | undefined },
-): Promise<string> {
+  read: (handle: RunHandle) => T,
+): Promise<T> {
   return withEngine(host, [scenario, ...files].some(isYaml), async (engine: Bindings) => {
     const handle = using(engine, () => {
       const question = asked(engine, options, options);
@@ -207,17 +210,17 @@ export async function runJson(
         options,
         () => ({ phase: "running", steps: handle.steps(), time: handle.time() }),
       );
-      return using(engine, () => handle.json());
+      return using(engine, () => read(handle));
     } finally {
       handle.free();
     }
   });
 }
 
-function scenarioOf(input: ScenarioInput): Source {
+function scenarioOf(input: ScenarioInput, lang: Language = "en"): Source {
   const [source] = sourcesOf(input, "scenario");
   if (source === undefined) {
-    throw new InputError("a scenario is text, bytes or an object", "input");
+    throw new InputError(messages.api_invalid_scenario(lang), "input");
   }
   return source;
 }

@@ -5,6 +5,7 @@ import { explain } from "./cli/explain.js";
 import { forecast } from "./cli/forecast.js";
 import { graph } from "./cli/graph.js";
 import { hash } from "./cli/hash.js";
+import { tr } from "./cli/language.js";
 import { main } from "./cli/main.js";
 import { run } from "./cli/run.js";
 import { versions } from "./cli/versions.js";
@@ -12,7 +13,7 @@ import { versions } from "./cli/versions.js";
 const program = {
   name: "kubeloupe",
   commands: [run, forecast(DUMP_FILES), diagnose(DUMP_FILES), graph, hash, versions, explain],
-  input: "Inputs are JSON or YAML, optionally compressed with gzip. Use - for standard input.",
+  input: tr("help_file_input"),
 };
 
 process.exitCode = await main(program, process.argv.slice(2));

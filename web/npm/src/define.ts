@@ -1,4 +1,5 @@
 // Registers `<kube-loupe>`. Importing this where there is no page, as on a server, does nothing.
+import * as messages from "../dist/locales/messages.js";
 import type { ModuleSource } from "./loader.js";
 import type { Rescued } from "./crash.js";
 import type { Place, Player } from "./player.js";
@@ -6,31 +7,31 @@ import type { ForecastSummary } from "./types.js";
 
 export type { ModuleSource };
 
-/** What is shown: the detail of the event `step`. */
+/** The `detail` of the `step` event. */
 export interface StepDetail {
-  /** How many steps were taken to what is shown. */
+  /** The current position, in steps from the start. */
   step: number;
-  /** How many are known. */
+  /** The number of steps simulated so far. */
   steps: number;
-  /** The known steps lead to the end. */
+  /** Whether the simulation has been computed to its end. */
   complete: boolean;
-  /** Virtual time since the question, in seconds. */
+  /** The virtual time since the delete request, in seconds. */
   seconds: number;
 }
 
-/** What went wrong: the detail of the event `error`. */
+/** The `detail` of the `error` event. */
 export interface ErrorDetail {
-  /** In the element's language. */
+  /** A description for users. */
   message: string;
 }
 
-/** What becomes of an object: see `VerdictDetail`. */
+/** The outcome for one object. */
 export interface ObjectVerdict {
   /** `Kind namespace/name`. */
   ref: string;
   uid: string;
   fate: "deleted" | "orphaned" | "kept" | "stuck" | "uncollectable" | "deleting" | "created" | "changed" | "untouched";
-  /** When that is settled, counted from the question; `null` for what never moves. */
+  /** The time from the delete request to the outcome, or `null` if the object does not change. */
   at: string | null;
   why: { of?: string; rule: string; because: string; refs: string[] }[];
   waitsFor: string[];
@@ -39,11 +40,11 @@ export interface ObjectVerdict {
   anyway: boolean;
 }
 
-/** The answer to the question that is asked: the detail of the event `verdict`. */
+/** The forecast for the selected deletion: the `detail` of the `verdict` event. */
 export interface VerdictDetail {
   cascade: "background" | "foreground" | "orphan" | "default";
   quiescent: boolean;
-  /** How many objects have which fate. */
+  /** The number of objects per outcome. */
   counts: Record<string, number>;
   objects: ObjectVerdict[];
   /** The headline. This field and the following ones are always sent; release 0.1.0 did not have them. */
@@ -72,8 +73,8 @@ const AHEAD = "240px";
 let modules: { module?: ModuleSource; yaml?: ModuleSource } = {};
 
 /**
- * Says where the visualizer's module is, and its parser of YAML, for pages that do not serve them beside the script. Call it
- * before the first element comes into view.
+ * Sets the locations of the player's and the YAML parser's WebAssembly modules, if they are not served next to this
+ * script. Call it before the first element scrolls into view.
  */
 export function configure(options: { module?: ModuleSource; yaml?: ModuleSource }): void {
   modules = options;
@@ -82,11 +83,14 @@ export function configure(options: { module?: ModuleSource; yaml?: ModuleSource 
 const Base: typeof HTMLElement = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
 /**
- * A simulation in a page.
+ * The `<kube-loupe>` element, which embeds a simulation. It opens the first of these that is present:
  *
- * What it shows is, in this order: `step` where it holds a link (`#v2/…` or `#v1/…`), the file at `src`, what `scenario` names (a cluster,
- * `shop` or `stuck`, or a scenario such as `foreground`), or the text of a `<script type="application/yaml">` (or `application/json`) in it. Everything else in
- * it is shown until the simulation begins, on paper, and wherever it cannot begin.
+ * 1. A shared link in `step`.
+ * 2. The file at `src`.
+ * 3. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
+ * 4. A child `<script>` of type `application/yaml` or `application/json`.
+ *
+ * Other children are fallback content, shown while loading, in print, and if the player cannot start.
  */
 export class KubeLoupe extends Base {
   static readonly observedAttributes: readonly string[] = ATTRIBUTES;
@@ -152,7 +156,7 @@ export class KubeLoupe extends Base {
     }
   }
 
-  /** Begins, without waiting for the element to come into view. Ends when the visualizer stands. */
+  /** Loads the player without waiting for the element to scroll into view. Resolves when the player is mounted. */
   begin(): Promise<void> {
     this.#beginning ??= this.#start().catch((error: unknown) => {
       this.#beginning = undefined;
@@ -161,12 +165,12 @@ export class KubeLoupe extends Base {
     return this.#beginning;
   }
 
-  /** Watches what is asked, or goes on with it. */
+  /** Starts or resumes playback. */
   play(): void {
     this.#do((player) => player.play());
   }
 
-  /** Stops where it is. */
+  /** Pauses playback. */
   pause(): void {
     this.#do((player) => player.pause());
   }
@@ -176,12 +180,12 @@ export class KubeLoupe extends Base {
     this.#do((player) => player.seek(Math.max(0, Math.trunc(step))));
   }
 
-  /** Goes on by some steps; by none before the first and none behind the last. */
+  /** Moves forwards by `steps`, or backwards if negative. Stops at the first or last step. */
   step(steps = 1): void {
     this.#do((player) => player.stepBy(Math.trunc(steps)));
   }
 
-  /** Opens a text: what `kubectl get -o yaml` prints, or a scenario file, which is played. */
+  /** Opens the output of `kubectl get`, or plays a scenario file. */
   async open(text: string, name = "kube-loupe.yaml"): Promise<void> {
     await this.begin();
     this.#do((player) => player.openText(name, text));
@@ -240,6 +244,10 @@ export class KubeLoupe extends Base {
     }
   }
 
+  #language(): string {
+    return this.#word("lang") || navigator.language;
+  }
+
   #word(name: string): string {
     return this.getAttribute(name) ?? "";
   }
@@ -253,7 +261,7 @@ export class KubeLoupe extends Base {
     this.#rescued = rescued;
     const fallback = document.createElement("slot");
     fallback.className = "fallback";
-    const box = this.#engine?.crashBox({ lang: this.#word("lang") || navigator.language, theme: this.#word("theme"), rescued, error }, () => void this.begin());
+    const box = this.#engine?.crashBox({ lang: this.#language(), theme: this.#word("theme"), rescued, error }, () => void this.begin());
     this.shadowRoot?.replaceChildren(...(box === undefined ? [] : [box]), fallback);
     this.#fail(error);
   }
@@ -275,7 +283,7 @@ export class KubeLoupe extends Base {
       const fetching = new AbortController();
       this.#fetching = fetching;
       try {
-        const text = await fetched(new URL(source, this.baseURI), fetching.signal);
+        const text = await fetched(new URL(source, this.baseURI), fetching.signal, this.#language());
         if (!fetching.signal.aborted) {
           this.#do((player) => player.openText(source.split("/").at(-1) ?? source, text));
         }
@@ -290,7 +298,7 @@ export class KubeLoupe extends Base {
     if (sample !== null) {
       if (this.#do((player) => player.openSample(sample)) === false) {
         const names = this.#engine?.sampleNames() ?? [];
-        this.#fail(new Error(`scenario="${sample}" is none of ${names.join(", ")}`));
+        this.#fail(new Error(messages.element_unknown_scenario(this.#language(), { name: sample, names: names.join(", ") })));
       }
       return;
     }
@@ -344,10 +352,10 @@ export class KubeLoupe extends Base {
   }
 }
 
-async function fetched(address: URL, signal: AbortSignal): Promise<string> {
+async function fetched(address: URL, signal: AbortSignal, lang: string): Promise<string> {
   const response = await fetch(address, { signal });
   if (!response.ok) {
-    throw new Error(`${address} answered ${response.status} ${response.statusText}`);
+    throw new Error(messages.http_failed(lang, { url: address.href, status: response.status }));
   }
   return response.text();
 }

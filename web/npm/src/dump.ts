@@ -1,5 +1,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { DiagnosisHandle, DumpHandle, ForecastHandle } from "../dist/wasm/engine.js";
+import * as messages from "../dist/locales/messages.js";
 import { disposable } from "./disposable.js";
 import { OptionError } from "./errors.js";
 import { type Bindings, type Host, using, withEngine } from "./host.js";
@@ -9,9 +10,9 @@ import { Simulation, type SimulationOptions, simulationOf } from "./simulation.j
 import { type LongCall, inSlices } from "./slices.js";
 import type { Cascade, Diagnosis, ForecastReport, LeftOut } from "./types.js";
 
-/** What is asked of a dump: the deletion of these objects. */
+/** The deletion to forecast. */
 export interface ForecastQuestion extends LongCall {
-  /** The objects to delete, in order: `KIND[.GROUP]/[NAMESPACE/]NAME`, with kinds as kubectl takes them. */
+  /** The objects to delete, in order, as `KIND[.GROUP]/[NAMESPACE/]NAME`. Short names such as `deploy` work. */
   readonly delete: string | readonly string[];
   /** A label selector, as for `kubectl -l`. With it, `delete` names kinds, such as `deploy,svc` or `all`. */
   readonly selector?: string | undefined;
@@ -19,9 +20,9 @@ export interface ForecastQuestion extends LongCall {
   readonly manifests?: DumpInput | undefined;
   /** Skip targets that do not exist. */
   readonly ignoreNotFound?: boolean | undefined;
-  /** The namespace of objects that are named without one; otherwise they are looked for in all of them. */
+  /** The default namespace of the targets. If unset, all namespaces are searched. */
   readonly namespace?: string | undefined;
-  /** One policy instead of all of them. */
+  /** The cascading deletion policy. If unset, all policies are forecast. */
   readonly cascade?: Cascade | undefined;
 }
 
@@ -33,17 +34,17 @@ export interface ManifestQuestion extends Partial<ForecastQuestion> {
 /** The objects to delete: by name, by label or by manifest. */
 export type Deletion = ForecastQuestion | ManifestQuestion;
 
-/** What is diagnosed. */
+/** The scope of a diagnosis. */
 export interface DiagnosisScope {
   /** Limits the findings to this namespace and what its objects wait for. */
   readonly namespace?: string | undefined;
 }
 
-/** The form in which people get a report. */
+/** Requests a formatted report instead of data. */
 export interface TextForm {
   /** A table for terminals, or Markdown for tickets. */
   readonly format: "text" | "markdown";
-  /** The language of its sentences. */
+  /** The language of the report. */
   readonly lang?: Language | undefined;
 }
 
@@ -59,7 +60,7 @@ export interface Parts {
   readonly options: SimulationOptions;
 }
 
-/** A dump that was read: objects of a cluster, ready to be asked. It holds memory of the engine until it is freed. */
+/** A loaded snapshot of a cluster's objects. Call `free()` to release its WebAssembly memory. */
 export class Dump {
   readonly #parts: Parts;
 
@@ -72,22 +73,22 @@ export class Dump {
     return new Dump(parts);
   }
 
-  /** How many objects there are. */
+  /** The number of objects. */
   get objects(): number {
     return this.#with((handle) => handle.objects());
   }
 
-  /** What the reader assumed, made up or left out, a sentence each. */
+  /** Assumptions and warnings about the input. */
   get remarks(): readonly string[] {
     return lines(this.#with((handle) => handle.remarks(this.#parts.options.lang ?? "en")));
   }
 
-  /** What was in the input and is not among the objects. */
+  /** The parts of the input that were skipped. */
   get leftOut(): readonly LeftOut[] {
-    return JSON.parse(this.#with((handle) => handle.leftOut()));
+    return this.#with((handle) => handle.leftOutValue());
   }
 
-  /** What the deletion of objects does, under one policy or all of them. */
+  /** Predicts the effects of a deletion. Rejects with a `TargetError` if a target is missing or ambiguous. */
   forecast(question: Deletion & TextForm): Promise<string>;
   forecast(question: Deletion): Promise<ForecastReport>;
   async forecast(question: Deletion & Partial<TextForm>): Promise<ForecastReport | string> {
@@ -99,7 +100,7 @@ export class Dump {
         case "markdown":
           return handle.markdown(lang);
         case undefined:
-          return JSON.parse(handle.json()) as ForecastReport;
+          return handle.value() as ForecastReport;
       }
     });
   }
@@ -111,7 +112,7 @@ export class Dump {
   async withForecast<T>(question: Deletion, read: (handle: ForecastHandle) => T): Promise<T> {
     const { namespace, cascade, selector, ignoreNotFound = false } = question;
     if (question.delete === undefined && question.manifests === undefined) {
-      throw new OptionError("a forecast needs targets: set `delete` or `manifests`", "option");
+      throw new OptionError(messages.api_missing_target(this.#parts.options.lang ?? "en"), "option");
     }
     const targets = typeof question.delete === "string" ? [question.delete] : [...(question.delete ?? [])];
     const manifests = question.manifests === undefined ? [] : sourcesOf(question.manifests, "manifest");
@@ -127,7 +128,7 @@ export class Dump {
     }
   }
 
-  /** What is stuck, what will be deleted though nobody asks for it now, and which owner references are wrong. */
+  /** Finds stuck deletions, pending garbage collection and invalid owner references. */
   diagnose(question: LongCall & DiagnosisScope & TextForm): Promise<string>;
   diagnose(question?: LongCall & DiagnosisScope & { readonly lang?: Language | undefined }): Promise<Diagnosis>;
   async diagnose(question: LongCall & DiagnosisScope & Partial<TextForm> = {}): Promise<Diagnosis | string> {
@@ -139,7 +140,7 @@ export class Dump {
         case "markdown":
           return handle.markdown(lang);
         case undefined:
-          return JSON.parse(handle.json(lang)) as Diagnosis;
+          return handle.value(lang) as Diagnosis;
       }
     });
   }
@@ -158,7 +159,7 @@ export class Dump {
     }
   }
 
-  /** A simulation that begins with these objects. */
+  /** Starts a simulation from these objects. */
   async simulate(options: SimulationOptions = {}): Promise<Simulation> {
     const version = this.#with((handle) => handle.kubernetes());
     const { engine, sources, options: own } = this.#parts;
@@ -166,12 +167,12 @@ export class Dump {
     return simulationOf(engine, sources, { ...own, ...options, kubernetes });
   }
 
-  /** Gives the memory back. The dump cannot be used afterwards; simulations that began with it can. */
+  /** Releases the memory. The dump cannot be used afterwards, but simulations started from it can. */
   free(): void {
     this.#parts.handle.free();
   }
 
-  /** The same, for `using`. */
+  /** Calls `free()` at the end of a `using` scope. */
   declare [Symbol.dispose]: () => void;
 
   async #run(handle: { advance(steps: number): boolean; steps(): number }, call: LongCall): Promise<void> {

@@ -1,25 +1,25 @@
-/** What kind of thing went wrong, for programs. */
+/** The category of an error. */
 export type ErrorCode = "input" | "target" | "option" | "rejected" | "module" | "stopped";
 
-/** Where in an input something is wrong, as far as it is known. */
+/** The location of an error in the input. Unknown parts are absent. */
 export interface Place {
-  /** The input, as it was named. */
+  /** The name of the input. */
   readonly source?: string;
-  /** The document in it, from 1. */
+  /** The document number, from 1. */
   readonly document?: number;
   /** The line, from 1. */
   readonly line?: number;
   /** The column in bytes, from 1. */
   readonly column?: number;
-  /** The member, such as `items[3].metadata.finalizers`. */
+  /** The field path, such as `items[3].metadata.finalizers`. */
   readonly field?: string;
 }
 
-/** Every error of this package; its message is meant for people. */
+/** The base class of this package's errors. Use `code` in programs, because messages can change. */
 export class KubeloupeError extends Error {
-  /** What kind of thing went wrong. */
+  /** The category of an error. */
   readonly code: ErrorCode;
-  /** Where in the input, for what is wrong with one. */
+  /** The location, if the error is in an input. */
   readonly place: Place | undefined;
 
   constructor(message: string, code: ErrorCode, place?: Place, options?: ErrorOptions) {
@@ -30,18 +30,18 @@ export class KubeloupeError extends Error {
   }
 }
 
-/** An input was refused: it is neither JSON nor YAML, has a member that does not exist, is larger than a limit. */
+/** The input is not valid JSON or YAML, has an unknown or invalid field, or exceeds a limit. */
 export class InputError extends KubeloupeError {}
 
-/** A text names no object, or more than one. */
+/** A target matches no object, or more than one. */
 export class TargetError extends KubeloupeError {}
 
-/** An option has a value that it cannot have. */
+/** An option has an invalid value. */
 export class OptionError extends KubeloupeError {}
 
-/** A step that cannot be taken now. */
+/** An action is not possible in the current state. */
 export class RejectedError extends KubeloupeError {
-  /** Why: a word of `Rejection`, `notEnabled`, `noSuchStep` or `tooManySteps`. */
+  /** A `Rejection`, `notEnabled`, `noSuchStep`, `tooManySteps`, or in a worker `freed`. */
   readonly reason: string;
 
   constructor(message: string, reason: string, options?: ErrorOptions) {
@@ -53,13 +53,13 @@ export class RejectedError extends KubeloupeError {
 /** The engine's module could not be loaded. */
 export class ModuleError extends KubeloupeError {}
 
-/** The engine has found a mistake of its own and has stopped; it must not be used again. Please report it. */
+/** The engine stopped because of an internal error and cannot be used again. Please report it. */
 export class StoppedError extends KubeloupeError {}
 
-/** What the engine throws for YAML before it has the parser. */
+/** The error code for YAML input when the parser is not loaded yet. */
 export const NEEDS_YAML = "yaml";
 
-/** What the engine throws. */
+/** An error from the WebAssembly module. */
 interface Thrown extends Error {
   readonly code: string;
   readonly place?: Place;
@@ -72,12 +72,12 @@ export function isThrown(error: unknown): error is Thrown {
 
 const CLASSES = { input: InputError, target: TargetError, option: OptionError, module: ModuleError, stopped: StoppedError };
 
-/** The package's error for what the engine threw; anything else stays as it is. */
+/** Converts an engine error to a `KubeloupeError`. Other values are returned unchanged. */
 export function told(error: unknown): unknown {
   return error instanceof KubeloupeError || !isThrown(error) ? error : made(error.message, error.code, error.place, error.reason, error);
 }
 
-/** The error of these members, such as those that came from a worker. */
+/** Builds an error from its fields, for example after they were sent by a worker. */
 export function made(message: string, code: string, place?: Place, reason?: string, cause?: unknown): Error {
   const options = cause === undefined ? undefined : { cause };
   if (code === "rejected") {
@@ -88,4 +88,12 @@ export function made(message: string, code: string, place?: Place, reason?: stri
     return new CLASSES[known](message, known, place, options);
   }
   return new InputError(message, "input", place, options);
+}
+
+/**
+ * The language of errors from calls that have no `lang` option.
+ * @internal
+ */
+export function pageLanguage(): string {
+  return globalThis.document?.documentElement.lang ?? "en";
 }

@@ -5,38 +5,37 @@ import type { ModuleSource } from "./loader.js";
 export * from "./public.js";
 
 /**
- * Starts the engine before it is needed, or from another place than beside this file. Every call after the first does
- * nothing; when it fails it can be tried again. Nothing is read before this or another function is called, so importing the
- * package is safe on a server.
+ * Loads the engine early, or from a custom location. Other functions load it on demand, so importing the package
+ * has no side effects. After a success, further calls do nothing; after a failure, they retry.
  */
 export async function init(source?: ModuleSource): Promise<void> {
   await engine.start(source);
 }
 
-/** The same for the parser of YAML, which is a module of its own and loaded when an input turns out to be YAML. */
+/** Like `init`, for the YAML parser. It is a separate module that is otherwise loaded for the first YAML input. */
 export async function initYaml(source?: ModuleSource): Promise<void> {
   await parser.start(source);
 }
 
 const own = api(host);
 
-/** Reads what kubectl prints, or objects, to be asked and simulated. */
+/** Loads kubectl output or objects, for forecasts, diagnoses and simulations. */
 export const load: Api["load"] = own.load;
 
-/** Asks once what the deletion of objects does. `load` keeps the objects for more questions. */
+/** Predicts the effects of a deletion. To query the same input repeatedly, use `load`. */
 export const forecast: Api["forecast"] = own.forecast;
 
-/** Looks once for what is wrong. `load` keeps the objects for more questions. */
+/** Finds stuck deletions and invalid owner references. To query the same input repeatedly, use `load`. */
 export const diagnose: Api["diagnose"] = own.diagnose;
 
-/** The pod-template-hash of every object that has a pod template, and which version made the label of a ReplicaSet. */
+/** Computes the hash of each pod template, and finds the Kubernetes versions that produce a ReplicaSet's label. */
 export const podTemplateHash: Api["podTemplateHash"] = own.podTemplateHash;
 
-/** Runs a scenario to its end, and checks what it expects. */
+/** Runs a scenario and checks its expected results. */
 export const run: Api["run"] = own.run;
 
-/** A simulation that begins with a scenario. Its actions are taken when their time has come. */
+/** Starts a simulation from a scenario. Its actions are applied at their scheduled times. */
 export const simulate: Api["simulate"] = own.simulate;
 
-/** The files that a scenario names, which have to be given to run it. */
+/** Lists the files that a scenario refers to. Pass their contents in the `files` option. */
 export const filesNeeded: Api["filesNeeded"] = own.filesNeeded;

@@ -19,30 +19,30 @@ const parser = new Once(
 );
 const host = hostOf(engine, parser);
 
-/** Starts the engine, which is part of this file, as its parser of YAML is. Every call after the first does nothing. */
+/** Starts the engine that is embedded in this file. Further calls do nothing. */
 export async function init(source?: ModuleSource): Promise<void> {
   await engine.start(source);
 }
 
 const own = api(host);
 
-/** Reads what kubectl prints, or objects, to be asked and simulated. */
+/** Loads kubectl output or objects, for forecasts, diagnoses and simulations. */
 export const load: Api["load"] = own.load;
 
-/** Asks once what the deletion of objects does. `load` keeps the objects for more questions. */
+/** Predicts the effects of a deletion. To query the same input repeatedly, use `load`. */
 export const forecast: Api["forecast"] = own.forecast;
 
-/** Looks once for what is wrong. `load` keeps the objects for more questions. */
+/** Finds stuck deletions and invalid owner references. To query the same input repeatedly, use `load`. */
 export const diagnose: Api["diagnose"] = own.diagnose;
 
-/** The pod-template-hash of every object that has a pod template, and which version made the label of a ReplicaSet. */
+/** Computes the hash of each pod template, and finds the Kubernetes versions that produce a ReplicaSet's label. */
 export const podTemplateHash: Api["podTemplateHash"] = own.podTemplateHash;
 
-/** Runs a scenario to its end, and checks what it expects. */
+/** Runs a scenario and checks its expected results. */
 export const run: Api["run"] = own.run;
 
-/** A simulation that begins with a scenario. Its actions are taken when their time has come. */
+/** Starts a simulation from a scenario. Its actions are applied at their scheduled times. */
 export const simulate: Api["simulate"] = own.simulate;
 
-/** The files that a scenario names, which have to be given to run it. */
+/** Lists the files that a scenario refers to. Pass their contents in the `files` option. */
 export const filesNeeded: Api["filesNeeded"] = own.filesNeeded;

@@ -1,18 +1,18 @@
 import type { Bindings } from "./host.js";
 import type { KubernetesObject, Scenario } from "./types.js";
 
-/** Text or bytes, perhaps compressed with gzip. */
+/** Text or bytes, optionally compressed with gzip. */
 export type Data = string | Uint8Array | ArrayBuffer;
 
-/** An input with a name, by which messages call it. */
+/** An input with a name for error messages. */
 export interface NamedData {
   readonly name: string;
   readonly data: Data;
-  /** It was found in a folder or an archive: where it holds no Kubernetes objects it is left out. */
+  /** Skips the input instead of failing if it has no Kubernetes objects, as for a file found in a folder. */
   readonly found?: boolean | undefined;
 }
 
-/** Any object of the API as a client writes it. What no controller reads is passed over. */
+/** Any Kubernetes object. Fields that no simulated controller reads are ignored. */
 export interface AnyObject {
   readonly apiVersion?: string | undefined;
   readonly kind?: string | undefined;
@@ -20,10 +20,10 @@ export interface AnyObject {
   readonly [member: string]: unknown;
 }
 
-/** What a dump comes as: what kubectl prints, as text or bytes; objects and lists of them; files with names. */
+/** A dump: kubectl output as text or bytes, objects, or named files. */
 export type DumpInput = Data | AnyObject | KubernetesObject | readonly (AnyObject | KubernetesObject)[] | NamedData | readonly NamedData[];
 
-/** What a scenario comes as: a scenario file, as text, bytes or an object. */
+/** A scenario file, as text, bytes or an object. */
 export type ScenarioInput = Data | Scenario | NamedData;
 
 /**

@@ -1,13 +1,14 @@
 #!/usr/bin/env node
 import { diagnose } from "./cli/diagnose.js";
 import { forecast } from "./cli/forecast.js";
+import { tr } from "./cli/language.js";
 import { LIVE_CLUSTER } from "./cli/live.js";
 import { main } from "./cli/main.js";
 
 const program = {
   name: "kubectl loupe",
   commands: [forecast(LIVE_CLUSTER), diagnose(LIVE_CLUSTER)],
-  input: "The cluster is read through kubectl with GET requests only. To read a dump, use kubeloupe.",
+  input: tr("help_live_input"),
 };
 
 process.exitCode = await main(program, process.argv.slice(2));

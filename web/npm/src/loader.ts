@@ -1,9 +1,10 @@
-import { ModuleError } from "./errors.js";
+import * as messages from "../dist/locales/messages.js";
+import { ModuleError, pageLanguage } from "./errors.js";
 
-/** Where the engine's module comes from: an address, a response, its bytes, or the compiled module. */
+/** A WebAssembly module: its URL, a response, its bytes, or the compiled module. */
 export type ModuleSource = string | URL | Response | Promise<Response> | BufferSource | WebAssembly.Module;
 
-/** Turns a source into something that can be compiled, with a clear message when a server answers with something else. */
+/** Fetches or reads a module. Throws a `ModuleError` for a failed request or a wrong content type. */
 export async function readable(source: ModuleSource): Promise<Response | BufferSource | WebAssembly.Module> {
   if (typeof source === "string" || source instanceof URL) {
     const file = localFile(source);
@@ -22,7 +23,7 @@ async function fetched(source: string | URL): Promise<Response> {
   try {
     return await fetch(source);
   } catch (error) {
-    throw new ModuleError(`kubeloupe: ${source} cannot be fetched`, "module", undefined, { cause: error });
+    throw new ModuleError(messages.module_fetch_failed(pageLanguage(), { url: `${source}` }), "module", undefined, { cause: error });
   }
 }
 
@@ -36,20 +37,17 @@ function localFile(source: string | URL): BufferSource | undefined {
   try {
     return new Uint8Array(fs.readFileSync(url));
   } catch (error) {
-    throw new ModuleError(`kubeloupe: ${url} cannot be read`, "module", undefined, { cause: error });
+    throw new ModuleError(messages.module_read_failed(pageLanguage(), { url: url.href }), "module", undefined, { cause: error });
   }
 }
 
 function checked(response: Response): Response {
   if (!response.ok) {
-    throw new ModuleError(`kubeloupe: ${response.url} answered ${response.status} ${response.statusText}`, "module");
+    throw new ModuleError(`kubeloupe: ${messages.http_failed(pageLanguage(), response)}`, "module");
   }
   const type = response.headers.get("content-type")?.split(";")[0]?.trim();
   if (type !== "application/wasm") {
-    throw new ModuleError(
-      `kubeloupe: ${response.url} is served as ${type ?? "nothing"}; the server must say application/wasm`,
-      "module",
-    );
+    throw new ModuleError(messages.module_wrong_type(pageLanguage(), { url: response.url, type: type ?? "" }), "module");
   }
   return response;
 }

@@ -1,23 +1,24 @@
+import * as messages from "../dist/locales/messages.js";
 import type { Bindings } from "./host.js";
 import { OptionError } from "./errors.js";
 import type { Scenario } from "./types.js";
 
-/** The language of sentences. */
+/** The language of messages. */
 export type Language = "en" | "zh";
 
-/** Which version of Kubernetes is simulated, and in which language sentences are. */
+/** The simulated Kubernetes version and the language of messages. */
 export interface Version {
   /** The minor version, such as `1.37`. By default it is inferred from a dump, or else the newest. */
   readonly kubernetes?: string | undefined;
-  /** Behaviours of other versions, by name or as `NAME=on`; `kubeloupe versions` lists them. */
+  /** Overrides of the behaviours that `kubeloupe versions` lists, as an object or as `NAME=on` strings. */
   readonly switches?: Readonly<Record<string, boolean>> | readonly string[] | undefined;
-  /** Feature gates of that version, by name or as `NAME=true`. */
+  /** Feature gates, as an object or as `NAME=true` strings. */
   readonly featureGates?: Readonly<Record<string, boolean>> | readonly string[] | undefined;
   /** English by default. */
   readonly lang?: Language | undefined;
 }
 
-/** In which order steps are taken where the controllers leave it open. */
+/** The order in which concurrent controller steps run. */
 export interface Order {
   /** `fair` by default. */
   readonly schedule?: "fair" | "random" | undefined;
@@ -40,7 +41,7 @@ export function asked(engine: Bindings, version: Version, { schedule, seed }: Or
     words(version.featureGates),
   );
   try {
-    question.schedule(schedule, seed === undefined ? undefined : wholeSeed(seed));
+    question.schedule(schedule, seed === undefined ? undefined : checkSeed(seed, version.lang));
   } catch (error) {
     question.free();
     throw error;
@@ -66,13 +67,9 @@ export function askedOfSnapshot(engine: Bindings, options: Version & Pick<Scenar
   return question;
 }
 
-function wholeSeed(seed: number | bigint): bigint {
-  if (typeof seed === "number" && !Number.isSafeInteger(seed)) {
-    throw new OptionError(`seed cannot be ${seed}; it is a whole number from 0 to 18446744073709551615`, "option");
+function checkSeed(seed: number | bigint, lang: Language = "en"): bigint {
+  if ((typeof seed === "number" && !Number.isSafeInteger(seed)) || seed < 0 || seed >= 2n ** 64n) {
+    throw new OptionError(messages.api_invalid_seed(lang, { seed: `${seed}` }), "option");
   }
-  const whole = BigInt(seed);
-  if (whole < 0n || whole >= 2n ** 64n) {
-    throw new OptionError(`seed cannot be ${seed}; it is a whole number from 0 to 18446744073709551615`, "option");
-  }
-  return whole;
+  return BigInt(seed);
 }

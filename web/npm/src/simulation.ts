@@ -25,32 +25,33 @@ import type {
   ZoneView,
 } from "./types.js";
 
-/** How a simulation begins. Beside the order of its steps, everything that the head of a scenario file says. */
+/** Options for starting a simulation. They mean the same as in a scenario file. */
 export interface SimulationOptions
   extends Version,
     Order,
     Pick<Scenario, "controllers" | "snapshot" | "flags" | "latency" | "finalizers" | "kinds"> {}
 
-/** How far a run goes. */
+/** Limits for `Simulation.run`. */
 export interface RunOptions extends LongCall {
-  /** It stops at this time from the start, such as `90s`. */
+  /** The virtual time at which to stop, such as `90s`. */
   readonly until?: string | undefined;
-  /** It takes no more than as many steps. */
+  /** The maximum number of steps. */
   readonly maxSteps?: number | undefined;
 }
 
-/** How a run ended. */
+/** The result of `Simulation.run`. */
 export interface RunEnd {
-  /** How many steps it took. */
+  /** The number of steps in this run. */
   readonly steps: number;
   /** Virtual time. */
   readonly time: string;
-  /** Nothing will ever change. */
+  /** Whether the cluster has reached a steady state. */
   readonly atRest: boolean;
 }
 
 /** What views there are, and what they hold. */
 interface Views {
+  enabled: readonly Action[];
   objects: readonly KubernetesObject[];
   queues: readonly Queue[];
   graph: readonly GraphNode[];
@@ -67,9 +68,10 @@ interface Views {
 }
 
 /**
- * A cluster that is stepped through, forwards and backwards. It is one line of steps: acting in the past forgets what came
- * after, and a fork keeps it. What its views return is plain data and stays as it is. It holds memory of the engine until
- * it is freed.
+ * A simulated cluster that can be stepped forwards and backwards.
+ *
+ * A different action at an earlier step discards the later steps; call `fork()` first to keep them. Methods return
+ * plain data that later steps do not change. Call `free()` to release the WebAssembly memory.
  */
 export class Simulation {
   readonly #engine: Bindings;
@@ -95,18 +97,18 @@ export class Simulation {
     return this.#with((handle) => handle.kubernetes());
   }
 
-  /** What the reader assumed, made up or left out, a sentence each. */
+  /** Assumptions and warnings about the input. */
   get remarks(): readonly string[] {
     const text = this.#with((handle) => handle.remarks());
     return text === "" ? [] : text.split("\n");
   }
 
-  /** How many steps were taken. */
+  /** The current position, in steps from the start. */
   get position(): number {
     return this.#with((handle) => handle.position());
   }
 
-  /** How many steps are known: after going back, more than were taken. */
+  /** The number of recorded steps. It exceeds `position` after seeking backwards. */
   get length(): number {
     return this.#with((handle) => handle.length());
   }
@@ -116,35 +118,33 @@ export class Simulation {
     return this.#with((handle) => handle.time());
   }
 
-  /** Whether nothing will ever change. */
+  /** Whether the cluster has reached a steady state and the scenario has no more actions. */
   get isAtRest(): boolean {
     return this.#with((handle) => handle.isAtRest());
   }
 
-  /** Every step that is possible now, in a fixed order. Requests and faults are always possible and are not listed. */
+  /** The actions that are possible now, in a fixed order. Requests and faults are always possible and are not listed. */
   enabled(): readonly Action[] {
-    return JSON.parse(this.#with((handle) => handle.enabled()));
+    return this.#view("enabled");
   }
 
   /**
-   * Takes a step: one of those that are possible, itself or its id; or a request or a fault as the actions of scenario files
-   * are written. The id of a delivery with `drop` in place of `deliver` loses the event, and a refusal's reason behind the id
-   * of a call is what the call is answered.
+   * Applies an action from `enabled()`, its id, or a request or fault in the format of scenario files.
+   *
+   * To lose a watch event, replace `deliver` with `drop` in its id. To fail an API call, append a space and a
+   * `Reason` to its id. Throws a `RejectedError` if the action is not possible.
    */
   apply(action: Action | string | Request): Step {
     const id = typeof action === "string" ? action : "id" in action ? action.id : undefined;
-    return JSON.parse(
-      this.#with((handle) => (id === undefined ? handle.request(JSON.stringify(action)) : handle.apply(id))),
-    );
+    return this.#with((handle) => (id === undefined ? handle.requestValue(JSON.stringify(action)) : handle.applyValue(id)));
   }
 
   /** Takes the next step of the schedule or of the scenario's actions; `undefined` when there is none. */
   step(): Step | undefined {
-    const step = this.#with((handle) => handle.step());
-    return step === undefined ? undefined : JSON.parse(step);
+    return this.#with((handle) => handle.stepValue()) ?? undefined;
   }
 
-  /** Takes steps until there is none, or as far as it is told. Aborted, it stays at the step that it has come to. */
+  /** Runs until the scenario ends or a limit is reached. An aborted run keeps the steps that it has taken. */
   async run({ until, maxSteps = Infinity, ...call }: RunOptions = {}): Promise<RunEnd> {
     const start = this.position;
     const done = () => this.#with((handle) => handle.position()) - start;
@@ -159,25 +159,24 @@ export class Simulation {
     return { steps: done(), time: this.time, atRest: this.isAtRest };
   }
 
-  /** Goes to the state after as many steps, back or forth. */
+  /** Moves backwards or forwards to the state after `step` steps. */
   seek(step: number): void {
     this.#with((handle) => handle.seek(index(step)));
   }
 
-  /** A simulation of its own that has taken the first `step` steps of this one, all by default. */
+  /** Copies the first `step` steps into an independent simulation. The default is the current position. */
   fork(step: number = this.position): Simulation {
     return new Simulation(this.#engine, this.#with((handle) => handle.fork(index(step))));
   }
 
-  /** What is stored. */
+  /** The objects in the API server. */
   objects(): readonly KubernetesObject[] {
     return this.#view("objects");
   }
 
-  /** The stored object that `ref` names: `Kind namespace/name`, `Kind name`, either with `#uid` behind it. */
+  /** Looks up an object by `Kind namespace/name` or `Kind name`, optionally followed by `#uid`. */
   object(ref: string): KubernetesObject | undefined {
-    const object = this.#with((handle) => handle.object(ref));
-    return object === undefined ? undefined : JSON.parse(object);
+    return this.#with((handle) => handle.objectValue(ref)) ?? undefined;
   }
 
   /** The work queues of the controllers that run. */
@@ -200,27 +199,27 @@ export class Simulation {
     return this.#view("informers");
   }
 
-  /** The zones, where the node lifecycle controller runs. */
+  /** The zones. Empty unless the node lifecycle controller runs. */
   zones(): readonly ZoneView[] {
     return this.#view("zones");
   }
 
-  /** The nodes, where a controller of nodes runs. */
+  /** The nodes. Empty unless a node controller runs. */
   nodes(): readonly NodeView[] {
     return this.#view("nodes");
   }
 
-  /** The pods that taint eviction will delete, the next one first. */
+  /** The scheduled taint-based evictions, earliest first. */
   evictions(): readonly Eviction[] {
     return this.#view("evictions");
   }
 
-  /** What the ReplicaSet controller waits to see, where it runs. */
+  /** The ReplicaSet controller's expectations: the Pod creations and deletions that it has yet to observe. */
   expectations(): readonly ExpectationsRecord[] {
     return this.#view("expectations");
   }
 
-  /** What the controllers' metrics say. */
+  /** The current controller metrics. */
   metrics(): Metrics {
     return this.#view("metrics");
   }
@@ -235,26 +234,26 @@ export class Simulation {
     return this.#view("events");
   }
 
-  /** The next thing that becomes due, and why. */
+  /** The next timer to fire. */
   nextDue(): NextDue | undefined {
     return this.#view("nextDue") ?? undefined;
   }
 
-  /** The digest of the whole state: equal states have equal digests on every machine. */
+  /** A checksum that is the same on every platform. It omits some state, so different states can share a digest. */
   digest(): string {
     return this.#with((handle) => handle.digest());
   }
 
-  /** Gives the memory back. The simulation cannot be used afterwards. */
+  /** Releases the memory. The object cannot be used afterwards. */
   free(): void {
     this.#handle.free();
   }
 
-  /** The same, for `using`. */
+  /** Calls `free()` at the end of a `using` scope. */
   declare [Symbol.dispose]: () => void;
 
   #view<Name extends keyof Views>(name: Name): Views[Name] {
-    return JSON.parse(this.#with((handle) => handle.view(name)) ?? "null");
+    return this.#with((handle) => handle.viewValue(name));
   }
 
   #with<T>(work: (handle: SimulationHandle) => T): T {

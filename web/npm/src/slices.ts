@@ -1,8 +1,8 @@
-/** How far a long call has come. */
+/** The progress of a long-running call. */
 export interface Progress {
-  /** What it is doing. */
+  /** The current phase. */
   readonly phase: "reading" | "preparing" | "running";
-  /** How much of it is done, from 0 to 1, where that is known. */
+  /** The completed part of the phase, from 0 to 1, if known. */
   readonly fraction?: number;
   /** Objects read so far. */
   readonly objects?: number;
@@ -12,11 +12,11 @@ export interface Progress {
   readonly time?: string;
 }
 
-/** How a call that may take long is followed and stopped. */
+/** Progress reporting and cancellation for a long-running call. */
 export interface LongCall {
-  /** Stops it between two slices; the promise is rejected with the signal's reason, an `AbortError` unless told otherwise. */
+  /** Cancels the call. The promise is rejected with the signal's reason, by default an `AbortError`. */
   readonly signal?: AbortSignal | undefined;
-  /** Is called between two slices. */
+  /** Called after each time slice of about 12 ms. */
   readonly onProgress?: ((progress: Progress) => void) | undefined;
 }
 

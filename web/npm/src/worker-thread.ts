@@ -1,3 +1,4 @@
+import * as messages from "../dist/locales/messages.js";
 import { Dump } from "./dump.js";
 import { KubeloupeError, RejectedError } from "./errors.js";
 import * as engine from "./index.js";
@@ -32,7 +33,7 @@ function listen(port: Port, ask: Ask): void {
 async function answer(port: Port, ask: Ask & { kind: "call" }, signal: AbortSignal): Promise<unknown> {
   const target: object | undefined = ask.handle === undefined ? engine : handles.get(ask.handle);
   if (target === undefined) {
-    throw new RejectedError("it was freed before", "freed");
+    throw new RejectedError(messages.worker_freed("en"), "freed");
   }
   if (ask.method === "free" && ask.handle !== undefined) {
     handles.delete(ask.handle);

@@ -1,8 +1,9 @@
 /// <reference lib="esnext.disposable" preserve="true" />
+import * as messages from "../dist/locales/messages.js";
 import type { Dump as LocalDump, Deletion, DiagnosisScope, TextForm } from "./dump.js";
 import type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
 import { disposable } from "./disposable.js";
-import { made } from "./errors.js";
+import { made, pageLanguage } from "./errors.js";
 import type { DumpInput, ScenarioInput } from "./input.js";
 import type { Answer, Ask, Handed } from "./messages.js";
 import type { Language, Order, Version } from "./question.js";
@@ -54,63 +55,63 @@ const forgotten = new FinalizationRegistry<number>((handle) => {
   }
 });
 
-/** Starts the engine before it is needed. Its module is looked for beside the worker's own file, or at this address. */
+/** Loads the engine early. By default, its module is next to the worker script. */
 export async function init(source?: string | URL | BufferSource | WebAssembly.Module): Promise<void> {
   await call(undefined, "init", [source instanceof URL ? source.href : source]);
 }
 
-/** The same for the parser of YAML. */
+/** Like `init`, for the YAML parser. It is a separate module that is otherwise loaded for the first YAML input. */
 export async function initYaml(source?: string | URL | BufferSource | WebAssembly.Module): Promise<void> {
   await call(undefined, "initYaml", [source instanceof URL ? source.href : source]);
 }
 
-/** Ends the worker and everything in it; calls that are under way are rejected. The next call starts another one. */
+/** Terminates the worker, frees its objects and rejects pending calls. The next call starts a new worker. */
 export function terminate(): void {
   thread?.terminate();
   thread = undefined;
-  fail(new DOMException("the worker was terminated", "AbortError"));
+  fail(new DOMException(messages.worker_terminated(pageLanguage()), "AbortError"));
 }
 
-/** Reads what kubectl prints, or objects, to be asked and simulated. */
+/** Loads kubectl output or objects, for forecasts, diagnoses and simulations. */
 export async function load(input: DumpInput, options: LoadOptions = {}): Promise<Dump> {
   return new Dump(await handed("load", [input, options]));
 }
 
-/** Asks once what the deletion of objects does. */
+/** Predicts the effects of a deletion. To query the same input repeatedly, use `load`. */
 export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
 export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<types.ForecastReport>;
 export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<types.ForecastReport | string> {
   return call(undefined, "forecast", [input, question]);
 }
 
-/** Looks once for what is wrong. */
+/** Finds stuck deletions and invalid owner references. To query the same input repeatedly, use `load`. */
 export function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope & TextForm): Promise<string>;
 export function diagnose(input: DumpInput | Dump, options?: LoadOptions & DiagnosisScope): Promise<types.Diagnosis>;
 export function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope = {}): Promise<types.Diagnosis | string> {
   return call(undefined, "diagnose", [input, options]);
 }
 
-/** The pod-template-hash of every object that has a pod template. */
+/** Computes the hash of each pod template, and finds the Kubernetes versions that produce a ReplicaSet's label. */
 export function podTemplateHash(input: DumpInput, options: HashOptions = {}): Promise<types.HashReport> {
   return call(undefined, "podTemplateHash", [input, options]);
 }
 
-/** Runs a scenario to its end, and checks what it expects. */
+/** Runs a scenario and checks its expected results. */
 export function run(scenario: ScenarioInput, options: ScenarioOptions = {}): Promise<types.ScenarioResult> {
   return call(undefined, "run", [scenario, options]);
 }
 
-/** A simulation that begins with a scenario. */
+/** Starts a simulation from a scenario. Its actions are applied at their scheduled times. */
 export async function simulate(scenario: ScenarioInput, options: Version & Order & ScenarioFiles = {}): Promise<Simulation> {
   return new Simulation(await handed("simulate", [scenario, options]));
 }
 
-/** The files that a scenario names, which have to be given to run it. */
+/** Lists the files that a scenario refers to. Pass their contents in the `files` option. */
 export function filesNeeded(scenario: ScenarioInput): Promise<readonly string[]> {
   return call(undefined, "filesNeeded", [scenario]);
 }
 
-/** Something that stays in the worker. */
+/** A handle to an object in the worker. */
 abstract class Remote {
   /** @internal */
   readonly handle: number;
@@ -121,13 +122,13 @@ abstract class Remote {
     forgotten.register(this, handle, this);
   }
 
-  /** Gives the memory back. */
+  /** Releases the memory. The object cannot be used afterwards. */
   free(): void {
     forgotten.unregister(this);
     void this.call("free");
   }
 
-  /** The same, for `using`. */
+  /** Calls `free()` at the end of a `using` scope. */
   declare [Symbol.dispose]: () => void;
 
   protected call<T>(method: string, ...args: readonly unknown[]): Promise<T> {
@@ -137,7 +138,7 @@ abstract class Remote {
 
 disposable(Remote.prototype);
 
-/** A dump that was read, in the worker. */
+/** A `Dump` in the worker. Its properties are methods that return promises. */
 export class Dump extends Remote implements Asynchronous<LocalDump> {
   objects(): Promise<number> {
     return this.call("objects");
@@ -163,7 +164,7 @@ export class Dump extends Remote implements Asynchronous<LocalDump> {
   }
 }
 
-/** A simulation in the worker: the same as in the page, with a promise wherever something is returned. */
+/** A `Simulation` in the worker. Its properties are methods, and its methods return promises. */
 export class Simulation extends Remote implements Asynchronous<LocalSimulation> {
   title(): Promise<string> {
     return this.call("title");
@@ -251,7 +252,7 @@ export class Simulation extends Remote implements Asynchronous<LocalSimulation> 
   }
 }
 
-/** A class whose members have become methods that return promises; the compiler sees that none is missing. */
+/** Requires an asynchronous method for each public member of `T`. */
 type Asynchronous<T> = {
   [Name in Exclude<keyof T, "free" | "diagnosed" | "withForecast" | typeof Symbol.dispose>]: (...args: never[]) => Promise<unknown>;
 };
@@ -335,7 +336,7 @@ function started(): Thread {
   }
   const worker = new Worker(new URL("./worker-thread.js", import.meta.url), { type: "module", name: "kubeloupe" });
   worker.onmessage = ({ data }: MessageEvent<Answer>) => heard(data);
-  worker.onerror = ({ message }) => fail(made(`kubeloupe: the worker failed: ${message}`, "module"));
+  worker.onerror = ({ message }) => fail(made(messages.worker_failed(pageLanguage(), { cause: message }), "module"));
   // A page ends its workers.
   return { post: (ask) => worker.postMessage(ask), hold: () => {}, terminate: () => worker.terminate() };
 }

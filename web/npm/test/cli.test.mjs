@@ -40,20 +40,30 @@ test("without a command the help goes to the errors", async () => {
   assert.match(stderr, /kubeloupe run SCENARIO/);
 });
 
+test("--lang applies to help, before or after the command", async () => {
+  assert.match((await kubeloupe(["--help", "--lang", "zh"])).stdout, /命令：\n {2}kubeloupe run/);
+  for (const args of [["run", "-h", "--lang=zh"], ["--lang", "zh", "help", "run"]]) {
+    assert.match((await kubeloupe(args)).stdout, /选项：.*--seed N .*随机种子/s);
+  }
+});
+
 const refused = [
-  [["forcast"], /there is no command forcast\.\n.*Did you mean forecast\?/],
-  [["--frobnicate"], /there is no command --frobnicate/],
+  [["--lang=zh", "forcast"], /未知命令 forcast。\n你是想输入 forecast 吗/],
+  [["run", "{ $path }", "--lang", "zh"], /找不到文件 \{ \$path \}/],
+  [["--lang", "fr", "versions"], /invalid value "fr" for --lang\.\n.*en, zh/],
+  [["forcast"], /unknown command forcast\.\n.*Did you mean forecast\?/],
+  [["--frobnicate"], /unknown command --frobnicate/],
   [["forecast", "--cascad=orphan"], /forecast has no option --cascad\.\n.*Did you mean --cascade\?/],
   [["forecast", "x.json", "--delete"], /--delete needs a value: --delete KIND\/NAME/],
-  [["forecast", "x.json", "--delete", "po/x", "--cascade", "backgroud"], /--cascade cannot be backgroud\.\n.*Did you mean background\?/],
+  [["forecast", "x.json", "--delete", "po/x", "--cascade", "backgroud"], /invalid value "backgroud" for --cascade\.\n.*Did you mean background\?/],
   [["forecast", "x.json", "--delete", "po/x", "--json=yes"], /--json takes no value/],
-  [["forecast", "x.json"], /forecast needs to know what to delete\.\n.*--delete/],
+  [["forecast", "x.json"], /forecast needs an object to delete\.\n.*--delete/],
   [["forecast", "--delete", "po/x"], /forecast needs a dump/],
-  [["forecast", "no-such-file.json", "--delete", "po/x"], /there is no file no-such-file\.json/],
+  [["forecast", "no-such-file.json", "--delete", "po/x"], /file not found: no-such-file\.json/],
   [["run"], /run needs a scenario/],
   [["run", "--seed", "-1", "x.yaml"], /--seed/],
-  [["run", "--schedule", "unfair", "x.yaml"], /--schedule cannot be unfair\.\n.*fair, random/],
-  [["run", "no-such-file.yaml"], /there is no file no-such-file\.yaml/],
+  [["run", "--schedule", "unfair", "x.yaml"], /invalid value "unfair" for --schedule\.\n.*fair, random/],
+  [["run", "no-such-file.yaml"], /file not found: no-such-file\.yaml/],
 ];
 
 for (const [args, message] of refused) {

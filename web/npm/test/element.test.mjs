@@ -162,7 +162,7 @@ test("what is wrong is said in an event and in the element", async (t) => {
   for (const id of ["gone", "none", "broken"]) {
     await page.locator(`#${id}`).scrollIntoViewIfNeeded();
   }
-  assert.match((await heard(page, "gone", "error")).message, /gone\.yaml answered 404/);
+  assert.match((await heard(page, "gone", "error")).message, /gone\.yaml returned HTTP 404/);
   assert.match((await heard(page, "none", "error")).message, /nonsense.*shop.*stuck/);
   assert.match((await heard(page, "broken", "error")).message, /kube-loupe\.yaml/);
 });
@@ -251,11 +251,11 @@ test("after a failure of the program each element says so, saves what was open, 
   await trap(page);
   const box = (id) => page.locator(`#${id} .loupe-crash`);
   await box("one").waitFor();
-  await box("two").getByText("kubeloupe 出了错").waitFor();
+  await box("two").getByText("kubeloupe 因内部错误而停止").waitFor();
   const { message } = await heard(page, "one", "error");
   assert.match(message, /memory|unreachable/);
-  assert.match(await box("one").getByLabel("Report").inputValue(), /delete Deployment web with Foreground/);
-  const [download] = await Promise.all([page.waitForEvent("download"), box("one").getByRole("button", { name: "Save the scenario" }).click()]);
+  assert.match(await box("one").getByLabel("Error report").inputValue(), /delete Deployment web with Foreground/);
+  const [download] = await Promise.all([page.waitForEvent("download"), box("one").getByRole("button", { name: "Save scenario" }).click()]);
   const scenario = JSON.parse(readFileSync(await download.path()));
   assert.equal(scenario.objects.length, 139);
   await assertAccessible(page);
@@ -265,14 +265,14 @@ test("after a failure of the program each element says so, saves what was open, 
   assert.equal(await page.locator("#own").innerText(), "1");
 
   await page.evaluate(() => (heard.length = 0));
-  await box("one").getByRole("button", { name: "Start again with it" }).click();
+  await box("one").getByRole("button", { name: "Restart and restore" }).click();
   await heard(page, "one", "verdict");
   assert.match(await page.locator("#one .pill").innerText(), /Deployment\s*shop\/\s*web/);
   await page.evaluate(() => document.querySelector("#one").play());
   await heard(page, "one", "step");
   // The other one waits for its own reader, and it works beside the first.
   assert.equal(await box("two").count(), 1);
-  await box("two").getByRole("button", { name: "带着它重新开始" }).click();
+  await box("two").getByRole("button", { name: "重启并恢复" }).click();
   await page.locator("#two .loupe-frame[lang=zh-Hans] .objects .row", { hasText: "web" }).first().waitFor();
   assert.equal(await page.locator(".loupe-crash").count(), 0);
   // It may fail again.

@@ -122,7 +122,7 @@ test("what was not read of a folder is told, folded for people and whole in JSON
   assert.equal((await kubeloupe(args)).stdout, stdout, "the order of files is that of their names");
   const few = await kubeloupe(args, { env: { KUBELOUPE_MOST_FILES: "5" } });
   assert.equal(few.code, 2);
-  assert.match(few.stderr, /more than 5 files in the folders\.\n.*Name the folder/);
+  assert.match(few.stderr, /more than 5 files\.\n.*Specify only the folder/);
   const small = await kubeloupe(args, { env: { KUBELOUPE_MOST_BYTES: "1000" } });
   assert.equal(small.code, 2);
   assert.match(small.stderr, /larger than 1000 bytes/);

@@ -56,7 +56,7 @@ test("what is no graph, or no comparison, is refused", async () => {
   assert.match(bad.stderr, /bad\.dot/);
   const nothing = await graph("--json");
   assert.equal(nothing.code, 2);
-  assert.match(nothing.stderr, /--json is for comparisons/);
+  assert.match(nothing.stderr, /--json requires --compare/);
   const { code, stderr } = await kubeloupe(["graph"]);
   assert.equal(code, 2);
   assert.match(stderr, /graph needs a dump/);

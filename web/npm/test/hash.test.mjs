@@ -98,7 +98,7 @@ test("hash refuses what it cannot hash right", async () => {
   const unknown = await kubeloupe(["hash", file("nginx.yaml"), "--kubernetes", "1.38"]);
   assert.equal(unknown.code, 2);
   const negative = await kubeloupe(["hash", file("nginx.yaml"), "--collision-count", "x"]);
-  assert.match(negative.stderr, /--collision-count cannot be x/);
+  assert.match(negative.stderr, /invalid value "x" for --collision-count/);
   const none = await kubeloupe(["hash"]);
   assert.equal(none.code, 2);
 });
@@ -131,7 +131,7 @@ test("hash writes sums as hashes and reads them back", async () => {
   for (const wrong of [["--decode", "hello"], ["--encode", "4294967296"]]) {
     const { code, stderr } = await kubeloupe(["hash", ...wrong]);
     assert.equal(code, 2);
-    assert.match(stderr, new RegExp(`${wrong[0]} cannot be ${wrong[1]}`));
+    assert.match(stderr, new RegExp(`invalid value "${wrong[1]}" for ${wrong[0]}`));
   }
 });
 
@@ -163,7 +163,7 @@ test("hash prints Markdown, in both languages, with who made a label and what di
   const one = await kubeloupe(["hash", file("nginx.yaml"), file("made.json"), "--markdown"]);
   assert.equal(one.code, 0, one.stderr);
   assert.match(one.stdout, /^# Template hashes\n\n\| object \| Kubernetes \| hash \| ReplicaSet \|\n\| --- \| --- \| --- \| --- \|\n\| Deployment shop\/nginx \| 1\.22 \| 6799fc88d8 \| nginx-6799fc88d8 \|\n/);
-  assert.match(one.stdout, /- ReplicaSet shop\/nginx-6799fc88d8: The label 6799fc88d8 is made by Kubernetes 1\.22, .*Kubernetes 1\.19\./);
+  assert.match(one.stdout, /- ReplicaSet shop\/nginx-6799fc88d8: The label 6799fc88d8 matches the hash computed by Kubernetes 1\.22, .*Kubernetes 1\.19\./);
   const two = await kubeloupe(["hash", file("made.json"), file("changed.json"), "--explain", "--markdown", "--lang", "zh"]);
   assert.equal(two.code, 1);
   assert.match(two.stdout, /^# 模板哈希\n/);

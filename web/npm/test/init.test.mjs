@@ -6,17 +6,18 @@ import { ModuleError, diagnose, init, load } from "kubeloupe";
 const wasm = new URL(import.meta.resolve("kubeloupe/engine.wasm"));
 const objects = [{ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "b", uid: "u" } }];
 
-test("a server that answers with a page is named, and loading can be tried again", async () => {
+test("a server that answers with a page is named, and loading can be tried again", async (t) => {
   const page = new Response("<!doctype html>", { headers: { "content-type": "text/html" } });
   await assert.rejects(init(page), (error) => {
     assert.ok(error instanceof ModuleError);
     assert.equal(error.code, "module");
-    assert.match(error.message, /served as text\/html; the server must say application\/wasm/);
+    assert.match(error.message, /Content-Type "text\/html"; configure the server to send application\/wasm/);
     return true;
   });
-  await assert.rejects(init(new Response("", { status: 404, statusText: "Not Found" })), /answered 404 Not Found/);
-  await assert.rejects(init(new URL("nothing.wasm", wasm)), /nothing\.wasm cannot be read/);
-  await assert.rejects(init("http://127.0.0.1:9/engine.wasm"), /127\.0\.0\.1:9\/engine\.wasm cannot be fetched/);
+  await assert.rejects(init(new Response("", { status: 404, statusText: "Not Found" })), /returned HTTP 404/);
+  await assert.rejects(init(new URL("nothing.wasm", wasm)), /cannot read .*nothing\.wasm/);
+  t.mock.method(globalThis, "fetch", () => Promise.reject(new TypeError("fetch failed")));
+  await assert.rejects(init("/assets/engine.wasm"), /cannot fetch \/assets\/engine\.wasm/);
   await init();
 });
 

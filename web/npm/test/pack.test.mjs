@@ -139,9 +139,9 @@ for (const [module, resolution] of [
   ["esnext", "bundler"],
 ]) {
   test(`an empty project in strict TypeScript compiles with moduleResolution ${resolution}`, async () => {
-    const types = await readFile(join(packageFolder, "src/types.ts"), "utf8");
-    const [, union] = /export type EffectData =\n(.*?);\n\n/s.exec(types);
-    const effects = [...union.matchAll(/^  \| \{ readonly type: "(\w+)"/gm)].map(([, type]) => type);
+    const types = await readFile(join(packageFolder, "src/view-types.ts"), "utf8");
+    const [, union] = /export type EffectData =(.*?);\n\n/s.exec(types);
+    const effects = [...union.matchAll(/\{ readonly type: "(\w+)"/gm)].map(([, type]) => type);
     assert.ok(effects.length >= 30, `${effects.length} effects`);
     await writeFile(join(shipped.project, "main.ts"), typed(effects));
     const compilerOptions = {

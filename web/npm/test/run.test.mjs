@@ -94,7 +94,7 @@ test("the files of a scenario are looked for beside it", async () => {
   await writeFile(file("without-file.json"), JSON.stringify({ ...rest, files: ["missing.yaml"] }));
   const missing = await kubeloupe(["run", file("without-file.json")]);
   assert.equal(missing.code, 2);
-  assert.match(missing.stderr, /there is no file .*missing\.yaml/);
+  assert.match(missing.stderr, /file not found: .*missing\.yaml/);
 });
 
 test("a scenario gets at no files outside its folder, unless it may", async () => {
@@ -108,7 +108,7 @@ test("a scenario gets at no files outside its folder, unless it may", async () =
     await writeFile(path, JSON.stringify({ ...rest, files: [name] }));
     const refused = await kubeloupe(["run", path]);
     assert.equal(refused.code, 2, name);
-    assert.match(refused.stderr, /is not in its folder|there is no file/, name);
+    assert.match(refused.stderr, /is outside its folder|file not found:/, name);
     if (!name.startsWith("x/")) {
       const allowed = await kubeloupe(["run", path, "--any-files"]);
       assert.equal(allowed.code, 0, allowed.stderr);
@@ -166,10 +166,10 @@ test("a result is told in Markdown, in both languages, and names are no markup",
   const { code, stdout } = await kubeloupe(["run", file("markup.scenario.json"), "--markdown"]);
   assert.equal(code, 1);
   assert.ok(stdout.startsWith("# a \\| \\<b\\> \\[c\\](d) \\# e\n\nKubernetes 1\\.37 ".replaceAll("\\.", ".")), stdout);
-  assert.match(stdout, /## Expectations\n\n\|  \| object \| expected \| actual \|\n\| --- \| --- \| --- \| --- \|\n\| ✗ \| ConfigMap shop\/dependent \| orphaned \| deleted, at /);
+  assert.match(stdout, /## Expected results\n\n\| passed \| object \| expected \| actual \|\n\| --- \| --- \| --- \| --- \|\n\| ✗ \| ConfigMap shop\/dependent \| orphaned \| deleted, at /);
   assert.match(stdout, /\| ConfigMap shop\/owner \| deleted \| .*API-\d+/);
   const chinese = await kubeloupe(["run", file("good.scenario.json"), "--markdown", "--lang", "zh"]);
   assert.equal(chinese.code, 0);
-  assert.match(chinese.stdout, /## 期望\n/);
+  assert.match(chinese.stdout, /## 预期结果\n/);
   assert.equal((await kubeloupe(["run", file("good.scenario.json"), "--markdown", "--json"])).code, 2);
 });

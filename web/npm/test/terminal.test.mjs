@@ -60,7 +60,7 @@ test("an error cannot drive the terminal", async () => {
 test("an argument cannot drive the terminal", async () => {
   const { code, stderr } = await kubeloupe([HOSTILE], { env });
   assert.equal(code, 2);
-  assert.ok(stderr.startsWith(`kubeloupe: there is no command ${HARMLESS}.\n`), stderr);
+  assert.ok(stderr.startsWith(`kubeloupe: unknown command ${HARMLESS}.\n`), stderr);
 });
 
 // Windows allows no control characters in the names of files.
@@ -70,7 +70,7 @@ test("the name of a file cannot drive the terminal", { skip: process.platform ==
   assert.doesNotMatch(named.stdout, ACTS);
   assert.ok(named.stdout.includes(HARMLESS), named.stdout);
   const missing = await kubeloupe(["run", `missing ${HOSTILE}`], { env });
-  assert.ok(missing.stderr.startsWith(`kubeloupe: there is no file missing ${HARMLESS}.\n`), missing.stderr);
+  assert.ok(missing.stderr.startsWith(`kubeloupe: file not found: missing ${HARMLESS}.\n`), missing.stderr);
 });
 
 test("JSON keeps the data, and escapes it", async () => {
@@ -125,7 +125,7 @@ test("long work tells a terminal how far it is, and nobody else", async () => {
   await writeFile(path, JSON.stringify({ apiVersion: "v1", kind: "List", items: ghosts }));
   const ask = (settings) => kubeloupe(["forecast", path, "--delete", "cm/a/c0", "--cascade", "orphan", "--json"], { env: settings });
   const [onTerminal, inPipe, dumb] = [await ask(env), await ask({}), await ask({ ...env, TERM: "dumb" })];
-  assert.match(onTerminal.stderr, /\r\u001b\[K(reading: \d+ %|looking through 20000 objects: \d+ steps|simulating: \d+ steps)/);
+  assert.match(onTerminal.stderr, /\r\u001b\[K(reading: \d+%|syncing controllers: 20000 objects, \d+ steps|simulating: \d+ steps)/);
   assert.ok(onTerminal.stderr.includes("\r\u001b[K"));
   const told = onTerminal.stderr.split("\r\u001b[K");
   assert.doesNotMatch(told.at(-1), /^(reading|looking|simulating)/, "it is taken away at the end");

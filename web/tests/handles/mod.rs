@@ -16,6 +16,13 @@ fn question() -> Question {
     Question::new("en", None, None, None).unwrap()
 }
 
+fn assert_same(value: Result<JsValue, JsValue>, json: &str) {
+    assert_eq!(
+        JSON::stringify(&value.unwrap()),
+        JSON::stringify(&JSON::parse(json).unwrap())
+    );
+}
+
 /// The value at a dotted path, as the browser parses the JSON.
 fn at(json: &str, path: &str) -> JsValue {
     let get = |value: JsValue, key: &str| Reflect::get(&value, &key.into()).expect(json);
@@ -35,6 +42,7 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     let json = diagnosis.json("en").unwrap();
     assert_eq!(at(&json, "causes.0.id"), "claim-in-use");
     assert_eq!(at(&json, "findings.0.deletedFor"), "3600s");
+    assert_same(diagnosis.value("en"), &json);
     assert!(diagnosis.markdown("zh").unwrap().contains("仍在使用"));
 }
 
@@ -48,6 +56,9 @@ fn run_and_simulation_handles_reach_the_same_state() {
     while simulation.step().unwrap().is_some() {}
     assert_eq!(at(&run.json(), "digest"), simulation.digest());
     assert_eq!(simulation.object("Pod shop/db-0"), None);
+
+    assert_same(run.value(), &run.json());
+    assert_same(simulation.view_value("graph"), &simulation.view("graph").unwrap());
 
     let fork = simulation.fork(0).unwrap();
     assert!(fork.object("Pod shop/db-0").is_some());

@@ -1,5 +1,6 @@
 import { Failure, isRefusal } from "./failure.js";
-import { STANDARD_INPUT, type Source } from "./sources.js";
+import { tr } from "./language.js";
+import { type Source, STANDARD_INPUT } from "./sources.js";
 
 /** The name of the first member of a JSON or YAML text: after comments, the start of a document and an opening brace. */
 const FIRST_MEMBER = /^(?:[\s{]|#.*\n|---.*\n)*["']?(\w+)["']?\s*:/;
@@ -9,12 +10,11 @@ const HEAD = 4096;
 
 /** By which first members an input shows that the other command reads it. */
 const READERS = [
-  { command: "run", noun: "scenario", members: ["kubeloupe", "title"], rest: "" },
+  { command: "run", message: "file_is_scenario", members: ["kubeloupe", "title"] },
   {
     command: "forecast",
-    noun: "dump",
+    message: "file_is_dump",
     members: ["apiVersion", "kind", "items", "metadata"],
-    rest: " --delete KIND/NAMESPACE/NAME",
   },
 ] as const;
 
@@ -29,10 +29,7 @@ export function advised(error: unknown, command: "run" | "forecast", sources: re
     // A folder may hold files of both kinds, and those that do not fit are left out of it.
     if (!found && reader !== undefined && reader.command !== command) {
       const path = name === STANDARD_INPUT ? "-" : name;
-      return new Failure(
-        error.message,
-        `${name} looks like a ${reader.noun}: try \`kubeloupe ${reader.command} ${path}${reader.rest}\`.`,
-      );
+      return new Failure(error.message, tr(reader.message, { name, path }));
     }
   }
   return error;

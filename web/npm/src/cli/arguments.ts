@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import { Failure } from "./failure.js";
-import { nearest } from "./near.js";
+import { tr } from "./language.js";
+import { suggest } from "./near.js";
 
 /** One option of a command. */
 export interface Option {
@@ -50,7 +51,23 @@ export class Arguments {
     return this.values(name).flatMap((value) => value.split(",").map((item) => item.trim()));
   }
 
-  /** What is no option. */
+  /** The value of an option that is an unsigned integer of at most `bits` bits. */
+  integer(name: string, bits: bigint): bigint | undefined {
+    const value = this.value(name);
+    if (value === undefined) {
+      return undefined;
+    }
+    const max = 2n ** bits - 1n;
+    if (!/^\d{1,20}$/.test(value) || BigInt(value) > max) {
+      throw new Failure(
+        tr("cli_invalid_value", { option: `--${name}`, value }),
+        tr("cli_use_integer", { max: `${max}` }),
+      );
+    }
+    return BigInt(value);
+  }
+
+  /** The positional arguments. */
   positionals(): string[] {
     return this.list.flatMap((argument) => (argument.kind === "positional" ? [argument.value] : []));
   }
@@ -90,22 +107,27 @@ function check(
   options: Options,
   given: { readonly name: string; readonly rawName: string; readonly value?: string | undefined },
 ): void {
-  const remedy = `\`${program} ${command} --help\` lists the options.`;
+  const remedy = tr("cli_see_help", { program, command });
   const option = Object.hasOwn(options, given.name) ? options[given.name] : undefined;
   if (option === undefined) {
-    const near = nearest(given.name, Object.keys(options));
-    const hint = near === undefined ? "" : `Did you mean --${near}? `;
-    throw new Failure(`${command} has no option ${given.rawName}.`, hint + remedy);
+    throw new Failure(
+      tr("cli_unknown_option", { command, option: given.rawName }),
+      suggest(given.name, Object.keys(options), remedy, "--"),
+    );
   }
   if (option.value === undefined && given.value !== undefined) {
-    throw new Failure(`${given.rawName} takes no value.`, remedy);
+    throw new Failure(tr("cli_unexpected_value", { option: given.rawName }), remedy);
   }
   if (option.value !== undefined && (given.value === undefined || given.value === "")) {
-    throw new Failure(`${given.rawName} needs a value: ${given.rawName} ${option.value}.`, remedy);
+    throw new Failure(tr("cli_missing_value", { option: given.rawName, value: option.value }), remedy);
   }
   if (option.choices !== undefined && !option.choices.includes(given.value ?? "")) {
-    const near = nearest(given.value ?? "", option.choices);
-    const hint = near === undefined ? "" : `Did you mean ${near}? `;
-    throw new Failure(`${given.rawName} cannot be ${given.value}.`, `${hint}It is one of ${option.choices.join(", ")}.`);
+    throw invalidChoice(given.rawName, given.value ?? "", option.choices);
   }
+}
+
+/** The error for a value that is not one of an option's choices. */
+export function invalidChoice(option: string, value: string, choices: readonly string[]): Failure {
+  const remedy = tr("cli_use_choice", { choices: choices.join(", ") });
+  return new Failure(tr("cli_invalid_value", { option, value }), suggest(value, choices, remedy));
 }

@@ -1,5 +1,6 @@
 import type { Arguments, Options } from "./arguments.js";
 import type { ExitCode } from "./failure.js";
+import { tr } from "./language.js";
 import type { Terminal } from "./terminal.js";
 
 /** One command of the program. */
@@ -30,7 +31,7 @@ ${command.summary}
 
 ${command.details}
 
-Options:
+${tr("help_options")}
 ${lines.join("\n")}
 `.split("\n");
 }

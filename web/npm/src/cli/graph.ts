@@ -1,8 +1,10 @@
+import { handed } from "../input.js";
 import { advised } from "./advice.js";
 import type { Command } from "./command.js";
 import { DUMP_COMMAND } from "./dump.js";
 import { withEngine } from "./engine.js";
 import { Failure } from "./failure.js";
+import { lang, tr } from "./language.js";
 import { readSource, readSources } from "./sources.js";
 import { VERSION_OPTIONS, versionWords } from "./version.js";
 
@@ -12,46 +14,36 @@ const EXTENSIONS = /\.(ya?ml|json|dot)(\.gz)?$/i;
 export const graph: Command = {
   name: "graph",
   synopsis: "DUMP… [--form corrected|upstream] [--compare GRAPH] [--json] [--kubernetes 1.NN]",
-  summary: "Prints the garbage collector's graph of a dump in DOT, or compares it with a real one.",
-  details: `DUMP is what \`kubeloupe forecast\` reads. The graph is the one that the collector has when it has seen everything in it.
-GRAPH is what the debug endpoint of a kube-controller-manager prints:
-  kubectl get --raw /api/v1/namespaces/kube-system/pods/https:NAME:10257/proxy/debug/controllers/garbage-collector-controller/graph
-It is compared node by node and edge by edge: what only one of them has, and flags that stand differently. The program then
-ends with 1 if there is any difference. The endpoint confuses the dependents of an owner that is missing; an edge that it
-may have led astray is no difference. --form upstream prints the graph with that mistake.`,
+  summary: tr("graph_summary"),
+  details: tr("graph_details"),
   options: {
     form: {
       value: "NAME",
       choices: ["corrected", "upstream"],
-      help: "as the debug endpoint prints it, or without its mistake (corrected)",
+      help: tr("option_form"),
     },
-    compare: { value: "GRAPH", help: "a real graph to compare it with" },
-    json: { help: "print the comparison as JSON" },
+    compare: { value: "GRAPH", help: tr("option_compare") },
+    json: { help: tr("option_graph_json") },
     ...VERSION_OPTIONS,
-    lang: { value: "NAME", choices: ["en", "zh"], help: "the language of sentences (en)" },
   },
   async run(given, terminal) {
     const dumps = given.positionals();
     if (dumps.length === 0) {
-      throw new Failure("graph needs a dump.", `${DUMP_COMMAND} | kubeloupe graph -`);
+      throw new Failure(
+        tr("cli_missing_dump", { command: "graph" }),
+        tr("cli_example", { command: `${DUMP_COMMAND} | kubeloupe graph -` }),
+      );
     }
     const compared = given.value("compare");
     if (given.has("json") && compared === undefined) {
-      throw new Failure("--json is for comparisons.", "Add --compare GRAPH.");
+      throw new Failure(tr("cli_json_needs_compare"));
     }
     const { sources, passedOver } = await readSources(dumps, EXTENSIONS);
     const real = compared === undefined ? undefined : await readSource(compared);
     const names = sources.map((source) => source.name);
-    const lang = given.value("lang") ?? "en";
     const { kubernetes, switches, gates } = versionWords(given);
     const { text, remarks, same } = await withEngine(names, (engine) => {
-      const inputs = new engine.Sources();
-      for (const { name, bytes, found } of sources) {
-        inputs.add(name, bytes, found);
-      }
-      for (const { name, why } of passedOver) {
-        inputs.passOver(name, why);
-      }
+      const inputs = handed(engine, sources, passedOver);
       const report = engine.graph(inputs, given.value("form"), lang, kubernetes, switches, gates);
       try {
         const remarks = report.remarks(lang);

@@ -7,6 +7,7 @@ import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { Failure } from "./failure.js";
+import { tr } from "./language.js";
 
 /** Longer than the API server's default request timeout of 60 s, and long enough for an interactive login. */
 const IDLE_TIMEOUT_MS = 120_000;
@@ -68,7 +69,7 @@ export async function withProxy<T>(flags: readonly string[], work: (get: ApiGet)
         const response = await new Promise<IncomingMessage>((resolve, reject) => {
           const options = { ...address, path: prefix + path, headers: { accept }, signal: requests.signal };
           const request = get(options, resolve).on("error", reject);
-          request.setTimeout(IDLE_TIMEOUT_MS, () => request.destroy(new Error("the request timed out")));
+          request.setTimeout(IDLE_TIMEOUT_MS, () => request.destroy(new Error(tr("kubectl_timeout"))));
         });
         const retryAfter = Number(response.headers["retry-after"]);
         return {
@@ -78,7 +79,7 @@ export async function withProxy<T>(flags: readonly string[], work: (get: ApiGet)
         };
       } catch (error) {
         const cause = error instanceof Error ? error.message : String(error);
-        throw new Failure(`GET ${path} failed: ${cause}.`, "Check the connection with `kubectl cluster-info`.");
+        throw new Failure(tr("kubectl_get_failed", { path, cause }), tr("kubectl_check_connection"));
       }
     });
   } finally {
@@ -106,14 +107,17 @@ function output(child: ChildProcess, until?: RegExp): Promise<string> {
       }
     });
     child.on("error", (error) => {
-      reject(new Failure(`kubectl cannot be started: ${error.message}.`, "Install kubectl and add it to PATH."));
+      reject(new Failure(tr("kubectl_not_started", { cause: error.message }), tr("kubectl_install")));
     });
     child.on("close", (code, signal) => {
       if (code === 0 && until === undefined) {
         resolve(text);
       } else {
-        const message = `kubectl ${child.spawnargs[1]} stopped with ${signal ?? `exit code ${code}`}.`;
-        reject(new Failure(message, "Check --context and --kubeconfig with `kubectl config get-contexts`."));
+        const command = child.spawnargs[1] ?? "";
+        const message = signal
+          ? tr("kubectl_killed", { command, signal })
+          : tr("kubectl_exited", { command, code: `${code}` });
+        reject(new Failure(message, tr("kubectl_check_context")));
       }
     });
   });

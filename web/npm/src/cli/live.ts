@@ -6,6 +6,7 @@ import { askedOfSnapshot } from "../question.js";
 import type { Options } from "./arguments.js";
 import { Failure } from "./failure.js";
 import { type ApiGet, contextNamespace, withProxy } from "./kubectl.js";
+import { tr } from "./language.js";
 import { followed } from "./progress.js";
 import { loadOptions, type SnapshotSource } from "./snapshot.js";
 import type { Terminal } from "./terminal.js";
@@ -14,24 +15,23 @@ const CONCURRENT_REQUESTS = 4;
 
 /** The options that are passed to kubectl. */
 const KUBECTL_OPTIONS: Options = {
-  context: { value: "NAME", help: "the kubeconfig context" },
-  kubeconfig: { value: "FILE", help: "the kubeconfig file" },
-  as: { value: "USER", help: "the user to impersonate" },
-  "as-group": { value: "GROUP", help: "a group to impersonate; may be repeated" },
+  context: { value: "NAME", help: tr("option_context") },
+  kubeconfig: { value: "FILE", help: tr("option_kubeconfig") },
+  as: { value: "USER", help: tr("option_as") },
+  "as-group": { value: "GROUP", help: tr("option_as_group") },
 };
 
 /** The cluster that kubectl is configured for. */
 export const LIVE_CLUSTER: SnapshotSource = {
   takesFiles: false,
-  details: `The namespace defaults to that of the context. Because deletions cross namespaces, the whole cluster is read, with GET
-requests only. Where that is forbidden, only the namespace is read. Forbidden resources are reported.
-
-Only the metadata of Secrets is requested. Client-side kubectl apply copies a Secret's data into an annotation, which
-the API server sends with the metadata and kubeloupe discards. Use --skip-secrets to avoid that transfer.`,
-  options: { "skip-secrets": { help: "do not list Secrets" }, ...KUBECTL_OPTIONS },
+  details: tr("live_details"),
+  options: { "skip-secrets": { help: tr("option_skip_secrets") }, ...KUBECTL_OPTIONS },
   async open(paths, given, terminal) {
-    if (paths.length > 0) {
-      throw new Failure(`unexpected argument ${paths[0]}.`, `To read a dump, use \`kubeloupe ${given.command} DUMP\`.`);
+    if (paths[0] !== undefined) {
+      throw new Failure(
+        tr("cli_unexpected_argument", { argument: paths[0] }),
+        tr("cli_use_kubeloupe", { command: given.command }),
+      );
     }
     const flags = Object.keys(KUBECTL_OPTIONS).flatMap((name) =>
       given.values(name).map((value) => `--${name}=${value}`),
@@ -71,8 +71,8 @@ async function readAll(reader: LiveHandle, get: ApiGet, terminal: Terminal): Pro
     pending.delete(request);
     reader.answer(request, status, retryAfter, body);
     if (terminal.showsProgress) {
-      const [done, total, objects] = reader.progress();
-      terminal.progress(total ? `reading: ${done} of ${total} resources, ${objects} objects` : "discovering resources");
+      const [done = 0, total = 0, objects = 0] = reader.progress();
+      terminal.progress(total ? tr("progress_listing", { done, total, objects }) : tr("progress_discovery"));
     }
   }
 }

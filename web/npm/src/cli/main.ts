@@ -1,9 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { parse } from "./arguments.js";
 import { type Command, help } from "./command.js";
-import { type ExitCode, Failure, complaint } from "./failure.js";
-import { nearest } from "./near.js";
-import { type Terminal, standard } from "./terminal.js";
+import { complaint, type ExitCode, Failure } from "./failure.js";
+import { globalArguments, tr } from "./language.js";
+import { suggest } from "./near.js";
+import { standard, type Terminal } from "./terminal.js";
 
 /** An executable of this package. */
 export interface Program {
@@ -13,8 +14,14 @@ export interface Program {
   readonly input: string;
 }
 
-/** Runs the program and gives the code to end with. */
-export async function main(program: Program, args: readonly string[], terminal: Terminal = standard()): Promise<ExitCode> {
+const GLOBAL_OPTIONS = { lang: { value: "NAME", choices: ["en", "zh"], help: tr("option_lang") } };
+
+/** Runs the program and returns its exit code. */
+export async function main(
+  program: Program,
+  args: readonly string[],
+  terminal: Terminal = standard(),
+): Promise<ExitCode> {
   try {
     return await dispatch(program, args, terminal);
   } catch (error) {
@@ -23,16 +30,21 @@ export async function main(program: Program, args: readonly string[], terminal: 
   }
 }
 
-async function dispatch(program: Program, [name, ...rest]: readonly string[], terminal: Terminal): Promise<ExitCode> {
+async function dispatch(program: Program, args: readonly string[], terminal: Terminal): Promise<ExitCode> {
+  // --lang may also come before the command.
+  const rest = [...args];
+  const [name] = rest.splice(args[0] === "--lang" ? 2 : args[0]?.startsWith("--lang=") ? 1 : 0, 1);
   switch (name) {
     case undefined:
       terminal.remark(usage(program));
       return 2;
     case "help":
     case "--help":
-    case "-h":
-      terminal.print(rest[0] === undefined ? usage(program) : help(program.name, command(program, rest[0])));
+    case "-h": {
+      const [topic] = globalArguments(rest).positionals;
+      terminal.print(topic === undefined ? usage(program) : help(program.name, command(program, topic)));
       return 0;
+    }
     case "--version":
     case "-V":
       terminal.print([`kubeloupe ${await version()}`]);
@@ -50,28 +62,18 @@ async function dispatch(program: Program, [name, ...rest]: readonly string[], te
 function command(program: Program, name: string): Command {
   const found = program.commands.find((known) => known.name === name);
   if (found !== undefined) {
-    return found;
+    return { ...found, options: { ...found.options, ...GLOBAL_OPTIONS } };
   }
   const names = program.commands.map((known) => known.name);
-  const near = nearest(name, names);
-  throw new Failure(
-    `there is no command ${name}.`,
-    `${near === undefined ? "" : `Did you mean ${near}? `}The commands are ${names.join(", ")}; \`${program.name} --help\` describes them.`,
-  );
+  const remedy = tr("cli_list_commands", { program: program.name, commands: names.join(", ") });
+  throw new Failure(tr("cli_unknown_command", { name }), suggest(name, names, remedy));
 }
 
 function usage(program: Program): string[] {
-  const lines = program.commands.map(({ name, synopsis, summary }) => `  ${program.name} ${name} ${synopsis}\n      ${summary}`);
-  return `${program.name}: what Kubernetes' controllers will do, and why
-
-${lines.join("\n")}
-
-  ${program.name} COMMAND --help   describes a command
-  ${program.name} --version        prints the version
-
-${program.input}
-Exit codes: 0 for success; 1 for a finding, a failed expectation or a --fail-on condition; 2 for an error.
-`.split("\n");
+  const lines = program.commands.map(
+    ({ name, synopsis, summary }) => `  ${program.name} ${name} ${synopsis}\n      ${summary}`,
+  );
+  return tr("help_program", { program: program.name, commands: lines.join("\n"), input: program.input }).split("\n");
 }
 
 async function version(): Promise<string> {

@@ -1,5 +1,13 @@
+import { tr } from "./language.js";
+
+/** Prefixes `remedy` with "Did you mean …?" if `word` resembles a known word. */
+export function suggest(word: string, known: readonly string[], remedy: string, prefix = ""): string {
+  const near = nearest(word, known);
+  return near === undefined ? remedy : tr("cli_did_you_mean", { name: prefix + near, remedy });
+}
+
 /** The word of `known` that is nearest to `word`, if any is near. */
-export function nearest(word: string, known: readonly string[]): string | undefined {
+function nearest(word: string, known: readonly string[]): string | undefined {
   if (word.length > 64) {
     return undefined;
   }

@@ -1,21 +1,21 @@
 import type { Arguments, Options } from "./arguments.js";
 import { Failure } from "./failure.js";
+import { tr } from "./language.js";
 import type { Terminal } from "./terminal.js";
 
 const FORMATS = ["text", "json", "markdown"] as const;
 type Format = (typeof FORMATS)[number];
 
 export const OUTPUT_OPTIONS: Options = {
-  output: { value: "FORMAT", short: "o", choices: FORMATS, help: "the output format (default: text)" },
-  json: { help: "same as -o json" },
-  markdown: { help: "same as -o markdown" },
-  lang: { value: "NAME", choices: ["en", "zh"], help: "the language of the report (default: en)" },
+  output: { value: "FORMAT", short: "o", choices: FORMATS, help: tr("option_output") },
+  json: { help: tr("option_json") },
+  markdown: { help: tr("option_markdown") },
 };
 
 export function outputFormat(given: Arguments): Format {
   const [format = "text", other] = FORMATS.filter((name) => given.has(name) || given.value("output") === name);
   if (other !== undefined) {
-    throw new Failure(`the output is ${format} or ${other}, not both.`, "Use one of -o, --json and --markdown.");
+    throw new Failure(tr("cli_two_formats", { first: format, second: other }), tr("cli_use_one_format"));
   }
   return format;
 }

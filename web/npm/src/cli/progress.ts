@@ -1,4 +1,5 @@
 import type { LongCall, Progress } from "../slices.js";
+import { tr } from "./language.js";
 import type { Terminal } from "./terminal.js";
 
 /** Work that is done sooner needs no progress. */
@@ -17,7 +18,7 @@ export async function followed<T>(terminal: Terminal, work: (call: LongCall) => 
     const now = performance.now();
     if (now >= next) {
       next = now + NEWS_MS;
-      terminal.progress(inWords(progress));
+      terminal.progress(describe(progress));
     }
   };
   try {
@@ -27,13 +28,13 @@ export async function followed<T>(terminal: Terminal, work: (call: LongCall) => 
   }
 }
 
-function inWords({ phase, fraction, objects, steps, time }: Progress): string {
+function describe({ phase, fraction = 0, objects = 0, steps = 0, time }: Progress): string {
   switch (phase) {
     case "reading":
-      return `reading: ${Math.floor((fraction ?? 0) * 100)} %, ${objects ?? 0} objects`;
+      return tr("progress_reading", { percent: Math.floor(fraction * 100), objects });
     case "preparing":
-      return `looking through ${objects ?? 0} objects: ${steps ?? 0} steps`;
+      return tr("progress_preparing", { objects, steps });
     case "running":
-      return `simulating: ${steps ?? 0} steps${time === undefined ? "" : `, ${time}`}`;
+      return time === undefined ? tr("progress_running", { steps }) : tr("progress_running_at", { steps, time });
   }
 }

@@ -1,17 +1,16 @@
 import { realpath } from "node:fs/promises";
 import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
-import { runJson } from "../api.js";
+import { runToEnd } from "../api.js";
 import { host } from "../engines.js";
-import type { Language } from "../question.js";
 import type { ScenarioResult } from "../types.js";
 import { advised } from "./advice.js";
 import type { Command } from "./command.js";
-import { language } from "./dump.js";
 import { withEngine } from "./engine.js";
-import { type ExitCode, Failure, complaint, describe } from "./failure.js";
+import { complaint, describe, type ExitCode, Failure } from "./failure.js";
+import { lang, tr } from "./language.js";
 import { runMarkdown } from "./markdown.js";
 import { followed } from "./progress.js";
-import { STANDARD_INPUT, type Source, readSource, readSources, unreadable } from "./sources.js";
+import { readSource, readSources, type Source, STANDARD_INPUT, unreadable } from "./sources.js";
 import { summary } from "./summary.js";
 import type { Terminal } from "./terminal.js";
 import { VERSION_OPTIONS, type VersionWords, versionWords } from "./version.js";
@@ -23,54 +22,54 @@ export const run: Command = {
   name: "run",
   synopsis:
     "SCENARIO… [--json | --markdown] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
-  summary: "Runs scenario files and checks what they expect.",
-  details: `Prints one line of JSON for each scenario: the fate of every object with its reasons, the calls and events on the way,
-and whether the expectations hold. On a terminal it prints a summary instead, unless --json is there.
-A version, switch or feature gate given here goes before those of the scenario.
-A folder stands for all *.scenario.yaml and *.scenario.json files in it.`,
+  summary: tr("run_summary"),
+  details: tr("run_details"),
   options: {
-    json: { help: "print JSON on a terminal too" },
-    markdown: { help: "print Markdown, for a ticket" },
-    trace: { help: "add every step with its effects to the JSON" },
-    seed: { value: "N", help: "the seed of the random schedule, instead of the scenario's" },
+    json: { help: tr("option_json") },
+    markdown: { help: tr("option_markdown") },
+    trace: { help: tr("option_trace") },
+    seed: { value: "N", help: tr("option_seed") },
     schedule: {
       value: "NAME",
       choices: ["fair", "random"],
-      help: "the order of steps where the controllers leave it open, instead of the scenario's",
+      help: tr("option_schedule"),
     },
     ...VERSION_OPTIONS,
-    "any-files": { help: "let scenarios name files outside their own folder" },
-    lang: { value: "NAME", choices: ["en", "zh"], help: "the language of sentences (en)" },
+    "any-files": { help: tr("option_any_files") },
   },
   async run(given, terminal) {
     const paths = given.positionals();
     if (paths.length === 0) {
-      throw new Failure("run needs a scenario.", "kubeloupe run SCENARIO…; `kubeloupe run --help` tells more.");
+      throw new Failure(tr("cli_missing_scenario"), tr("cli_see_help", { program: "kubeloupe", command: "run" }));
     }
     const asMarkdown = given.has("markdown");
     if (asMarkdown && (given.has("json") || given.has("trace"))) {
-      throw new Failure("--markdown and --json are two forms of one result, and --trace belongs to the second.", "Give one of them.");
+      throw new Failure(tr("cli_markdown_conflict"));
     }
     const asText = asMarkdown || (terminal.isTerminal && !given.has("json") && !given.has("trace"));
     const settings: Settings = {
       trace: given.has("trace"),
-      seed: seed(given.value("seed")),
+      seed: given.integer("seed", 64n),
       // The option allows no other words.
       schedule: given.value("schedule") as "fair" | "random" | undefined,
-      lang: language(given),
       version: versionWords(given),
       anyFiles: given.has("any-files"),
     };
     let worst = 0 as ExitCode;
     for (const path of paths) {
-      for (const scenario of await attempt(terminal, path, async () => (await readSources([path], EXTENSIONS)).sources, [])) {
+      for (const scenario of await attempt(
+        terminal,
+        path,
+        async () => (await readSources([path], EXTENSIONS)).sources,
+        [],
+      )) {
         const json = await attempt(terminal, path, () => runScenario(terminal, scenario, settings), undefined);
         if (json === undefined) {
           continue;
         }
         const result: ScenarioResult = JSON.parse(json);
         if (asMarkdown) {
-          terminal.print(runMarkdown(scenario.name, result, settings.lang));
+          terminal.print(runMarkdown(scenario.name, result));
         } else if (asText) {
           terminal.print(summary(scenario.name, result));
         } else {
@@ -101,24 +100,13 @@ interface Settings {
   readonly trace: boolean;
   readonly seed: bigint | undefined;
   readonly schedule: "fair" | "random" | undefined;
-  readonly lang: Language;
   readonly version: VersionWords;
   /** Scenarios may name files anywhere. */
   readonly anyFiles: boolean;
 }
 
-function seed(text: string | undefined): bigint | undefined {
-  if (text === undefined) {
-    return undefined;
-  }
-  if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n) {
-    throw new Failure(`--seed cannot be ${text}.`, "It is a whole number from 0 to 18446744073709551615.");
-  }
-  return BigInt(text);
-}
-
 async function runScenario(terminal: Terminal, scenario: Source, settings: Settings): Promise<string> {
-  const { schedule, seed, trace, lang, version } = settings;
+  const { schedule, seed, trace, version } = settings;
   const folder = scenario.name === STANDARD_INPUT ? "." : dirname(scenario.name);
   const wanted = await withEngine([scenario.name], (engine) =>
     engine.filesNeeded(scenario.name, scenario.bytes, lang),
@@ -133,7 +121,9 @@ async function runScenario(terminal: Terminal, scenario: Source, settings: Setti
   );
   const { kubernetes, switches, gates } = version;
   const options = { kubernetes, switches, featureGates: gates, schedule, seed, trace, lang };
-  return followed(terminal, (call) => runJson(host, scenario, files, { ...options, ...call }));
+  return followed(terminal, (call) =>
+    runToEnd(host, scenario, files, { ...options, ...call }, (handle) => handle.json()),
+  );
 }
 
 /** The path of a file that a scenario names. A scenario may come from anybody, so it only gets at what lies beside it. */
@@ -148,10 +138,7 @@ async function within(folder: string, name: string): Promise<string> {
       throw unreadable(one, error);
     });
   if (isAbsolute(name) || outside(resolve(folder), path) || outside(await real(folder), await real(path))) {
-    throw new Failure(
-      `the scenario names the file ${name}, which is not in its folder.`,
-      "Put the file beside the scenario, or add --any-files if you trust it.",
-    );
+    throw new Failure(tr("file_outside_folder", { name }), tr("file_allow_outside"));
   }
   return path;
 }

@@ -1,8 +1,8 @@
 import type { LoadOptions } from "../api.js";
 import type { Dump } from "../dump.js";
-import type { Language } from "../question.js";
 import type { Controller } from "../types.js";
 import type { Arguments, Options } from "./arguments.js";
+import { lang, tr } from "./language.js";
 import type { Terminal } from "./terminal.js";
 import { VERSION_OPTIONS, versionWords } from "./version.js";
 
@@ -24,7 +24,7 @@ export interface Snapshot {
 
 /** The options that configure the simulation of a snapshot. */
 export const SIMULATION_OPTIONS: Options = {
-  controllers: { value: "A,B", help: 'the controllers to simulate (default: "*", all)' },
+  controllers: { value: "A,B", help: tr("option_controllers") },
   ...VERSION_OPTIONS,
 };
 
@@ -35,7 +35,7 @@ export function loadOptions(given: Arguments): LoadOptions {
     switches,
     featureGates: gates,
     now: given.value("now"),
-    lang: given.value("lang") as Language | undefined,
+    lang,
     // The engine validates the names.
     controllers: given.has("controllers") ? (given.items("controllers") as Controller[]) : undefined,
   };

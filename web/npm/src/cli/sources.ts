@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import type { PassedOver, Source } from "../input.js";
 import { Failure } from "./failure.js";
+import { tr } from "./language.js";
 
 export type { PassedOver, Source };
 
@@ -34,7 +35,7 @@ export async function readSources(paths: readonly string[], extensions: RegExp):
   const add = (source: Source) => {
     total += source.bytes.length;
     if (total > MOST_BYTES) {
-      throw new Failure(`the input is larger than ${MOST_BYTES} bytes.`, "Name the parts that the question is about.");
+      throw new Failure(tr("file_total_too_large", { max: MOST_BYTES }), tr("file_reduce_input"));
     }
     sources.push(source);
   };
@@ -45,7 +46,7 @@ export async function readSources(paths: readonly string[], extensions: RegExp):
       const files: string[] = [];
       await search(path, extensions, 0, { files, passedOver });
       if (files.length === 0) {
-        throw new Failure(`${path} holds nothing to read.`, `In a folder, files are read whose names match ${extensions}.`);
+        throw new Failure(tr("file_empty_folder", { path }), tr("file_name_pattern", { pattern: `${extensions}` }));
       }
       for (const name of files) {
         const bytes = await readFile(name).catch((error: unknown) => {
@@ -87,13 +88,15 @@ async function about(path: string) {
 export function unreadable(path: string, error: unknown): Failure {
   switch (codeOf(error)) {
     case "ENOENT":
-      return new Failure(`there is no file ${path}.`, "A path is taken from the current folder; `-` reads the standard input.");
+      return new Failure(tr("file_not_found", { path }), tr("file_check_path"));
     case "EACCES":
-      return new Failure(`${path} may not be read.`, "Its permissions do not allow it.");
+      return new Failure(tr("file_denied", { path }), tr("file_check_permissions"));
     case "ERR_FS_FILE_TOO_LARGE":
-      return new Failure(`${path} is larger than 2 GiB.`, "Ask kubectl for fewer namespaces or kinds at a time.");
+      return new Failure(tr("file_too_large", { path }), tr("file_reduce_input"));
     default:
-      return new Failure(`${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+      return new Failure(
+        tr("file_unreadable", { path, cause: error instanceof Error ? error.message : String(error) }),
+      );
   }
 }
 
@@ -109,7 +112,7 @@ async function search(
   to: { files: string[]; passedOver: PassedOver[] },
 ): Promise<void> {
   if (level > MOST_LEVELS) {
-    throw new Failure(`${folder} is nested more than ${MOST_LEVELS} levels deep.`, "Name the folder that holds the dump.");
+    throw new Failure(tr("file_too_deep", { path: folder, max: MOST_LEVELS }), tr("file_use_subfolder"));
   }
   const entries: Dirent[] | undefined = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
     if (codeOf(error) !== "EACCES" || level === 0) {
@@ -136,7 +139,7 @@ async function search(
       to.files.push(name);
     }
     if (to.files.length + to.passedOver.length > MOST_FILES) {
-      throw new Failure(`there are more than ${MOST_FILES} files in the folders.`, "Name the folder that holds the dump.");
+      throw new Failure(tr("file_too_many", { max: MOST_FILES }), tr("file_use_subfolder"));
     }
   }
 }

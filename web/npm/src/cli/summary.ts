@@ -1,24 +1,28 @@
 import type { ScenarioResult } from "../types.js";
+import { tr } from "./language.js";
 
-/** The lines that people see of a scenario's result. */
+/** A scenario's result, for a terminal. */
 export function summary(name: string, result: ScenarioResult): string[] {
   const failed = result.expectations.filter(({ ok }) => !ok);
-  const fates = [...fateCounts(result)].map(([fate, count]) => `${count} ${fate}`).join(", ");
-  const end = result.quiescent ? `at rest after ${result.time}` : `cut off at ${result.time}`;
-  const kept = result.expectations.length - failed.length;
+  const total = result.expectations.length;
+  const details = [
+    overview(result),
+    tr("run_checks", { passed: total - failed.length, total }),
+    ...failed.map(({ ref, expected, actual }) => tr("run_mismatch", { ref, expected, actual })),
+  ];
+  const title = result.title || name;
   return [
-    `${failed.length === 0 ? "ok    " : "FAILED"}  ${result.title === "" ? name : result.title}`,
-    `        ${end}, ${result.steps} steps${fates === "" ? "" : `; ${fates}`}`,
-    `        ${kept} of ${result.expectations.length} expectations hold`,
-    ...failed.map(({ ref, expected, actual }) => `        ${ref}: expected ${expected}, but it is ${actual}`),
+    tr(failed.length === 0 ? "run_passed" : "run_failed", { title }),
+    ...details.map((line) => `        ${line}`),
   ];
 }
 
-/** How many objects have which fate, in the order of the objects. */
-export function fateCounts(result: ScenarioResult): Map<string, number> {
+/** How the run ended, and the number of objects per outcome. */
+export function overview({ objects, quiescent, time, steps }: ScenarioResult): string {
   const counts = new Map<string, number>();
-  for (const { fate } of result.objects) {
+  for (const { fate } of objects) {
     counts.set(fate, (counts.get(fate) ?? 0) + 1);
   }
-  return counts;
+  const outcomes = [...counts].map(([fate, count]) => `${count} ${tr("run_outcome", { fate })}`);
+  return [tr(quiescent ? "run_quiescent" : "run_stopped", { time, steps }), ...outcomes].join(" · ");
 }

@@ -4,6 +4,7 @@ import { isAbsolute, join } from "node:path";
 import type { NamedData } from "../input.js";
 import type { Arguments } from "./arguments.js";
 import { Failure } from "./failure.js";
+import { tr } from "./language.js";
 import { readSource } from "./sources.js";
 
 const FILE_EXTENSION = /\.(ya?ml|json|dot|tar|tgz|gz)$/i;
@@ -73,7 +74,7 @@ export async function readManifests(paths: readonly string[]): Promise<NamedData
     const entries = await readdir(path).catch(() => undefined);
     const files = entries?.filter((name) => /\.(ya?ml|json)$/.test(name)).map((name) => join(path, name)) ?? [path];
     if (files.length === 0) {
-      throw new Failure(`${path} contains no manifests.`, "Name a folder with .yaml, .yml or .json files.");
+      throw new Failure(tr("file_no_manifests", { path }), tr("file_use_manifests"));
     }
     for (const file of files.sort()) {
       const { name, bytes } = await readSource(file);

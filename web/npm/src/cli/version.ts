@@ -1,10 +1,11 @@
 import type { Arguments, Options } from "./arguments.js";
+import { tr } from "./language.js";
 
 /** The options with which a command is told what version of Kubernetes it simulates. */
 export const VERSION_OPTIONS: Options = {
-  kubernetes: { value: "1.NN", help: "the version of Kubernetes whose behaviour is simulated" },
-  switch: { value: "NAME=on|off", help: "one behaviour of another version; may be repeated (kubeloupe versions)" },
-  "feature-gate": { value: "NAME=true|false", help: "a feature gate of that version; may be repeated" },
+  kubernetes: { value: "1.NN", help: tr("option_kubernetes") },
+  switch: { value: "NAME=on|off", help: tr("option_switch") },
+  "feature-gate": { value: "NAME=true|false", help: tr("option_feature_gate") },
 };
 
 /** What those options say, as the engine takes it. */

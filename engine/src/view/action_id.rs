@@ -1,0 +1,95 @@
+//! The ids by which callers select one of the enabled actions.
+
+use super::{Context, NodeStep, QueueName, ToView, Watcher};
+use kubeloupe_core::apiserver::Reason;
+use kubeloupe_core::nodes::{NodeAction, NodeChoice};
+use kubeloupe_core::object::{Name, ObjectKey};
+use kubeloupe_core::sim::{Action, Agent, InformerId, Injected, WorkerId};
+use kubeloupe_formats::result::chosen_thing;
+use kubeloupe_formats::text::describe_request;
+use kubeloupe_formats::wire;
+use serde::Serialize;
+
+pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
+    let informer =
+        |verb, id: &InformerId| format!("{verb} {} {}", Watcher::from(id.watcher), cx.resource(id.kind));
+    let worker = |verb, id: &WorkerId| format!("{verb} {} {}", QueueName::from(id.queue), id.number);
+    let object = |verb: &str, key: &ObjectKey| {
+        let (resource, name) = (cx.resource(key.kind), cx.text(key.name));
+        match key.namespace {
+            Name::EMPTY => format!("{verb} {resource} {name}"),
+            namespace => format!("{verb} {resource} {} {name}", cx.text(namespace)),
+        }
+    };
+    match action {
+        Action::Client(request) => {
+            let request = describe_request(&cx.cluster.names, &cx.cluster.kinds, request);
+            format!("client {request}")
+        }
+        Action::Deliver(id) => informer("deliver", id),
+        Action::Drop(id) => informer("drop", id),
+        Action::Graph => "graph".into(),
+        Action::Discover => "discover".into(),
+        Action::Attempt(id) => worker("attempt", id),
+        Action::Take(id) => worker("take", id),
+        Action::Call { worker: id, answer } => match answer {
+            Some(answer) => format!("{} {}", worker("call", id), wire::reason(answer.reason)),
+            None => worker("call", id),
+        },
+        Action::Advance => "advance".into(),
+        Action::Wake(Agent::Kubelet(key)) => object("kubelet", key),
+        Action::Wake(Agent::Finalizer { key, finalizer }) => {
+            object(&format!("finalizer {}", cx.text(*finalizer)), key)
+        }
+        Action::Wake(Agent::CrdCleanup(key)) => object("cleanup", key),
+        Action::Wake(Agent::PodStart(key)) => object("start", key),
+        Action::Nodes(NodeAction::Deliver(id)) => informer("nodes deliver", id),
+        Action::Nodes(action) => {
+            let step: NodeStep = action.to_view(cx);
+            let mut id = format!("nodes {}", std::fmt::from_fn(|output| step.serialize(output)));
+            if let NodeAction::One(choice) = action {
+                id.extend([" ", &chosen_thing(cx.cluster, *choice)]);
+                // A Pod name may have been used on several nodes.
+                if let NodeChoice::EvictionPod(_, node) = choice {
+                    id.extend([" ", cx.text(*node)]);
+                }
+            }
+            id.trim_end().to_owned()
+        }
+        Action::Fault(_) => "fault".into(),
+    }
+}
+
+/// Finds an enabled action by its id, or a faulty variant of one: a dropped event or a failed API call.
+pub fn find_action(cx: &Context<'_>, wanted: &str) -> Option<Action> {
+    cx.world.enabled().into_iter().find_map(|action| {
+        let id = action_id(cx, &action);
+        match action {
+            _ if id == wanted => Some(action),
+            Action::Deliver(informer) => {
+                Some(Action::Drop(informer)).filter(|drop| action_id(cx, drop) == wanted)
+            }
+            Action::Call { worker, .. } => {
+                let reason = wanted.strip_prefix(&id)?.strip_prefix(' ')?;
+                let reason = REASONS.into_iter().find(|known| wire::reason(*known) == reason)?;
+                let answer = Some(Injected { reason });
+                Some(Action::Call { worker, answer })
+            }
+            _ => None,
+        }
+    })
+}
+
+const REASONS: [Reason; 11] = [
+    Reason::NotFound,
+    Reason::AlreadyExists,
+    Reason::Conflict,
+    Reason::Invalid,
+    Reason::Forbidden,
+    Reason::BadRequest,
+    Reason::UnsupportedMediaType,
+    Reason::MethodNotAllowed,
+    Reason::TooManyRequests,
+    Reason::InternalError,
+    Reason::Timeout,
+];

@@ -1,0 +1,66 @@
+//! The views that are serialized as strings.
+
+use super::{Context, ToView};
+use kubeloupe_core::{apiserver, gc, nodes, object, sim, workloads};
+
+string_views! {
+    /// The component that acted.
+    Actor(sim::Actor, "lowercase") {
+        Client, GarbageCollector, NamespaceController = "namespace", Kubelet, FinalizerController = "finalizer",
+        CrdCleanup, ApiServer, NodeLifecycle, TaintEviction, ReplicaSetController = "replicaset",
+        DeploymentController = "deployment", StatefulSetController = "statefulset", DaemonSetController = "daemonset",
+    }
+    /// The controller that owns an informer.
+    Watcher(sim::Watcher, "lowercase") {
+        GarbageCollector, NamespaceController = "namespace", Workloads, NodeLifecycle, TaintEviction,
+    }
+    /// The name of a work queue.
+    QueueName(sim::QueueName, "camelCase") {
+        GraphChanges, AttemptToDelete, AttemptToOrphan, Namespace, ReplicaSet = "replicaset", Deployment,
+        StatefulSet = "statefulset", DaemonSet = "daemonset",
+    }
+    /// The type of a watch event.
+    Change(apiserver::Change, "camelCase") { Added, Modified, Deleted }
+    /// The type of an event in the graph builder's queue.
+    GraphChangeKind(gc::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
+    /// Why an item was added to a queue or dropped from it.
+    Why(sim::Why, "camelCase") {
+        VirtualOwner, BadCoordinates, OwnerRemoved, OwnerWaits, StartsWaiting, StartsOrphaning, Unblocked,
+        DependentRemoved, Reidentified, StillVirtual, Failed, UnmappedKind, Done, StaleVirtual, AlreadyDeleting, Gone,
+        ScopeMismatch, Remaining, NamespaceDeleting, Observed, Availability, ProgressDeadline,
+    }
+    /// Whether the owner in a reference exists, is absent, or is waiting for its dependents to be deleted (GC-40).
+    ReferenceClass(sim::ReferenceClass, "camelCase") { Solid, Dangling, Waiting }
+    /// The reason for the class of an owner reference.
+    ClassReason(sim::ClassReason, "camelCase") {
+        CachedAbsent, NotFound, OtherUid, Lives, DeletingWithoutForeground, DeletingInForeground,
+    }
+    /// The result of the garbage collector's discovery sync (GC-71).
+    DiscoveryRound(gc::Round, "camelCase") {
+        NothingFound, Unchanged, MonitorsFailed, Waiting, TimedOut, Accepted, Resting,
+    }
+    /// The source of a timer.
+    DueReason(sim::DueReason, "camelCase") {
+        WatchEvent, Collector, Namespace, Workloads, Agent, Worker, StartGate, Discovery, Client, Nodes,
+    }
+    /// Why an action is not possible in the current state.
+    Rejection(sim::Rejected, "camelCase") {
+        NothingToDeliver, NoGraphChange, QueueEmpty, NoSuchWorker, WorkerBusy, NoCall, NothingDue, AgentIdle,
+        NodesIdle, TimePassed,
+    }
+    /// The health of a zone (ZN-3). The controller can also leave an empty string (ZN-12).
+    ZoneState(nodes::ZoneState, "PascalCase") { Initial, Normal, PartialDisruption, FullDisruption, Empty = "" }
+    /// Why a health check skipped a node (NL-7).
+    SkipReason(nodes::SkipReason, "camelCase") { Stale, Lookup, RetriesExhausted, Other }
+    /// An API verb that a fault can make fail.
+    RefusedVerb(nodes::RefusedVerb, "camelCase") { Get, Patch, Update, Delete }
+    /// The `status` of a condition.
+    ConditionStatus(object::ConditionStatus, "PascalCase") { True, False, Unknown }
+    /// The result of checking a controller's expectations (EX-7).
+    ExpectationsVerdict(workloads::Verdict, "camelCase") { NothingExpected, Fulfilled, Expired, Waiting }
+    /// The `reason` of an API error.
+    Reason(apiserver::Reason, "PascalCase") {
+        NotFound, AlreadyExists, Conflict, Invalid, Forbidden, BadRequest, UnsupportedMediaType, MethodNotAllowed,
+        TooManyRequests, InternalError, Timeout,
+    }
+}

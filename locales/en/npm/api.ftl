@@ -1,0 +1,11 @@
+api_invalid_scenario = a scenario must be a string, bytes or an object
+api_missing_target = a forecast needs targets: set `delete` or `manifests`
+api_invalid_seed = invalid seed { $seed }: use an integer from 0 to 18446744073709551615
+module_fetch_failed = kubeloupe: cannot fetch { $url }; check the URL and the page's Content Security Policy
+module_read_failed = kubeloupe: cannot read { $url }; check the path or reinstall the package
+module_wrong_type = kubeloupe: { $url } has Content-Type "{ $type }"; configure the server to send application/wasm
+http_failed = { $url } returned HTTP { $status }
+worker_terminated = the kubeloupe worker was terminated
+worker_failed = kubeloupe: the worker failed: { $cause }
+worker_freed = this dump or simulation cannot be used after free()
+element_unknown_scenario = unknown scenario "{ $name }"; valid values: { $names }

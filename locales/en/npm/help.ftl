@@ -1,0 +1,165 @@
+help_program =
+    { $program } simulates Kubernetes controllers and explains what they do.
+
+    Commands:
+    { $commands }
+
+    Run `{ $program } COMMAND --help` for a command's options, or `{ $program } --version` for the version.
+    Add --lang zh for Chinese.
+
+    { $input }
+    Exit codes: 0 for success; 1 for a finding, a failed expectation or a --fail-on condition; 2 for an error.
+
+help_options = Options:
+help_file_input = Inputs are JSON or YAML, optionally compressed with gzip. Use - for standard input.
+help_live_input = The cluster is read through kubectl with GET requests only. To read a dump, use kubeloupe.
+dump_details =
+    DUMP is kubectl's JSON or YAML output, a folder or tar archive of such files, or - for standard input; gzip is
+    supported. Skipped files are reported. This command covers the built-in controllers; add your custom resources:
+
+      { $command }
+
+    Without -n, all namespaces are included. Without --kubernetes, the version is inferred from the dump.
+    To read a cluster without a dump, use kubectl loupe.
+
+live_details =
+    The namespace defaults to that of the context. Because deletions cross namespaces, the whole cluster is read, with GET
+    requests only. Where that is forbidden, only the namespace is read. Forbidden resources are reported.
+
+    Only the metadata of Secrets is requested. Client-side kubectl apply copies a Secret's data into an annotation, which
+    the API server sends with the metadata and kubeloupe discards. Use --skip-secrets to avoid that transfer.
+
+forecast_summary = Predicts what a deletion would destroy, re-create or leave stuck. Nothing is deleted.
+forecast_details =
+    Name the targets as for kubectl delete. They are deleted in the order given.
+
+      deploy/web svc/web -n shop
+      deploy web api -n shop
+      deployment.apps/shop/web
+      all,pvc -l 'app=web,tier in (cache,db)'
+      -f manifest.yaml
+
+    Without --cascade, all policies are compared. kubectl delete uses background; default is a DELETE request without a
+    policy, for which the API server chooses one by kind.
+
+    Each object has one outcome:
+      ✕ deleted        it is removed
+      + created        a controller creates it
+      ◆ orphaned       it remains and loses an owner
+      ~ changed        it is modified, for example adopted or released
+      ■ stuck          it stays in Terminating
+      ◐ deleting       its deletion is still in progress when the simulation ends
+      ● kept           it remains because another owner exists
+      ▲ uncollectable  it remains although none of its owners can be resolved
+      · untouched      it is not affected, and not listed
+
+    { $input }
+
+    Exit code 1 means that a --fail-on condition is met under one of the simulated policies:
+      data-loss  a volume is destroyed, or a claim's data is at risk
+      stuck      an object stays in Terminating, or waits for an operator's finalizer
+
+diagnose_summary = Finds the root causes of stuck deletions, pods on failed nodes and invalid owner references.
+diagnose_details =
+    Findings are grouped by root cause. Each cause lists read-only commands that confirm it, then a fix, then a last resort.
+    Fixes are simulated, and list what else they delete. No command is run for you. Outcomes:
+      ■ stuck            the object is or will be Terminating, and no controller removes it
+      ✕ will be deleted  a controller is about to delete it
+      ◐ slow             its deletion is in progress
+      ▲ uncollectable    none of its owners can be resolved, but it is never collected
+      ◆ loses reference  it remains, without one of its owners
+      ● stays            it remains, on a failed node or with an invalid reference
+      ? cannot verify    the input lacks objects, which the finding names
+
+    { $input }
+
+    Exit code 1 means that there is a finding other than "cannot verify". Exit code 2 includes input without objects.
+
+run_summary = Runs scenario files and checks their expected results.
+run_details =
+    Prints one line of JSON per scenario, with each object's outcome and its causes, the API calls, the Events and the
+    results of the checks under `expect`. On a terminal, prints a summary unless --json is set.
+
+    Options override the scenario's settings. For a folder, all *.scenario.yaml and *.scenario.json files in it are run.
+
+graph_summary = Prints a dump's ownership graph in DOT format, or compares it with a running garbage collector's graph.
+graph_details =
+    DUMP is the same input as for `kubeloupe forecast`. The output is the garbage collector's graph after its caches sync.
+
+    GRAPH is the output of the kube-controller-manager debug endpoint:
+      kubectl get --raw /api/v1/namespaces/kube-system/pods/https:NAME:10257/proxy/debug/controllers/garbage-collector-controller/graph
+
+    --compare lists the nodes, edges and flags that differ. Exit code 1 means that there is a difference.
+    The endpoint can draw wrong edges when an owner is missing. --compare ignores those edges, and --form upstream
+    reproduces them.
+
+hash_summary = Computes pod-template-hash values, and finds which Kubernetes versions produce a ReplicaSet's label.
+hash_details =
+    FILE is a manifest, the JSON or YAML output of `kubectl get deploy,rs,ds,sts`, a folder of such files, or - for
+    standard input. API server defaults are applied to manifests. Objects from a cluster are hashed unchanged.
+
+    --kubernetes all shows the hashes for 1.8 to 1.37, grouped by value. For a ReplicaSet, the report lists the versions
+    and collisionCount values that reproduce its label.
+
+    What --explain shows depends on the input:
+      a dump            the fields that changed between each Deployment's consecutive ReplicaSets
+      one template      each field's part of the hashed text
+      two templates     the fields that make their hashes differ
+      --kubernetes all  the changes between Kubernetes versions
+    Text and JSON show env values; Markdown hides them.
+
+    --find-collision searches for a template with a different image and the same hash, and shows both ReplicaSet names.
+    --encode and --decode need no file.
+
+    Exit code 1 means that no version reproduces a ReplicaSet's label. Exit code 2 means that a template cannot be hashed.
+
+versions_summary = Lists how controller behaviour differs between Kubernetes versions.
+versions_details =
+    Without arguments, lists every version-dependent behaviour by name. To turn one on or off in any version, pass
+    --switch NAME=on|off to another command.
+
+    With two versions, such as 1.33 1.37, lists the changes from the first to the second. Changes that affect which objects
+    exist come before those that affect only requests, Events or messages.
+
+explain_summary = Explains a rule id, such as GC-39.
+explain_details =
+    Prints the rule's title, explanation and location in the Kubernetes source. Ids are not case-sensitive.
+    Without an id, lists all rules.
+
+option_lang = the language of reports, help and errors (default: en)
+option_output = the output format (default: text)
+option_json = print JSON
+option_markdown = print Markdown
+option_kubernetes = the Kubernetes version to simulate
+option_switch = override a behaviour listed by `kubeloupe versions`; may be repeated
+option_feature_gate = set a feature gate; may be repeated
+option_controllers = the controllers to simulate (default: "*", all)
+option_now = when the dump was taken, as RFC 3339 (default: its newest timestamp)
+option_context = the kubeconfig context
+option_kubeconfig = the kubeconfig file
+option_as = the user to impersonate
+option_as_group = a group to impersonate; may be repeated
+option_skip_secrets = do not list Secrets
+option_delete = an object to delete; may be repeated
+option_selector = select by label: =, ==, !=, in, notin, <, >, KEY, !KEY
+option_filename = a manifest, a folder of manifests, or -; may be repeated
+option_ignore_not_found = skip targets that do not exist
+option_namespace = the default namespace of the targets
+option_all_namespaces = look for targets in all namespaces
+option_cascade = simulate only this cascading deletion policy
+option_fail_on = the conditions that set exit code 1
+option_diagnose_namespace = report only this namespace and what blocks its objects
+option_diagnose_all_namespaces = report all namespaces
+option_trace = include every step and its effects in the JSON
+option_seed = the seed for --schedule random
+option_schedule = run concurrent controller steps in a fixed (fair) or random order
+option_any_files = allow a scenario to read files outside its folder
+option_form = whether to reproduce the debug endpoint's wrong edges (default: corrected)
+option_compare = a DOT file from the debug endpoint to compare with
+option_graph_json = print the comparison as JSON
+option_hash_kubernetes = the kube-controller-manager version (default: inferred, or 1.37)
+option_collision_count = override status.collisionCount
+option_explain = show what changed between revisions, or what each field contributes
+option_find_collision = find a template with this image and the same hash as the first template
+option_encode = convert a 32-bit FNV sum to a pod-template-hash
+option_decode = convert a pod-template-hash to its 32-bit FNV sum

@@ -1,0 +1,41 @@
+explain_upstream = Source in Kubernetes { $version }:
+explain_simulator = This rule is defined by the simulator, not by Kubernetes.
+run_passed = ok      { $title }
+run_failed = FAILED  { $title }
+run_quiescent = Steady state after { $time }, { $steps ->
+        [one] 1 step
+       *[other] { $steps } steps
+    }
+run_stopped = Simulation stopped at { $time }, { $steps ->
+        [one] 1 step
+       *[other] { $steps } steps
+    }
+run_checks = { $passed } of { $total ->
+        [one] 1 check
+       *[other] { $total } checks
+    } passed
+run_mismatch = { $ref }: expected { $expected }, got { $actual }
+run_outcome = { $fate }
+run_check_heading = Expected results
+run_check_columns = passed | object | expected | actual
+run_object_heading = Objects
+run_object_columns = object | outcome | time | cause | blocked by
+run_rejected_heading = Rejected requests
+run_rejected_columns = time | request | status code | message | rule
+run_notes_heading = Notes
+hash_heading = Template hashes
+hash_columns = object | Kubernetes | hash | ReplicaSet
+hash_label_matches = The label { $label } matches the hash computed by { $versions }.
+hash_label_unexplained = No Kubernetes version produces the label { $label } from this template with a collisionCount up to { $max }.
+hash_version_with_count = Kubernetes { $version } with collisionCount { $count }
+hash_comparison = { $first } compared with { $second }
+hash_comparison_columns = field | first template | second template
+hash_hidden = (hidden)
+revision_heading = Revisions of { $ref }
+revision_numbered = { $name } (revision { $revision })
+revision_unmatched = Deployment { $name } (no matching ReplicaSet)
+revision_columns = field | change | before | after
+revision_change = { $change }
+revision_equal = The templates are equal.
+revision_not_compared = The templates cannot be compared: one has invalid or unknown fields.
+revision_no_earlier = The input has no earlier ReplicaSet to compare with for { $refs }.

@@ -1,0 +1,11 @@
+api_invalid_scenario = 场景必须是字符串、字节或对象
+api_missing_target = 预测需要删除目标：请设置 `delete` 或 `manifests`
+api_invalid_seed = 随机种子 { $seed } 无效：请使用 0 到 18446744073709551615 之间的整数
+module_fetch_failed = kubeloupe：无法获取 { $url }；请检查 URL 和页面的内容安全策略
+module_read_failed = kubeloupe：无法读取 { $url }；请检查路径或重新安装软件包
+module_wrong_type = kubeloupe：{ $url } 的 Content-Type 为 "{ $type }"；请将服务器配置为发送 application/wasm
+http_failed = { $url } 返回了 HTTP { $status }
+worker_terminated = kubeloupe 的 Worker 已被终止
+worker_failed = kubeloupe：Worker 出错：{ $cause }
+worker_freed = 调用 free() 之后不能再使用此转储或模拟
+element_unknown_scenario = 未知场景 "{ $name }"；有效值：{ $names }

@@ -1,0 +1,162 @@
+help_program =
+    { $program } 模拟 Kubernetes 控制器并解释其行为。
+
+    命令：
+    { $commands }
+
+    运行 `{ $program } COMMAND --help` 查看命令的选项，运行 `{ $program } --version` 查看版本。
+
+    { $input }
+    退出码：0 表示成功；1 表示发现问题、结果不符合预期或满足 --fail-on 条件；2 表示出错。
+
+help_options = 选项：
+help_file_input = 输入为 JSON 或 YAML，可以用 gzip 压缩。用 - 表示标准输入。
+help_live_input = 通过 kubectl 读取集群，只发送 GET 请求。要读取转储文件，请使用 kubeloupe。
+dump_details =
+    DUMP 是 kubectl 的 JSON 或 YAML 输出、包含这类文件的目录或 tar 归档，或 -（标准输入）；支持 gzip。
+    跳过的文件会在报告中列出。以下命令涵盖内置控制器所需的资源，请再加上你的定制资源：
+
+      { $command }
+
+    未指定 -n 时包含所有命名空间。未指定 --kubernetes 时根据转储文件推断版本。
+    要直接读取集群，请使用 kubectl loupe。
+
+live_details =
+    默认使用当前上下文的命名空间。删除可能影响其他命名空间，因此会读取整个集群，且只发送 GET 请求。
+    权限不足时只读取该命名空间，并列出无权读取的资源。
+
+    对于 Secret 只请求元数据。客户端的 kubectl apply 会把 Secret 数据复制到注解中，API 服务器会随元数据
+    发送该注解，kubeloupe 收到后将其丢弃。使用 --skip-secrets 可以避免这一传输。
+
+forecast_summary = 预测删除操作会导致哪些对象被删除、重建或卡住。不会实际删除任何对象。
+forecast_details =
+    删除目标的写法与 kubectl delete 相同，按给出的顺序删除。
+
+      deploy/web svc/web -n shop
+      deploy web api -n shop
+      deployment.apps/shop/web
+      all,pvc -l 'app=web,tier in (cache,db)'
+      -f manifest.yaml
+
+    未指定 --cascade 时对比所有级联删除策略。kubectl delete 使用 background；default 表示不带策略的
+    DELETE 请求，由 API 服务器按对象类别选择策略。
+
+    每个对象有一种结果：
+      ✕ 被删除
+      + 由控制器创建
+      ◆ 失去属主，成为孤立对象
+      ~ 被修改，例如被收养或释放
+      ■ 卡在 Terminating 状态
+      ◐ 模拟结束时仍在删除中
+      ● 因为还有其他属主而保留
+      ▲ 所有属主都无法解析，但不会被收集
+      · 不受影响，不会列出
+
+    { $input }
+
+    退出码 1 表示在某个模拟的策略下满足了 --fail-on 条件：
+      data-loss  有卷被销毁，或 PVC 的数据可能丢失
+      stuck      有对象卡在 Terminating 状态，或在等待 Operator 移除 Finalizer
+
+diagnose_summary = 查找删除卡住、Pod 滞留在故障节点上以及属主引用无效的根本原因。
+diagnose_details =
+    诊断结果按根本原因分组。每个原因依次列出用于确认的只读命令、修复方法和强制手段。
+    修复方法都经过模拟，并列出会连带删除的对象。kubeloupe 不会替你执行任何命令。可能的结果：
+      ■ 对象已经或将要处于 Terminating 状态，且没有控制器会移除它
+      ✕ 控制器即将删除该对象
+      ◐ 删除正在进行
+      ▲ 所有属主都无法解析，但对象不会被收集
+      ◆ 对象保留，但会失去一个属主
+      ● 对象保留在故障节点上，或带有无效的引用
+      ? 无法验证：输入缺少诊断结果中指出的对象
+
+    { $input }
+
+    退出码 1 表示存在“无法验证”以外的诊断结果。输入中没有对象时，退出码为 2。
+
+run_summary = 运行场景文件并检查结果是否符合预期。
+run_details =
+    每个场景输出一行 JSON，包含各对象的结果及原因、API 调用、事件，以及 `expect` 中各项检查的结果。
+    在终端中默认输出摘要，除非指定了 --json。
+
+    命令行选项会覆盖场景中的设置。指定目录时，运行其中所有 *.scenario.yaml 和 *.scenario.json 文件。
+
+graph_summary = 以 DOT 格式输出转储文件的属主关系图，或将其与运行中的垃圾收集器的图进行对比。
+graph_details =
+    DUMP 与 `kubeloupe forecast` 的输入相同。输出的是垃圾收集器完成缓存同步后的图。
+
+    GRAPH 是 kube-controller-manager 调试端点的输出：
+      kubectl get --raw /api/v1/namespaces/kube-system/pods/https:NAME:10257/proxy/debug/controllers/garbage-collector-controller/graph
+
+    --compare 列出不一致的节点、边和标志。退出码 1 表示存在差异。
+    属主缺失时，该端点可能输出错误的边。--compare 会忽略这些边，--form upstream 会重现它们。
+
+hash_summary = 计算 pod-template-hash，并查找哪些 Kubernetes 版本会生成 ReplicaSet 上的标签。
+hash_details =
+    FILE 是清单、`kubectl get deploy,rs,ds,sts` 的 JSON 或 YAML 输出、包含这类文件的目录，或 -（标准输入）。
+    清单会先补上 API 服务器的默认值；来自集群的对象按原样计算哈希。
+
+    --kubernetes all 显示 1.8 到 1.37 的哈希，相同的值归为一组。对于 ReplicaSet，报告会列出能够重现其标签的
+    版本和 collisionCount。
+
+    --explain 显示的内容取决于输入：
+      转储文件          每个 Deployment 的相邻 ReplicaSet 之间变化的字段
+      一个模板          每个字段在哈希输入文本中对应的部分
+      两个模板          导致哈希不同的字段
+      --kubernetes all  Kubernetes 版本之间的变化
+    文本和 JSON 输出会显示环境变量的值，Markdown 会将其隐藏。
+
+    --find-collision 查找镜像不同但哈希相同的模板，并显示两个 ReplicaSet 的名称。
+    --encode 和 --decode 不需要文件。
+
+    退出码 1 表示没有版本能重现某个 ReplicaSet 的标签。退出码 2 表示无法计算某个模板的哈希。
+
+versions_summary = 列出各 Kubernetes 版本之间控制器行为的差异。
+versions_details =
+    不带参数时，按名称列出所有随版本变化的行为。向其他命令传入 --switch NAME=on|off，可以在任意版本中开关某个行为。
+
+    指定两个版本（如 1.33 1.37）时，列出从前者到后者的变化。影响对象存留的变化排在前面，
+    只影响请求、事件或消息的变化排在后面。
+
+explain_summary = 解释规则编号，例如 GC-39。
+explain_details =
+    输出规则的标题、说明及其在 Kubernetes 源码中的位置。编号不区分大小写。
+    未指定编号时列出所有规则。
+
+option_lang = 报告、帮助和错误信息的语言（默认：en）
+option_output = 输出格式（默认：text）
+option_json = 输出 JSON
+option_markdown = 输出 Markdown
+option_kubernetes = 要模拟的 Kubernetes 版本
+option_switch = 覆盖 `kubeloupe versions` 列出的某个行为；可重复指定
+option_feature_gate = 设置特性门控；可重复指定
+option_controllers = 要模拟的控制器（默认："*"，即全部）
+option_now = 转储的时间，RFC 3339 格式（默认：其中最新的时间戳）
+option_context = kubeconfig 上下文
+option_kubeconfig = kubeconfig 文件
+option_as = 要伪装的用户
+option_as_group = 要伪装的用户组；可重复指定
+option_skip_secrets = 不读取 Secret
+option_delete = 要删除的对象；可重复指定
+option_selector = 按标签选择：=、==、!=、in、notin、<、>、KEY、!KEY
+option_filename = 清单、清单目录或 -；可重复指定
+option_ignore_not_found = 跳过不存在的目标
+option_namespace = 删除目标的默认命名空间
+option_all_namespaces = 在所有命名空间中查找目标
+option_cascade = 只模拟这一种级联删除策略
+option_fail_on = 使退出码为 1 的条件
+option_diagnose_namespace = 只报告此命名空间及阻塞其中对象的原因
+option_diagnose_all_namespaces = 报告所有命名空间
+option_trace = 在 JSON 中包含每个步骤及其效果
+option_seed = --schedule random 使用的随机种子
+option_schedule = 按固定（fair）或随机顺序执行并发的控制器步骤
+option_any_files = 允许场景读取其所在目录之外的文件
+option_form = 是否重现调试端点输出的错误边（默认：corrected）
+option_compare = 用于对比的 DOT 文件，来自调试端点
+option_graph_json = 以 JSON 输出对比结果
+option_hash_kubernetes = kube-controller-manager 的版本（默认：自动推断，否则为 1.37）
+option_collision_count = 覆盖 status.collisionCount
+option_explain = 显示修订版本之间的变化，或各字段对哈希的影响
+option_find_collision = 查找使用此镜像且与第一个模板哈希相同的模板
+option_encode = 将 32 位 FNV 值转换为 pod-template-hash
+option_decode = 将 pod-template-hash 转换为 32 位 FNV 值

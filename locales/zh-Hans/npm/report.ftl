@@ -1,0 +1,47 @@
+explain_upstream = Kubernetes { $version } 中的源码：
+explain_simulator = 此规则由模拟器定义，并非来自 Kubernetes。
+run_passed = 通过    { $title }
+run_failed = 失败    { $title }
+run_quiescent = { $time } 后达到稳定状态，共 { $steps } 步
+run_stopped = 模拟在 { $time } 停止，共 { $steps } 步
+run_checks = { $total } 项检查中有 { $passed } 项通过
+run_mismatch = { $ref }：预期为 { $expected }，实际为 { $actual }
+run_outcome = { $fate ->
+        [deleted] 被删除
+        [orphaned] 被孤立
+        [kept] 保留
+        [stuck] 卡住
+        [uncollectable] 无法回收
+        [deleting] 删除中
+        [created] 新建
+        [changed] 有变化
+       *[untouched] 未受影响
+    }
+run_check_heading = 预期结果
+run_check_columns = 通过 | 对象 | 预期 | 实际
+run_object_heading = 对象
+run_object_columns = 对象 | 结果 | 时间 | 原因 | 阻塞项
+run_rejected_heading = 被拒绝的请求
+run_rejected_columns = 时间 | 请求 | 状态码 | 消息 | 规则
+run_notes_heading = 说明
+hash_heading = 模板哈希
+hash_columns = 对象 | Kubernetes | 哈希 | ReplicaSet
+hash_label_matches = 标签 { $label } 与 { $versions } 计算出的哈希一致。
+hash_label_unexplained = collisionCount 不超过 { $max } 时，没有 Kubernetes 版本会由此模板生成标签 { $label }。
+hash_version_with_count = Kubernetes { $version }（collisionCount 为 { $count }）
+hash_comparison = { $first } 与 { $second } 对比
+hash_comparison_columns = 字段 | 第一个模板 | 第二个模板
+hash_hidden = （已隐藏）
+revision_heading = { $ref } 的修订版本
+revision_numbered = { $name }（修订版本 { $revision }）
+revision_unmatched = Deployment { $name }（没有匹配的 ReplicaSet）
+revision_columns = 字段 | 变更 | 变更前 | 变更后
+revision_change = { $change ->
+        [added] 新增
+        [removed] 移除
+        [reordered] 重排
+       *[changed] 修改
+    }
+revision_equal = 两个模板相同。
+revision_not_compared = 无法对比：模板含有无效或未知的字段。
+revision_no_earlier = { $refs } 在输入中没有更早的 ReplicaSet 可供对比。

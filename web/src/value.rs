@@ -1,0 +1,36 @@
+//! Converts serializable data to JavaScript values and to JSON.
+
+use js_sys::{JSON, Object};
+use kubeloupe_formats::provenance::Provenance;
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::{JsCast, JsValue};
+
+/// Produces what `JSON.parse` would: plain objects for maps, and `null` for `None`.
+pub(crate) const PLAIN: Serializer = Serializer::json_compatible();
+
+pub(crate) fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    Ok(value.serialize(&PLAIN)?)
+}
+
+pub(crate) fn to_json(value: &impl Serialize) -> String {
+    serde_json::to_string(value).expect("views have only string keys")
+}
+
+/// A report with the fields of its provenance.
+///
+/// The input can contain integers above 2^53, which serde-wasm-bindgen rejects. Such a report is parsed from `json`.
+pub(crate) fn report_to_js(
+    report: &impl Serialize,
+    provenance: &Provenance,
+    json: impl FnOnce() -> Result<String, JsValue>,
+) -> Result<JsValue, JsValue> {
+    match to_js(report) {
+        Ok(report) => Ok(Object::assign(
+            report.unchecked_ref::<Object>(),
+            to_js(provenance)?.unchecked_ref(),
+        )
+        .into()),
+        Err(_) => JSON::parse(&json()?),
+    }
+}
