@@ -47,7 +47,7 @@ test("data loss comes first, and a link keeps the controller selection", async (
   await shows(page, ".impact", /Volumes destroyed 0.*Objects stuck 2/);
   await page.locator(".share-button").click();
   await page.getByRole("button", { name: /Copy.*link/i }).click();
-  const { hash } = new URL(await copied(page, /#v2\//));
+  const { hash } = new URL(await copied(page, /#v3\//));
   const other = await openApp(browser, t, { ...OPTIONS, hash });
   await shows(other, ".impact", /Volumes destroyed 0.*Objects stuck 2/);
 });

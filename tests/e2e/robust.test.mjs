@@ -168,8 +168,8 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
 }
 
 test("links of newer versions and addresses of nothing are said to be that", async (t) => {
-  const page = await openApp(browser, t, { ...WIDE, hash: "#v3/abc" });
-  await page.getByText("This link requires a newer kubeloupe (link format 3).").waitFor();
+  const page = await openApp(browser, t, { ...WIDE, hash: "#v4/abc" });
+  await page.getByText("This link requires a newer kubeloupe (link format 4).").waitFor();
   await atRest(page);
   assert.equal(await page.locator(".source b").innerText(), "shop-cluster");
   const go = (hash) =>

@@ -22,7 +22,7 @@ const step = (page) => page.locator(".transport").evaluate(({ dataset }) => ({ .
 async function link(page) {
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: "Copy link" }).click();
-  const address = await copied(page, /#v2\//);
+  const address = await copied(page, /#v3\//);
   await page.keyboard.press("Escape");
   return new URL(address);
 }
@@ -50,7 +50,7 @@ test("a link shows the same step in a fresh profile, on a branch too", async (t)
   await page.locator('.transport[data-step="6"][data-digest]').waitFor();
   const there = await step(page);
   const address = await link(page);
-  assert.match(address.hash, /^#v2\/[\w-]+$/);
+  assert.match(address.hash, /^#v3\/[\w-]+$/);
   const fresh = await openApp(browser, t, { ...WIDE, hash: address.hash });
   await fresh.locator(`.transport[data-step="6"][data-digest="${there.digest}"]`).waitFor();
   await atRest(fresh);

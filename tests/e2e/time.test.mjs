@@ -225,7 +225,7 @@ test("acting in the past begins a branch with a name; it is renamed, compared, l
   // The address of the branch opens at the same step.
   await page.keyboard.press("s");
   await page.getByRole("button", { name: "Copy link" }).click();
-  const { hash } = new URL(await copied(page, /#v2\//));
+  const { hash } = new URL(await copied(page, /#v3\//));
   await page.keyboard.press("Escape");
   const fresh = await openApp(browser, t, { ...WIDE, hash });
   await fresh.locator(`.transport[data-step="${there.step}"][data-digest="${there.digest}"]`).waitFor();

@@ -2,7 +2,6 @@ share_title = Share
 share_link_lead = The link opens the same simulation at the current step.
 share_copy_link = Copy link
 share_private = The link contains object metadata and the fields and annotations that controllers read. It contains no Secret data or environment values. Nothing is uploaded.
-share_scenario_private = The link contains the full text of the scenario file and every file it references. Nothing is uploaded.
 share_image = Image
 share_needs_graph = Open the owner graph first
 share_graph = Graph as text

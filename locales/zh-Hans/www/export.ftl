@@ -2,7 +2,6 @@ share_title = 分享
 share_link_lead = 链接会打开相同的模拟，并定位到当前步骤。
 share_copy_link = 复制链接
 share_private = 链接包含对象的元数据以及控制器读取的字段和注解，不含 Secret 数据和环境变量值。不会上传任何内容。
-share_scenario_private = 链接包含场景文件及其引用的所有文件的完整内容。不会上传任何内容。
 share_image = 图片
 share_needs_graph = 请先打开属主图
 share_graph = 文本形式的图

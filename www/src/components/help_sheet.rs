@@ -56,7 +56,6 @@ fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
             ("W", tr!(lang, deletion_play)),
             ("1 2 3 4", tr!(lang, help_policy)),
             ("G T L D", tr!(lang, help_tabs)),
-            ("S", tr!(lang, help_share)),
             ("E A", tr!(lang, help_edit)),
             ("Ctrl+Z Ctrl+Y", tr!(lang, help_undo)),
             ("/", tr!(lang, app_find)),
@@ -98,6 +97,7 @@ fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
     };
     keys.extend([
         ("[ ]", tr!(lang, help_views)),
+        ("S", tr!(lang, help_share)),
         ("O", tr!(lang, help_open)),
         ("Esc", tr!(lang, help_close)),
         ("?", tr!(lang, help_show)),

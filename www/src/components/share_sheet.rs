@@ -1,13 +1,15 @@
 use super::copy_button::CopyButton;
 use super::sheet_frame::SheetFrame;
 use crate::hooks::{Desk, copy, download, use_desk, use_lang};
-use crate::state::{Act, LinkError};
+use crate::state::{Act, Lens, LinkError, SavedState};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// What there is to share.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
+    /// The lens that is shown.
+    pub lens: Lens,
     /// A history is watched.
     pub watching: bool,
     /// The graph is shown.
@@ -23,6 +25,43 @@ pub struct Props {
 pub fn ShareSheet(props: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
     let copied = use_state_eq(|| false);
+    let saved = use_memo(desk.view().lineage, |_| desk.saved_state(props.lens).ok());
+    let saved = (*saved).as_ref();
+    let is_private = saved.is_some_and(SavedState::is_private);
+    let is_built_in = saved.is_some_and(|saved| {
+        saved
+            .cluster
+            .iter()
+            .all(|cluster| cluster.script.is_some() || cluster.sample().is_some())
+    });
+    let needs_consent = is_private && props.lens == Lens::Hash;
+    let (consented, stores) = (use_state_eq(|| false), use_state_eq(|| desk.stores_private()));
+    let disabled = needs_consent && !*consented;
+    let on_consent = {
+        let consented = consented.clone();
+        move |_| consented.set(!*consented)
+    };
+    let on_store = {
+        let (desk, stores) = (desk.clone(), stores.clone());
+        move |_| {
+            desk.set_stores_private(!*stores);
+            stores.set(!*stores);
+        }
+    };
+    let on_scenario = {
+        let desk = desk.clone();
+        move |_| {
+            let text = desk.lens_scenario();
+            let format = if text.starts_with('{') { "json" } else { "yaml" };
+            if !download(
+                &format!("kubeloupe-scenario.{format}"),
+                &format!("application/{format}"),
+                &text,
+            ) {
+                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+            }
+        }
+    };
     let on_link = {
         let (desk, copied) = (desk.clone(), copied.setter());
         move |_: MouseEvent| {
@@ -31,6 +70,7 @@ pub fn ShareSheet(props: &Props) -> Html {
                 Ok(link) => link,
                 Err(error) => {
                     let why = match error {
+                        LinkError::Loading => tr!(lang, link_loading),
                         LinkError::TooLong => tr!(lang, link_too_long),
                         LinkError::Untold => tr!(lang, link_unsupported_step),
                         LinkError::OfCluster => tr!(lang, link_live_cluster),
@@ -69,45 +109,63 @@ pub fn ShareSheet(props: &Props) -> Html {
     html! {
         <SheetFrame title={tr!(lang, share_title)} class="share">
             <p>{tr!(lang, share_link_lead)}</p>
-            <p><button type="button" class="primary" onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else { tr!(lang, share_copy_link) }}</span></button></p>
-            <p class="note">{if props.script.is_some() { tr!(lang, share_scenario_private) } else { tr!(lang, share_private) }}</p>
+            if needs_consent {
+                <label class="check share-warning"><input type="checkbox" checked={*consented} onchange={on_consent} />{tr!(lang, share_include_templates)}</label>
+            } else if is_private {
+                <p class="share-warning">{tr!(lang, share_unfiltered)}</p>
+            }
+            <p><button type="button" class="primary" {disabled} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else { tr!(lang, share_copy_link) }}</span></button></p>
+            if !is_private {
+                <p class="note">{if is_built_in { tr!(lang, share_built_in) } else { tr!(lang, share_private) }}</p>
+            }
+            if is_private || *stores {
+                <label class="check"><input type="checkbox" checked={*stores} onchange={on_store} />{tr!(lang, share_store_private)}</label>
+            }
             <dl class="shares">
-                <dt>{tr!(lang, share_image)}</dt>
-                <dd>
-                    <button type="button" class="ghost" disabled={!props.graph} onclick={picture(false)}>{"SVG"}</button>
-                    <button type="button" class="ghost" disabled={!props.graph} onclick={picture(true)}>{"PNG"}</button>
-                    if !props.graph {
-                        <small>{tr!(lang, share_needs_graph)}</small>
-                    }
-                </dd>
-                <dt>{tr!(lang, share_graph)}</dt>
-                <dd>
-                    <button type="button" class="ghost" onclick={save("kubeloupe.mmd", "text/plain", Desk::mermaid_text)}>{"Mermaid"}</button>
-                    <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::mermaid_text)} />
-                </dd>
-                <dt>{tr!(lang, share_report)}</dt>
-                <dd>
-                    <button type="button" class="ghost" disabled={!props.asked} onclick={save("kubeloupe.md", "text/markdown", Desk::report_text)}>{"Markdown"}</button>
-                    if props.asked {
-                        <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::report_text)} />
-                    }
-                </dd>
-                <dt>{tr!(lang, share_scenario)}</dt>
-                <dd>
-                    if props.script == Some(false) {
-                        <button type="button" class="ghost" onclick={save("kubeloupe-scenario.yaml", "application/yaml", Desk::scenario_text)}>{"YAML"}</button>
-                    } else {
-                        <button type="button" class="ghost" onclick={save("kubeloupe-scenario.json", "application/json", Desk::scenario_text)}>{"JSON"}</button>
-                    }
-                    <small>{tr!(lang, share_scenario_about)}</small>
-                </dd>
-                <dt>{tr!(lang, share_trace)}</dt>
-                <dd>
-                    <button type="button" class="ghost" disabled={!props.watching} onclick={save("kubeloupe-trace.json", "application/json", Desk::trace_text)}>{"JSON"}</button>
-                    if !props.watching {
-                        <small>{tr!(lang, share_needs_playback)}</small>
-                    }
-                </dd>
+                if props.lens == Lens::Deletion {
+                    <dt>{tr!(lang, share_image)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" disabled={!props.graph} onclick={picture(false)}>{"SVG"}</button>
+                        <button type="button" class="ghost" disabled={!props.graph} onclick={picture(true)}>{"PNG"}</button>
+                        if !props.graph {
+                            <small>{tr!(lang, share_needs_graph)}</small>
+                        }
+                    </dd>
+                    <dt>{tr!(lang, share_graph)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" onclick={save("kubeloupe.mmd", "text/plain", Desk::mermaid_text)}>{"Mermaid"}</button>
+                        <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::mermaid_text)} />
+                    </dd>
+                    <dt>{tr!(lang, share_report)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" disabled={!props.asked} onclick={save("kubeloupe.md", "text/markdown", Desk::report_text)}>{"Markdown"}</button>
+                        if props.asked {
+                            <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::report_text)} />
+                        }
+                    </dd>
+                    <dt>{tr!(lang, share_scenario)}</dt>
+                    <dd>
+                        if props.script == Some(false) {
+                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.yaml", "application/yaml", Desk::scenario_text)}>{"YAML"}</button>
+                        } else {
+                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.json", "application/json", Desk::scenario_text)}>{"JSON"}</button>
+                        }
+                        <small>{tr!(lang, share_scenario_about)}</small>
+                    </dd>
+                    <dt>{tr!(lang, share_trace)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" disabled={!props.watching} onclick={save("kubeloupe-trace.json", "application/json", Desk::trace_text)}>{"JSON"}</button>
+                        if !props.watching {
+                            <small>{tr!(lang, share_needs_playback)}</small>
+                        }
+                    </dd>
+                } else {
+                    <dt>{tr!(lang, share_scenario)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" {disabled} onclick={on_scenario}>{tr!(lang, share_save_scenario)}</button>
+                        <small>{tr!(lang, share_lens_scenario)}</small>
+                    </dd>
+                }
             </dl>
         </SheetFrame>
     }

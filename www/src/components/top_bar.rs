@@ -88,7 +88,7 @@ pub fn TopBar(
             if let Some(source) = source.as_ref().filter(|_| *lens == Lens::Deletion) {
                 <FindBox source={source.clone()} />
             }
-            if source.is_some() && *lens == Lens::Deletion {
+            if source.is_some() || *lens != Lens::Deletion {
                 <button type="button" class="ghost share-button" aria-expanded={is_open(Sheet::Share)} onclick={toggle(Sheet::Share)}>{tr!(lang, share_title)}</button>
             }
             <button type="button" class="ghost language" lang={other.tag()} onclick={on_language}>{tr!(lang, app_other_language)}</button>

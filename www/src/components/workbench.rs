@@ -23,7 +23,7 @@ use super::version_sheet::VersionSheet;
 use crate::crash::{self, Kept};
 use crate::draw::{AddSheet, use_draw_keys};
 use crate::embed::Opening;
-use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_lang, use_main_tag};
+use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_lang, use_main_tag, use_reload};
 use crate::host::Controls;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
 use crate::state::{Lens, Sheet, Stage, View};
@@ -52,6 +52,7 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
     use_keys();
     use_draw_keys(view.traces.at_risk);
     use_address(view.lens);
+    use_reload(view);
     let over = use_drop(tr!(lang, open_pasted_name));
     let host = desk.host().clone();
     use_effect_with(opening.clone(), move |opening| opening.open(&desk));
@@ -82,7 +83,7 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
             html! { <NotesSheet {source} /> }
         }),
         Some(Sheet::Share) => {
-            html! { <ShareSheet watching={view.frame.is_some()} graph={view.stage == Stage::Graph} asked={!view.question.is_empty() || view.aftermath.is_some()} script={view.played().map(|told| told.script.is_json())} /> }
+            html! { <ShareSheet lens={view.lens} watching={view.frame.is_some()} graph={view.stage == Stage::Graph} asked={!view.question.is_empty() || view.aftermath.is_some()} script={view.played().map(|told| told.script.is_json())} /> }
         }
         Some(Sheet::Collector) => view.source.clone().map_or_else(Html::default, |source| {
             html! { <CollectorSheet {source} revision={view.frame.as_ref().map_or(0, |frame| frame.revision)} /> }

@@ -25,13 +25,7 @@ impl Opening {
     /// Opens it.
     pub fn open(&self, desk: &Desk) {
         match self {
-            Opening::Address => {
-                let address = web_sys::window().and_then(|window| window.location().hash().ok());
-                let address = address.unwrap_or_default();
-                if !desk.open_carried() && !desk.open_link(&address) && !desk.open_kept_drawing() {
-                    desk.open_sample(Sample::SHOP);
-                }
-            }
+            Opening::Address => desk.open_page(),
             Opening::Nothing => {}
             Opening::Sample(sample) => desk.open_sample(*sample),
             Opening::Lesson(lesson) => desk.open_lesson(*lesson),

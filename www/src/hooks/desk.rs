@@ -58,8 +58,7 @@ pub(super) struct Inner {
     pub(super) pending: RefCell<Option<Document>>,
     /// The tab keeps what is drawn over a reload.
     pub(super) kept: Cell<bool>,
-    /// The mounted lenses.
-    pub(super) lenses: RefCell<[Option<Rc<crate::state::LensExports>>; Lens::ALL.len()]>,
+    pub(super) sharing: RefCell<super::lens_state::Sharing>,
 }
 
 /// Where what is open can be read again. Contents of templates are passed over when a dump is read, and what was read is
@@ -73,6 +72,8 @@ pub(super) enum Origin {
     Sample(Sample),
     /// In these files, by their names.
     Files(Vec<(String, File)>),
+    /// In a link or the tab's storage, with node fields but without whole pod templates.
+    Saved(Rc<Shared>),
 }
 
 /// Takes what is dropped and pasted.
@@ -133,7 +134,7 @@ impl Desk {
             settled: RefCell::default(),
             pending: RefCell::default(),
             kept: Cell::new(false),
-            lenses: RefCell::default(),
+            sharing: RefCell::default(),
         }))
     }
 
@@ -149,7 +150,7 @@ impl Desk {
         self.0.origin.take();
         self.0.receiver.take();
         self.0.painter.take();
-        self.0.lenses.take();
+        self.0.sharing.take();
         self.0.drawing.take();
         self.0.settled.take();
         self.0.pending.take();
@@ -342,14 +343,8 @@ impl Desk {
 
     /// Opens what a link carries, and shows the step that it was made at.
     pub fn open_shared(&self, shared: Shared) {
-        if let Some(script) = shared.script {
-            return self.open_script(script, Next::Plays(Some(Box::new(shared.place))));
-        }
-        self.open(
-            Inputs::of_shared(&shared),
-            Next::Follows(Box::new(shared)),
-            Origin::Nowhere,
-        );
+        self.act(Act::Look(Lens::Deletion));
+        self.restore_cluster(shared, &serde_json::Value::Null);
     }
 
     /// Opens what was dropped or chosen, unless nothing was.
@@ -373,7 +368,7 @@ impl Desk {
     /// Takes what was dropped or pasted: the lens that is looked through may want it for itself.
     pub fn receive(&self, gathered: Gathered) {
         let receiver = self.0.receiver.borrow().clone();
-        match receiver {
+        match receiver.filter(|_| !gathered.inputs.files.iter().any(crate::state::is_scenario)) {
             Some(receiver) => receiver(gathered.inputs),
             None => self.open_gathered(gathered),
         }
@@ -400,6 +395,7 @@ impl Desk {
         let origin = self.0.origin.borrow().clone();
         match origin {
             Origin::Nowhere => None,
+            Origin::Saved(shared) => Some(Inputs::of_shared(&shared)),
             Origin::Sample(sample) => Some(Inputs::one(sample.name, sample.json.as_bytes())),
             Origin::Files(files) => {
                 let mut inputs = Inputs::default();
@@ -417,10 +413,7 @@ impl Desk {
         self.open(Inputs::of_shared(shared), Next::Restores, Origin::Nowhere);
     }
 
-    fn open(&self, inputs: Inputs, next: Next, origin: Origin) {
-        if matches!(next, Next::Follows(_)) {
-            self.act(Act::Look(Lens::Deletion));
-        }
+    pub(super) fn open(&self, inputs: Inputs, next: Next, origin: Origin) {
         let minor = match &next {
             Next::Follows(shared) => shared.minor(),
             _ => None,
@@ -559,6 +552,10 @@ impl Desk {
             self.leave_drawing(&source.name);
         }
         self.0.session.replace(Some(session));
+        if !matches!(next, Next::AsksTheSame) {
+            self.0.sharing.borrow_mut().edited =
+                matches!(next, Next::Drawn(_) | Next::Returns | Next::Restores);
+        }
         let mut place = None;
         let question = match next {
             Next::Asks(sample) => {
@@ -570,7 +567,7 @@ impl Desk {
             }
             Next::Follows(shared) => {
                 self.0.origin.replace(self.0.opening.take());
-                self.act(Act::Open(source));
+                self.act(Act::Open(source.clone()));
                 self.act(Act::Choose(shared.place.cascade));
                 self.act(Act::Schedule(shared.place.schedule));
                 place = Some(shared.place.clone());
@@ -589,13 +586,14 @@ impl Desk {
                 }
                 let wanted = self.view().minor;
                 self.show_script(begun, place.map(|place| *place));
+                self.finish_restore(task, &source);
                 if self.0.wants_version.replace(false) {
                     self.simulate(wanted);
                 }
                 return;
             }
             Next::AsksTheSame => {
-                self.act(Act::Reopen(source));
+                self.act(Act::Reopen(source.clone()));
                 self.view().question.to_vec()
             }
             Next::Drawn(focus) => {
@@ -617,6 +615,7 @@ impl Desk {
             self.act(Act::Diagnose(diagnosed));
         }
         let wanted = self.view().minor;
+        self.finish_restore(task, &source);
         self.ask(question.clone());
         if let Some(place) = place.filter(|place| place.step.is_some()) {
             self.follow(if place.deletes { &question } else { &[] }, place);
@@ -639,7 +638,9 @@ impl Desk {
             return;
         }
         self.act(Act::Version(minor));
-        remember_version(minor);
+        if self.host().is_page() {
+            remember_version(minor);
+        }
         let is_reading = matches!(
             view.busy,
             Some(Busy::Reading(..) | Busy::Asking(_) | Busy::WarmingUp)

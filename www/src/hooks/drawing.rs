@@ -248,7 +248,7 @@ impl Desk {
 
     fn forget_kept(&self) {
         self.0.kept.set(false);
-        if let Some(tab) = tab() {
+        if let Some(tab) = tab().filter(|_| self.host().is_page()) {
             // Where nothing can be removed, nothing was kept.
             let _ = tab.remove_item(KEPT);
         }
@@ -267,7 +267,7 @@ impl Desk {
     }
 }
 
-fn tab() -> Option<Storage> {
+pub(super) fn tab() -> Option<Storage> {
     web_sys::window()?.session_storage().ok().flatten()
 }
 

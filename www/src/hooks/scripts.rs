@@ -2,7 +2,7 @@ use super::Desk;
 use super::breath::{Breath, paint};
 use super::desk::Next;
 use super::yaml::{load_yaml, wants_yaml};
-use crate::state::{Act, Busy, Lens, Lesson, Script, SharedPlace, Source, Stage, Told};
+use crate::state::{Act, Busy, Lesson, Script, SharedPlace, Source, Stage, Told};
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -28,9 +28,7 @@ impl Desk {
     pub(super) fn open_script(&self, script: Script, next: Next) {
         let task = self.begin();
         self.0.preparing.set(task);
-        if matches!(next, Next::Plays(Some(_))) {
-            self.act(Act::Look(Lens::Deletion));
-        }
+
         self.act(Act::Busy(Some(Busy::Reading(0, 0))));
         self.act(Act::Problem(None));
         self.act(Act::Sheet(None));

@@ -1,9 +1,7 @@
 use super::settings::taken;
 use super::{Desk, download, picture_of};
 use crate::graph::Picture;
-use crate::state::{
-    Act, Lens, LinkError, Session, Shared, Sheet, ThingId, link, mermaid, read_link, scenario,
-};
+use crate::state::{Act, Lens, LinkError, SavedState, Session, Shared, Sheet, ThingId, mermaid, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_formats::forecast::impact_markdown;
 use serde_json::json;
@@ -18,10 +16,6 @@ pub const MOST_TRACED: usize = 20_000;
 impl Desk {
     /// The address of what is shown: whoever opens it sees the same step.
     pub fn link(&self) -> Result<String, LinkError> {
-        let view = self.view();
-        let shared = self
-            .with_session(|session| session.shared(&view.question, view.cascade, view.schedule))
-            .unwrap_or(Err(LinkError::Broken))?;
         let location = web_sys::window().map(|window| window.location());
         let part = |part: fn(&web_sys::Location) -> Result<String, wasm_bindgen::JsValue>| {
             location
@@ -29,7 +23,7 @@ impl Desk {
                 .and_then(|location| part(location).ok())
                 .unwrap_or_default()
         };
-        let end = link(&shared)?;
+        let end = self.saved_state(self.view().lens)?.to_link()?;
         // Pages from a file have no origin that could be written.
         let page = part(web_sys::Location::href);
         let page = page.split('#').next().unwrap_or_default();
@@ -38,12 +32,16 @@ impl Desk {
 
     /// Opens what the page's address carries. Returns whether it is a link.
     pub fn open_link(&self, fragment: &str) -> bool {
-        match read_link(fragment) {
+        match SavedState::from_link(fragment) {
             None => {
                 self.say_if_unknown(fragment);
                 return false;
             }
-            Some(Ok(shared)) => self.open_shared(shared),
+            Some(Ok(saved)) => {
+                self.act(Act::Problem(None));
+                self.act(Act::Look(saved.lens()));
+                self.restore(saved);
+            }
             Some(Err(error)) => {
                 let language = self.view().language;
                 let text = match error {

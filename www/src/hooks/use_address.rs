@@ -1,5 +1,5 @@
 use super::use_desk;
-use crate::state::{Act, Lens};
+use crate::state::{Act, Lens, SavedState};
 use gloo_events::EventListener;
 use yew::prelude::*;
 
@@ -34,5 +34,5 @@ pub fn use_address(lens: Lens) {
 /// The lens that the page's address names.
 pub(super) fn addressed_lens() -> Option<Lens> {
     let fragment = web_sys::window()?.location().hash().ok()?;
-    Lens::from_fragment(&fragment)
+    Lens::from_fragment(&fragment).or_else(|| Some(SavedState::from_link(&fragment)?.ok()?.lens()))
 }

@@ -76,6 +76,7 @@ fn press(desk: &super::Desk, event: &KeyboardEvent) -> bool {
     let view = desk.view();
     match event.key().as_str() {
         "o" | "O" => desk.toggle_sheet(Sheet::Open),
+        "s" | "S" => desk.toggle_sheet(Sheet::Share),
         "?" => desk.toggle_sheet(Sheet::Help),
         "[" => desk.act(Act::Look(view.lens.beside(false))),
         "]" => desk.act(Act::Look(view.lens.beside(true))),
@@ -122,7 +123,7 @@ fn press_in_deletion(desk: &super::Desk, event: &KeyboardEvent) -> bool {
         "t" | "T" => desk.act(Act::Stage(Stage::Tree)),
         "l" | "L" => desk.act(Act::Stage(Stage::List)),
         "d" | "D" => desk.act(Act::Stage(Stage::Findings)),
-        "s" | "S" => desk.toggle_sheet(Sheet::Share),
+
         "e" | "E" => desk.act(Act::Edit(!view.editing)),
         "a" | "A" => desk.begin_to_add(),
         "/" => focus(desk, "#find"),

@@ -67,13 +67,15 @@ pub use ownership::{OwnerState, Ownership, ownerships};
 pub use player::MOST_BRANCHES;
 pub use player::{Player, PlayerError};
 pub use queues::{ItemList, QueueItem, QueueView, Queues};
-pub use reading::{Input, Inputs, Read, Reading, Written};
+pub use reading::{Input, Inputs, Read, Reading, Written, is_scenario};
 pub use script::{Rehearsed, Script, Told};
-pub use session::Session;
+pub use session::{MOST_SHARED, Session};
 pub use share::{
-    Chosen, LensExports, LensRequest, LensSource, LensState, LinkError, Shared, SharedPlace, link, mermaid,
-    read_deed, read_link, scenario,
+    Chosen, LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, Shared, SharedPlace,
+    add_node_fields, mermaid, node_fields, read_deed, scenario,
 };
+#[cfg(test)]
+pub use share::{link, read_link};
 pub use source::{Sample, Source};
 #[cfg(test)]
 pub use tests::opened_sample;

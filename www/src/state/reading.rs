@@ -113,7 +113,7 @@ fn is_question(scenario: &Value) -> bool {
 }
 
 /// Whether a file says that it is a scenario, of whatever version.
-fn is_scenario(file: &Input) -> bool {
+pub fn is_scenario(file: &Input) -> bool {
     let Ok(text) = std::str::from_utf8(&file.bytes) else {
         return false;
     };
@@ -204,6 +204,12 @@ impl Inputs {
 
     /// The objects of a link.
     pub fn of_shared(shared: &Shared) -> Self {
+        if let Some(sample) = shared.sample() {
+            return Inputs {
+                controllers: snapshot_controllers(&shared.scenario),
+                ..Inputs::one(sample.name, sample.json.as_bytes())
+            };
+        }
         let title = shared.scenario["title"].as_str().unwrap_or_default();
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": shared.scenario["objects"] });
         Inputs {

@@ -20,7 +20,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// More objects than these fit into no link, however well they are compressed.
-const MOST_SHARED: usize = 5_000;
+pub const MOST_SHARED: usize = 5_000;
 
 /// An opened source with the worlds that are made from it.
 #[derive(Debug)]

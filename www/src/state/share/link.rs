@@ -1,4 +1,4 @@
-use super::{SharedPlace, snapshot_controllers};
+use super::{SavedState, SharedPlace, snapshot_controllers};
 use crate::state::Script;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -17,11 +17,8 @@ pub const MOST_LINK: usize = 32_000;
 /// The longest content that a link may unpack to, in bytes.
 const MOST_CONTENT: u64 = 16 << 20;
 
-/// What every link of this version begins with (design 4.4).
-const PREFIX: &str = "#v2/";
-
-/// The prefix of release 0.1.0. Its content has no controller selection, and identifies actions by index.
-const V1_PREFIX: &str = "#v1/";
+/// The prefix of new links.
+const PREFIX: &str = "#v3/";
 
 /// What a link carries.
 #[derive(Clone, PartialEq, Debug)]
@@ -84,14 +81,11 @@ impl Shared {
 
     /// What was carried.
     pub fn of_content(text: &str) -> Option<Self> {
-        let content: Value = serde_json::from_str(text).ok()?;
-        if content.get("script").is_some() {
-            let script = Script::of_json(&content["script"])?;
-            return Some(Shared::of_script(
-                script,
-                SharedPlace::of_json(&content["place"])?,
-            ));
-        }
+        SavedState::from_json(&serde_json::from_str(text).ok()?)?.cluster
+    }
+
+    /// Parses content that lists its objects.
+    pub(super) fn from_json(content: &Value) -> Option<Self> {
         Some(Shared {
             script: None,
             epoch: Some(Epoch {
@@ -123,6 +117,8 @@ impl Shared {
 pub enum LinkError {
     /// It would be longer than links may be.
     TooLong,
+    /// The lens has nothing to show yet.
+    Loading,
     /// It holds a step that a link cannot tell.
     Untold,
     /// What a running cluster said about itself fits into no link.
@@ -133,38 +129,54 @@ pub enum LinkError {
     Newer(u32),
 }
 
-/// The end of a link: `#v2/` and the content, compressed, in characters that addresses may have.
-pub fn link(shared: &Shared) -> Result<String, LinkError> {
-    let content = shared.content();
-    let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
-    // Writing into memory cannot fail.
-    let _ = packed.write_all(content.to_string().as_bytes());
-    let packed = packed.finish().unwrap_or_default();
-    let link = format!("{PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(packed));
-    if link.len() > MOST_LINK {
-        return Err(LinkError::TooLong);
+impl SavedState {
+    /// The URL fragment of a link: the prefix, then the deflated JSON in base64url.
+    pub fn to_link(&self) -> Result<String, LinkError> {
+        let content = self.to_json().ok_or(LinkError::Untold)?;
+        let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
+        // Writing into memory cannot fail.
+        let _ = packed.write_all(content.to_string().as_bytes());
+        let packed = packed.finish().unwrap_or_default();
+        let link = format!("{PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(packed));
+        if link.len() > MOST_LINK {
+            return Err(LinkError::TooLong);
+        }
+        Ok(link)
     }
-    Ok(link)
+
+    /// Parses a URL fragment. Returns `None` if it is not a link.
+    pub fn from_link(fragment: &str) -> Option<Result<Self, LinkError>> {
+        let Some(packed) = [PREFIX, "#v2/", "#v1/"]
+            .iter()
+            .find_map(|prefix| fragment.strip_prefix(prefix))
+        else {
+            let version = fragment.strip_prefix("#v")?.split('/').next()?;
+            return version.parse().ok().map(|version| Err(LinkError::Newer(version)));
+        };
+        Some(unpack(packed).ok_or(LinkError::Broken))
+    }
 }
 
-/// What the end of an address carries; `None` if it is no link.
-pub fn read_link(fragment: &str) -> Option<Result<Shared, LinkError>> {
-    let Some(packed) = fragment
-        .strip_prefix(PREFIX)
-        .or_else(|| fragment.strip_prefix(V1_PREFIX))
-    else {
-        let version = fragment.strip_prefix("#v")?.split('/').next()?;
-        return version.parse().ok().map(|version| Err(LinkError::Newer(version)));
-    };
-    Some(unpack(packed).ok_or(LinkError::Broken))
-}
-
-fn unpack(packed: &str) -> Option<Shared> {
+fn unpack(packed: &str) -> Option<SavedState> {
     let packed = BASE64_URL_SAFE_NO_PAD.decode(packed).ok()?;
     let mut text = String::new();
     let mut unpacked = DeflateDecoder::new(packed.as_slice()).take(MOST_CONTENT);
     unpacked.read_to_string(&mut text).ok()?;
-    Shared::of_content(&text)
+    SavedState::from_json(&serde_json::from_str(&text).ok()?)
+}
+
+#[cfg(test)]
+pub fn link(shared: &Shared) -> Result<String, LinkError> {
+    SavedState {
+        cluster: Some(shared.clone()),
+        ..SavedState::default()
+    }
+    .to_link()
+}
+
+#[cfg(test)]
+pub fn read_link(fragment: &str) -> Option<Result<Shared, LinkError>> {
+    Some(SavedState::from_link(fragment)?.map(|saved| saved.cluster.expect("a Deletion link")))
 }
 
 #[cfg(test)]
@@ -197,7 +209,7 @@ mod tests {
         let shared = shared("a <title> with “quotes” 与中文");
         let link = link(&shared).expect("it is short");
         assert!(
-            link.starts_with("#v2/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
+            link.starts_with("#v3/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
             "{link}"
         );
         assert_eq!(read_link(&link), Some(Ok(shared)));
@@ -211,7 +223,7 @@ mod tests {
         }
         assert_eq!(read_link("#v1/%%%"), Some(Err(LinkError::Broken)));
         assert_eq!(read_link("#/nodes"), None);
-        assert_eq!(read_link("#v3/abc"), Some(Err(LinkError::Newer(3))));
+        assert_eq!(read_link("#v4/abc"), Some(Err(LinkError::Newer(4))));
         assert_eq!(read_link("#v17"), Some(Err(LinkError::Newer(17))));
         assert_eq!(read_link("#version"), None);
         assert_eq!(read_link("#v99999999999/abc"), None);

@@ -4,12 +4,18 @@ mod deed;
 mod lens_state;
 mod link;
 mod mermaid;
+mod node_fields;
 mod place;
+mod saved;
 mod scenario;
 
 pub use deed::{as_replayed, deed, read_deed, worded_action};
 pub use lens_state::{LensExports, LensRequest, LensSource, LensState};
-pub use link::{LinkError, Shared, link, read_link};
+pub use link::{LinkError, Shared};
+#[cfg(test)]
+pub use link::{link, read_link};
 pub use mermaid::mermaid;
+pub use node_fields::{add_node_fields, node_fields};
 pub use place::{Chosen, SharedPlace};
+pub use saved::SavedState;
 pub use scenario::{scenario, snapshot_controllers};

@@ -121,7 +121,7 @@ impl SharedPlace {
     pub(super) fn to_json(&self) -> Value {
         let word = SCHEDULES.iter().find(|(one, _)| *one == self.schedule);
         let cascade = CASCADES.iter().find(|(one, _)| *one == self.cascade);
-        json!({
+        let mut place = json!({
             "cascade": cascade.map(|(_, word)| word),
             "schedule": word.map(|(_, word)| word),
             "deletes": self.deletes,
@@ -131,15 +131,20 @@ impl SharedPlace {
                 Chosen::Candidate(number) => json!([at, number]),
                 Chosen::Request(request) => json!([at, request]),
             }).collect::<Vec<Value>>(),
-        })
+        });
+        let defaults = json!({ "schedule": "fair", "deletes": true, "chosen": [] });
+        if let Some(fields) = place.as_object_mut() {
+            fields.retain(|name, value| *value != defaults[name]);
+        }
+        place
     }
 
     pub(super) fn of_json(value: &Value) -> Option<Self> {
         let number = |value: &Value| value.as_u64().and_then(|number| usize::try_from(number).ok());
-        let schedule = value["schedule"].as_str()?;
+        let schedule = value.get("schedule").map_or(Some("fair"), Value::as_str)?;
         let cascade = value["cascade"].as_str()?;
         let mut chosen = Vec::new();
-        for pair in value["chosen"].as_array()? {
+        for pair in value.get("chosen").unwrap_or(&json!([])).as_array()? {
             let what = match &pair[1] {
                 request @ Value::Object(_) => Chosen::Request(request.clone()),
                 Value::String(id) => Chosen::Action(id.clone()),

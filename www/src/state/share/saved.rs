@@ -1,0 +1,189 @@
+//! The content of a `#v3/` link, which is also what a tab stores over a reload.
+
+use super::{LensSource, LensState, Shared, SharedPlace, snapshot_controllers};
+use crate::state::{Lens, Lesson, Sample, Script};
+use kubeloupe_core::versions::KNOWN;
+use kubeloupe_formats::text::Lang;
+use serde_json::{Value, json};
+
+/// The controllers of a sample link that lists none. Do not extend this: a new controller would change its steps.
+const SAMPLE_CONTROLLERS: &str = "garbagecollector namespace kubelet nodelifecycle tainteviction \
+    replicaset deployment statefulset daemonset job replicationcontroller podgc pvc-protection \
+    persistentvolume-binder pv-protection ephemeral-volume endpoint endpointslice serviceaccount \
+    serviceaccount-token root-ca-cert-publisher crd-registration apiservice-availability";
+
+/// The state of the app. The format is a superset of `#v1/` and `#v2/`, which have only `cluster`.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct SavedState {
+    /// The simulated version.
+    pub minor: Option<u32>,
+    /// The open cluster and the state of the Deletion lens.
+    pub cluster: Option<Shared>,
+    /// The result of [`node_fields`](super::node_fields) for the cluster, or null.
+    pub node_fields: Value,
+    /// The other lenses. A link has at most one, and opens it.
+    pub lenses: Vec<(Lens, LensState)>,
+}
+
+impl SavedState {
+    /// The lens that a link opens.
+    pub fn lens(&self) -> Lens {
+        self.lenses.first().map_or(Lens::Deletion, |(lens, _)| *lens)
+    }
+
+    /// Whether it contains one of the user's files or pod templates, unfiltered.
+    pub fn is_private(&self) -> bool {
+        let of_lenses = self.lenses.iter().filter_map(|(_, state)| match &state.source {
+            LensSource::Scenario(script) => Some(script),
+            _ => None,
+        });
+        let of_cluster = self.cluster.iter().filter_map(|cluster| cluster.script.as_ref());
+        of_lenses
+            .chain(of_cluster)
+            .any(|script| example(script).is_none())
+    }
+
+    /// Serializes it. Returns `None` if a scenario refers to a binary file.
+    pub fn to_json(&self) -> Option<Value> {
+        let mut content = match &self.cluster {
+            None => json!({}),
+            Some(Shared {
+                script: Some(script),
+                place,
+                ..
+            }) => json!({ "script": write_script(script)?, "place": place.to_json() }),
+            Some(cluster) if cluster.sample().is_some() => write_sample(cluster),
+            Some(cluster) => cluster.content(),
+        };
+        content["minor"] = self.minor.into();
+        content["nodeFields"] = self.node_fields.clone();
+        for (lens, state) in &self.lenses {
+            let mut value = match &state.source {
+                LensSource::Preset(slug) => json!({ "preset": slug }),
+                LensSource::Scenario(script) => json!({ "script": write_script(script)? }),
+                LensSource::Cluster => json!({}),
+            };
+            value["at"] = state.position.into();
+            value["options"] = state.options.clone();
+            content[lens.slug()] = value;
+        }
+        content.as_object_mut()?.retain(|_, value| !value.is_null());
+        Some(content)
+    }
+
+    /// Parses untrusted content. Each lens validates its own options.
+    pub fn from_json(content: &Value) -> Option<Self> {
+        let minor = match content.get("minor") {
+            None => None,
+            Some(minor) => Some(
+                u32::try_from(minor.as_u64()?)
+                    .ok()
+                    .filter(|minor| KNOWN.contains(minor))?,
+            ),
+        };
+        let place = || SharedPlace::of_json(&content["place"]);
+        let cluster = if let Some(script) = content.get("script") {
+            Some(Shared::of_script(read_script(script)?, place()?))
+        } else if content.get("sample").is_some() {
+            Some(Shared {
+                place: place()?,
+                ..Shared::of_scenario(read_sample(content, minor?)?)
+            })
+        } else if content.get("scenario").is_some() {
+            Some(Shared::from_json(content)?)
+        } else {
+            None
+        };
+        let mut lenses = Vec::new();
+        for &lens in &Lens::ALL[1..] {
+            let Some(value) = content.get(lens.slug()) else {
+                continue;
+            };
+            let source = match (value.get("preset"), value.get("script")) {
+                (Some(slug), _) => {
+                    LensSource::Preset(slug.as_str().filter(|slug| slug.len() <= 63)?.to_owned())
+                }
+                (_, Some(script)) => LensSource::Scenario(read_script(script)?),
+                _ => cluster.as_ref().map(|_| LensSource::Cluster)?,
+            };
+            lenses.push((
+                lens,
+                LensState {
+                    source,
+                    position: value["at"].as_u64()?,
+                    options: value["options"].clone(),
+                },
+            ));
+        }
+        let node_fields = content["nodeFields"].clone();
+        (cluster.is_some() || !lenses.is_empty()).then_some(SavedState {
+            minor,
+            cluster,
+            node_fields,
+            lenses,
+        })
+    }
+}
+
+impl Shared {
+    /// The built-in sample that replaces `objects`, if any.
+    pub fn sample(&self) -> Option<Sample> {
+        Sample::of_slug(self.scenario["sample"].as_str()?)
+    }
+}
+
+/// The built-in scenario that a file is, with the language of its title.
+fn example(script: &Script) -> Option<(Lesson, Lang)> {
+    let mut all = Lesson::ALL
+        .into_iter()
+        .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
+    all.find(|(lesson, lang)| {
+        *script
+            == Script {
+                minor: script.minor,
+                ..lesson.script(*lang)
+            }
+    })
+}
+
+fn write_script(script: &Script) -> Option<Value> {
+    example(script)
+        .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), script.minor]))
+        .or_else(|| script.to_json())
+}
+
+fn read_script(value: &Value) -> Option<Script> {
+    if !value.is_array() {
+        return Script::of_json(value);
+    }
+    let (slug, tag, minor): (String, String, Option<u32>) = serde_json::from_value(value.clone()).ok()?;
+    let lang = Lang::ALL.into_iter().find(|lang| lang.tag() == tag)?;
+    Some(Script {
+        minor: minor.filter(|minor| KNOWN.contains(minor)),
+        ..Lesson::of_slug(&slug)?.script(lang)
+    })
+}
+
+fn write_sample(Shared { scenario, place, .. }: &Shared) -> Value {
+    let actions = scenario["actions"].as_array().into_iter().flatten();
+    let targets = actions
+        .map(|action| ["apiVersion", "kind", "namespace", "name"].map(|field| &action["delete"][field]));
+    json!({
+        "sample": scenario["sample"],
+        "delete": targets.collect::<Vec<_>>(),
+        "controllers": scenario.get("controllers").filter(|names| **names != SAMPLE_CONTROLLERS.split(' ').collect::<Value>()),
+        "place": place.to_json(),
+    })
+}
+
+fn read_sample(content: &Value, minor: u32) -> Option<Value> {
+    let delete = |target: &Value| json!({ "delete": { "apiVersion": target[0], "kind": target[1], "namespace": target[2], "name": target[3] } });
+    let scenario = json!({
+        "sample": Sample::of_slug(content["sample"].as_str()?)?.slug,
+        "kubernetes": format!("1.{minor}"),
+        "snapshot": true,
+        "controllers": content.get("controllers").cloned().unwrap_or_else(|| SAMPLE_CONTROLLERS.split(' ').collect()),
+        "actions": content["delete"].as_array()?.iter().map(delete).collect::<Value>(),
+    });
+    snapshot_controllers(&scenario).map(|_| scenario)
+}
