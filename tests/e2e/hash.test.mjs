@@ -34,7 +34,7 @@ async function choose(page, name) {
 
 test("a template's name is answered for one version and for all", async (t) => {
   const page = await openLens(t);
-  assert.match(await answer(page).innerText(), /names the ReplicaSet of Deployment nginx nginx-\w+; from 1\.8 to 1\.37 .* different hashes/);
+  assert.match(await answer(page).innerText(), /names the ReplicaSet of Deployment nginx nginx-\w+\. From 1\.8 to 1\.37, .* different hashes/);
   // Hashes that real clusters gave to `kubectl create deployment nginx --image=nginx`.
   const row = page.locator(".hash-row", { hasText: "6799fc88d8" });
   assert.match(await row.innerText(), /1\.19 – 1\.22/);
@@ -83,13 +83,13 @@ test("an edit is compared with what it was; what cannot be read changes nothing"
   // With another tag, the API server sets another pull policy.
   await page.locator(".hash-differences tbody tr").nth(1).waitFor();
   assert.match(await page.locator(".hash-differences tbody").innerText(), /\.image\s[^]*\.imagePullPolicy/);
-  assert.match(await answer(page).innerText(), /2 fields make .* differ/);
+  assert.match(await answer(page).innerText(), /differ in 2 fields/);
   const said = await answer(page).innerText();
   await text.fill("kind: [");
   await page.locator(".hash-text-foot .hash-wrong").waitFor();
   assert.match(await page.locator(".hash-text-foot").innerText(), /line 1/);
   assert.equal(await answer(page).innerText(), said);
-  await page.getByRole("button", { name: "Take the change back" }).click();
+  await page.getByRole("button", { name: "Discard edits" }).click();
   await page.waitForFunction((before) => document.querySelector("#hash-text").value === before, before);
   const refused = async (what, hasText) => {
     await text.fill(what);
@@ -97,7 +97,7 @@ test("an edit is compared with what it was; what cannot be read changes nothing"
   };
   // A quantity with which Kubernetes' own parser does not come back is refused at once; each message has place and remedy.
   await refused(before.replace("resources: {}", 'resources: {limits: {cpu: "1e2147483648"}}'), /limits\[cpu\]: the quantity `1e2147483648` .*Use a value such as 500m/);
-  await refused(before.replace("resources: {}", "resources: {limits: {cpu: 1e2147483648}}"), /line 18.*limits\.cpu: .*Put the value in quotes/);
+  await refused(before.replace("resources: {}", "resources: {limits: {cpu: 1e2147483648}}"), /line 14.*limits\.cpu: .*Put the value in quotes/);
   await refused(before.replace("resources: {}", "ports: [{containerPort: http}]"), /ports\[0\]\.containerPort: .*Use a number without quotes, such as 8080/);
   await refused(bomb(before), /values expanded from aliases is exceeded\. Replace the YAML aliases/);
   await text.fill(before.replace("resources: {}", "resorces: {}"));
@@ -133,12 +133,12 @@ test("what is too much is refused at once, and what was open stays", async (t) =
     [`kind: Deployment\nmetadata: {name: large}\nspec:\n  template:\n    spec:\n      containers:\n      - env:\n${env.map(({ name, value }) => `        - name: ${name}\n          value: ${value}\n`).join("")}`, /limit of 20,000 values per object/],
   ]) {
     await paste(page, text);
-    await page.locator(".hash-problem", { hasText: why }).waitFor();
-    assert.equal(await page.locator(".hash-busy").count(), 0);
+    await page.locator(".problem", { hasText: why }).waitFor();
+    assert.equal(await page.locator(".hash-lens .busy").count(), 0);
     assert.equal(await answer(page).innerText(), said);
     assert.equal(await page.locator(".hash-answer").getAttribute("aria-busy"), "false");
     await page.keyboard.press("Escape");
-    await page.locator(".hash-problem").waitFor({ state: "detached" });
+    await page.locator(".problem").waitFor({ state: "detached" });
   }
 });
 
@@ -166,7 +166,7 @@ test("one number in two spellings hashes differently and is equal for the API", 
   const others = page.getByLabel("Compare with");
   await others.selectOption({ label: "Deployment shop/web-1e9" });
   await stage(page, "Compare");
-  assert.match(await answer(page).innerText(), /the API calls both templates equal: no rollout/);
+  assert.match(await answer(page).innerText(), /semantically equal, so this change triggers no rollout/);
   assert.equal(await page.locator(".hash-differences tbody tr").count(), 2);
   await page.getByRole("button", { name: /limits\[memory\]/ }).click();
   await page.locator(".dump .changed.chosen, .dump .chosen .changed, .dump .changed .chosen").first().waitFor();
@@ -175,13 +175,13 @@ test("one number in two spellings hashes differently and is equal for the API", 
 
 test("labels of ReplicaSets tell the versions and counts that made them", async (t) => {
   const page = await openLens(t);
-  await stage(page, "Who made it");
+  await stage(page, "Identify version");
   const row = (label) => page.locator(".hash-makers tr", { hasText: label });
   await row("6799fc88d8").waitFor();
-  assert.match(await row("6799fc88d8").innerText(), /1\.19 – 1\.22\s+none/);
+  assert.match(await row("6799fc88d8").innerText(), /1\.19 – 1\.22\s+unset/);
   assert.match(await row("5dbdb99998").innerText(), /1\.32 – 1\.33\s+1/);
-  assert.match(await row("nginx-7c4b556f5d").innerText(), /no version/);
-  assert.match(await answer(page).innerText(), /of 5 labels/);
+  assert.match(await row("nginx-7c4b556f5d").innerText(), /No version/);
+  assert.match(await answer(page).innerText(), /of 5 ReplicaSets/);
   await page.locator(".hash-form input").fill("86c57db685");
   await page.locator("#hash-label-answer", { hasText: "1.16 – 1.17" }).waitFor();
   await assertAccessible(page);
@@ -189,7 +189,7 @@ test("labels of ReplicaSets tell the versions and counts that made them", async 
 
 test("a collision is found in slices and got around by collisionCount", async (t) => {
   const page = await openLens(t);
-  await stage(page, "Collide");
+  await stage(page, "Collision");
   await page.evaluate(() => {
     globalThis.longest = 0;
     new PerformanceObserver((list) => {
@@ -211,18 +211,18 @@ test("a collision is found in slices and got around by collisionCount", async (t
   assert.match(rounds[1], /AlreadyExists.*collisionCount 1/s);
   await assertAccessible(page);
   await page.getByRole("button", { name: "Compare both" }).click();
-  assert.match(await answer(page).innerText(), /a collision, which collisionCount gets around/);
+  assert.match(await answer(page).innerText(), /resolves this collision with collisionCount/);
 });
 
 test("sums are written as hashes and read back", async (t) => {
   const page = await openLens(t);
-  await stage(page, "Alphabet");
+  await stage(page, "Encoding");
   await page.locator("#hash-sum").fill("2355974484");
   assert.equal(await page.locator("#hash-written").inputValue(), "6799fc88d8");
   await page.locator("#hash-written").fill("7c4b556f5d");
   assert.equal(await page.locator("#hash-sum").inputValue(), "3706112918");
   await page.locator("#hash-written").fill("hello");
-  await page.locator("#hash-code-problem", { hasText: "No sum is written like this" }).waitFor();
+  await page.locator("#hash-code-problem", { hasText: "This is not a valid hash" }).waitFor();
   assert.equal(await page.locator("#hash-sum").inputValue(), "3706112918");
   await assertAccessible(page);
 });
@@ -243,10 +243,10 @@ test("templates are pasted, dropped, and read of the open cluster", async (t) =>
     data.items.add(new File(["kind: Pod\n"], "pod.yaml"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer: data, bubbles: true, cancelable: true }));
   });
-  await page.locator(".hash-problem", { hasText: "pod.yaml" }).waitFor();
+  await page.locator(".problem", { hasText: "pod.yaml" }).waitFor();
   assert.match(await answer(page).innerText(), /kube-system\/agent/);
   await page.keyboard.press("Escape");
-  await page.locator(".hash-problem").waitFor({ state: "detached" });
+  await page.locator(".problem").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "From the open cluster" }).click();
   await page.locator(".hash-subject option", { hasText: "Deployment shop/web" }).waitFor({ state: "attached" });
   await choose(page, "Deployment shop/web");
@@ -285,7 +285,7 @@ test("a collisionCount that is none is refused, and the hash stays that of the l
   await count.fill("3");
   await page.getByText("with collisionCount 3").first().waitFor();
   await count.fill("1.5");
-  await page.getByText("A collisionCount is a whole number").waitFor();
+  await page.getByText("collisionCount must be an integer").waitFor();
   await page.getByText("with collisionCount 3").first().waitFor();
 });
 

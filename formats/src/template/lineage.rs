@@ -3,6 +3,7 @@
 use super::TemplateObject;
 use kubeloupe_core::hash::Value;
 use kubeloupe_core::sorted::sort_by;
+use serde_json::json;
 
 const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
 
@@ -25,6 +26,24 @@ pub(super) struct Owner {
 }
 
 impl Lineage {
+    /// The fields of `metadata` that give `object` this lineage when it is read again.
+    pub fn metadata(&self, object: &TemplateObject) -> serde_json::Value {
+        let mut metadata = json!({});
+        for (field, text) in [("uid", &object.uid), ("creationTimestamp", &self.created)] {
+            if !text.is_empty() {
+                metadata[field] = json!(text);
+            }
+        }
+        if let Some(revision) = self.revision {
+            metadata["annotations"] = json!({ REVISION_ANNOTATION: revision.to_string() });
+        }
+        if let Some(Owner { reference, uid }) = self.owner.as_ref().filter(|_| object.kind == "ReplicaSet") {
+            let (kind, name) = (reference.split(' ').next(), reference.rsplit([' ', '/']).next());
+            metadata["ownerReferences"] = json!([{ "apiVersion": "apps/v1", "kind": kind, "name": name, "uid": uid, "controller": true }]);
+        }
+        metadata
+    }
+
     pub(super) fn of(value: &Value, object: &TemplateObject) -> Self {
         let mut lineage = Lineage {
             created: text(value, &["metadata", "creationTimestamp"]).to_owned(),

@@ -1,5 +1,6 @@
 use crate::hooks::{use_desk, use_lang};
 use crate::state::Busy;
+use crate::ui::Progress;
 use yew::prelude::*;
 
 /// Long work.
@@ -16,16 +17,6 @@ pub fn BusyStrip(Props { busy }: &Props) -> Html {
     let cancel = move |_| desk.cancel();
     let share = busy.and_then(|busy| busy.share());
     html! {
-        <div class="busy" role="status" data-busy={busy.is_some().to_string()}>
-            if let Some(busy) = busy {
-                if let Some((done, all)) = share {
-                    <progress value={done.to_string()} max={all.to_string()} aria-label={busy.label(lang)}></progress>
-                } else {
-                    <span class="bar" aria-hidden="true"></span>
-                }
-                <span>{busy.label(lang)}</span>
-                <button type="button" class="ghost" onclick={cancel}>{tr!(lang, app_cancel)}</button>
-            }
-        </div>
+        <Progress label={busy.map(|busy| busy.label(lang))} fraction={share} on_cancel={cancel} />
     }
 }

@@ -38,7 +38,8 @@ enum Omission {
 #[hook]
 pub fn use_reload(view: &View) {
     use_node_fields(view);
-    use_effect_with(use_desk(), |desk| {
+    let desk = use_desk();
+    use_effect_with(desk, |desk| {
         let window = web_sys::window().filter(|_| desk.host().is_page());
         let listeners = window.and_then(|window| {
             let document = window.document()?;

@@ -1,4 +1,4 @@
-use super::lab::use_hash_words;
+use crate::ui::use_lang;
 use kubeloupe_core::hash::{safe_decode, safe_encode};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ pub struct Props {
 /// How sums are written as hashes, and read back.
 #[component]
 pub fn CodeStage(Props { sum }: &Props) -> Html {
-    let words = use_hash_words();
+    let lang = use_lang();
     let number = use_state_eq(|| sum.to_string());
     let written = use_state_eq(|| safe_encode(&sum.to_string()));
     {
@@ -52,37 +52,37 @@ pub fn CodeStage(Props { sum }: &Props) -> Html {
         .collect();
     let used = |digit: char| is_sum && is_hash && number.contains(digit);
     html! {
-        <div class="hash-scroll" tabindex="0" role="region" aria-label={words.sum}>
+        <div class="hash-scroll" tabindex="0" role="region" aria-label={tr!(lang, hash_checksum)}>
             <form class="hash-form" onsubmit={|event: SubmitEvent| event.prevent_default()}>
-                <label class="hash-pick"><span>{words.sum}</span>
+                <label class="hash-pick"><span>{tr!(lang, hash_checksum)}</span>
                     <input id="hash-sum" type="text" inputmode="numeric" autocomplete="off" maxlength="10" value={(*number).clone()} oninput={on_number} aria-invalid={(!is_sum).to_string()} aria-describedby="hash-code-problem" />
                 </label>
-                <label class="hash-pick"><span>{words.written}</span>
+                <label class="hash-pick"><span>{tr!(lang, hash_encoded)}</span>
                     <input id="hash-written" type="text" autocomplete="off" spellcheck="false" maxlength="10" value={(*written).clone()} oninput={on_written} aria-invalid={(!is_hash).to_string()} aria-describedby="hash-code-problem" />
                 </label>
                 <p id="hash-code-problem" class="hash-wrong" aria-live="polite">
                     if !is_sum {
-                        {words.not_a_sum}
+                        {tr!(lang, hash_invalid_checksum)}
                     } else if !is_hash {
-                        {words.not_a_hash}
+                        {tr!(lang, hash_invalid_encoded)}
                     }
                 </p>
             </form>
             <table class="hash-alphabet">
                 <tbody>
-                    <tr><th scope="row">{words.digit}</th>
+                    <tr><th scope="row">{tr!(lang, hash_digit)}</th>
                         for (digit, _) in &digits {
                             <td class={classes!(used(*digit).then_some("used"))}>{*digit}</td>
                         }
                     </tr>
-                    <tr><th scope="row">{words.letter}</th>
+                    <tr><th scope="row">{tr!(lang, hash_character)}</th>
                         for (digit, letter) in &digits {
                             <td class={classes!(used(*digit).then_some("used"))}>{letter.clone()}</td>
                         }
                     </tr>
                 </tbody>
             </table>
-            <p class="note">{words.alphabet_about}</p>
+            <p class="note">{tr!(lang, hash_encoding_method)}</p>
         </div>
     }
 }

@@ -1,5 +1,6 @@
-use super::lab::{use_hash_words, use_lab};
+use super::jobs::use_send;
 use super::state::{Comparison, HashAct, Other, Stage, name_of_way, version};
+use crate::ui::use_lang;
 use kubeloupe_core::hash::analyse::{Difference, Sides};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -17,9 +18,9 @@ pub(super) const SHOWN: usize = 200;
 /// The fields that make what is hashed differ, side by side.
 #[component]
 pub fn CompareStage(Props { comparison }: &Props) -> Html {
-    let (words, lab) = (use_hash_words(), use_lab());
+    let (lang, send) = (use_lang(), use_send());
     let Some(compared) = comparison else {
-        return html! { <p class="nothing">{words.computing}</p> };
+        return html! { <p class="nothing">{tr!(lang, hash_computing)}</p> };
     };
     let heading = |title: String, minor: u32, hash: &str| {
         html! { <th scope="col"><span>{title}</span>{" "}<small>{version(minor)}</small><b>{hash.to_owned()}</b></th> }
@@ -27,7 +28,7 @@ pub fn CompareStage(Props { comparison }: &Props) -> Html {
     let (first, second) = (&compared.first, &compared.second);
     let side = |text: Option<&str>| match text {
         Some(text) => html! { <td><code>{text.to_owned()}</code></td> },
-        None => html! { <td class="nothing">{words.only_here}</td> },
+        None => html! { <td class="nothing">{tr!(lang, hash_absent)}</td> },
     };
     let row = |difference: &Difference| {
         let (ours, theirs) = match &difference.dumped {
@@ -42,21 +43,21 @@ pub fn CompareStage(Props { comparison }: &Props) -> Html {
             .iter()
             .position(|part| part.go == difference.go);
         let onclick = {
-            let (lab, other) = (lab.clone(), compared.clone());
+            let (send, other) = (send.clone(), compared.clone());
             move |_: MouseEvent| {
                 // Both sides are marked in the text, also those that nobody has chosen to compare.
-                if lab.view().other.is_none() {
-                    lab.act(HashAct::Other(Some(Other::Minor(other.second.minor))));
+                if other.first.minor != other.second.minor {
+                    send.emit(HashAct::Other(Some(Other::Minor(other.second.minor))));
                 }
-                lab.act(HashAct::Part(place));
-                lab.act(HashAct::Stage(Stage::Dump));
+                send.emit(HashAct::Part(place));
+                send.emit(HashAct::Stage(Stage::Dump));
             }
         };
         html! {
             <tr>
                 <th scope="row">
                     if place.is_some() {
-                        <button type="button" class="link" title={(words.show_in_text)(&name)} {onclick}>{name.clone()}</button>
+                        <button type="button" class="link" title={tr!(lang, hash_show_in_text, field = name)} {onclick}>{name.clone()}</button>
                     } else {
                         {name}
                     }
@@ -67,13 +68,13 @@ pub fn CompareStage(Props { comparison }: &Props) -> Html {
         }
     };
     html! {
-        <div class="hash-scroll" tabindex="0" role="region" aria-label={words.fields_title}>
+        <div class="hash-scroll" tabindex="0" role="region" aria-label={tr!(lang, hash_fields_title)}>
             <table class="hash-table hash-differences">
                 <thead>
                     <tr>
-                        <th scope="col">{words.field}</th>
-                        {heading(first.entry.title(), first.minor, &first.row.hash)}
-                        {heading(second.entry.title(), second.minor, &second.row.hash)}
+                        <th scope="col">{tr!(lang, hash_field)}</th>
+                        {heading(first.entry.label(lang), first.minor, &first.row.hash)}
+                        {heading(second.entry.label(lang), second.minor, &second.row.hash)}
                     </tr>
                 </thead>
                 <tbody>
@@ -83,10 +84,10 @@ pub fn CompareStage(Props { comparison }: &Props) -> Html {
                 </tbody>
             </table>
             if compared.differences.is_empty() {
-                <p class="nothing">{words.no_difference}</p>
+                <p class="nothing">{tr!(lang, hash_no_difference)}</p>
             }
             if compared.differences.len() > SHOWN {
-                <p class="more">{(words.fields_more)(compared.differences.len() - SHOWN)}</p>
+                <p class="more">{tr!(lang, hash_more, count = compared.differences.len() - SHOWN)}</p>
             }
         </div>
     }

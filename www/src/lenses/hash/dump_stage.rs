@@ -1,10 +1,12 @@
 use super::dump_text::DumpText;
 use super::field_list::FieldList;
-use super::lab::{use_hash_words, use_lab};
+use super::jobs::use_send;
 use super::state::{Comparison, HashAct, Subject, by_revision, changed_parts};
 use crate::components::{CopyButton, Segment, Segments};
+use crate::ui::use_lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::hash::analyse::Origin;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,7 +38,7 @@ pub struct Pointed {
 /// the other.
 #[component]
 pub fn DumpStage(props: &Props) -> Html {
-    let (words, lab) = (use_hash_words(), use_lab());
+    let (lang, send) = (use_lang(), use_send());
     let pointed = use_state_eq(|| None::<Pointed>);
     let changed = use_memo(
         (props.subject.clone(), props.comparison.clone()),
@@ -54,27 +56,21 @@ pub fn DumpStage(props: &Props) -> Html {
         let setter = pointed.setter();
         Callback::from(move |part: Option<Pointed>| setter.set(part))
     };
-    let on_choose = {
-        let lab = lab.clone();
-        Callback::from(move |part: Option<usize>| lab.act(HashAct::Part(part)))
-    };
-    let on_layout = {
-        let lab = lab.clone();
-        Callback::from(move |number: usize| lab.act(HashAct::Broken(number == 0)))
-    };
+    let on_choose = send.reform(move |part: Option<usize>| HashAct::Part(part));
+    let on_layout = send.reform(move |number: usize| HashAct::Broken(number == 0));
     let text = {
         let subject = props.subject.clone();
         Callback::from(move |()| subject.explained.text.clone())
     };
     let layouts = vec![
-        Segment::explained(words.broken, words.broken_about),
-        Segment::explained(words.unbroken, words.unbroken_about),
+        Segment::explained(tr!(lang, hash_by_field), tr!(lang, hash_by_field_about)),
+        Segment::explained(tr!(lang, hash_raw), tr!(lang, hash_raw_about)),
     ];
     let size = props.subject.explained.text.len();
     let title = if by_revision(&props.subject.entry) {
-        (words.revision_title)(size)
+        tr!(lang, hash_revision_title, bytes = size)
     } else {
-        (words.dump_title)(size)
+        tr!(lang, hash_input_title, bytes = size)
     };
     let part = props
         .part
@@ -93,8 +89,8 @@ pub fn DumpStage(props: &Props) -> Html {
             <div class="hash-text-side">
                 <header>
                     <h3 id="hash-dump-title">{title}</h3>
-                    <Segments label={words.layout} choices={layouts} chosen={usize::from(!props.broken)} on_choose={on_layout} />
-                    <CopyButton label={words.copy_text} {text} />
+                    <Segments label={tr!(lang, hash_layout)} choices={layouts} chosen={usize::from(!props.broken)} on_choose={on_layout} />
+                    <CopyButton label={tr!(lang, app_copy)} {text} />
                 </header>
                 <DumpText
                     subject={props.subject.clone()}
@@ -110,16 +106,16 @@ pub fn DumpStage(props: &Props) -> Html {
                         <p class="hash-part">
                             <b>{if part.field.is_empty() { part.go.clone() } else { part.field.clone() }}</b>
                             <code>{part.go.clone()}</code>
-                            <span>{format!("{}: {}", (words.origin)(part.origin), (words.origin_about)(part.origin))}</span>
-                            <span>{(words.bytes)(part.start, part.end)}</span>
+                            <span>{origin_text(part.origin, lang).1}</span>
+                            <span>{tr!(lang, hash_bytes, start = part.start.to_string(), end = part.end.to_string())}</span>
                         </p>
                     } else {
                         <ul class="hash-legend">
                             for origin in [Origin::Given, Origin::Default, Origin::Rewritten, Origin::Zero] {
-                                <li title={(words.origin_about)(origin)}><OriginMark {origin} />{(words.origin)(origin)}</li>
+                                <li title={origin_text(origin, lang).1}><OriginMark {origin} />{origin_text(origin, lang).0}</li>
                             }
                             if props.comparison.is_some() {
-                                <li><i class="differs" aria-hidden="true">{"≠"}</i>{words.differs}</li>
+                                <li><i class="differs" aria-hidden="true">{"≠"}</i>{tr!(lang, hash_differs)}</li>
                             }
                         </ul>
                     }
@@ -140,6 +136,22 @@ pub struct MarkProps {
 #[component]
 pub fn OriginMark(MarkProps { origin }: &MarkProps) -> Html {
     html! { <i class={classes!("origin", origin_class(*origin))} aria-hidden="true"></i> }
+}
+
+/// The name and the explanation of an origin.
+pub fn origin_text(origin: Origin, lang: Lang) -> (&'static str, &'static str) {
+    match origin {
+        Origin::Given => (tr!(lang, hash_origin_given), tr!(lang, hash_origin_given_about)),
+        Origin::Rewritten => (
+            tr!(lang, hash_origin_rewritten),
+            tr!(lang, hash_origin_rewritten_about),
+        ),
+        Origin::Default => (
+            tr!(lang, hash_origin_default),
+            tr!(lang, hash_origin_default_about),
+        ),
+        Origin::Zero => (tr!(lang, hash_origin_zero), tr!(lang, hash_origin_zero_about)),
+    }
 }
 
 /// The class of an origin.

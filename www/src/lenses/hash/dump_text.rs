@@ -1,7 +1,7 @@
 use super::dump_stage::{Pointed, origin_class};
-use super::lab::use_hash_words;
 use super::reveal::{part_under, reveal};
 use super::state::{Subject, value};
+use crate::ui::use_lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::hash::analyse::Explained;
 use std::rc::Rc;
@@ -33,7 +33,7 @@ const MOST_PARTS: usize = 1_200;
 /// The text that is hashed, each part an element that can be pointed at.
 #[component]
 pub fn DumpText(props: &Props) -> Html {
-    let words = use_hash_words();
+    let lang = use_lang();
     let node = use_node_ref();
     {
         let node = node.clone();
@@ -73,11 +73,11 @@ pub fn DumpText(props: &Props) -> Html {
             {onclick}
         >
             if start > 0 {
-                <p class="more">{(words.too_many_parts)(start)}</p>
+                <p class="more">{tr!(lang, hash_truncated, bytes = start)}</p>
             }
             {drawing.inside(0, 0, end).0}
             if end < explained.text.len() {
-                <p class="more">{(words.too_many_parts)(explained.text.len() - end)}</p>
+                <p class="more">{tr!(lang, hash_truncated, bytes = explained.text.len() - end)}</p>
             }
         </div>
     }

@@ -1,8 +1,9 @@
-use super::dump_stage::{OriginMark, Pointed};
-use super::lab::{use_hash_words, use_lab};
+use super::dump_stage::{OriginMark, Pointed, origin_text};
+use super::jobs::use_send;
 use super::reveal::{part_under, reveal};
 use super::state::{HashAct, Subject, shown};
 use crate::components::{Segment, Segments};
+use crate::ui::use_lang;
 use kubeloupe_core::Set;
 use std::rc::Rc;
 use web_sys::Element;
@@ -33,7 +34,7 @@ const LONGEST: usize = 60;
 /// The fields that contribute, in the order of the text.
 #[component]
 pub fn FieldList(props: &Props) -> Html {
-    let (words, lab) = (use_hash_words(), use_lab());
+    let (lang, send) = (use_lang(), use_send());
     let node = use_node_ref();
     let listed = use_memo(
         (props.subject.clone(), props.changed.clone(), props.all),
@@ -89,21 +90,21 @@ pub fn FieldList(props: &Props) -> Html {
             on_choose.emit(Some(rows[next].part));
         }
     };
-    let on_which = Callback::from(move |number: usize| lab.act(HashAct::AllFields(number == 1)));
+    let on_which = Callback::from(move |number: usize| send.emit(HashAct::AllFields(number == 1)));
     let id = |part: usize| format!("hash-field-{part}");
     let active = props
         .part
         .filter(|part| rows.iter().any(|row| row.part == *part))
         .map(id);
     let which = vec![
-        Segment::word(words.telling_fields),
-        Segment::word(words.all_fields),
+        Segment::word(tr!(lang, hash_set_fields)),
+        Segment::word(tr!(lang, hash_all_fields)),
     ];
     html! {
         <div class="hash-fields">
             <header>
-                <h3 id="hash-fields-title">{words.fields_title}</h3>
-                <Segments label={words.which_fields} choices={which} chosen={usize::from(props.all)} on_choose={on_which} />
+                <h3 id="hash-fields-title">{tr!(lang, hash_fields_title)}</h3>
+                <Segments label={tr!(lang, hash_which_fields)} choices={which} chosen={usize::from(props.all)} on_choose={on_which} />
             </header>
             <ul
                 ref={node}
@@ -129,15 +130,15 @@ pub fn FieldList(props: &Props) -> Html {
                         <OriginMark origin={row.origin} />
                         <span class="way">{row.field.clone()}</span>
                         if row.changed {
-                            <i class="differs" aria-hidden="true">{"≠"}</i><span class="unseen">{words.differs}</span>
+                            <i class="differs" aria-hidden="true">{"≠"}</i><span class="unseen">{tr!(lang, hash_differs)}</span>
                         }
                         <code>{cut(&row.value)}</code>
-                        <span class="unseen">{(words.origin)(row.origin)}</span>
+                        <span class="unseen">{origin_text(row.origin, lang).0}</span>
                     </li>
                 }
             </ul>
             if *more > 0 {
-                <p class="more">{(words.more_fields)(*more)}</p>
+                <p class="more">{tr!(lang, hash_more_fields, count = more)}</p>
             }
         </div>
     }

@@ -1,69 +1,85 @@
 use super::answer_line::AnswerLine;
-use super::lab::{Lab, Looking};
+use super::jobs::use_jobs;
 use super::stage_panel::StagePanel;
-use super::state::{Busy, Comparison, HashAct, HashView, Other, Stage, Subject, samples};
+use super::state::{Busy, Comparison, HashAct, HashOptions, HashView, Load, Other, Stage, Subject};
 use super::subject_bar::SubjectBar;
 use super::template_panel::TemplatePanel;
-use super::text::{HashWords, words};
 use super::version_list::VersionList;
 use crate::hooks::{use_desk, use_lang, use_lens_keys, use_main_tag};
-use crate::lenses::LensProps;
+use crate::lenses::{LensProps, use_lens_state};
+use crate::state::{Act, Inputs, Lens, LensState};
+use crate::ui::Progress;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
 
+#[derive(Default)]
+struct Store(Rc<HashView>);
+
+impl Reducible for Store {
+    type Action = HashAct;
+
+    fn reduce(self: Rc<Self>, action: HashAct) -> Rc<Self> {
+        Rc::new(Store(Rc::new(self.0.after(action))))
+    }
+}
+
 /// The hash of a pod template: what it is in each version of Kubernetes, and why.
 #[component]
 pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
-    let looking = use_reducer(Looking::default);
-    let dispatcher = looking.dispatcher();
-    let lab = use_memo((), |()| Lab::new(dispatcher));
-    let lab = (*lab).clone();
-    let view = looking.0.clone();
-    lab.look_at(view.clone(), page.language);
-    let words = words(page.language);
-    {
-        let lab = lab.clone();
-        use_effect_with((), move |()| lab.open(samples()));
-    }
-    {
-        let lab = lab.clone();
-        use_effect_with(page.minor, move |&minor| lab.act(HashAct::Minor(minor)));
-    }
-    {
-        let lab = lab.clone();
-        use_effect_with(*hidden, move |&hidden| {
-            let receives = !hidden;
-            if receives {
-                let lab = lab.clone();
-                desk.hand_over(Some(Rc::new(move |inputs| lab.open_inputs(inputs))));
-            }
-            move || {
-                if receives {
-                    desk.hand_over(None);
+    let (lang, desk, minor) = (use_lang(), use_desk(), page.minor);
+    let store = use_reducer(Store::default);
+    let view = store.0.clone();
+    let send = use_callback(store.dispatcher(), |action, store| store.dispatch(action));
+    let on_load = use_callback((send.clone(), desk.clone()), |load: Load, (send, desk)| {
+        desk.act(Act::Problem(None));
+        send.emit(HashAct::Load(Some(Rc::new(load))));
+    });
+    use_effect_with((minor, send.clone()), |(minor, send)| {
+        send.emit(HashAct::Minor(*minor))
+    });
+    use_effect_with((*hidden, on_load.clone()), move |(hidden, on_load)| {
+        let on_load = on_load.clone();
+        if !hidden {
+            desk.hand_over(Some(Rc::new(move |inputs: Inputs| {
+                if !inputs.files.is_empty() {
+                    on_load.emit(Load::files(inputs));
                 }
-            }
-        });
-    }
-    let count = view.collision_count();
+            })));
+        }
+        move || desk.hand_over(None)
+    });
     {
-        let lab = lab.clone();
-        use_effect_with((view.entry().cloned(), count), move |(entry, count)| {
-            if let Some(entry) = entry {
-                lab.hash(entry.clone(), *count);
+        let (saved, exported, send) = (view.clone(), view.clone(), send.clone());
+        let open = move |state: LensState<HashOptions>, _| {
+            if let Some(name) = state.options.invalid() {
+                return Err(tr!(lang, share_invalid_option, name = name));
             }
-        });
+            let mut load = Load::from_source(state.source, lang)?;
+            load.options = Some(state.options);
+            send.emit(HashAct::Minor(minor));
+            send.emit(HashAct::Load(Some(Rc::new(load))));
+            Ok(())
+        };
+        use_lens_state(
+            Lens::Hash,
+            page,
+            move || saved.saved(minor),
+            move || exported.scenario(minor),
+            open,
+        );
     }
+    use_jobs(&view, &send);
+    let count = view.collision_count();
     let subject = use_subject(&view);
     let revisions = use_revisions(&view);
     let comparison = use_comparison(&view, subject.as_ref().filter(|_| revisions.is_none()));
     {
-        let lab = lab.clone();
+        let (view, send) = (view.clone(), send.clone());
         use_lens_keys(
             *hidden,
-            Callback::from(move |event: KeyboardEvent| press(&lab, &event)),
+            Callback::from(move |event: KeyboardEvent| press(&view, &send, &event)),
         );
     }
     let is_current = view
@@ -71,54 +87,35 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
         .as_ref()
         .is_some_and(|hashes| view.entry() == Some(&hashes.entry) && hashes.count == count);
     let main = use_main_tag();
+    let progress = view.busy.map(|busy| match busy {
+        Busy::Reading(done, total) => (
+            tr!(lang, hash_reading, done = done >> 10, total = total >> 10),
+            (done, total),
+        ),
+        Busy::Tracing(done, total) => (
+            tr!(lang, hash_matching, done = done, total = total),
+            (done, total),
+        ),
+    });
     html! {
-        <ContextProvider<&'static HashWords> context={words}>
-            <ContextProvider<Lab> context={lab.clone()}>
-                <@{main} data-main="" class="lens hash-lens" hidden={*hidden}>
-                    <SubjectBar view={view.clone()} />
-                    <AnswerLine view={view.clone()} subject={subject.clone()} comparison={comparison.clone()} revisions={revisions.clone()} stale={!is_current} />
-                    if let Some(problem) = &view.problem {
-                        <div class="hash-problem" role="alert">
-                            <i class="mark stuck" aria-hidden="true"></i>
-                            <p>{problem.to_string()}</p>
-                            <button type="button" class="ghost square" aria-label={tr!(lang, app_close)} onclick={{
-                                let lab = lab.clone();
-                                move |_: MouseEvent| lab.act(HashAct::Problem(None))
-                            }}>{"×"}</button>
-                        </div>
+        <ContextProvider<Callback<HashAct>> context={send.clone()}>
+            <@{main} data-main="" class="lens hash-lens" hidden={*hidden}>
+                <SubjectBar view={view.clone()} {on_load} />
+                <AnswerLine view={view.clone()} subject={subject.clone()} comparison={comparison.clone()} revisions={revisions.clone()} stale={!is_current} />
+                if let Some((label, fraction)) = progress {
+                    <Progress label={Some(label)} {fraction} on_cancel={send.reform(|_| HashAct::Cancel)} />
+                }
+                <div class="hash-deck">
+                    <TemplatePanel entry={view.entry().cloned()} problem={view.edit_problem.clone()} />
+                    if let Some(subject) = subject {
+                        <StagePanel view={view.clone()} {subject} {comparison} {revisions} />
+                    } else {
+                        <section class="hash-stage" aria-busy="true"></section>
                     }
-                    if let Some(busy) = view.busy {
-                        <div class="hash-busy" role="status">
-                            <progress max={share(busy).1.to_string()} value={share(busy).0.to_string()} aria-hidden="true"></progress>
-                            <span>{match busy {
-                                Busy::Reading(read, of) => (words.reading)(read, of),
-                                Busy::Tracing(done, of) => (words.tracing)(done, of),
-                            }}</span>
-                            <button type="button" class="ghost" onclick={{
-                                let lab = lab.clone();
-                                move |_: MouseEvent| lab.cancel()
-                            }}>{words.cancel}</button>
-                        </div>
-                    }
-                    <div class="hash-deck">
-                        <TemplatePanel entry={view.entry().cloned()} problem={view.edit_problem.clone()} />
-                        if let Some(subject) = subject {
-                            <StagePanel view={view.clone()} {subject} {comparison} {revisions} />
-                        } else {
-                            <section class="hash-stage" aria-busy="true"></section>
-                        }
-                        <VersionList hashes={view.hashes.clone()} stale={!is_current} minor={view.minor} />
-                    </div>
-                </@>
-            </ContextProvider<Lab>>
-        </ContextProvider<&'static HashWords>>
-    }
-}
-
-fn share(busy: Busy) -> (u64, u64) {
-    match busy {
-        Busy::Reading(read, of) => (read, of.max(1)),
-        Busy::Tracing(done, of) => (done as u64, (of as u64).max(1)),
+                    <VersionList hashes={view.hashes.clone()} stale={!is_current} minor={view.minor} />
+                </div>
+            </@>
+        </ContextProvider<Callback<HashAct>>>
     }
 }
 
@@ -175,19 +172,17 @@ fn use_comparison(view: &HashView, subject: Option<&Rc<Subject>>) -> Option<Rc<C
     (*computed).clone()
 }
 
-fn press(lab: &Lab, event: &KeyboardEvent) -> bool {
-    let view = lab.view();
+fn press(view: &HashView, send: &Callback<HashAct>, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
-        "ArrowLeft" if view.minor > OLDEST_MINOR => lab.act(HashAct::Minor(view.minor - 1)),
-        "ArrowRight" if view.minor < NEWEST_MINOR => lab.act(HashAct::Minor(view.minor + 1)),
-        "Escape" if view.problem.is_some() => lab.act(HashAct::Problem(None)),
-        "Escape" if view.part.is_some() => lab.act(HashAct::Part(None)),
+        "ArrowLeft" if view.minor > OLDEST_MINOR => send.emit(HashAct::Minor(view.minor - 1)),
+        "ArrowRight" if view.minor < NEWEST_MINOR => send.emit(HashAct::Minor(view.minor + 1)),
+        "Escape" if view.part.is_some() => send.emit(HashAct::Part(None)),
         key => {
             let number = key.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
             let Some(&stage) = number.and_then(|number| Stage::ALL.get(number)) else {
                 return false;
             };
-            lab.act(HashAct::Stage(stage));
+            send.emit(HashAct::Stage(stage));
         }
     }
     true

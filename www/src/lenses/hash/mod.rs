@@ -7,7 +7,7 @@ mod compare_stage;
 mod dump_stage;
 mod dump_text;
 mod field_list;
-mod lab;
+mod jobs;
 mod lens;
 mod makers_stage;
 mod picker;
@@ -18,7 +18,6 @@ mod stage_panel;
 mod state;
 mod subject_bar;
 mod template_panel;
-mod text;
 mod version_list;
 
 pub use lens::HashLens;

@@ -1,25 +1,11 @@
-use super::text::stressed;
+use kubeloupe_formats::catalogue::Piece;
 use yew::prelude::*;
 
-/// What is said.
-#[derive(Properties, Clone, PartialEq)]
-pub struct Props {
-    /// A sentence of the texts, some of it stressed.
-    pub text: AttrValue,
-}
-
-/// A sentence with what is stressed in it.
-#[component]
-pub fn Sentence(Props { text }: &Props) -> Html {
-    html! {
-        <>
-            for (is_stressed, piece) in stressed(text) {
-                if is_stressed {
-                    <b>{piece.to_owned()}</b>
-                } else {
-                    {piece.to_owned()}
-                }
-            }
-        </>
-    }
+/// Renders a message from `tr_parts!` with its slots in bold.
+pub fn emphasized<T: ToString>(pieces: Vec<Piece<T>>) -> Html {
+    let render = |piece: Piece<T>| match piece {
+        Piece::Text(text) => html! { {text} },
+        Piece::Slot(text) => html! { <b>{text.to_string()}</b> },
+    };
+    pieces.into_iter().map(render).collect()
 }

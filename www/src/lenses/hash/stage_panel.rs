@@ -2,11 +2,12 @@ use super::code_stage::CodeStage;
 use super::collide_stage::CollideStage;
 use super::compare_stage::CompareStage;
 use super::dump_stage::DumpStage;
-use super::lab::{use_hash_words, use_lab};
+use super::jobs::use_send;
 use super::makers_stage::MakersStage;
 use super::revision_stage::RevisionStage;
 use super::state::{Comparison, HashAct, HashView, Stage, Subject};
 use crate::components::{Segment, Segments};
+use crate::ui::use_lang;
 use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,12 +44,18 @@ pub fn StagePanel(
         revisions,
     }: &Props,
 ) -> Html {
-    let (words, lab) = (use_hash_words(), use_lab());
-    let choices = Stage::ALL
-        .iter()
-        .map(|&stage| Segment::explained((words.stage)(stage), (words.stage_about)(stage)))
-        .collect::<Vec<_>>();
-    let on_choose = Callback::from(move |number: usize| lab.act(HashAct::Stage(Stage::ALL[number])));
+    let (lang, send) = (use_lang(), use_send());
+    let tabs = [
+        (tr!(lang, hash_tab_input), tr!(lang, hash_tab_input_about)),
+        (tr!(lang, hash_tab_compare), tr!(lang, hash_tab_compare_about)),
+        (tr!(lang, hash_tab_versions), tr!(lang, hash_tab_versions_about)),
+        (tr!(lang, hash_tab_collision), tr!(lang, hash_tab_collision_about)),
+        (tr!(lang, hash_tab_encoding), tr!(lang, hash_tab_encoding_about)),
+    ];
+    let choices = tabs
+        .map(|(title, about)| Segment::explained(title, about))
+        .to_vec();
+    let on_choose = Callback::from(move |number: usize| send.emit(HashAct::Stage(Stage::ALL[number])));
     let content = match view.stage {
         Stage::Dump => html! {
             <DumpStage
@@ -64,15 +71,15 @@ pub fn StagePanel(
             None => html! { <CompareStage comparison={comparison.clone()} /> },
         },
         Stage::Makers => html! {
-            <MakersStage makers={view.makers.clone()} subject={subject.clone()} label={view.label.clone()} made={view.made.clone()} entries={view.entries.clone()} chosen={view.chosen} />
+            <MakersStage makers={view.makers.clone()} subject={subject.clone()} label={view.label.clone()} entries={view.entries.clone()} chosen={view.chosen} />
         },
         Stage::Collide => html! { <CollideStage search={view.search.clone()} image={view.wanted_image()} /> },
         Stage::Code => html! { <CodeStage sum={subject.row.sum} /> },
     };
     html! {
-        <section class="hash-stage" aria-label={(words.stage)(view.stage)}>
+        <section class="hash-stage" aria-label={tabs[view.stage as usize].0}>
             <div class="hash-stage-tools">
-                <Segments label={words.stages} {choices} chosen={view.stage as usize} {on_choose} />
+                <Segments label={tr!(lang, hash_tabs)} {choices} chosen={view.stage as usize} {on_choose} />
             </div>
             {content}
         </section>

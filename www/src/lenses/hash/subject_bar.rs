@@ -1,7 +1,9 @@
-use super::lab::{use_hash_words, use_lab};
+use super::jobs::use_send;
 use super::picker::{Group, Picker};
-use super::state::{Entry, HashAct, HashView, Other, samples, version};
-use crate::hooks::{gather_list, use_desk};
+use super::state::{HashAct, HashView, Load, Other, version};
+use crate::hooks::{Desk, gather_list, use_desk};
+use crate::state::{Act, LensSource};
+use crate::ui::use_lang;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -13,6 +15,8 @@ use yew::prelude::*;
 pub struct Props {
     /// The view.
     pub view: Rc<HashView>,
+    /// Opens other templates.
+    pub on_load: Callback<Load>,
 }
 
 impl PartialEq for Props {
@@ -27,21 +31,13 @@ impl PartialEq for Props {
 
 /// Which template, in which version, with which collisionCount, compared with what; and where templates come from.
 #[component]
-pub fn SubjectBar(Props { view }: &Props) -> Html {
-    let (words, lab, desk) = (use_hash_words(), use_lab(), use_desk());
-    let title = |entry: &Entry| {
-        let title = entry.title();
-        if entry.changed {
-            (words.changed_copy)(&title)
-        } else {
-            title
-        }
-    };
+pub fn SubjectBar(Props { view, on_load }: &Props) -> Html {
+    let (lang, send, desk) = (use_lang(), use_send(), use_desk());
     let entries = |without: Option<usize>| -> Vec<(String, String)> {
         let entries = view.entries.iter().enumerate();
         entries
             .filter(|(place, _)| Some(*place) != without)
-            .map(|(place, entry)| (format!("entry {place}"), title(entry)))
+            .map(|(place, entry)| (format!("entry {place}"), entry.label(lang)))
             .collect()
     };
     let versions = |without: Option<u32>| -> Vec<(String, String)> {
@@ -59,73 +55,73 @@ pub fn SubjectBar(Props { view }: &Props) -> Html {
             .and_then(|number| number.parse::<u32>().ok())
     };
     let on_entry = {
-        let lab = lab.clone();
+        let send = send.clone();
         Callback::from(move |value: String| {
             if let Some(place) = number(&value) {
-                lab.act(HashAct::Choose(place as usize));
+                send.emit(HashAct::Choose(place as usize));
             }
         })
     };
     let on_minor = {
-        let lab = lab.clone();
+        let send = send.clone();
         Callback::from(move |value: String| {
             if let Some(minor) = number(&value) {
-                lab.act(HashAct::Minor(minor));
+                send.emit(HashAct::Minor(minor));
             }
         })
     };
     let on_other = {
-        let lab = lab.clone();
+        let send = send.clone();
         Callback::from(move |value: String| {
             let other = number(&value).map(|number| match value.starts_with("entry") {
                 true => Other::Entry(number as usize),
                 false => Other::Minor(number),
             });
-            lab.act(HashAct::Other(other));
+            send.emit(HashAct::Other(other));
         })
     };
     let on_count = {
-        let lab = lab.clone();
+        let desk = desk.clone();
         move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let (text, is_number) = (field.value(), field.check_validity());
             match text.trim().parse::<i32>() {
                 Ok(count) if count >= 0 => {
-                    lab.act(HashAct::Problem(None));
-                    lab.act(HashAct::Count(Some(count)));
+                    desk.act(Act::Problem(None));
+                    send.emit(HashAct::Count(Some(count)));
                 }
                 // A field of numbers shows no text that is none, so an empty text is no number or nothing.
-                Err(_) if text.trim().is_empty() && is_number => lab.act(HashAct::Count(None)),
-                _ => lab.act(HashAct::Problem(Some(words.count_wrong.into()))),
+                Err(_) if text.trim().is_empty() && is_number => send.emit(HashAct::Count(None)),
+                _ => desk.act(Act::Problem(Some(tr!(lang, hash_invalid_count).into()))),
             }
         }
     };
     let on_files = {
-        let lab = lab.clone();
+        let on_load = on_load.clone();
         move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if let Some(files) = field.files() {
-                let lab = lab.clone();
-                gather_list(files, move |inputs| lab.open_inputs(inputs));
+            if let Some(files) = event
+                .target_unchecked_into::<HtmlInputElement>()
+                .files()
+                .filter(|files| files.length() > 0)
+            {
+                let on_load = on_load.clone();
+                gather_list(files, move |inputs| on_load.emit(Load::files(inputs)));
             }
         }
     };
     let on_cluster = {
-        let lab = lab.clone();
+        let on_load = on_load.clone();
         move |_: MouseEvent| {
-            let (lab, desk) = (lab.clone(), desk.clone());
+            let (on_load, desk) = (on_load.clone(), desk.clone());
             spawn_local(async move {
-                match desk.read_again().await.zip(desk.view().source.clone()) {
-                    Some((inputs, source)) => lab.open_again(inputs, source),
-                    None => lab.act(HashAct::Problem(Some(words.from_cluster_lost.into()))),
+                match open_cluster(&desk).await {
+                    Ok(load) => on_load.emit(load),
+                    Err(problem) => desk.act(Act::Problem(Some(problem.into()))),
                 }
             });
         }
     };
-    let on_samples = {
-        let lab = lab.clone();
-        move |_: MouseEvent| lab.open(samples())
-    };
+    let on_samples = on_load.reform(|_| Load::samples());
     let other = match view.other {
         None => String::new(),
         Some(Other::Entry(place)) => format!("entry {place}"),
@@ -133,29 +129,46 @@ pub fn SubjectBar(Props { view }: &Props) -> Html {
     };
     let mut others = plain(vec![(String::new(), "—".to_owned())]);
     others.push(Group {
-        name: words.another_template,
+        name: tr!(lang, hash_another_template),
         choices: entries(Some(view.chosen)),
     });
     others.push(Group {
-        name: words.another_version,
+        name: tr!(lang, hash_another_version),
         choices: versions(Some(view.minor)),
     });
     let own = view.entry().and_then(|entry| entry.object.collision_count);
-    let placeholder = own.map_or_else(|| words.no_count.to_owned(), |count| count.to_string());
+    let placeholder = own.map_or_else(
+        || tr!(lang, hash_count_unset).to_owned(),
+        |count| count.to_string(),
+    );
     html! {
         <div class="question hash-question">
-            <Picker class="hash-subject" label={words.hash_of} groups={plain(entries(None))} picked={format!("entry {}", view.chosen)} on_pick={on_entry} />
-            <Picker label={words.in_version} groups={plain(versions(None))} picked={format!("minor {}", view.minor)} on_pick={on_minor} />
-            <label class="hash-pick hash-count"><span>{words.with_count}</span>
+            <Picker class="hash-subject" label={tr!(lang, hash_subject)} groups={plain(entries(None))} picked={format!("entry {}", view.chosen)} on_pick={on_entry} />
+            <Picker label={"Kubernetes"} groups={plain(versions(None))} picked={format!("minor {}", view.minor)} on_pick={on_minor} />
+            <label class="hash-pick hash-count"><span>{"collisionCount"}</span>
                 <input type="number" min="0" max="2147483647" {placeholder} value={view.count.map(|count| count.to_string()).unwrap_or_default()} oninput={on_count} />
             </label>
-            <Picker label={words.compare_with} groups={others} picked={other} on_pick={on_other} />
+            <Picker label={tr!(lang, hash_compare_with)} groups={others} picked={other} on_pick={on_other} />
             <div class="grow"></div>
             <div class="hash-sources">
-                <label class="file ghost">{words.open_files}<input type="file" multiple=true accept=".json,.yaml,.yml,.txt,.gz,.tgz,.tar,application/json" onchange={on_files} /></label>
-                <button type="button" class="ghost" onclick={on_cluster}>{words.from_cluster}</button>
-                <button type="button" class="ghost" onclick={on_samples}>{words.open_sample}</button>
+                <label class="file ghost">{tr!(lang, hash_open_files)}<input type="file" multiple=true accept=".json,.yaml,.yml,.txt,.gz,.tgz,.tar,application/json" onchange={on_files} /></label>
+                <button type="button" class="ghost" onclick={on_cluster}>{tr!(lang, hash_from_cluster)}</button>
+                <button type="button" class="ghost" onclick={on_samples}>{tr!(lang, hash_samples)}</button>
             </div>
         </div>
     }
+}
+
+async fn open_cluster(desk: &Desk) -> Result<Load, String> {
+    let page = desk.view();
+    if let Some(scenario) = &page.told {
+        return Load::from_source(LensSource::Scenario(scenario.script.clone()), page.language);
+    }
+    let inputs = desk.read_again().await.filter(|_| desk.has_templates());
+    let mut load = Load::files(inputs.ok_or(tr!(page.language, hash_no_cluster_templates))?);
+    load.cluster = page.source.clone();
+    load.source = desk
+        .unedited_sample()
+        .map(|sample| LensSource::Preset(sample.slug.to_owned()));
+    Ok(load)
 }

@@ -1,6 +1,7 @@
-use super::lab::{use_hash_words, use_lab};
-use super::state::{Entry, HashAct, MAX_EDITED_BYTES};
+use super::jobs::use_send;
+use super::state::{Entry, HashAct, MAX_EDITED_BYTES, edited};
 use crate::components::{Segment, Segments};
+use crate::ui::use_lang;
 use kubeloupe_core::hash::Form;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
@@ -18,7 +19,7 @@ pub struct Props {
 /// The text of the chosen template, to be changed, and what it is taken for.
 #[component]
 pub fn TemplatePanel(Props { entry, problem }: &Props) -> Html {
-    let (words, lab) = (use_hash_words(), use_lab());
+    let (lang, send) = (use_lang(), use_send());
     let node = use_node_ref();
     {
         // The field belongs to whoever types in it, until another text is looked at.
@@ -34,40 +35,35 @@ pub fn TemplatePanel(Props { entry, problem }: &Props) -> Html {
         });
     }
     let Some(entry) = entry else {
-        return html! { <section class="hash-template" aria-label={words.template_title} aria-busy="true"></section> };
+        return html! { <section class="hash-template" aria-label={tr!(lang, hash_template_title)} aria-busy="true"></section> };
     };
-    let oninput = {
-        let lab = lab.clone();
-        move |event: InputEvent| {
-            let field: HtmlTextAreaElement = event.target_unchecked_into();
-            lab.edit(&field.value());
+    let original = entry.clone();
+    let oninput = send.reform(move |event: InputEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        match edited(&original, &field.value(), lang) {
+            Ok(entry) => HashAct::Edit(Rc::new(entry)),
+            Err(cause) => HashAct::EditProblem(Some(cause.into())),
         }
-    };
-    let on_revert = {
-        let lab = lab.clone();
-        move |_: MouseEvent| lab.act(HashAct::Revert)
-    };
+    });
+    let on_revert = send.reform(move |_: MouseEvent| HashAct::Revert);
     let forms = [Form::Manifest, Form::Stored];
-    let on_form = {
-        let lab = lab.clone();
-        Callback::from(move |number: usize| lab.act(HashAct::TakeAs(forms[number])))
-    };
+    let on_form = send.reform(move |number: usize| HashAct::TakeAs(forms[number]));
     let choices = vec![
-        Segment::explained(words.manifest, words.manifest_about),
-        Segment::explained(words.stored, words.stored_about),
+        Segment::explained(tr!(lang, hash_manifest), tr!(lang, hash_manifest_about)),
+        Segment::explained(tr!(lang, hash_stored), tr!(lang, hash_stored_about)),
     ];
     html! {
         <section class="hash-template" aria-labelledby="hash-template-title">
             <header>
-                <h2 id="hash-template-title">{words.template_title}</h2>
-                <small>{words.taken_as}</small>
-                <Segments label={words.taken_as} {choices} chosen={usize::from(entry.object.form != Form::Manifest)} on_choose={on_form} />
+                <h2 id="hash-template-title">{tr!(lang, hash_template_title)}</h2>
+                <small>{tr!(lang, hash_form)}</small>
+                <Segments label={tr!(lang, hash_form)} {choices} chosen={usize::from(entry.object.form != Form::Manifest)} on_choose={on_form} />
             </header>
             if entry.text.is_some() {
                 <textarea
                     ref={node}
                     id="hash-text"
-                    aria-label={words.edit_label}
+                    aria-label={tr!(lang, hash_edit_label)}
                     aria-invalid={problem.is_some().to_string()}
                     aria-describedby="hash-text-problem"
                     spellcheck="false"
@@ -77,16 +73,16 @@ pub fn TemplatePanel(Props { entry, problem }: &Props) -> Html {
                     {oninput}
                 />
             } else {
-                <p class="note">{words.too_long}</p>
+                <p class="note">{tr!(lang, hash_too_long)}</p>
             }
             <div class="hash-text-foot" id="hash-text-problem" aria-live="polite">
                 if let Some(problem) = problem {
-                    <p class="hash-wrong"><b>{problem.to_string()}</b>{" "}{words.edit_keeps}</p>
+                    <p class="hash-wrong"><b>{problem.to_string()}</b>{" "}{tr!(lang, hash_last_valid)}</p>
                 } else {
-                    <p class="note">{words.edit_hint}{" "}{words.private}</p>
+                    <p class="note">{tr!(lang, hash_edit_hint)}{" "}{tr!(lang, hash_private)}</p>
                 }
                 if entry.changed || problem.is_some() {
-                    <button type="button" class="ghost" onclick={on_revert}>{words.revert}</button>
+                    <button type="button" class="ghost" onclick={on_revert}>{tr!(lang, hash_revert)}</button>
                 }
             </div>
         </section>

@@ -1,5 +1,6 @@
-use super::lab::{use_hash_words, use_lab};
+use super::jobs::use_send;
 use super::state::{Group, HashAct, Hashes, minors_text, name_of_way, version};
+use crate::ui::use_lang;
 use kubeloupe_core::hash::analyse::Sides;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -21,13 +22,13 @@ const SHOWN: usize = 12;
 /// The hash in every version, versions that agree in one row, and between the rows what changed.
 #[component]
 pub fn VersionList(Props { hashes, stale, minor }: &Props) -> Html {
-    let (words, lab) = (use_hash_words(), use_lab());
+    let (lang, send) = (use_lang(), use_send());
     let row = |group: &Group| {
         let newest = group.newest();
         let is_current = group.rows.iter().any(|row| row.minor == *minor);
         let onclick = {
-            let (lab, newest) = (lab.clone(), newest.minor);
-            move |_: MouseEvent| lab.act(HashAct::Minor(newest))
+            let (send, newest) = (send.clone(), newest.minor);
+            move |_: MouseEvent| send.emit(HashAct::Minor(newest))
         };
         let versions = if newest.minor == group.oldest() {
             version(newest.minor)
@@ -41,16 +42,16 @@ pub fn VersionList(Props { hashes, stale, minor }: &Props) -> Html {
                     <span class="versions">{versions}</span>
                     <b>{newest.hash.clone()}</b>
                     if newest.label != newest.hash {
-                        <small>{(words.label_is)(&newest.label)}</small>
+                        <small>{tr!(lang, hash_label_value, label = newest.label)}</small>
                     }
                     if !unsure.is_empty() {
-                        <small class="unsure">{(words.certain_stored)(&unsure)}</small>
+                        <small class="unsure">{tr!(lang, hash_unverified_versions, versions = unsure)}</small>
                     }
                     if !newest.unknown.is_empty() {
-                        <small>{(words.vanish)(&newest.unknown.join(", "))}</small>
+                        <small>{tr!(lang, hash_unknown_fields, fields = newest.unknown.join(", "))}</small>
                     }
                     if !newest.gated.is_empty() {
-                        <small>{(words.dropped)(&newest.gated.join(", "))}</small>
+                        <small>{tr!(lang, hash_dropped_fields, fields = newest.gated.join(", "))}</small>
                     }
                 </button>
                 if !group.changes.is_empty() {
@@ -61,8 +62,8 @@ pub fn VersionList(Props { hashes, stale, minor }: &Props) -> Html {
     };
     html! {
         <section class="hash-versions" aria-labelledby="hash-versions-title">
-            <h2 id="hash-versions-title">{words.versions_title}</h2>
-            <p class="note">{words.versions_lead}</p>
+            <h2 id="hash-versions-title">{tr!(lang, hash_versions_title)}</h2>
+            <p class="note">{tr!(lang, hash_versions_lead)}</p>
             if let Some(hashes) = hashes {
                 <ol aria-busy={stale.to_string()}>
                     for group in &hashes.groups {
@@ -70,7 +71,7 @@ pub fn VersionList(Props { hashes, stale, minor }: &Props) -> Html {
                     }
                 </ol>
             } else {
-                <p class="nothing">{words.computing}</p>
+                <p class="nothing">{tr!(lang, hash_computing)}</p>
             }
         </section>
     }
@@ -84,23 +85,23 @@ struct ChangesProps {
 /// What a version dumps that the one before it does not, or otherwise.
 #[component]
 fn Changes(ChangesProps { group }: &ChangesProps) -> Html {
-    let words = use_hash_words();
+    let lang = use_lang();
     html! {
         <details class="hash-changes">
-            <summary>{(words.fields_changed)(group.changes.len())}</summary>
+            <summary>{tr!(lang, hash_fields_changed, count = group.changes.len())}</summary>
             <ul>
                 for change in group.changes.iter().take(SHOWN) {
                     {{
                         let (sign, word) = match change.dumped {
-                            Sides::First(_) => ("−", words.lost),
-                            Sides::Second(_) => ("+", words.gained),
-                            Sides::Both(..) => ("≠", words.altered),
+                            Sides::First(_) => ("−", tr!(lang, hash_field_removed)),
+                            Sides::Second(_) => ("+", tr!(lang, hash_field_added)),
+                            Sides::Both(..) => ("≠", tr!(lang, hash_field_changed)),
                         };
                         html! { <li><i aria-hidden="true">{sign}</i><span class="unseen">{word}</span>{name_of_way(&change.field, &change.go).to_owned()}</li> }
                     }}
                 }
                 if group.changes.len() > SHOWN {
-                    <li class="more">{(words.fields_more)(group.changes.len() - SHOWN)}</li>
+                    <li class="more">{tr!(lang, hash_more, count = group.changes.len() - SHOWN)}</li>
                 }
             </ul>
         </details>

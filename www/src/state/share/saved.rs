@@ -33,14 +33,9 @@ impl SavedState {
 
     /// Whether it contains one of the user's files or pod templates, unfiltered.
     pub fn is_private(&self) -> bool {
-        let of_lenses = self.lenses.iter().filter_map(|(_, state)| match &state.source {
-            LensSource::Scenario(script) => Some(script),
-            _ => None,
-        });
-        let of_cluster = self.cluster.iter().filter_map(|cluster| cluster.script.as_ref());
-        of_lenses
-            .chain(of_cluster)
-            .any(|script| example(script).is_none())
+        let script = self.cluster.as_ref().and_then(|cluster| cluster.script.as_ref());
+        script.is_some_and(|script| example(script).is_none())
+            || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
 
     /// Serializes it. Returns `None` if a scenario refers to a binary file.
@@ -122,6 +117,13 @@ impl SavedState {
             node_fields,
             lenses,
         })
+    }
+}
+
+impl LensSource {
+    /// Whether it is one of the user's files.
+    pub fn is_private(&self) -> bool {
+        matches!(self, LensSource::Scenario(script) if example(script).is_none())
     }
 }
 

@@ -1,13 +1,12 @@
 use super::{OpenNow, yaml};
-use crate::lenses::hash::text::words;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
-use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, prepare, unknown_fields};
+use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, form_of, prepare, unknown_fields};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::{
     Lineage, TemplateObject, TemplateReader, Templates, describe_hash_error, read_templates,
 };
 use kubeloupe_formats::text::{Lang, describe_error};
-use kubeloupe_formats::{LoadError, Source};
+use kubeloupe_formats::{LoadError, Problem, Source};
 use std::borrow::Cow;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -75,6 +74,15 @@ impl Entry {
         self.object.reference()
     }
 
+    /// The title, marked if the entry is an edited copy.
+    pub fn label(&self, lang: Lang) -> String {
+        if self.changed {
+            tr!(lang, hash_edited, title = self.title())
+        } else {
+            self.title()
+        }
+    }
+
     /// The same, taken for another form.
     #[must_use]
     pub fn taken_as(&self, form: Form) -> Entry {
@@ -109,12 +117,17 @@ impl Entry {
 
 /// The object as YAML: what is hashed of it, and what says where it belongs.
 fn written(object: &TemplateObject, template: &Template) -> Option<Rc<str>> {
+    let written = yaml::document(&manifest(object, template));
+    (written.len() <= MAX_EDITED_BYTES).then(|| written.into())
+}
+
+/// The smallest object that has this identity and template.
+pub(super) fn manifest(object: &TemplateObject, template: &Template) -> Value {
     let text = |text: &str| Value::text(text);
     let member = |name: &str, value: Value| (Box::from(name), value);
     let map = Value::from;
     if object.kind.is_empty() {
-        let written = yaml::document(template.value());
-        return (written.len() <= MAX_EDITED_BYTES).then(|| written.into());
+        return template.value().clone();
     }
     let mut metadata = vec![member("name", text(&object.name))];
     if !object.namespace.is_empty() {
@@ -150,12 +163,13 @@ fn written(object: &TemplateObject, template: &Template) -> Option<Rc<str>> {
             below("collisionCount", Value::Int(i64::from(count))),
         ));
     }
-    let written = yaml::document(&map(members));
-    (written.len() <= MAX_EDITED_BYTES).then(|| written.into())
+    map(members)
 }
 
 /// Sources on their way to entries, a slice at a time.
 pub struct TemplateReading {
+    /// The files belong to a scenario.
+    pub(super) is_scenario: bool,
     language: Lang,
     waiting: VecDeque<(String, Cow<'static, [u8]>, bool)>,
     open: Option<(TemplateReader<'static>, Option<Rc<str>>, bool)>,
@@ -178,6 +192,7 @@ impl TemplateReading {
             language,
             bytes: files.iter().map(|(_, bytes, _)| bytes.len() as u64).sum(),
             waiting: files.into(),
+            is_scenario: false,
             open: None,
             objects: VecDeque::new(),
             now: None,
@@ -216,7 +231,7 @@ impl TemplateReading {
             // A single object is edited as it was written.
             let text = std::str::from_utf8(&bytes)
                 .ok()
-                .filter(|text| text.len() <= MAX_EDITED_BYTES);
+                .filter(|text| text.len() <= MAX_EDITED_BYTES && !text.starts_with('['));
             let text = text.map(Rc::from);
             match TemplateReader::new(name, bytes, limits()) {
                 Ok(reader) => self.open = Some((reader, text, found)),
@@ -252,9 +267,18 @@ impl TemplateReading {
     /// What was read, and why something is left out, where something is. Where there is nothing else, that is an error.
     pub fn finish(mut self) -> Result<(Vec<Rc<Entry>>, Option<String>), String> {
         if let Some(now) = &self.now {
-            let drawn = now.without_template();
+            let mut drawn = now.without_template();
             if self.left_out.is_none() && (!drawn.is_empty() || self.entries.is_empty()) {
-                self.left_out = Some((words(self.language).drawn_without)(&drawn));
+                let lang = self.language;
+                if drawn.len() > 5 {
+                    let more = tr!(lang, hash_more, count = drawn.split_off(5).len());
+                    drawn.push(more);
+                }
+                self.left_out = Some(if drawn.is_empty() {
+                    tr!(lang, hash_no_workloads).to_owned()
+                } else {
+                    tr!(lang, hash_drawn, names = drawn.join(", "))
+                });
             }
         }
         match self.left_out {
@@ -264,7 +288,11 @@ impl TemplateReading {
     }
 
     /// An object whose template cannot be hashed is left out.
-    fn take(&mut self, object: TemplateObject, lineage: Lineage, text: Option<Rc<str>>) {
+    fn take(&mut self, mut object: TemplateObject, lineage: Lineage, text: Option<Rc<str>>) {
+        // Scenarios give manifests a UID, so only the template shows whether it was defaulted.
+        if let (true, Ok(template)) = (self.is_scenario, &object.template) {
+            object.form = form_of(template);
+        }
         let (object, text) = match &mut self.now {
             None => (object, text),
             Some(now) => match now.of(object) {
@@ -285,7 +313,10 @@ impl TemplateReading {
         if !found {
             return Err(why);
         }
-        self.left_out.get_or_insert(why);
+        let may_be_elsewhere = !self.waiting.is_empty() || !self.entries.is_empty();
+        if error.problem != Problem::NoTemplate || !may_be_elsewhere {
+            self.left_out.get_or_insert(why);
+        }
         Ok(())
     }
 }
@@ -315,36 +346,9 @@ pub fn edited(of: &Entry, text: &str, language: Lang) -> Result<Entry, String> {
     })
 }
 
-/// The templates that come with the page: a Deployment that everybody knows with ReplicaSets that several versions of
-/// Kubernetes made of it, one of them with a collision behind it and one that was changed by hand; two Deployments that
-/// the API calls equal and that have different hashes; a StatefulSet.
-pub fn samples() -> Vec<(String, Cow<'static, [u8]>, bool)> {
-    [
-        (
-            "nginx.yaml",
-            include_str!("../../../../samples/templates/nginx.yaml"),
-        ),
-        ("web.yaml", include_str!("../../../../samples/templates/web.yaml")),
-        (
-            "web-1e9.yaml",
-            include_str!("../../../../samples/templates/web-1e9.yaml"),
-        ),
-        (
-            "orders.yaml",
-            include_str!("../../../../samples/templates/orders.yaml"),
-        ),
-        (
-            "replicasets.yaml",
-            include_str!("../../../../samples/templates/replicasets.yaml"),
-        ),
-    ]
-    .map(|(name, text)| (name.to_owned(), Cow::Borrowed(text.as_bytes()), false))
-    .into()
-}
-
 #[cfg(test)]
 pub(super) fn sample_entries() -> Vec<Rc<Entry>> {
-    let mut reading = TemplateReading::new(samples(), Lang::En);
+    let mut reading = super::Load::samples().start(Lang::En);
     while !reading.advance(1 << 10).expect("samples are readable") {}
     let (entries, left_out) = reading.finish().expect("samples are readable");
     assert_eq!(left_out, None);

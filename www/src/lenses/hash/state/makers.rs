@@ -80,7 +80,9 @@ pub struct Tracing {
 impl Tracing {
     /// Begins with all entries that have a label.
     pub fn new(entries: &[Rc<Entry>]) -> Self {
-        let labelled = entries.iter().filter(|entry| entry.object.hash_label.is_some());
+        let labelled = entries
+            .iter()
+            .filter(|entry| entry.object.hash_label.is_some() && !entry.changed);
         let labelled: Vec<Rc<Entry>> = labelled.cloned().collect();
         Tracing {
             all: labelled.len(),

@@ -154,7 +154,7 @@ mod tests {
         assert_eq!(now.len(), titles.len() - 1);
         assert_eq!(
             left_out.as_deref(),
-            Some("What was drawn has no template: Deployment api-2.")
+            Some("Workloads added in the editor have no pod template: Deployment api-2.")
         );
     }
 }

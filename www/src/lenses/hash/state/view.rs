@@ -1,11 +1,21 @@
-use super::{Entry, Hashes, Made, Makers, Meeting};
+use super::{Entry, Hashes, Load, Makers, Meeting};
+use crate::state::LensSource;
 use kubeloupe_core::hash::Form;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// How the lens is looked through. One reducer changes it.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct HashView {
+    /// The files that are being read.
+    pub load: Option<Rc<Load>>,
+    /// The preset or scenario that the entries came from.
+    pub source: Option<LensSource>,
+    /// The user chose the form of an entry.
+    pub forms_changed: bool,
+    /// The entries whose labels are being matched to versions.
+    pub unmatched: Option<Rc<Vec<Rc<Entry>>>>,
     /// Everything that was given, in its order.
     pub entries: Rc<Vec<Rc<Entry>>>,
     /// Which of them is looked at.
@@ -30,16 +40,12 @@ pub struct HashView {
     pub makers: Option<Rc<Makers>>,
     /// A label that was typed, and who makes it of the chosen entry.
     pub label: Rc<str>,
-    /// Who that is.
-    pub made: Option<Rc<Made>>,
     /// The image of the template that is to collide; without one, another tag of the chosen entry's.
     pub image: Option<Rc<str>>,
     /// The search for it.
     pub search: Search,
     /// Long work under way.
     pub busy: Option<Busy>,
-    /// What could not be done, until it is put away or done.
-    pub problem: Option<Rc<str>>,
     /// Why the text that is edited is none yet; the last one that was counts.
     pub edit_problem: Option<Rc<str>>,
 }
@@ -72,7 +78,8 @@ impl Stage {
 }
 
 /// What the chosen entry is compared with.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Other {
     /// Another entry, in the same version.
     Entry(usize),
@@ -100,12 +107,15 @@ pub enum Busy {
     /// Files are read: bytes, of how many.
     Reading(u64, u64),
     /// Makers are looked for: ReplicaSets, of how many.
-    Tracing(usize, usize),
+    Tracing(u64, u64),
 }
 
 /// What changes a [`HashView`].
-#[derive(Clone, Debug)]
 pub enum HashAct {
+    /// Starts or stops reading files.
+    Load(Option<Rc<Load>>),
+    /// Cancels reading and matching.
+    Cancel,
     /// Other templates were given.
     Open(Rc<Vec<Rc<Entry>>>),
     /// One is chosen.
@@ -140,21 +150,21 @@ pub enum HashAct {
     Makers(Rc<Makers>),
     /// Another label.
     Label(Rc<str>),
-    /// Who makes it.
-    Made(Option<Rc<Made>>),
     /// Another image.
     Image(Rc<str>),
     /// A search began, went on, or ended.
     Search(Search),
     /// Long work began, went on, or ended.
     Busy(Option<Busy>),
-    /// Something could not be done, or that was put away.
-    Problem(Option<Rc<str>>),
 }
 
 impl Default for HashView {
     fn default() -> Self {
         HashView {
+            load: Some(Rc::new(Load::samples())),
+            source: Load::samples().source,
+            forms_changed: false,
+            unmatched: None,
             entries: Rc::default(),
             chosen: 0,
             minor: NEWEST_MINOR,
@@ -167,11 +177,9 @@ impl Default for HashView {
             hashes: None,
             makers: None,
             label: Rc::from(""),
-            made: None,
             image: None,
             search: Search::default(),
             busy: None,
-            problem: None,
             edit_problem: None,
         }
     }
@@ -238,6 +246,8 @@ impl HashView {
     pub fn after(&self, act: HashAct) -> Self {
         let mut view = self.clone();
         match act {
+            HashAct::Load(load) => (view.load, view.busy) = (load, None),
+            HashAct::Cancel => (view.load, view.unmatched, view.busy) = (None, None, None),
             HashAct::Open(entries) => {
                 view = HashView {
                     minor: self.minor,
@@ -246,8 +256,14 @@ impl HashView {
                     broken: self.broken,
                     hashes: self.hashes.clone(),
                     entries,
+                    load: None,
+                    source: self.load.as_ref().and_then(|load| load.source.clone()),
                     ..HashView::default()
                 };
+                if let Some(options) = self.load.as_ref().and_then(|load| load.options.as_ref()) {
+                    options.apply(&mut view);
+                }
+                view.unmatched = Some(view.entries.clone());
             }
             HashAct::Choose(chosen) => view.choose(chosen),
             HashAct::Edit(entry) => view.edit(entry),
@@ -258,6 +274,7 @@ impl HashView {
                 if let Some(entry) = self.entry() {
                     let taken = Rc::new(entry.taken_as(form));
                     Rc::make_mut(&mut view.entries)[self.chosen] = taken;
+                    view.forms_changed = true;
                     view.part = None;
                 }
             }
@@ -272,19 +289,14 @@ impl HashView {
             HashAct::AllFields(all) => view.all_fields = all,
             HashAct::Broken(broken) => view.broken = broken,
             HashAct::Hashes(hashes) => view.hashes = Some(hashes),
-            HashAct::Makers(makers) => view.makers = Some(makers),
-            HashAct::Label(label) => {
-                view.made = None;
-                view.label = label;
-            }
-            HashAct::Made(made) => view.made = made,
+            HashAct::Makers(makers) => (view.makers, view.unmatched, view.busy) = (Some(makers), None, None),
+            HashAct::Label(label) => view.label = label,
             HashAct::Image(image) => {
                 view.image = Some(image);
                 view.search = Search::Idle;
             }
             HashAct::Search(search) => view.search = search,
             HashAct::Busy(busy) => view.busy = busy,
-            HashAct::Problem(problem) => view.problem = problem,
         }
         view
     }
@@ -297,7 +309,6 @@ impl HashView {
         self.count = None;
         self.part = None;
         self.label = Rc::from("");
-        self.made = None;
         self.image = None;
         self.search = Search::Idle;
         self.edit_problem = None;
@@ -321,7 +332,6 @@ impl HashView {
         }
         self.part = None;
         self.search = Search::Idle;
-        self.made = None;
         self.edit_problem = None;
     }
 

@@ -1,0 +1,148 @@
+hash_subject = Workload
+hash_invalid_count = collisionCount must be an integer from 0 to 2147483647. The last valid value is still in use.
+hash_count_unset = unset
+hash_compare_with = Compare with
+hash_another_version = Another version
+hash_another_template = Another template
+hash_edited = { $title } (edited)
+hash_names = Kubernetes { $version } names the { $kind } of { $workload } { $name }.
+hash_value = In Kubernetes { $version }, the pod template of { $workload } has the hash { $hash }.
+hash_uses_count = The hash is computed with collisionCount { $count }.
+hash_distinct = { $count ->
+        [one] The pod template has the same hash in every version from 1.8 to 1.37.
+       *[other] From 1.8 to 1.37, this pod template has { $count } different hashes.
+    }
+hash_defaults_unverified = API defaulting is not verified for this version. For an exact hash, use the output of kubectl get.
+hash_time_zone = The template's metadata has a timestamp, so the hash depends on the time zone of kube-controller-manager. This result assumes that it has no time zone data.
+hash_same = { $first } and { $second } have the same hash, { $hash }, and their pod templates are equal.
+hash_collision = { $first } and { $second } have the same hash, { $hash }, but differ in { $count ->
+        [one] 1 field
+       *[other] { $count } fields
+    }. The controller resolves this collision with collisionCount.
+hash_equivalent = { $first } ({ $hash }) and { $second } ({ $other }) format { $count ->
+        [one] 1 field
+       *[other] { $count } fields
+    } differently. The templates are semantically equal, so this change triggers no rollout.
+hash_different = { $first } ({ $hash }) and { $second } ({ $other }) differ in { $count ->
+        [one] 1 field
+       *[other] { $count } fields
+    }. Changing one pod template to the other triggers a rollout.
+hash_versions_agree = Kubernetes { $first } and { $second } compute the same hash, { $hash }.
+hash_versions_differ = Kubernetes { $first } computes { $hash } and { $second } computes { $other }, because the hash input differs in { $count ->
+        [one] 1 field
+       *[other] { $count } fields
+    }. An upgrade triggers no rollout: the controller finds ReplicaSets by their templates.
+hash_labels_matched = Kubernetes { $versions } produces the pod-template-hash of { $count } of { $total ->
+        [one] 1 ReplicaSet
+       *[other] { $total } ReplicaSets
+    }.
+hash_labels_unmatched = { $count ->
+        [one] 1 pod-template-hash label matches
+       *[other] { $count } pod-template-hash labels match
+    } no version. The template may have been edited, or another controller may have created the ReplicaSet.
+hash_no_labels = No open ReplicaSet has a pod-template-hash label. Enter a label value to see which versions produce it.
+hash_search_intro = The hash has only 32 bits, so different pod templates can share one. Find a template that collides with { $workload } in Kubernetes { $version }.
+hash_searching = Searching for an annotation value that gives the same hash…
+hash_found = Two different pod templates have the hash { $hash } in Kubernetes { $version }. The controller increments collisionCount to give the second ReplicaSet a unique name.
+hash_encoding = The FNV-1a checksum { $sum } is encoded as { $hash }. The encoding has no vowels, so names cannot spell words.
+hash_template_title = Template
+hash_form = Treat as
+hash_manifest = Manifest
+hash_manifest_about = Apply the API server's defaults and normalization before hashing
+hash_stored = Stored
+hash_stored_about = Hash the template unchanged, as kubectl get returns it
+hash_open_files = Open files…
+hash_samples = Samples
+hash_from_cluster = From the open cluster
+hash_no_cluster_templates = The pod templates of this cluster were not kept, because they can contain secrets. Drop or paste the output of `kubectl get deploy,rs,ds,sts -A -o yaml` here.
+hash_no_workloads = No object in the open cluster has a pod template.
+hash_drawn = Workloads added in the editor have no pod template: { $names }.
+hash_revert = Discard edits
+hash_edit_label = Manifest with the pod template. Edit it to see how the hash changes.
+hash_edit_hint = Edit this manifest to compare it with the original, or paste a Deployment, ReplicaSet, StatefulSet or DaemonSet anywhere on the page.
+hash_too_long = This object is too large to edit here. You can still inspect and compare its hash.
+hash_last_valid = The results are for the last valid manifest.
+hash_private = Nothing is uploaded.
+hash_reading = Reading files: { $done } of { $total } kB
+hash_matching = Matching hashes to versions: { $done } of { $total } ReplicaSets
+hash_skipped = Some input was skipped. { $cause }
+hash_open_failed = No pod templates were opened. { $cause }
+hash_versions_title = Hash by version
+hash_versions_lead = Versions with the same hash share a row. Expand a row to see which fields changed.
+hash_computing = Computing…
+hash_unverified_versions = API defaulting is not verified for { $versions }
+hash_label_value = Label value: { $label }
+hash_fields_changed = { $count ->
+        [one] 1 field changed
+       *[other] { $count } fields changed
+    }
+hash_more = { $count } more
+hash_unknown_fields = Fields that this version lacks: { $fields }
+hash_dropped_fields = Dropped or changed by the API server: { $fields }
+hash_field_added = added
+hash_field_removed = removed
+hash_field_changed = changed
+hash_tabs = Hash tools
+hash_tab_input = Hash input
+hash_tab_input_about = The serialized pod template that the controller hashes, field by field
+hash_tab_compare = Compare
+hash_tab_compare_about = What changed since the previous revision, or which fields make two hashes differ
+hash_tab_versions = Identify version
+hash_tab_versions_about = Which Kubernetes version and collisionCount produced each ReplicaSet's pod-template-hash
+hash_tab_collision = Collision
+hash_tab_collision_about = How the Deployment controller handles two pod templates with the same hash
+hash_tab_encoding = Encoding
+hash_tab_encoding_about = Convert between a checksum and its pod-template-hash value
+hash_fields_title = Fields
+hash_all_fields = All
+hash_set_fields = Non-empty
+hash_which_fields = Fields to list
+hash_more_fields = { $count ->
+        [one] 1 more field appears
+       *[other] { $count } more fields appear
+    } only in the hash input.
+hash_input_title = Hash input, { $bytes } bytes
+hash_revision_title = ControllerRevision data, { $bytes } bytes
+hash_layout = Layout
+hash_by_field = By field
+hash_by_field_about = Show one field per line. The added line breaks are not hashed.
+hash_raw = Raw
+hash_raw_about = Show the exact bytes that are hashed
+hash_origin_given = specified
+hash_origin_given_about = The manifest sets this value.
+hash_origin_rewritten = normalized
+hash_origin_rewritten_about = The API server converted this value to its canonical form.
+hash_origin_default = default
+hash_origin_default_about = The API server set this default value.
+hash_origin_zero = unset
+hash_origin_zero_about = The field is not set, but its name and Go type are still hashed.
+hash_differs = differs
+hash_bytes = bytes { $start } to { $end }
+hash_truncated = { $bytes } more bytes are not shown. Copy the hash input to see all of it.
+hash_field = Field
+hash_absent = absent
+hash_no_difference = The two hash inputs are identical.
+hash_show_in_text = Show { $field } in the hash input
+hash_matching_versions = Matching Kubernetes versions
+hash_no_match = No version produces this hash with a collisionCount of up to { $limit }.
+hash_enter_label = Check a pod-template-hash against { $workload }
+hash_label_format = A pod-template-hash has 1 to 10 characters from 456789bcdf. Up to Kubernetes 1.11, it is a decimal number.
+hash_image_label = Image for the first container of the colliding template
+hash_find = Find a collision
+hash_find_again = Search again
+hash_tried = Tried { $tried } of about { $expected } values
+hash_colliding_template = The second template uses the new image and has the annotation { $annotation }.
+hash_sync_first = The Deployment starts with the first template, and the controller creates ReplicaSet { $name }.
+hash_sync_conflict = The Deployment changes to the second template. Creating { $name } fails with AlreadyExists. The existing ReplicaSet has a different template, so the controller writes collisionCount { $count } to the status and requeues the Deployment.
+hash_sync_retry = The controller retries. With collisionCount { $count } the hash is different, and it creates ReplicaSet { $name }.
+hash_sync_rollback = After a rollback to the first template, the controller finds { $name } by comparing templates. collisionCount does not change.
+hash_collides_in = The templates collide only in Kubernetes { $versions }. Other versions serialize them differently.
+hash_compare_both = Compare both
+hash_search_method = The hash function, FNV-1a, is reversible byte by byte. The search hashes 262,144 prefixes of an annotation value, then works backwards from the target hash through suffixes until one matches a prefix.
+hash_checksum = Checksum
+hash_encoded = Encoded hash
+hash_digit = Digit
+hash_character = Character
+hash_invalid_checksum = The checksum must be an integer from 0 to 4294967295.
+hash_invalid_encoded = This is not a valid hash. Use up to 10 characters from 456789bcdf, and do not start with 4.
+hash_encoding_method = Kubernetes uses each digit's ASCII code, modulo 27, as an index into bcdfghjklmnpqrstvwxz2456789. The ten digits map to ten different characters, so the encoding is reversible.

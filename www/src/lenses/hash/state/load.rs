@@ -1,0 +1,109 @@
+use super::{HashOptions, OpenNow, TemplateReading};
+use crate::state::{Input, Inputs, LensSource, Sample, Source, is_scenario};
+use kubeloupe_formats::scenario::with_actions;
+use kubeloupe_formats::text::Lang;
+use serde_json::json;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The slug of the lens's own preset.
+const SAMPLES: &str = "templates";
+
+/// A request to read templates.
+#[derive(Default)]
+pub struct Load {
+    /// Taken when reading starts.
+    files: RefCell<Vec<Input>>,
+    /// What a link can refer to instead of the templates.
+    pub source: Option<LensSource>,
+    /// The open cluster, if the files are its own. Its edits then apply.
+    pub cluster: Option<Rc<Source>>,
+    /// The view to restore afterwards.
+    pub options: Option<HashOptions>,
+}
+
+impl PartialEq for Load {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Load {
+    /// Reads the user's files.
+    pub fn files(inputs: Inputs) -> Self {
+        Load {
+            files: inputs.files.into(),
+            ..Load::default()
+        }
+    }
+
+    /// Reads the default preset.
+    pub fn samples() -> Self {
+        let inputs = Inputs::one(
+            "templates.yaml",
+            &include_bytes!("../../../../samples/templates.yaml")[..],
+        );
+        Load {
+            source: Some(LensSource::Preset(SAMPLES.to_owned())),
+            ..Load::files(inputs)
+        }
+    }
+
+    /// Reads a preset, a sample cluster or a scenario with its files.
+    pub fn from_source(source: LensSource, lang: Lang) -> Result<Self, String> {
+        let inputs = match &source {
+            LensSource::Preset(slug) if slug == SAMPLES => return Ok(Load::samples()),
+            LensSource::Preset(slug) => {
+                let sample =
+                    Sample::of_slug(slug).ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
+                Inputs::one(sample.name, sample.json.as_bytes())
+            }
+            LensSource::Scenario(script) => {
+                let own = (script.name.to_string(), script.text.as_bytes().to_vec());
+                let files = [own].into_iter().chain(script.files.iter().cloned());
+                let files = files.map(|(name, bytes)| Input {
+                    name,
+                    bytes: bytes.into(),
+                    found: true,
+                });
+                Inputs {
+                    files: files.collect(),
+                    ..Inputs::default()
+                }
+            }
+            LensSource::Cluster => return Err(tr!(lang, hash_no_cluster_templates).to_owned()),
+        };
+        Ok(Load {
+            source: Some(source),
+            ..Load::files(inputs)
+        })
+    }
+
+    /// Starts reading. The YAML parser must be loaded.
+    pub fn start(&self, lang: Lang) -> TemplateReading {
+        let files = self.files.take();
+        let has_scenario = files.iter().any(is_scenario);
+        let files = files.into_iter().map(|file| {
+            let bytes = scenario_objects(&file).map_or(file.bytes, |list| list.into_bytes().into());
+            (file.name, bytes, file.found)
+        });
+        let mut reading = TemplateReading::new(files.collect(), lang);
+        reading.is_scenario = has_scenario;
+        match self.cluster.clone() {
+            Some(cluster) => reading.of_open(OpenNow::new(cluster)),
+            None => reading,
+        }
+    }
+}
+
+/// The objects that a scenario lists, creates or updates, as a JSON list.
+fn scenario_objects(file: &Input) -> Option<String> {
+    let source = is_scenario(file).then(|| kubeloupe_formats::Source {
+        name: &file.name,
+        bytes: &file.bytes,
+    })?;
+    let scenario = with_actions(source, Vec::new())?;
+    let list = |field| scenario[field].as_array().into_iter().flatten();
+    let written = list("actions").filter_map(|action| action.get("create").or(action.get("update")));
+    Some(json!(list("objects").chain(written).collect::<Vec<_>>()).to_string())
+}

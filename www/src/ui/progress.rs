@@ -1,0 +1,32 @@
+use super::use_lang;
+use yew::prelude::*;
+
+/// The properties of [`Progress`].
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    /// Describes the work. `None` while there is none.
+    pub label: Option<String>,
+    /// The amount done and the total, if known.
+    pub fraction: Option<(u64, u64)>,
+    /// Called when the user cancels.
+    pub on_cancel: Callback<MouseEvent>,
+}
+
+/// Reports long work. It overlays the page, so the layout does not shift when it appears.
+#[component]
+pub fn Progress(props: &Props) -> Html {
+    let lang = use_lang();
+    html! {
+        <div class="busy" role="status" data-busy={props.label.is_some().to_string()}>
+            if let Some(label) = &props.label {
+                if let Some((done, total)) = props.fraction {
+                    <progress value={done.to_string()} max={total.to_string()} aria-label={label.clone()}></progress>
+                } else {
+                    <span class="bar" aria-hidden="true"></span>
+                }
+                <span>{label.clone()}</span>
+                <button type="button" class="ghost" onclick={&props.on_cancel}>{tr!(lang, app_cancel)}</button>
+            }
+        </div>
+    }
+}
