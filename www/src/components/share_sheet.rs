@@ -25,7 +25,10 @@ pub struct Props {
 pub fn ShareSheet(props: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
     let copied = use_state_eq(|| false);
-    let saved = use_memo(desk.view().lineage, |_| desk.saved_state(props.lens).ok());
+    let revision = use_state_eq(|| 0_u32);
+    let saved = use_memo((desk.view().lineage, *revision), |_| {
+        desk.saved_state(props.lens).ok()
+    });
     let saved = (*saved).as_ref();
     let is_private = saved.is_some_and(SavedState::is_private);
     let is_built_in = saved.is_some_and(|saved| {
@@ -37,6 +40,15 @@ pub fn ShareSheet(props: &Props) -> Html {
     let needs_consent = is_private && props.lens == Lens::Hash;
     let (consented, stores) = (use_state_eq(|| false), use_state_eq(|| desk.stores_private()));
     let disabled = needs_consent && !*consented;
+    // Files can be pasted or finish loading while the sheet is open. Show the warning before sharing them.
+    let became_private = {
+        let (desk, lens) = (desk.clone(), props.lens);
+        move || {
+            let changed = !is_private && desk.saved_state(lens).is_ok_and(|saved| saved.is_private());
+            revision.set(*revision + u32::from(changed));
+            changed
+        }
+    };
     let on_consent = {
         let consented = consented.clone();
         move |_| consented.set(!*consented)
@@ -49,8 +61,11 @@ pub fn ShareSheet(props: &Props) -> Html {
         }
     };
     let on_scenario = {
-        let desk = desk.clone();
+        let (desk, became_private) = (desk.clone(), became_private.clone());
         move |_| {
+            if became_private() {
+                return;
+            }
             let text = desk.lens_scenario();
             let format = if text.starts_with('{') { "json" } else { "yaml" };
             if !download(
@@ -66,6 +81,9 @@ pub fn ShareSheet(props: &Props) -> Html {
         let (desk, copied) = (desk.clone(), copied.setter());
         move |_: MouseEvent| {
             let (desk, copied) = (desk.clone(), copied.clone());
+            if became_private() {
+                return;
+            }
             let link = match desk.link() {
                 Ok(link) => link,
                 Err(error) => {

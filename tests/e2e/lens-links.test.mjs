@@ -1,0 +1,229 @@
+// Links, reloads and scenario files in all four lenses.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { copied, openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+
+const browser = await startBrowser(after);
+const SECRET = "hunter2";
+const sample = (name) => readFileSync(new URL(`../../www/samples/${name}`, import.meta.url), "utf8");
+const ROLLOUT = sample("lessons/rollout.yaml").replace(
+  "image: nginx",
+  `image: nginx, env: [{ name: PASSWORD, value: ${SECRET} }]`,
+);
+const encode = (content) => `#v3/${deflateRawSync(JSON.stringify(content)).toString("base64url")}`;
+const decode = (hash) => inflateRawSync(Buffer.from(hash.slice(4), "base64url")).toString();
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+async function open(t, hash) {
+  const page = await openApp(browser, t, {
+    hash,
+    viewport: { width: 1440, height: 900 },
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
+  await page.locator(".source span").waitFor();
+  return page;
+}
+
+/** The lens, its version, and its position or answer. */
+const moment = (page) =>
+  page.evaluate(() => {
+    const find = (selector) => document.querySelector(`[data-main]:not([hidden]) ${selector}`);
+    return {
+      lens: document.querySelector(".lenses [aria-current]")?.hash,
+      version: document.querySelector(".version-button b")?.textContent,
+      ...find(".transport")?.dataset,
+      text: find(":is(.hash-answer, .zones, .ex-worlds, .pill)")?.textContent,
+    };
+  });
+
+async function copyLink(page) {
+  await page.evaluate(() => navigator.clipboard.writeText(""));
+  await button(page, "Copy link").click();
+  const { hash } = new URL(await copied(page, /#v3\//));
+  await page.keyboard.press("Escape");
+  return hash;
+}
+
+/** Checks that a link and a reload both show the current moment. Returns the link. */
+async function assertRestored(t, page) {
+  const expected = await moment(page);
+  await button(page, "Share").click();
+  const hash = await copyLink(page);
+  const fresh = await open(t, hash);
+  await eventuallyEqual(() => moment(fresh), expected);
+  await page.reload();
+  await eventuallyEqual(() => moment(page), expected);
+  assert.equal(await page.locator(".problem").count(), 0);
+  return hash;
+}
+
+/** Moves to a position that is neither the start nor the end. */
+async function advance(page) {
+  await page.locator('.transport[data-complete="true"]:visible').waitFor();
+  await page.evaluate(() => document.activeElement.blur());
+  for (const key of ["Home", "ArrowRight", "ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
+  const { step, steps } = await moment(page);
+  assert.ok(Number(step) > 0 && Number(step) < Number(steps), `${step} of ${steps}`);
+}
+
+async function drop(page, name, text, title = name) {
+  await page.evaluate(
+    ([name, text]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], name));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+    },
+    [name, text.replace(/^title: .*/m, `title: ${title}`)],
+  );
+  await page.locator(".source b", { hasText: title }).waitFor();
+}
+
+/** Reloads, and returns what the browser had stored before the app started again. */
+async function reloadStorage(page) {
+  await page.addInitScript(() => {
+    globalThis.stored = JSON.stringify([{ ...sessionStorage }, { ...localStorage }]);
+  });
+  await page.reload();
+  return page.evaluate(() => globalThis.stored);
+}
+
+for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
+  test(`${lens}: a short link and a reload show the same moment`, async (t) => {
+    const page = await open(t, `#/${lens}`);
+    if (lens === "hash") {
+      await page.locator(".hash-subject select").selectOption({ label: "Deployment shop/web" });
+      await page.getByLabel("Compare with").selectOption({ label: "Deployment shop/web-1e9" });
+      await page.getByRole("radio", { name: "Compare" }).click();
+      await page.keyboard.press("Tab");
+      await page.keyboard.press("ArrowLeft");
+    } else {
+      if (lens === "deletion") {
+        await page.keyboard.press("w");
+        await page.getByRole("button", { name: "Pause" }).click();
+      }
+      await advance(page);
+    }
+    const hash = await assertRestored(t, page);
+    t.diagnostic(`${hash.length} characters`);
+    assert.ok(hash.length < 170, decode(hash));
+  });
+}
+
+test("a reload keeps the steps taken after a link was opened, and a new link wins", async (t) => {
+  const link = (name) => encode({ script: [name, "en", 33], place: { cascade: "foreground", step: 0 } });
+  const page = await open(t, link("foreground"));
+  await advance(page);
+  assert.equal((await moment(page)).version, "1.33");
+  assert.ok((await assertRestored(t, page)).length < 170);
+  await page.goto(new URL(`?again${link("finalizer")}`, page.url()).href);
+  await page.locator(".source b", { hasText: /finalizer/i }).waitFor();
+});
+
+for (const [lens, choose] of [
+  [
+    "nodes",
+    (page) =>
+      page
+        .locator(".nodes-lens")
+        .getByRole("radio", { name: /open cluster/i })
+        .click(),
+  ],
+  [
+    "expectations",
+    async (page) => {
+      const option = page.locator('.expectations-lens option[value^="cluster"]').first();
+      await option.locator("xpath=ancestor::select").selectOption(await option.getAttribute("value"));
+    },
+  ],
+]) {
+  test(`${lens}: a link carries the open cluster without its pod templates`, async (t) => {
+    const page = await open(t, `#/${lens}`);
+    const dump = JSON.stringify(
+      JSON.parse(sample("shop.json"), (key, value) =>
+        key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value,
+      ),
+    );
+    await drop(page, "mine.json", dump);
+    const before = (await moment(page)).text;
+    await choose(page);
+    await eventuallyEqual(async () => (await moment(page)).text === before, false);
+    await advance(page);
+    const content = decode(await assertRestored(t, page));
+    assert.ok(content.includes("mine.json") && !content.includes(SECRET));
+    assert.match(content, /"tolerationSeconds":77/);
+    // The remaining parts of the templates would give wrong hashes.
+    await page.locator('a[href="#/hash"]').click();
+    await button(page, "From the open cluster").click();
+    await page.locator(".problem", { hasText: "were not kept" }).waitFor();
+  });
+}
+
+for (const [lens, text] of [
+  ["nodes", `${sample("lessons/outage.yaml")}# ${SECRET}\n`],
+  ["expectations", ROLLOUT],
+]) {
+  test(`${lens}: a scenario file is played, shared with a warning, and stored only with consent`, async (t) => {
+    const page = await open(t, `#/${lens}`);
+    await drop(page, "mine.yaml", text);
+    assert.ok(!(await reloadStorage(page)).includes(SECRET));
+    await page.locator(".problem", { hasText: "can contain secrets" }).waitFor();
+    await drop(page, "mine.yaml", text);
+    await advance(page);
+    assert.equal((await moment(page)).lens, `#/${lens}`);
+    await button(page, "Share").click();
+    await page.getByText("This link is not filtered.").waitFor();
+    await page.getByLabel("so that a reload restores them").check();
+    await page.keyboard.press("Escape");
+    assert.ok(decode(await assertRestored(t, page)).includes(SECRET));
+    await drop(page, "other.yaml", sample("lessons/finalizer.yaml"));
+    assert.equal((await moment(page)).lens, "#/deletion");
+  });
+}
+
+test("hash: the user's templates are shared only after an opt-in, and are not stored", async (t) => {
+  const page = await open(t, "#/hash");
+  await drop(page, "mine.yaml", ROLLOUT);
+  await page.locator(".hash-answer", { hasText: /shop\/web.*different hashes/ }).waitFor();
+  await button(page, "Share").click();
+  assert.ok((await button(page, "Copy link").isDisabled()) && (await button(page, "Save scenario").isDisabled()));
+  await page.getByLabel("Include all open pod templates").check();
+  await assertAccessible(page);
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save scenario").click()]);
+  assert.equal(JSON.parse(readFileSync(await download.path())).objects[0].metadata.name, "web");
+  const fresh = await open(t, await copyLink(page));
+  await eventuallyEqual(() => moment(fresh), await moment(page));
+  assert.ok(!(await reloadStorage(page)).includes(SECRET));
+  await page.locator(".problem", { hasText: "can contain secrets" }).waitFor();
+});
+
+test("a cluster that the storage refuses is reported after a reload", async (t) => {
+  const page = await open(t, "");
+  await drop(page, "mine.json", sample("shop.json"));
+  await page.evaluate(() => sessionStorage.setItem("filler", "x".repeat(5 * 2 ** 20 - 2000)));
+  await page.reload();
+  await page.locator(".problem", { hasText: "too large to restore" }).waitFor();
+});
+
+test("invalid lens data in a link is reported", async (t) => {
+  const page = await open(t, "");
+  for (const [content, hasText] of [
+    [[], "damaged"],
+    [{ nodes: { at: 0 } }, "damaged"],
+    [{ minor: 4000, hash: { preset: "templates", at: 0 } }, "damaged"],
+    [{ hash: { preset: "templates", at: 0, options: { tab: 99 } } }, '"tab" has an invalid value'],
+    [{ hash: { preset: "templates", at: 0, options: 7 } }, "settings are damaged"],
+    [{ nodes: { script: { name: "bad.yaml", text: "kubeloupe: [", files: {} }, at: 0 } }, "bad.yaml"],
+    ...["hash", "expectations", "nodes"].map((lens) => [
+      { [lens]: { preset: "<b>x", at: 0 } },
+      'no preset named "<b>x"',
+    ]),
+  ]) {
+    await page.evaluate((hash) => location.assign(hash), encode(content));
+    await page.locator(".problem", { hasText }).getByRole("button").click();
+  }
+});
