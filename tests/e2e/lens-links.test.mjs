@@ -66,7 +66,13 @@ async function assertRestored(t, page) {
 async function advance(page) {
   await page.locator('.transport[data-complete="true"]:visible').waitFor();
   await page.evaluate(() => document.activeElement.blur());
-  for (const key of ["Home", "ArrowRight", "ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
+  await page.keyboard.press("Home");
+  await page.locator('.transport[data-step="0"]:visible').waitFor();
+  for (let count = 0; count < 3; count += 1) {
+    const { step } = await moment(page);
+    await page.keyboard.press("ArrowRight");
+    await page.locator(`.transport:not([data-step="${step}"]):visible`).waitFor();
+  }
   const { step, steps } = await moment(page);
   assert.ok(Number(step) > 0 && Number(step) < Number(steps), `${step} of ${steps}`);
 }
@@ -99,8 +105,7 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
       await page.locator(".hash-subject select").selectOption({ label: "Deployment shop/web" });
       await page.getByLabel("Compare with").selectOption({ label: "Deployment shop/web-1e9" });
       await page.getByRole("radio", { name: "Compare" }).click();
-      await page.keyboard.press("Tab");
-      await page.keyboard.press("ArrowLeft");
+      await page.locator(".hash-answer", { hasText: "no rollout" }).waitFor();
     } else {
       if (lens === "deletion") {
         await page.keyboard.press("w");
