@@ -27,6 +27,7 @@ pub(super) struct File {
     pub(super) kinds: Vec<StatedKind>,
     pub(super) unsynced_monitors: Vec<Monitor>,
     files: Vec<String>,
+    pub(super) generate: Option<super::Topology>,
     pub(super) actions: Vec<DraftAction>,
     pub(super) until: Option<Until>,
     pub(super) max_steps: Option<u64>,
@@ -77,7 +78,7 @@ pub(super) fn read(
     }
     file.choice = file.choice.then(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
-    resolve(file, names, place)
+    resolve(file, names, place, limits)
 }
 
 /// An action by itself.
@@ -190,6 +191,8 @@ impl File {
             Field::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
             // `read_document` collects them.
             Field::Objects(()) => {}
+            Field::Generate(topology) => self.generate = Some(topology),
+            Field::Nodes(settings) => settings.apply(&mut self.config.nodes),
             Field::Files(names) => self.files.extend(names),
             Field::Actions(actions) => self.actions.extend(actions),
             Field::Until(until) => self.until = Some(until),

@@ -9,7 +9,9 @@ mod fault;
 mod fields;
 mod file;
 mod flags;
+mod generate;
 mod node_fault;
+mod node_settings;
 mod resolve;
 mod schema;
 mod step;
@@ -19,6 +21,7 @@ pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::with_actions;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, Operator, WaitsExpected};
+pub use generate::Topology;
 pub use step::{Course, NextStep, next_step};
 pub use words::words;
 

@@ -21,7 +21,7 @@ pub(super) struct DraftNodeFault {
     #[serde(with = "Interned")]
     pub(super) node: Name,
     #[serde(with = "Span")]
-    pub(super) by: Duration,
+    pub(super) by: Option<Duration>,
     #[serde(with = "KindName")]
     pub(super) kind: Option<Keyword>,
     #[serde(with = "Readiness")]
@@ -34,11 +34,23 @@ pub(super) struct DraftNodeFault {
     pub(super) times: Option<u32>,
     #[serde(with = "ReasonName")]
     pub(super) reason: Option<Reason>,
+    #[serde(with = "Times")]
+    pub(super) count: Option<u32>,
 }
 
 impl Record for DraftNodeFault {}
 
 impl DraftNodeFault {
+    /// The zone, if this stands for one fault per node of that zone.
+    pub(super) fn expands_over(&self) -> Option<&str> {
+        let expands = match self.fault {
+            "zoneOutage" | "zoneRecovers" => self.count.is_some(),
+            "apiErrors" | "cacheStalls" | "cacheResumes" => false,
+            _ => self.node == Name::EMPTY,
+        };
+        self.zone.as_deref().filter(|_| expands)
+    }
+
     /// Sets the fault's key and checks that its required fields are present.
     pub(super) fn complete(&mut self, fault: &'static str) -> Result<(), Failed> {
         self.fault = fault;
@@ -46,8 +58,8 @@ impl DraftNodeFault {
             "zoneOutage" | "zoneRecovers" => self.zone.is_none().then_some("zone"),
             "apiErrors" if self.verb.is_none() => Some("verb"),
             "apiErrors" | "cacheStalls" | "cacheResumes" => self.kind.is_none().then_some("kind"),
-            _ if self.node == Name::EMPTY => Some("node"),
-            "clockBack" if self.by == Duration::ZERO => Some("by"),
+            _ if self.node == Name::EMPTY && self.zone.is_none() => Some("node"),
+            "clockBack" if self.by.is_none() => Some("by"),
             "kubeletReports" if self.ready.is_none() => Some("ready"),
             _ => None,
         };

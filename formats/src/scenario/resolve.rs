@@ -10,6 +10,8 @@ use crate::dump::{
 };
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
+use crate::limits::{Limit, Limits};
+use crate::snapshot::NodeSnapshot;
 use crate::wire::{MINOR, read_patch};
 use kubeloupe_core::apiserver::{Cluster, Create, Finalize, Patch, Reason, Request, Target, Verb};
 use kubeloupe_core::nodes::{NodeFault, NodeFlags, RefusedCalls, RefusedVerb, ZoneKey};
@@ -26,7 +28,12 @@ use std::sync::Arc;
 const DEFAULT_STEPS: u64 = 1_000_000;
 
 /// Looks up what the words of a file mean.
-pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<Scenario, LoadError> {
+pub(super) fn resolve(
+    mut file: File,
+    mut names: Names,
+    place: Place,
+    limits: Limits,
+) -> Result<Scenario, LoadError> {
     let mut config = file.config;
     let (minor, overrides) = file.choice.settle().map_err(|(gate, problem)| {
         let field = format!("featureGates.{}", gate.name());
@@ -60,6 +67,23 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
         silent_nodes,
         ..
     } = assemble(&mut names, &mut kinds, file.collector, None);
+    if config.nodes.found_running {
+        config.silent_nodes.extend(silent_nodes.iter().copied());
+        let mut snapshot = NodeSnapshot::new(&names, &kinds, epoch, objects.iter());
+        for object in &mut objects {
+            if let Some(facts) = snapshot.facts(&mut names, &kinds, object) {
+                object.facts = facts;
+            }
+        }
+    }
+    if let Some(topology) = file.generate {
+        let listed: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
+        objects.extend(
+            topology
+                .objects(&mut names, &kinds)
+                .filter(|object| !listed.contains(&object.key())),
+        );
+    }
     if config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes);
         config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
@@ -90,6 +114,22 @@ pub(super) fn resolve(mut file: File, mut names: Names, place: Place) -> Result<
     let mut actions = Vec::with_capacity(drafts.len());
     for (index, (draft, defined)) in drafts.into_iter().zip(defined).enumerate() {
         let at = draft.at;
+        if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
+            && let Some(zone) = fault.expands_over()
+        {
+            let field = format!("actions[{index}].fault");
+            let nodes = objects.iter().filter(|object| Some(object.kind) == node_kind);
+            let faults = resolver.expand(&field, fault, zone, nodes)?.into_iter();
+            actions.extend(faults.map(|fault| Timed {
+                at,
+                action: Action::Fault(Fault::Nodes(fault)),
+            }));
+            let (limit, value) = (Limit::Actions, limits.get(Limit::Objects));
+            if actions.len() as u64 > value {
+                return Err(resolver.wrong(&field, Problem::Limit { limit, value }));
+            }
+            continue;
+        }
         let action = resolver.action(&format!("actions[{index}]."), draft.verb, defined)?;
         actions.push(Timed { at, action });
     }
@@ -504,12 +544,59 @@ impl Resolver<'_> {
         Ok(Action::Fault(fault))
     }
 
+    /// One fault for each of the first `count` nodes of a zone, ordered by name.
+    fn expand<'o>(
+        &mut self,
+        field: &str,
+        draft: &DraftNodeFault,
+        zone: &str,
+        nodes: impl Iterator<Item = &'o Object>,
+    ) -> Result<Vec<NodeFault>, LoadError> {
+        let key = self.zone(zone);
+        let mut nodes: Vec<Name> = nodes
+            .filter(|node| ZoneKey::of(node) == key)
+            .map(|node| node.meta.name)
+            .collect();
+        if nodes.is_empty() {
+            return Err(self.wrong(
+                field,
+                Problem::NoSuchZone {
+                    name: zone.to_owned(),
+                },
+            ));
+        }
+        kubeloupe_core::sorted::sort_by(&mut nodes, |left, right| self.names.compare(*left, *right));
+        let fault = match draft.fault {
+            "zoneOutage" => "nodeOutage",
+            "zoneRecovers" => "nodeRecovers",
+            other => other,
+        };
+        let nodes = nodes.into_iter().take(draft.count.unwrap_or(u32::MAX) as usize);
+        nodes
+            .map(|node| {
+                self.node_fault(
+                    field,
+                    fault,
+                    &DraftNodeFault {
+                        node,
+                        zone: None,
+                        ..*draft
+                    },
+                )
+            })
+            .collect()
+    }
+
     fn node_fault(
         &mut self,
         field: &str,
         word: &'static str,
         draft: &DraftNodeFault,
     ) -> Result<NodeFault, LoadError> {
+        if draft.expands_over().is_some() {
+            // `read_action` returns a single action.
+            return Err(self.wrong(field, Problem::MissingField("node")));
+        }
         let (node, kind) = (draft.node, draft.kind);
         let zone = draft.zone.as_deref().map(|text| (text, self.zone(text)));
         let Some(known) = &self.nodes else {
@@ -548,7 +635,7 @@ impl Resolver<'_> {
             },
             "clockBack" => NodeFault::Clock {
                 node,
-                behind: draft.by,
+                behind: draft.by.unwrap_or_default(),
             },
             "kubeletReports" => NodeFault::Ready {
                 node,

@@ -12,6 +12,8 @@ use super::fields::{
     span_of, variant,
 };
 use super::flags::Flags;
+use super::generate::{Generate, Topology};
+use super::node_settings::NodeSettings;
 use crate::dump::Document;
 use crate::error::{Expected, Vocabulary};
 use crate::input::{Failed, Seed, Token};
@@ -42,6 +44,8 @@ pub(super) enum Field {
     Kinds(#[serde(with = "Kinds")] Vec<StatedKind>),
     UnsyncedMonitors(#[serde(with = "Monitors")] Vec<Monitor>),
     Objects(#[serde(with = "Objects")] ()),
+    Generate(#[serde(with = "Generate")] Topology),
+    Nodes(#[serde(deserialize_with = "record")] NodeSettings),
     Files(#[serde(with = "FileNames")] Vec<String>),
     Actions(#[serde(with = "Actions")] Vec<DraftAction>),
     Until(#[serde(with = "End")] Until),

@@ -11,6 +11,8 @@ use serde::Deserialize;
 pub fn words() -> impl Iterator<Item = &'static str> {
     let lists = [
         names_of(Field::deserialize),
+        names_of(super::generate::DraftTopology::deserialize),
+        names_of(super::node_settings::NodeSettings::deserialize),
         names_of(FinalizerController::deserialize),
         names_of(StatedKind::deserialize),
         names_of(Monitor::deserialize),

@@ -1,11 +1,14 @@
 //! Prepares the objects of a dump for simulation: adds what they imply, and finds what they leave unknown.
 
 mod implied;
+pub(crate) mod nodes;
 pub(crate) mod obstacles;
 pub(crate) mod simulated_graph;
 pub(crate) mod view;
 mod webhooks;
 mod workloads;
+
+pub use nodes::NodeSnapshot;
 
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::owners_outside;

@@ -107,7 +107,7 @@ pub(super) fn prepare(cluster: &mut Cluster, objects: &mut [Arc<Object>], listed
 }
 
 /// A reader that gives the template of each uid a content digest of its own.
-fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
+pub(super) fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
     let content = names.hash_of(uid).into();
     WorkloadReader {
         names,

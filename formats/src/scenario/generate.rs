@@ -1,0 +1,174 @@
+//! The `generate` field: zones of identical nodes with pods.
+
+use super::derive::{Record, check, read_record, readers};
+use super::fields::{OptionalBool, bounded, integer};
+use crate::epoch::Epoch;
+use crate::input::Failed;
+use crate::limits::Limit;
+use crate::snapshot::nodes::{default_tolerations, ready_node, ready_pod};
+use crate::wire::workload_facts;
+use kubeloupe_core::object::{Facts, Kinds, List, Name, Names, Object, ObjectMeta, OwnerReference, Time};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+/// The size of a generated cluster. It serializes as the value of `generate`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Topology {
+    /// The number of zones, at most 26.
+    pub zones: u32,
+    /// The number of nodes in each zone.
+    pub nodes_per_zone: u32,
+    /// The number of pods on each node.
+    pub pods_per_node: u32,
+    /// How long each pod tolerates the `not-ready` and `unreachable` taints.
+    pub toleration_seconds: u32,
+    /// Whether the pods belong to ReplicaSets, each with one pod on every node.
+    pub replica_sets: bool,
+}
+
+impl Default for Topology {
+    fn default() -> Self {
+        DraftTopology::default().resolve()
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct DraftTopology {
+    #[serde(with = "Zones")]
+    zones: Option<u64>,
+    #[serde(with = "Positive")]
+    nodes_per_zone: Option<u32>,
+    #[serde(with = "NonNegative")]
+    pods_per_node: u32,
+    #[serde(with = "NonNegative")]
+    toleration_seconds: Option<u32>,
+    #[serde(with = "OptionalBool")]
+    replica_sets: Option<bool>,
+}
+
+impl Record for DraftTopology {}
+
+impl DraftTopology {
+    fn resolve(self) -> Topology {
+        Topology {
+            zones: self.zones.unwrap_or(1) as u32,
+            nodes_per_zone: self.nodes_per_zone.unwrap_or(1),
+            pods_per_node: self.pods_per_node,
+            toleration_seconds: self.toleration_seconds.unwrap_or(300),
+            replica_sets: self.replica_sets == Some(true),
+        }
+    }
+}
+
+readers! {
+    Zones(input) -> Option<u64> { bounded(input, 1, 26) }
+    Positive(input) -> u32 { integer(input, 1) }
+    NonNegative(input) -> u32 { integer(input, 0) }
+    Generate(input) -> Topology {
+        let topology = read_record::<DraftTopology>(input)?.resolve();
+        check(Limit::Nodes, topology.nodes() as usize)?;
+        check(Limit::Objects, topology.object_count() as usize)?;
+        Ok(topology)
+    }
+}
+
+impl Topology {
+    /// The total number of nodes.
+    pub fn nodes(self) -> u32 {
+        self.zones.saturating_mul(self.nodes_per_zone)
+    }
+
+    /// The total number of pods.
+    pub fn pods(self) -> u32 {
+        self.nodes().saturating_mul(self.pods_per_node)
+    }
+
+    fn sets(self) -> u32 {
+        if self.replica_sets { self.pods_per_node } else { 0 }
+    }
+
+    fn object_count(self) -> u32 {
+        self.nodes()
+            .saturating_add(self.sets())
+            .saturating_add(self.pods())
+    }
+
+    /// Creates the Nodes, the ReplicaSets and then the pods, lazily, so that the caller can work in slices.
+    pub fn objects(self, names: &mut Names, kinds: &Kinds) -> impl Iterator<Item = Object> {
+        let [default, app, apps, apps_v1, replica_set, pod] =
+            ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));
+        let [node_kind, set_kind, pod_kind] =
+            [(Name::EMPTY, Name::NODE), (apps, replica_set), (Name::EMPTY, pod)]
+                .map(|(group, kind)| kinds.of_group(group, kind));
+        let (node_facts, pod_facts) = (ready_node(), ready_pod(names, self.toleration_seconds));
+        let width = self.nodes_per_zone.to_string().len().max(2);
+        let mut nodes = Vec::new();
+        let mut sets: Vec<(List<_>, List<_>)> = Vec::new();
+        (0..self.object_count()).map_while(move |index| {
+            let mut meta = ObjectMeta {
+                namespace: default,
+                resource_version: u64::from(index) + 1,
+                creation_timestamp: Some(Time::START),
+                ..ObjectMeta::default()
+            };
+            let (kind, facts) = if index < self.nodes() {
+                let zone = format!(
+                    "zone-{}",
+                    ('a'..='z').nth((index / self.nodes_per_zone) as usize)?
+                );
+                meta.namespace = Name::EMPTY;
+                meta.name = names.intern(&format!("{zone}-{:0width$}", index % self.nodes_per_zone + 1));
+                meta.labels = vec![(Name::ZONE_LABEL, names.intern(&zone))].into();
+                nodes.push(meta.name);
+                (node_kind?, node_facts.clone())
+            } else if index < self.nodes() + self.sets() {
+                let name = format!("app-{}", sets.len() + 1);
+                meta.name = names.intern(&name);
+                meta.labels = vec![(app, meta.name)].into();
+                let owner = OwnerReference {
+                    api_version: apps_v1,
+                    kind: replica_set,
+                    name: meta.name,
+                    uid: meta.name,
+                    controller: Some(true),
+                    ..OwnerReference::default()
+                };
+                sets.push((meta.labels.clone(), vec![owner].into()));
+                (
+                    set_kind?,
+                    workload_facts(names, kinds, set_kind?, Epoch::DEFAULT, &self.replica_set(&name))?,
+                )
+            } else {
+                let index = index - self.nodes() - self.sets();
+                let (mut facts, slot) = (pod_facts.clone()?, index % self.pods_per_node);
+                facts.node = nodes[(index / self.pods_per_node) as usize];
+                meta.name = names.intern(&format!("{}-pod-{}", names.text(facts.node), slot + 1));
+                (meta.labels, meta.owner_references) = sets.get(slot as usize).cloned().unwrap_or_default();
+                (pod_kind?, Facts::Pod(facts))
+            };
+            meta.uid = meta.name;
+            Some(Object { kind, meta, facts })
+        })
+    }
+
+    fn replica_set(self, name: &str) -> serde_json::Value {
+        let (labels, count) = (json!({ "app": name }), self.nodes());
+        let pod = json!({
+            "containers": [{ "name": "app", "image": "app:1" }],
+            "tolerations": default_tolerations(self.toleration_seconds)
+        });
+        json!({
+            "spec": {
+                "replicas": count,
+                "selector": { "matchLabels": labels },
+                "template": { "metadata": { "labels": labels }, "spec": pod }
+            },
+            "status": {
+                "replicas": count, "fullyLabeledReplicas": count, "readyReplicas": count, "availableReplicas": count
+            }
+        })
+    }
+}

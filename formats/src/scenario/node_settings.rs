@@ -1,0 +1,38 @@
+//! The `nodes` field.
+
+use super::derive::{Record, readers};
+use super::fields::{OptionalBool, Span, unreadable};
+use super::flags::set;
+use crate::error::Expected;
+use crate::input::Failed;
+use kubeloupe_core::nodes::NodesConfig;
+use kubeloupe_core::object::Duration;
+use serde::Deserialize;
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct NodeSettings {
+    #[serde(with = "Interval")]
+    lease_renew_interval: Option<Duration>,
+    #[serde(with = "Interval")]
+    status_report_interval: Option<Duration>,
+    #[serde(with = "OptionalBool")]
+    from_dump: Option<bool>,
+}
+
+impl Record for NodeSettings {}
+
+impl NodeSettings {
+    pub(super) fn apply(self, config: &mut NodesConfig) {
+        set(&mut config.renew_interval, self.lease_renew_interval);
+        set(&mut config.report_interval, self.status_report_interval);
+        set(&mut config.found_running, self.from_dump);
+    }
+}
+
+readers! {
+    Interval(input) -> Duration {
+        let interval = Span::read(input)?;
+        (interval > Duration::ZERO).then_some(interval).ok_or_else(|| unreadable(Expected::Duration, &interval))
+    }
+}

@@ -1,0 +1,163 @@
+//! Derives what the node controllers read from the allow-listed fields of a dump.
+
+use super::view::{fields, items, string};
+use super::workloads::reader;
+use crate::epoch::{Epoch, parse_timestamp};
+use crate::wire::read_pod;
+use kubeloupe_core::Map;
+use kubeloupe_core::object::{
+    ConditionStatus, Facts, Kinds, LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail,
+    PodFacts, Taint, Time,
+};
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+/// Prepares the Nodes, Leases and pods of a dump for the node controllers, one object at a time.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct NodeSnapshot {
+    /// No Node has conditions, so all are assumed to be ready.
+    pub assumes_ready: bool,
+    /// No pod has tolerations, so all get the default ones.
+    pub assumes_tolerations: bool,
+    epoch: Epoch,
+    /// Pods with equal fields share one detail.
+    details: Map<Option<Name>, Option<Arc<PodDetail>>>,
+}
+
+impl NodeSnapshot {
+    /// Finds what the dump as a whole lacks.
+    pub fn new<'a>(
+        names: &Names,
+        kinds: &Kinds,
+        epoch: Epoch,
+        objects: impl Iterator<Item = &'a Object> + Clone,
+    ) -> Self {
+        let lacks = |kind, field| {
+            let kind = names
+                .find(kind)
+                .and_then(|kind| kinds.of_group(Name::EMPTY, kind));
+            let mut of_kind = objects.clone().filter(|object| Some(object.kind) == kind);
+            !of_kind.any(|object| {
+                is_prepared(object)
+                    || names
+                        .fields(object.meta.uid)
+                        .is_some_and(|json| json.contains(field))
+            })
+        };
+        NodeSnapshot {
+            assumes_ready: lacks("Node", r#""conditions":[{"#),
+            assumes_tolerations: lacks("Pod", r#""tolerations":[{"#),
+            epoch,
+            details: Map::default(),
+        }
+    }
+
+    /// The new facts of an object, or `None` if it needs no change.
+    pub fn facts(&mut self, names: &mut Names, kinds: &Kinds, object: &Object) -> Option<Facts> {
+        let kind = kinds.get(object.kind);
+        match (names.text(kind.group), names.text(kind.kind), &object.facts) {
+            _ if is_prepared(object) => None,
+            (.., Facts::Pod(pod)) => {
+                let detail = self
+                    .details
+                    .entry(names.fields_name(object.meta.uid))
+                    .or_insert_with(|| {
+                        let mut fields = fields(names, object);
+                        if self.assumes_tolerations {
+                            fields["spec"]["tolerations"] = default_tolerations(300);
+                        }
+                        let mut reader = reader(names, Name::EMPTY);
+                        reader.epoch = self.epoch;
+                        read_pod(&mut reader, &fields).ok()?.detail
+                    });
+                Some(Facts::Pod(PodFacts {
+                    detail: detail.clone(),
+                    ..*pod
+                }))
+            }
+            ("", "Node", _) if self.assumes_ready => Some(ready_node()),
+            ("", "Node", _) => Some(self.node(&fields(names, object), names)),
+            ("coordination.k8s.io", "Lease", Facts::None) => Some(Facts::Lease(LeaseFacts {
+                renew_time: self.time(&fields(names, object)["spec"]["renewTime"]),
+            })),
+            _ => None,
+        }
+    }
+
+    fn node(&self, fields: &Value, names: &mut Names) -> Facts {
+        let time = |value| self.time(value).map(Time::as_stored);
+        let taints = items(&fields["spec"]["taints"]).iter().map(|taint| Taint {
+            key: names.intern(string(&taint["key"])),
+            value: names.intern(string(&taint["value"])),
+            effect: names.intern(string(&taint["effect"])),
+            time_added: time(&taint["timeAdded"]),
+        });
+        let taints = taints.collect();
+        let conditions = items(&fields["status"]["conditions"])
+            .iter()
+            .map(|one| NodeCondition {
+                kind: names.intern(string(&one["type"])),
+                status: ConditionStatus::of_text(string(&one["status"])),
+                reason: Name::EMPTY,
+                last_heartbeat: time(&one["lastHeartbeatTime"]),
+                last_transition: time(&one["lastTransitionTime"]),
+            });
+        Facts::Node(Arc::new(NodeFacts {
+            taints,
+            conditions: conditions.collect(),
+            unschedulable: fields["spec"]["unschedulable"] == true,
+        }))
+    }
+
+    fn time(&self, value: &Value) -> Option<Time> {
+        Some(self.epoch.time(parse_timestamp(value.as_str()?).ok()??))
+    }
+}
+
+fn is_prepared(object: &Object) -> bool {
+    match &object.facts {
+        Facts::Node(node) => !node.conditions.is_empty(),
+        Facts::Pod(pod) => pod
+            .detail
+            .as_ref()
+            .is_some_and(|detail| !detail.tolerations.is_empty()),
+        _ => false,
+    }
+}
+
+pub(crate) fn ready_node() -> Facts {
+    let conditions = [
+        (Name::MEMORY_PRESSURE, ConditionStatus::False, Name::EMPTY),
+        (Name::DISK_PRESSURE, ConditionStatus::False, Name::EMPTY),
+        (Name::PID_PRESSURE, ConditionStatus::False, Name::EMPTY),
+        (Name::READY, ConditionStatus::True, Name::KUBELET_READY),
+    ];
+    let conditions = conditions
+        .into_iter()
+        .map(|(kind, status, reason)| NodeCondition {
+            kind,
+            status,
+            reason,
+            last_heartbeat: Some(Time::START),
+            last_transition: Some(Time::START),
+        });
+    Facts::Node(Arc::new(NodeFacts {
+        conditions: conditions.collect(),
+        ..NodeFacts::default()
+    }))
+}
+
+pub(crate) fn ready_pod(names: &mut Names, toleration_seconds: u32) -> Option<PodFacts> {
+    let pod = json!({
+        "spec": { "terminationGracePeriodSeconds": 30, "tolerations": default_tolerations(toleration_seconds) },
+        "status": { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }] }
+    });
+    read_pod(&mut reader(names, Name::EMPTY), &pod).ok()
+}
+
+/// The tolerations that the DefaultTolerationSeconds admission plugin adds.
+pub(crate) fn default_tolerations(seconds: u32) -> Value {
+    let toleration = |key| json!({ "key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds });
+    json!(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].map(toleration))
+}
