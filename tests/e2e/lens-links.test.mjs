@@ -135,7 +135,7 @@ for (const [lens, choose] of [
     (page) =>
       page
         .locator(".nodes-lens")
-        .getByRole("radio", { name: /open cluster/i })
+        .getByRole("button", { name: /open cluster/i })
         .click(),
   ],
   [

@@ -1,9 +1,10 @@
 // Nodes and zones: presets, charts, faults, flags, comparison, keys, languages.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { openApp } from "./helpers/app.mjs";
+import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
 
 const browser = await startBrowser(after);
 
@@ -47,7 +48,7 @@ async function setFlag(page, flag, value) {
 
 test("the lens starts with a preset, its answer and a reason", async (t) => {
   const page = await openLens(t);
-  assert.match(await sentence(page).innerText(), /^zone-b is partially disrupted: 12 of 20 counted nodes are not ready, 60 % ≥ 55 %/);
+  assert.match(await sentence(page).innerText(), /^zone-b is partially disrupted\. 12 of 20 nodes \(60%\) are not ready, which reaches the 55% threshold/);
   const rules = await lens(page).locator(".nodes-say .rule").allInnerTexts();
   assert.deepEqual(rules, ["ZN-3", "ZN-4"]);
   await lens(page).locator(".nodes-say .rule").last().click();
@@ -70,7 +71,7 @@ test("each preset comes to what it is about", async (t) => {
   assert.equal(found["half-zone"].worst, "Partial disruption");
   assert.equal(found["one-zone"].worst, "Full disruption");
   assert.ok(found["one-zone"].tainted >= 20);
-  assert.equal(found["all-zones"].worst, "master disruption");
+  assert.equal(found["all-zones"].worst, "All zones down");
   assert.equal(found["all-zones"].unready, 60);
   assert.deepEqual(found["stale-breaker"].tainted, 0);
   assert.equal(found["stale-breaker"].unready, 0);
@@ -81,7 +82,7 @@ test("each preset comes to what it is about", async (t) => {
 test("what the charts draw is what the table says", async (t) => {
   const page = await openLens(t);
   await choosePreset(page, "one-zone");
-  await lens(page).getByRole("button", { name: "Values as a table" }).click();
+  await lens(page).getByRole("button", { name: "Chart data as a table" }).click();
   const until = Number(await lens(page).locator(".nodes-time").getAttribute("data-until"));
   const { rows, lines } = await lens(page).evaluate((main) => ({
     rows: [...main.querySelectorAll(".values tbody tr")].map((row) => ({
@@ -90,9 +91,9 @@ test("what the charts draw is what the table says", async (t) => {
     })),
     lines: Object.fromEntries(
       ["ready", "waiting", "tainted", "evicted"].map((scale) => {
-        const chart = main.querySelector(`[data-scale="${scale}"]`);
+        const chart = main.querySelector(`[data-plot="${scale}"]`);
         const top = Number.parseFloat(chart.querySelector(".plot .y-top").textContent) / (scale === "ready" ? 100 : 1);
-        return [scale, { top, paths: [...chart.querySelectorAll("path.curve")].map((path) => path.getAttribute("d")) }];
+        return [scale, { top, paths: [...chart.querySelectorAll(".curve:not(.dashed)")].map((path) => path.getAttribute("points")) }];
       }),
     ),
   }));
@@ -116,22 +117,7 @@ test("what the charts draw is what the table says", async (t) => {
 
 /** The height of a line of steps right of `x`. */
 function heightAt(path, x) {
-  let height = Number.NaN;
-  let here = 0;
-  for (const [, command, numbers] of path.matchAll(/([MHV])([^MHV]*)/g)) {
-    const values = numbers.trim().split(/\s+/).map(Number);
-    if (command === "M") {
-      [here, height] = values;
-    } else if (command === "H") {
-      [here] = values;
-    } else if (here <= x) {
-      [height] = values;
-    }
-    if (here > x) {
-      break;
-    }
-  }
-  return height;
+  return path.trim().split(" ").map((point) => point.split(",").map(Number)).findLast(([from]) => from <= x)[1];
 }
 
 test("buttons make faults at the moment that is shown, and pills take them away", async (t) => {
@@ -144,7 +130,7 @@ test("buttons make faults at the moment that is shown, and pills take them away"
   await lens(page).locator('[data-fault="down"]').click();
   await complete(page);
   assert.equal(await pills.count(), before + 1);
-  assert.match(await pills.first().innerText(), /zone-c goes down at 0 s/);
+  assert.match(await pills.first().innerText(), /0 s zone-c: Outage/);
   const worse = await outcome(page);
   assert.equal(worse.worst, "Full disruption");
   assert.ok(worse.tainted > 20);
@@ -152,7 +138,7 @@ test("buttons make faults at the moment that is shown, and pills take them away"
   await lens(page).locator('.zone[data-zone="zone-a"] .nd').nth(3).click();
   await lens(page).locator('[data-fault="lease-stops"]').click();
   await complete(page);
-  assert.match((await pills.allInnerTexts()).join("\n"), /zone-a-04 stops renewing leases/);
+  assert.match((await pills.allInnerTexts()).join("\n"), /zone-a-04: Lease renewals stop/);
   for (const fault of ["status-stops", "not-ready", "clock-back", "cache-stalls", "cache-resumes", "lease-reads-fail", "restart", "recovers"]) {
     const count = await pills.count();
     await lens(page).locator(`[data-fault="${fault}"]`).click();
@@ -170,24 +156,24 @@ test("a fault is given by its parts, with its end", async (t) => {
   const page = await openLens(t);
   await lens(page).locator(".add").click();
   const form = lens(page).locator(".fault-form");
-  await form.locator("select").first().selectOption({ label: "Go down" });
+  await form.locator("select").first().selectOption({ label: "Outage" });
   await form.locator("select").last().selectOption({ label: "zone-a" });
   await form.locator("input").nth(0).fill("4");
   await form.locator("input").nth(1).fill("120");
   await form.locator("input").nth(2).fill("60");
   await form.locator("button[type=submit]").click();
   const pills = (await lens(page).locator(".faults .fault").allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
-  assert.ok(pills.includes("4 nodes of zone-a go down at 2 min"), pills.join("; "));
-  assert.ok(pills.includes("4 nodes of zone-a recover at 3 min"), pills.join("; "));
+  assert.ok(pills.includes("2 min 4 nodes in zone-a: Outage"), pills.join("; "));
+  assert.ok(pills.includes("3 min 4 nodes in zone-a: Recovery"), pills.join("; "));
   assert.equal(await form.count(), 0);
   // It opens as it was at first, says what an empty time means, and knows how many nodes there are.
   await lens(page).locator(".add").click();
   assert.deepEqual(await form.locator("select").evaluateAll((all) => all.map((one) => one.selectedIndex)), [0, 0]);
-  assert.match(await form.locator(".hint").innerText(), /Without a time it happens at the moment that is shown, 1 min 18 s/);
+  assert.match(await form.locator(".hint").innerText(), /starts at the current time, 1 min 18 s/);
   const count = form.locator("input").nth(0);
   assert.ok(await count.isDisabled());
   await form.locator("select").last().selectOption({ label: "zone-b" });
-  assert.match(await form.innerText(), /nodes \(1 to 20\)/);
+  assert.match(await form.innerText(), /Nodes \(1 to 20\)/);
   await count.fill("999");
   await form.locator("button[type=submit]").click();
   assert.equal(await count.evaluate((field) => field.validity.rangeOverflow), true);
@@ -195,7 +181,7 @@ test("a fault is given by its parts, with its end", async (t) => {
   await count.fill("2");
   await form.locator("input").nth(1).fill("");
   await form.locator("button[type=submit]").click();
-  await lens(page).locator(".faults .fault", { hasText: "2 nodes of zone-b go down at 1 min 18 s" }).waitFor();
+  await lens(page).locator(".faults .fault", { hasText: "1 min 18 s 2 nodes in zone-b: Outage" }).waitFor();
 });
 
 test("the form of a fault is accessible, and everything can be reached by the keyboard and shows its focus", async (t) => {
@@ -249,7 +235,7 @@ test("flags have upstream's names and defaults, and change the answer", async (t
   const slow = await outcome(page);
   assert.equal(slow.worst, "Normal");
   assert.ok(slow.tainted > stopped.tainted, `${slow.tainted} > ${stopped.tainted}`);
-  await lens(page).getByRole("button", { name: "Defaults" }).click();
+  await lens(page).getByRole("button", { name: "Reset" }).click();
   await complete(page);
   assert.deepEqual(await outcome(page), stopped);
 });
@@ -257,19 +243,19 @@ test("flags have upstream's names and defaults, and change the answer", async (t
 test("two settings are compared on the same outage", async (t) => {
   const page = await openLens(t);
   await choosePreset(page, "one-zone");
-  await lens(page).getByRole("button", { name: "Compare with other settings" }).click();
+  await lens(page).getByRole("button", { name: "Compare settings" }).click();
   await setFlag(page, "node-eviction-rate", "1");
   await complete(page, "B");
   const [a, b] = [await outcome(page, "A"), await outcome(page, "B")];
   // The zone is partially disrupted for a pass, so its limiter is stopped; a stopped one reads a rate of 1 and stays (RQ-6).
   assert.deepEqual([a.tainted, a.evicted], [20, 200]);
   assert.deepEqual([b.tainted, b.evicted], [0, 0]);
-  assert.match(await sentence(page).innerText(), /its limiter lets nothing through/);
-  assert.equal(await lens(page).locator('[data-scale="tainted"] path.curve.other').count(), 3);
-  const paths = await lens(page).locator('[data-scale="tainted"] path.curve').evaluateAll((all) => all.map((path) => path.getAttribute("d")));
-  assert.notEqual(paths[1], paths[4]);
+  assert.match(await sentence(page).innerText(), /rate limiter is stopped/);
+  assert.equal(await lens(page).locator('[data-plot="tainted"] .curve.dashed').count(), 3);
+  const paths = await lens(page).locator('[data-plot="tainted"] .curve').evaluateAll((all) => all.map((path) => path.getAttribute("points")));
+  assert.notEqual(paths[2], paths[3]);
   await assertAccessible(page);
-  await lens(page).getByRole("button", { name: "End the comparison" }).click();
+  await lens(page).getByRole("button", { name: "Compare settings" }).click();
   assert.equal(await lens(page).locator(".outcome").count(), 1);
   assert.deepEqual(await outcome(page), a);
 });
@@ -281,7 +267,7 @@ test("time is gone through by keys, by the charts and by playing", async (t) => 
   assert.match(await sentence(page).innerText(), /^All 60 nodes are ready/);
   await page.keyboard.press("n");
   assert.equal(await cursor(page), 5 * SECOND);
-  assert.match(await sentence(page).innerText(), /^12 nodes of zone-b are silent since 5 s/);
+  assert.match(await sentence(page).innerText(), /^12 nodes in zone-b stopped sending heartbeats at 5 s/);
   await page.keyboard.press("ArrowRight");
   const next = await cursor(page);
   assert.ok(next > 5 * SECOND);
@@ -289,7 +275,7 @@ test("time is gone through by keys, by the charts and by playing", async (t) => 
   assert.equal(await cursor(page), 5 * SECOND);
   await page.keyboard.press("End");
   assert.equal(await cursor(page), 600 * SECOND);
-  const plot = lens(page).locator('[data-scale="ready"] .plot');
+  const plot = lens(page).locator('[data-plot="ready"] .plot');
   const box = await plot.boundingBox();
   await plot.click({ position: { x: box.width / 2, y: 20 } });
   assert.ok(Math.abs((await cursor(page)) - 300 * SECOND) < 2 * SECOND);
@@ -328,23 +314,23 @@ test("a cluster is built by its numbers, or refused with a reason", async (t) =>
   await numbers.nth(0).fill("2");
   await numbers.nth(1).fill("70");
   await numbers.nth(2).fill("1");
-  await form.getByRole("button", { name: "Build" }).click();
+  await form.getByRole("button", { name: "Generate cluster" }).click();
   await complete(page);
   await page.waitForFunction(() => document.querySelector(".plan-size").textContent.includes("140 nodes"));
   assert.equal(await lens(page).locator(".zone").count(), 2);
   assert.match(await lens(page).locator(".node-picture").nth(1).getAttribute("aria-label"), /^zone-b: /);
   await numbers.nth(1).fill("70000");
-  await form.getByRole("button", { name: "Build" }).click();
-  assert.match(await form.locator(".wrong").innerText(), /At most 6000 nodes/);
+  await form.getByRole("button", { name: "Generate cluster" }).click();
+  assert.match(await form.locator(".wrong").innerText(), /at most 6,000 nodes/);
 });
 
 test("nodes and pods of what is open are taken", async (t) => {
   const page = await openLens(t);
-  await lens(page).getByRole("button", { name: "Use the nodes of what is open" }).click();
+  await lens(page).getByRole("button", { name: "Use the open cluster" }).click();
   await page.waitForFunction(() => /\d+ zones?, \d+ nodes, \d+ pods/.test(document.querySelector(".plan-size").textContent));
   await complete(page);
   assert.ok((await lens(page).locator(".zone").count()) > 0);
-  assert.match(await lens(page).locator(".dump-told").innerText(), /taken to have been running/);
+  assert.match(await lens(page).locator(".dump-notes").innerText(), /were already running/);
   await assertAccessible(page);
 });
 
@@ -385,15 +371,15 @@ test("a dump with a dead node shows it so, and goes on from there", async (t) =>
   await page.locator('input[type="file"]').first().setInputFiles({ name: "nodes.json", mimeType: "application/json", buffer: Buffer.from(dumpOfNodes()) });
   await page.locator(".source b", { hasText: "nodes.json" }).waitFor();
   await page.evaluate(() => { location.hash = "#/nodes"; });
-  await lens(page).getByRole("button", { name: "Use the nodes of what is open" }).click();
+  await lens(page).getByRole("button", { name: "Use the open cluster" }).click();
   await page.waitForFunction(() => /1 zone, 4 nodes, 1 pod/.test(document.querySelector(".plan-size").textContent));
   await complete(page);
-  assert.match(await lens(page).locator(".dump-told").innerText(), /4 leases[^]*Silent then: 1 node; with a NoExecute taint: 1\./);
-  await lens(page).locator(".nodes-time").getByRole("button", { name: /start|Rewind/i }).first().click();
+  assert.equal(await lens(page).locator(".dump-notes li").count(), 1, "no conditions or tolerations are assumed");
+  assert.equal(await lens(page).getByRole("button", { name: "dead: NoExecute taint, No heartbeats", exact: true }).count(), 1);
   assert.equal(await cursor(page), 0);
   assert.equal(await lens(page).locator(".nd.tainted").count(), 2, "the node, and the legend");
   assert.deepEqual(await outcome(page), { unready: 1, tainted: 0, evicted: 1, worst: "Normal" });
-  assert.match(await lens(page).locator(".outcome").innerText(), /pods evicted\s*1\s*first at 30 s/);
+  assert.match(await lens(page).locator(".outcome").innerText(), /Pods evicted\s*1\s*first at 30 s/);
 });
 
 test("evicted pods are replaced where that is switched on", async (t) => {
@@ -402,7 +388,7 @@ test("evicted pods are replaced where that is switched on", async (t) => {
   const before = await outcome(page);
   await lens(page).getByLabel("Replace evicted pods").check();
   // Only the new run has replacements to tell, and it may be over before anybody looks.
-  await lens(page).locator(".outcome dt", { hasText: "pods replaced" }).waitFor();
+  await lens(page).locator(".outcome dt", { hasText: "Pods created" }).waitFor();
   await complete(page);
   const values = await lens(page).locator(".outcome dd b").allInnerTexts();
   assert.deepEqual([Number(values[2]), Number(values[3])], [before.evicted, before.evicted]);
@@ -416,7 +402,7 @@ test("the lens fits a phone and a page of twice its size", async (t) => {
       const box = (one) => one.getBoundingClientRect();
       const bar = box(main.querySelector(".nodes-time"));
       const running = box(main.querySelector(".outcome .running"));
-      const overlaps = [...main.querySelectorAll(".presets .chip, .outcome dl")].some((one) => {
+      const overlaps = [...main.querySelectorAll(".presets button, .outcome dl")].some((one) => {
         const other = box(one);
         return running.top < other.bottom && other.top < running.bottom && running.left < other.right && other.left < running.right;
       });
@@ -425,7 +411,8 @@ test("the lens fits a phone and a page of twice its size", async (t) => {
     assert.ok(wide <= viewport.width, `${wide} of ${viewport.width}`);
     assert.ok(bar < 0.3, `the bar takes ${bar} of the lens`);
     assert.equal(overlaps, false);
-    await lens(page).locator(".copy-scenario").scrollIntoViewIfNeeded();
+    assert.equal(await lens(page).locator(".nodes-say .rule:visible").count(), 2);
+    await lens(page).locator(".until").scrollIntoViewIfNeeded();
     await lens(page).locator('[data-fault="restart"]').click();
     await page.context().close();
   }
@@ -433,7 +420,7 @@ test("the lens fits a phone and a page of twice its size", async (t) => {
 
 test("the lens speaks Chinese, in the dark, on a phone", async (t) => {
   const page = await openLens(t, { locale: "zh-CN", colorScheme: "dark", viewport: { width: 360, height: 780 }, reducedMotion: "reduce" });
-  assert.match(await sentence(page).innerText(), /^zone-b 部分中断：计入的 20 个节点中有 12 个未就绪/);
+  assert.match(await sentence(page).innerText(), /^zone-b 部分中断。 20 个节点中有 12 个（60%）未就绪/);
   assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= 360);
   await assertAccessible(page);
 });
@@ -441,7 +428,7 @@ test("the lens speaks Chinese, in the dark, on a phone", async (t) => {
 test("a cluster built again with the same numbers runs again, and what is no number builds none", async (t) => {
   const page = await openLens(t);
   const before = await outcome(page);
-  await lens(page).getByRole("button", { name: "Build" }).click();
+  await lens(page).getByRole("button", { name: "Generate cluster" }).click();
   await complete(page);
   assert.equal(await lens(page).locator('[data-preset][aria-pressed="true"]').count(), 0, "it is no preset any more");
   assert.deepEqual(await outcome(page), before);
@@ -449,7 +436,42 @@ test("a cluster built again with the same numbers runs again, and what is no num
   await choosePreset(page, "half-zone");
   const pods = lens(page).getByLabel("pods per node");
   await pods.fill("");
-  await lens(page).getByRole("button", { name: "Build" }).click();
+  await lens(page).getByRole("button", { name: "Generate cluster" }).click();
   assert.equal(await pods.evaluate((field) => field.validity.valueMissing), true);
   assert.equal(await lens(page).locator('[data-preset="half-zone"]').getAttribute("aria-pressed"), "true");
+});
+
+test("a JSON scenario file is played without the YAML module", async (t) => {
+  const page = await openLens(t);
+  const scenario = {
+    kubeloupe: "v1",
+    controllers: ["kubelet", "nodelifecycle", "tainteviction"],
+    nodes: { leaseRenewInterval: "4s" },
+    generate: { nodesPerZone: 6, podsPerNode: 3 },
+    actions: [{ at: "9s", fault: { zoneOutage: { zone: "zone-a", count: 2 } } }],
+  };
+  await page.locator(".source").click();
+  await page.locator('input[type="file"]').first().setInputFiles({ name: "two.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(scenario)) });
+  await eventuallyEqual(() => outcome(page), { unready: 2, tainted: 2, evicted: 6, worst: "Normal" });
+  assert.equal(await lens(page).locator(".fault").innerText(), "9 s 2 nodes in zone-a: Outage");
+  assert.match(await sentence(page).innerText(), /renews its Lease every 4 s/);
+  assert.ok(await page.evaluate(() => performance.getEntriesByType("resource").every(({ name }) => !name.includes("yaml"))));
+});
+
+test("a link and a reload keep faults, flags, the comparison and the time", async (t) => {
+  const page = await openLens(t, { permissions: ["clipboard-read", "clipboard-write"] });
+  await choosePreset(page, "one-node");
+  await lens(page).locator('[data-fault="not-ready"]').click();
+  await lens(page).getByRole("button", { name: "Compare settings" }).click();
+  await setFlag(page, "node-eviction-rate", "0.01");
+  await complete(page, "B");
+  await lens(page).locator(".due").click();
+  const shown = async (page) => [await cursor(page), await lens(page).locator(".faults, .outcomes, .flag, .zones").allTextContents()];
+  const expected = await shown(page);
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("button", { name: "Copy link", exact: true }).click();
+  const linked = await openLens(t, { hash: new URL(await copied(page, /#v3\//)).hash });
+  await eventuallyEqual(() => shown(linked), expected);
+  await page.reload();
+  await eventuallyEqual(() => shown(page), expected);
 });

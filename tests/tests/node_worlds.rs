@@ -1002,3 +1002,40 @@ fn kubelets_renew_their_leases_every_ten_seconds_each_at_a_second_of_its_own() {
     own.dedup();
     assert!(own.len() >= 5, "{own:?}");
 }
+
+fn generated(rest: &str) -> Result<Scenario, LoadError> {
+    let text = format!("kubeloupe: v1\n{CONTROLLERS}\n{rest}");
+    let source = Source {
+        name: "generated.yaml",
+        bytes: text.as_bytes(),
+    };
+    read_scenario(source, &mut |_| Ok(Vec::new()), Limits::default())
+}
+
+#[test]
+fn a_lease_interval_above_the_grace_period_makes_a_healthy_node_unknown() {
+    for (interval, changes) in [("10s", false), ("70s", true)] {
+        let text =
+            format!("generate: {{nodesPerZone: 5}}\nnodes: {{leaseRenewInterval: {interval}}}\nuntil: 5m");
+        let result = run_scenario(&generated(&text).unwrap(), RunOptions::default());
+        assert_eq!(result.nodes.iter().any(|node| node.change == "ready"), changes);
+    }
+}
+
+#[test]
+fn generated_clusters_and_heartbeats_are_validated() {
+    for (text, message) in [
+        ("generate: {zones: 27}", "generate.zones"),
+        ("generate: {nodesPerZone: 0}", "generate.nodesPerZone"),
+        ("generate: {nodesPerZone: 20001}", "20,000"),
+        ("generate: {zones: 26, podsPerNode: 4000000000}", "1,000,000"),
+        ("nodes: {leaseRenewInterval: 0s}", "nodes.leaseRenewInterval"),
+        (
+            "generate: {}\nactions: [{fault: {leaseStops: {zone: zone-b}}}]",
+            "zone-b",
+        ),
+    ] {
+        let error = generated(text).unwrap_err().to_string();
+        assert!(error.contains(message), "{error}");
+    }
+}

@@ -33,7 +33,7 @@ mod use_wheel;
 mod yaml;
 
 pub use board::{Board, Painter, Places};
-pub use breath::{Breath, now_ms};
+pub use breath::now_ms;
 pub use clipboard::copy;
 pub use cluster::{behind_proxy, keep_cluster, kept_base, kept_namespace};
 pub use desk::Desk;

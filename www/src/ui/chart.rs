@@ -98,7 +98,7 @@ impl Series {
 }
 
 impl Unit {
-    fn format(&self, value: f64) -> String {
+    pub fn format(&self, value: f64) -> String {
         match self {
             Unit::Count => format!("{value:.0}").replace('-', "−"),
             Unit::Percent => format!("{:.0}%", value * 100.0),

@@ -4,12 +4,14 @@ mod icon;
 mod job;
 mod playback;
 mod progress;
+mod select;
 mod speed;
 mod step_bar;
 
 pub use icon::{Icon, Shape};
 pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
 pub use progress::Progress;
+pub use select::Select;
 pub use speed::Speed;
 pub use step_bar::{StepBar, StepCommand};
 

@@ -1,180 +1,158 @@
-use super::state::{Act, Axis, Figure, Fleet, Row, Scale, Settings, Tape, figures, ticks};
-use super::use_desk::use_say;
+use super::state::{Msg, NodesState, SIDES, TimeSeries, ZoneRow};
+use super::{PanelProps, text};
+use crate::text::moment;
+use crate::ui::chart::{ChartData, Charts, Plot, Series, Unit};
+use crate::ui::use_lang;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
-use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::Element;
+use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
-/// What is plotted.
-#[derive(Properties, Clone, PartialEq)]
-pub struct Props {
-    /// The nodes.
-    pub fleet: Option<Rc<Fleet>>,
-    /// The runs.
-    pub tapes: [Option<Rc<Tape>>; 2],
-    /// The settings of the run that is shown.
-    pub settings: Settings,
-    /// The time at the right end.
-    pub until: Time,
-    /// The moment that is shown.
-    pub cursor: Time,
-    /// The second run is shown.
-    pub other: bool,
-    /// There are two.
-    pub compares: bool,
-    /// What changes the desk.
-    pub act: Callback<Act>,
-}
+const COLOURS: [&str; 9] = [
+    "kept", "stuck", "orphaned", "waiting", "deleted", "accent", "ink-soft", "virtual", "ink",
+];
+const STATES: [(Option<ZoneState>, &str); 5] = [
+    (None, "sunk"),
+    (Some(ZoneState::Initial), "line-strong"),
+    (Some(ZoneState::Normal), "kept-bg"),
+    (Some(ZoneState::PartialDisruption), "stuck"),
+    (Some(ZoneState::FullDisruption), "deleted"),
+];
 
-/// The charts over virtual time, with one cursor through all of them.
-#[component]
-pub fn Charts(props: &Props) -> Html {
-    let say = use_say();
-    let hover = use_state_eq(|| None::<Time>);
-    let axis = Axis { until: props.until };
-    let drawn = use_memo(
-        (props.tapes.clone(), props.settings, axis),
-        |(tapes, settings, axis)| figures(tapes, settings, *axis),
+type Metric = fn(&ZoneRow) -> f64;
+
+/// Each plot, still without series, and how to read its value.
+pub fn metrics(lang: Lang) -> [(Plot, Metric); 6] {
+    let metric = |id, title, unit, read: Metric| {
+        (
+            Plot {
+                id,
+                title,
+                unit,
+                series: Vec::new(),
+            },
+            read,
+        )
+    };
+    let states = Unit::States(
+        STATES
+            .map(|(state, colour)| (text::state(lang, state), colour))
+            .into(),
     );
-    let shown = hover.unwrap_or(props.cursor);
-    let tape = props.tapes[usize::from(props.other)].as_ref();
-    let row = tape.and_then(|tape| tape.row(shown));
-    let on_move = {
-        let hover = hover.clone();
-        Callback::from(move |event: PointerEvent| {
-            if let Some(at) = time_at(&event, axis) {
-                hover.set(Some(at));
-            }
-        })
-    };
-    let on_leave = {
-        let hover = hover.clone();
-        Callback::from(move |_: PointerEvent| hover.set(None))
-    };
-    let on_press = {
-        let act = props.act.clone();
-        Callback::from(move |event: MouseEvent| {
-            if let Some(at) = time_at(&event, axis) {
-                act.emit(Act::Seek(at));
-            }
-        })
-    };
-    let fleet = props.fleet.as_deref();
+    [
+        metric("ready", tr!(lang, nodes_chart_ready), Unit::Percent, |zone| {
+            f64::from(zone.ready) / f64::from(zone.nodes().max(1))
+        }),
+        metric("state", tr!(lang, nodes_chart_state), states, |zone| {
+            STATES.iter().position(|one| one.0 == zone.state).unwrap_or(0) as f64
+        }),
+        metric("tokens", tr!(lang, nodes_chart_tokens), Unit::Fraction, |zone| {
+            zone.limiter.map_or(0.0, |limiter| limiter.tokens)
+        }),
+        metric("waiting", tr!(lang, nodes_waiting), Unit::Count, |zone| {
+            zone.queue.into()
+        }),
+        metric("tainted", tr!(lang, nodes_tainted), Unit::Count, |zone| {
+            zone.tainted.into()
+        }),
+        metric("evicted", tr!(lang, nodes_evicted), Unit::Count, |zone| {
+            zone.evicted.into()
+        }),
+    ]
+}
+
+#[component]
+pub fn ZoneCharts(PanelProps { state, act }: &PanelProps) -> Html {
+    let (lang, until) = (use_lang(), state.until());
+    let runs = [0, 1].map(|side| state.series(side).cloned());
+    let data = use_memo((runs, until, state.settings(), lang), |_| chart_data(lang, state));
+    let time = move |x: f64| Time((until.0 as f64 * x).round() as i64);
     html! {
-        <section class="charts" aria-label={say.charts()}>
-            for figure in drawn.iter() {
-                <figure class="chart" key={figure.scale.slug()} data-scale={figure.scale.slug()}>
-                    <figcaption><h3>{say.scale(figure.scale)}</h3><span class="at">{say.time(shown)}</span></figcaption>
-                    <div class="plot" onpointermove={on_move.clone()} onpointerleave={on_leave.clone()} onclick={on_press.clone()}>
-                        if figure.scale != Scale::State {
-                            <span class="y-top" aria-hidden="true">{say.value(figure.scale, figure.top)}</span>
-                            <span class="y-bottom" aria-hidden="true">{say.value(figure.scale, 0.0)}</span>
-                        }
-                        <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={say.chart_about(figure.scale, props.until)}>
-                            for tick in ticks(props.until) {
-                                <path class="grid" d={format!("M{:.1} 0V100", axis.x(tick))} />
-                            }
-                            {picture(figure, props.compares)}
-                        </svg>
-                        <i class="now" aria-hidden="true" ~style={format!("left:{:.3}%", axis.x(props.cursor) / 10.0)}></i>
-                        if let Some(hover) = *hover {
-                            <i class="hover" aria-hidden="true" ~style={format!("left:{:.3}%", axis.x(hover) / 10.0)}></i>
-                        }
-                    </div>
-                    <div class="ticks" aria-hidden="true">
-                        for tick in ticks(props.until) {
-                            <span ~style={format!("left:{:.3}%", axis.x(tick) / 10.0)}>{say.tick(tick)}</span>
-                        }
-                    </div>
-                    <ul class="series">
-                        if let (Some(row), Some(fleet)) = (row, fleet) {
-                            for (number, zone) in row.zones.iter().enumerate() {
-                                <li key={number} class={format!("z{number}")}>
-                                    <i class="swatch" aria-hidden="true"></i>{say.zone_name(fleet, number)}{" "}
-                                    <b>{value(figure.scale, row, number, shown, &|scale, value| say.value(scale, value), &|state| say.state(state))}</b>
-                                </li>
-                                if figure.scale == Scale::State && zone.state == Some(ZoneState::Empty) { <li></li> }
-                            }
-                        }
-                        if let Some(threshold) = figure.threshold {
-                            <li class="threshold"><i class="swatch" aria-hidden="true"></i>{say.threshold()}{" "}<b>{say.value(figure.scale, threshold)}</b></li>
-                        }
-                        if figure.scale == Scale::State {
-                            <li class="band-normal"><i class="swatch" aria-hidden="true"></i>{say.state(Some(ZoneState::Normal))}</li>
-                            <li class="band-partial"><i class="swatch" aria-hidden="true"></i>{say.state(Some(ZoneState::PartialDisruption))}</li>
-                            <li class="band-full"><i class="swatch" aria-hidden="true"></i>{say.state(Some(ZoneState::FullDisruption))}</li>
-                        }
-                    </ul>
-                </figure>
-            }
-        </section>
+        <Charts
+            {data}
+            label={tr!(lang, nodes_charts)}
+            cursor={fraction(state.cursor(), until)}
+            time_at={move |x| moment(lang, time(x))}
+            on_seek={act.reform(move |x| Msg::Seek(time(x)))}
+        />
     }
 }
 
-fn value(
-    scale: Scale,
-    row: &Row,
-    zone: usize,
-    at: Time,
-    number: &dyn Fn(Scale, f64) -> String,
-    state: &dyn Fn(Option<ZoneState>) -> &'static str,
-) -> String {
-    let zone = &row.zones[zone];
-    if scale == Scale::State {
-        return state(zone.state).to_owned();
-    }
-    number(scale, scale.value(zone, at - row.at))
+fn fraction(at: Time, until: Time) -> f64 {
+    (at.0 as f64 / until.0.max(1) as f64).min(1.0)
 }
 
-fn picture(figure: &Figure, compares: bool) -> Html {
-    let zones = figure.bands.iter().map(|band| band.zone + 1).max().unwrap_or(1);
-    #[expect(clippy::cast_precision_loss, reason = "a few zones")]
-    let (height, halves) = (100.0 / zones as f64, if compares { 2.0 } else { 1.0 });
-    html! {
-        <>
-            if let Some(threshold) = figure.threshold {
-                <path class="threshold" d={format!("M0 {:.1}H1000", 100.0 * (1.0 - threshold))} />
+pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
+    let Some(fleet) = &state.fleet else {
+        return ChartData::default();
+    };
+    let until = state.until();
+    let runs = || (0..2).filter_map(|side| Some((side, state.series(side)?)));
+    let mut plots = metrics(lang).map(|(mut plot, read)| {
+        for (zone, colour) in (0..fleet.zones.len()).zip(COLOURS.into_iter().cycle()) {
+            for (side, run) in runs() {
+                let name = text::zone_name(lang, fleet, zone);
+                let label = if state.options.compares {
+                    format!("{name} ({})", SIDES[side])
+                } else {
+                    name.to_owned()
+                };
+                let samples = run
+                    .rows
+                    .iter()
+                    .map(|row| (fraction(row.at, until), read(&row.zones[zone])));
+                let mut series = Series::steps(label, colour, samples).dashed(side == 1);
+                if plot.id == "tokens" {
+                    series.points = token_levels(run, zone, until);
+                }
+                plot.series.push(series);
             }
-            for (number, band) in figure.bands.iter().enumerate() {
-                <rect
-                    key={number}
-                    class={classes!("band", band_class(band.state))}
-                    x={format!("{:.1}", band.from)}
-                    y={format!("{:.2}", band_top(band.zone, height, halves, band.other))}
-                    width={format!("{:.1}", (band.to - band.from).max(0.0))}
-                    height={format!("{:.2}", height / halves - 100.0 / 24.0 / halves)}
-                />
-            }
-            for line in figure.lines.iter() {
-                <path key={format!("{} {}", line.zone, line.other)} class={classes!("curve", format!("z{}", line.zone), line.other.then_some("other"))} data-zone={line.zone.to_string()} d={line.path.to_string()} />
-            }
-        </>
-    }
-}
-
-fn band_top(zone: usize, height: f64, halves: f64, other: bool) -> f64 {
-    #[expect(clippy::cast_precision_loss, reason = "a few zones")]
-    let top = zone as f64 * height + 2.0;
-    if other { top + height / halves } else { top }
-}
-
-fn band_class(state: Option<ZoneState>) -> &'static str {
-    match state {
-        None => "forgotten",
-        Some(ZoneState::Initial | ZoneState::Empty) => "initial",
-        Some(ZoneState::Normal) => "normal",
-        Some(ZoneState::PartialDisruption) => "partial",
-        Some(ZoneState::FullDisruption) => "full",
+        }
+        plot
+    });
+    let threshold = 1.0 - f64::from(state.settings().flags.unhealthy_zone_threshold.get());
+    plots[0]
+        .series
+        .push(Series::steps(tr!(lang, nodes_chart_threshold), "ink-faint", [(0.0, threshold)]).dashed(true));
+    let steps = [
+        10, 15, 30, 60, 120, 180, 300, 600, 900, 1200, 1800, 3600, 7200, 14_400, 43_200,
+    ];
+    let step = steps
+        .map(|seconds| Time::from_secs(seconds).0)
+        .into_iter()
+        .find(|step| until.0 / step <= 5)
+        .unwrap_or(until.0);
+    let ticks = (0..=until.0 / step).map(|index| Time(index * step));
+    ChartData {
+        plots: plots.into(),
+        ticks: ticks.map(|at| (fraction(at, until), moment(lang, at))).collect(),
+        markers: Vec::new(),
+        end: runs()
+            .map(|(_, run)| fraction(run.end, until))
+            .fold(0.0, f64::max),
     }
 }
 
-/// The time below the pointer.
-fn time_at(event: &MouseEvent, axis: Axis) -> Option<Time> {
-    // Events are handled at the root of the page, so the plot is looked for from what was hit.
-    let hit = event.target()?.dyn_into::<Element>().ok()?;
-    let element = hit.closest(".plot").ok().flatten()?;
-    let frame = element.get_bounding_client_rect();
-    Some(axis.time((f64::from(event.client_x()) - frame.left()) / frame.width().max(1.0)))
+/// The level of a token bucket, which rises between samples until it is full.
+fn token_levels(run: &TimeSeries, zone: usize, until: Time) -> Vec<(f64, f64)> {
+    let mut points: Vec<(f64, f64)> = Vec::new();
+    let ends = run.rows.iter().skip(1).map(|row| row.at).chain([run.end]);
+    for (row, end) in run.rows.iter().zip(ends) {
+        let Some(limiter) = row.zones[zone].limiter else {
+            continue;
+        };
+        for at in [row.at, limiter.next_token.map_or(end, |full| full.min(end)), end] {
+            let point = (
+                fraction(at, until),
+                limiter.tokens_at(at - row.at).clamp(0.0, 1.0),
+            );
+            match &mut points[..] {
+                [.., before, last] if *last == point || before.1 == point.1 && last.1 == point.1 => {
+                    *last = point
+                }
+                _ => points.push(point),
+            }
+        }
+    }
+    points
 }

@@ -1,196 +1,125 @@
-use super::state::{Act, FaultPlan, Fleet, Place, What};
-use super::use_desk::use_say;
+use super::state::{FaultPlan, Fleet, MAX_SECONDS, Msg, Place, What};
+use super::text;
+use crate::text::moment;
+use crate::ui::{Select, use_lang};
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Where faults may be.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// The nodes.
-    pub fleet: Option<Rc<Fleet>>,
-    /// The moment that is shown: faults are made then unless another time is given.
+    pub fleet: Rc<Fleet>,
+    /// The time of the fault if the user enters none.
     pub cursor: Time,
-    /// What makes the fault.
-    pub act: Callback<Act>,
-    /// The form is done with.
+    pub act: Callback<Msg>,
     pub on_close: Callback<()>,
 }
 
-/// Why a fault is not made.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FaultError {
-    /// The zone has fewer nodes; it has so many.
-    Nodes(usize),
-    /// A time is none, or longer than a day.
-    Time,
-}
-
-/// The most seconds that can be given.
-const MOST_S: f64 = 86_400.0;
-
-/// A fault by its parts.
+/// Adds a fault, and optionally the recovery from it. The browser validates the fields.
 #[component]
-pub fn FaultForm(
-    Props {
-        fleet,
-        cursor,
-        act,
-        on_close,
-    }: &Props,
-) -> Html {
-    let say = use_say();
-    let (what, place, count, at, ends) = (
-        use_node_ref(),
-        use_node_ref(),
-        use_node_ref(),
-        use_node_ref(),
-        use_node_ref(),
-    );
-    let (zone, problem) = (
-        use_state_eq(|| None::<usize>),
-        use_state_eq(|| None::<FaultError>),
-    );
-    let most = zone
-        .and_then(|zone| fleet.as_ref()?.zones.get(zone))
+pub fn FaultForm(props: &Props) -> Html {
+    let lang = use_lang();
+    let fields = use_memo((), |()| <[NodeRef; 4]>::default());
+    let zone = use_state_eq(|| None::<usize>);
+    let max = zone
+        .and_then(|zone| props.fleet.zones.get(zone))
         .map(|zone| zone.nodes.len());
-    let on_place = {
-        let (zone, problem) = (zone.clone(), problem.clone());
-        Callback::from(move |event: Event| {
-            let field: HtmlSelectElement = event.target_unchecked_into();
-            zone.set(
-                usize::try_from(field.selected_index())
-                    .ok()
-                    .and_then(|chosen| chosen.checked_sub(1)),
-            );
-            problem.set(None);
-        })
-    };
     let onsubmit = {
-        let problem = problem.clone();
-        let refs = [
-            what.clone(),
-            place.clone(),
-            count.clone(),
-            at.clone(),
-            ends.clone(),
-        ];
-        let (act, on_close, cursor) = (act.clone(), on_close.clone(), *cursor);
-        Callback::from(move |event: SubmitEvent| {
+        let (
+            Props {
+                cursor,
+                act,
+                on_close,
+                ..
+            },
+            fields,
+            zone,
+        ) = (props.clone(), fields.clone(), *zone);
+        move |event: SubmitEvent| {
             event.prevent_default();
-            let [what, place, count, at, ends] = &refs;
-            let chosen = |node: &NodeRef| {
-                let field = node.cast::<HtmlSelectElement>()?;
-                usize::try_from(field.selected_index()).ok()
-            };
-            // `None` for an empty field; what is no number or too large is refused.
-            let number = |node: &NodeRef, least: f64, most: f64| {
-                let field = node.cast::<HtmlInputElement>();
-                let typed = field.map_or_else(String::new, |field| field.value());
-                match typed.trim() {
-                    "" => Ok(None),
-                    typed => typed
-                        .parse::<f64>()
-                        .ok()
-                        .filter(|value| (least..=most).contains(value))
-                        .map(Some)
-                        .ok_or(()),
-                }
-            };
-            let what = chosen(what)
-                .and_then(|chosen| What::ALL.get(chosen))
-                .copied()
-                .unwrap_or(What::Down);
-            #[expect(clippy::cast_precision_loss, reason = "thousands of nodes at most")]
-            let counted = number(count, 1.0, most.unwrap_or(1) as f64);
-            let (counted, at, ends) = match (counted, number(at, 0.0, MOST_S), number(ends, 0.0, MOST_S)) {
-                (Err(()), _, _) => return problem.set(Some(FaultError::Nodes(most.unwrap_or(0)))),
-                (_, Err(()), _) | (_, _, Err(())) => return problem.set(Some(FaultError::Time)),
-                (Ok(counted), Ok(at), Ok(ends)) => (counted, at, ends),
-            };
-            #[expect(
-                clippy::cast_possible_truncation,
-                clippy::cast_sign_loss,
-                reason = "between 1 and the nodes of a zone"
-            )]
-            let place = match (chosen(place), counted) {
-                (None | Some(0), _) => Place::All,
+            let [what, count, at, duration] = &*fields;
+            let what = what
+                .cast::<HtmlSelectElement>()
+                .map_or(What::Down, |select| What::ALL[select.selected_index() as usize]);
+            let place = match (zone.filter(|_| what.is_of_nodes()), number(count)) {
+                (None, _) => Place::All,
+                (Some(zone), None) => Place::Zone(zone),
                 (Some(zone), Some(count)) => Place::First {
-                    zone: zone - 1,
+                    zone,
                     count: count as usize,
                 },
-                (Some(zone), None) => Place::Zone(zone - 1),
             };
-            #[expect(clippy::cast_possible_truncation, reason = "between 0 and a day")]
-            let seconds = |value: f64| Duration::from_millis((value * 1000.0) as i64);
-            let at = at.map_or(cursor, |value| Time::START + seconds(value));
-            act.emit(Act::Add(FaultPlan { at, what, place }));
-            if let Some(ends) = ends.filter(|ends| *ends > 0.0) {
-                let back = match what {
-                    What::CacheStalls => What::CacheResumes,
-                    _ => What::Recovers,
+            let seconds =
+                |field| number(field).map(|value| Duration::from_millis((value * 1000.0).round() as i64));
+            let at = seconds(at).map_or(cursor, |after| Time::START + after);
+            act.emit(Msg::Add(FaultPlan { at, what, place }));
+            if let Some(duration) = seconds(duration).filter(|duration| *duration > Duration::ZERO) {
+                let what = if what == What::CacheStalls {
+                    What::CacheResumes
+                } else {
+                    What::Recovers
                 };
-                act.emit(Act::Add(FaultPlan {
-                    at: at + seconds(ends),
-                    what: back,
+                act.emit(Msg::Add(FaultPlan {
+                    at: at + duration,
+                    what,
                     place,
                 }));
             }
             on_close.emit(());
-        })
+        }
     };
-    let onkeydown = {
-        let on_close = on_close.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                event.prevent_default();
-                event.stop_propagation();
-                on_close.emit(());
-            }
-        })
+    let on_close = props.on_close.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            event.prevent_default();
+            event.stop_propagation();
+            on_close.emit(());
+        }
     };
-    {
-        let what = what.clone();
-        use_effect_with((), move |()| {
-            if let Some(field) = what.cast::<web_sys::HtmlElement>() {
-                // Focus is refused only by what is not on the page.
-                let _ = field.focus();
-            }
-        });
-    }
-    #[expect(clippy::cast_precision_loss, reason = "less than a day")]
-    let now = (cursor.0 as f64 / 1e8).round() / 10.0;
-    let zones = fleet.as_ref().map_or(0, |fleet| fleet.zones.len());
+    let [what, count, at, duration] = &*fields;
+    use_effect_with(what.clone(), |what| {
+        drop(what.cast::<web_sys::HtmlElement>().map(|field| field.focus()))
+    });
+    let set_zone = zone.setter();
     html! {
         <form class="fault-form" {onsubmit} {onkeydown}>
-            <label>{say.happens_what()}
-                <select ref={what}>
-                    for (number, kind) in What::ALL.into_iter().enumerate() {
-                        <option key={kind.slug()} selected={number == 0}>{say.what(kind)}</option>
-                    }
-                </select>
+            <label>{tr!(lang, nodes_form_fault)}
+                <select ref={what}>for what in What::ALL { <option selected={what == What::Down}>{text::what(lang, what)}</option> }</select>
             </label>
-            <label>{say.happens_where()}
-                <select ref={place} onchange={on_place}>
-                    <option selected={zone.is_none()}>{say.all_zones()}</option>
-                    for zone in 0..zones {
-                        <option key={zone}>{fleet.as_ref().map(|fleet| say.zone_name(fleet, zone).to_owned())}</option>
-                    }
-                </select>
+            {zone_select(lang, &props.fleet, *zone, &Callback::from(move |zone| set_zone.set(zone)))}
+            <label>
+                {max.map_or_else(|| tr!(lang, nodes_form_nodes).to_owned(), |max| tr!(lang, nodes_form_nodes_up_to, max = max))}
+                <input ref={count} type="number" min="1" max={max.map(|max| max.to_string())} placeholder={tr!(lang, nodes_form_all)} disabled={max.is_none()} />
             </label>
-            <label>{say.happens_count(most)}<input ref={count} type="number" min="1" max={most.map(|most| most.to_string())} step="1" placeholder={say.all()} disabled={most.is_none()} /></label>
-            <label>{say.happens_at()}<input ref={at} type="number" min="0" max={MOST_S.to_string()} step="any" value={now.to_string()} placeholder={now.to_string()} /></label>
-            <label>{say.happens_ends()}<input ref={ends} type="number" min="0" max={MOST_S.to_string()} step="any" placeholder={say.never_ends()} /></label>
-            <button type="submit" class="primary">{say.add()}</button>
-            <button type="button" class="ghost" onclick={on_close.reform(|_: MouseEvent| ())}>{say.close()}</button>
-            <p class="hint" role="status">
-                if let Some(problem) = *problem {
-                    <span class="wrong">{say.fault_error(problem)}</span>
-                } else {
-                    {say.empty_time(*cursor)}
-                }
-            </p>
+            <label>{tr!(lang, nodes_form_start)}<input ref={at} type="number" min="0" max={MAX_SECONDS.to_string()} step="any" /></label>
+            <label>{tr!(lang, nodes_form_duration)}<input ref={duration} type="number" min="0" max={MAX_SECONDS.to_string()} step="any" placeholder={tr!(lang, nodes_form_never)} /></label>
+            <button type="submit" class="primary">{tr!(lang, nodes_add_fault)}</button>
+            <button type="button" class="ghost" onclick={props.on_close.reform(|_| ())}>{tr!(lang, nodes_form_cancel)}</button>
+            <p class="hint">{tr!(lang, nodes_form_hint, time = moment(lang, props.cursor))}</p>
         </form>
     }
+}
+
+/// Selects one zone, or all zones as `None`.
+pub fn zone_select(
+    lang: Lang,
+    fleet: &Fleet,
+    zone: Option<usize>,
+    on_change: &Callback<Option<usize>>,
+) -> Html {
+    html! {
+        <label>{tr!(lang, nodes_form_zone)}
+            <Select value={zone.map_or_else(|| "all".to_owned(), |zone| zone.to_string())} on_change={on_change.reform(|value: String| value.parse().ok())}>
+                <option value="all">{tr!(lang, nodes_all_zones)}</option>
+                for zone in 0..fleet.zones.len() { <option value={zone.to_string()}>{text::zone_name(lang, fleet, zone)}</option> }
+            </Select>
+        </label>
+    }
+}
+
+/// The value of a number input, unless it is empty.
+pub fn number(field: &NodeRef) -> Option<f64> {
+    field.cast::<HtmlInputElement>()?.value().parse().ok()
 }

@@ -1,165 +1,152 @@
-use super::answer::Answer;
-use super::charts::Charts;
-use super::happenings::Happenings;
-use super::knobs::Knobs;
-use super::question::Question;
-use super::state::{Act, Desk, Side, zone_note};
-use super::text::Say;
-use super::time_bar::TimeBar;
-use super::use_desk::Desked;
-use super::use_runs::use_runs;
+use super::PanelProps;
+use super::charts::ZoneCharts;
+use super::event_list::EventList;
+use super::fault_bar::FaultBar;
+use super::settings_panel::SettingsPanel;
+use super::state::{Msg, NodesState, Options, Preset, load, scenario_file, simulate, zone_note};
+use super::summary::Summary;
+use super::time_panel::TimePanel;
 use super::values::Values;
 use super::zone_card::ZoneCard;
-use crate::hooks::{now_ms, use_lens_keys, use_main_tag};
-use crate::lenses::LensProps;
-use crate::state::Lens;
-use gloo_timers::callback::Interval;
+use crate::hooks::{use_lens_keys, use_main_tag};
+use crate::lenses::{LensProps, use_lens_state};
+use crate::state::{Lens, LensSource, LensState};
+use crate::ui::{StepCommand, use_job, use_lang};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// Between two pictures while time passes, in milliseconds: usually, and for those who want little motion.
-const PICTURE_MS: [u32; 2] = [33, 600];
+struct Store(Rc<NodesState>);
 
-/// Nodes and zones: what an outage does, before it is played.
+impl Reducible for Store {
+    type Action = Msg;
+
+    fn reduce(self: Rc<Self>, msg: Msg) -> Rc<Self> {
+        Rc::new(Store(Rc::new(self.0.after(msg))))
+    }
+}
+
+/// Shows when nodes are tainted and pods are evicted after a failure.
 #[component]
 pub fn NodesLens(LensProps { view, hidden }: &LensProps) -> Html {
-    let state = use_reducer(|| Desked(Desk::new(view.minor)));
-    let desk = &state.0;
-    let act = {
-        let dispatcher = state.dispatcher();
-        use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
+    let lang = view.language;
+    let store = use_reducer(|| Store(Rc::new(NodesState::new(view.minor))));
+    let act = use_callback(store.dispatcher(), |msg, store| store.dispatch(msg));
+    let panel = PanelProps {
+        state: store.0.clone(),
+        act,
     };
-    let say = Say::of(view.language);
-    use_runs(desk, view.source.clone(), &act);
-    {
-        let act = act.clone();
-        use_effect_with(view.minor, move |&minor| act.emit(Act::Minor(minor)));
-    }
-    {
-        let act = act.clone();
-        use_effect_with((desk.playing, *hidden), move |&(playing, hidden)| {
-            if playing && hidden {
-                act.emit(Act::Play(false));
-            }
-            let mut last = now_ms();
-            let timer = (playing && !hidden).then(|| {
-                Interval::new(PICTURE_MS[usize::from(wants_little_motion())], move || {
-                    let now = now_ms();
-                    act.emit(Act::Tick((now - last) / 1000.0));
-                    last = now;
-                })
-            });
-            move || drop(timer)
-        });
-    }
-    {
-        let (desk, act) = (state.clone(), act.clone());
-        use_lens_keys(
-            *hidden,
-            Callback::from(move |event: KeyboardEvent| press(&desk.0, &act, &event.key())),
-        );
-    }
-    let tape = desk.tape().cloned();
-    let index = tape.as_ref().and_then(|tape| tape.index(desk.cursor));
-    let bits = use_memo((tape.clone(), index), |(tape, index)| {
-        tape.as_ref().zip(*index).map(|(tape, index)| tape.bits(index))
+    let send = panel.act.clone();
+    use_effect_with((view.minor, view.source.clone()), move |(minor, source)| {
+        send.emit(Msg::Shell(*minor, source.clone()))
     });
-    let row = tape.as_ref().zip(index).map(|(tape, index)| &tape.rows[index]);
-    let cards = desk
-        .fleet
-        .as_ref()
-        .zip(row)
-        .zip((*bits).clone())
-        .map(|((fleet, row), bits)| {
-            let shown = row.zones.len() == fleet.zones.len() && bits.len() == fleet.nodes.len();
-            let zones = row.zones.iter().enumerate().filter(|_| shown);
-            zones
-                .map(|(number, zone)| {
-                    let note = zone_note(zone, row, desk.shown());
-                    html! {
-                        <ZoneCard
-                            key={number}
-                            fleet={fleet.clone()}
-                            {number}
-                            zone={zone.clone()}
-                            bits={bits.clone()}
-                            at={row.at}
-                            cursor={desk.cursor}
-                            {note}
-                            chosen={desk.chosen.clone()}
-                            target={desk.zone == Some(number)}
-                            act={act.clone()}
-                        />
-                    }
-                })
-                .collect::<Html>()
-        });
-    let few = desk.fleet.as_ref().is_some_and(|fleet| fleet.nodes.len() <= 300);
+    let send = panel.act.clone();
+    use_effect_with(*hidden, move |_| send.emit(Msg::Step(StepCommand::Play(false))));
+    let (PanelProps { state, act }, exported) = (panel.clone(), panel.state.clone());
+    let open = move |opened: LensState<Options>, _| {
+        if let LensSource::Preset(slug) = &opened.source
+            && Preset::find(slug).is_none()
+        {
+            return Err(tr!(lang, share_unknown_preset, name = slug));
+        }
+        opened
+            .options
+            .check(lang)
+            .map(|()| act.emit(Msg::Open(opened.into())))
+    };
+    use_lens_state(
+        Lens::Nodes,
+        view,
+        move || state.saved(),
+        move || scenario_file(&exported),
+        open,
+    );
+    let PanelProps { state, act } = panel.clone();
+    use_job(state.generation, async move |generation, mut job| {
+        let fleet = load(&state, lang, &mut job).await;
+        job.checkpoint()
+            .await
+            .map(|_| act.emit(Msg::Loaded(generation, fleet.map(Rc::new))))
+    });
+    let PanelProps { state, act } = panel.clone();
+    use_job([0, 1].map(|side| state.request(side)), async move |_, mut job| {
+        let unfinished = (0..2).filter(|side| !state.is_complete(*side));
+        let requests: Vec<_> = unfinished
+            .filter_map(|side| Some((side, state.request(side)?)))
+            .collect();
+        simulate(&requests, &mut job, |msg| act.emit(msg)).await
+    });
+    let PanelProps { state, act } = panel.clone();
+    let on_key = move |event: KeyboardEvent| {
+        key_message(&state, &event.key())
+            .map(|msg| act.emit(msg))
+            .is_some()
+    };
+    use_lens_keys(*hidden, on_key.into());
+    let PanelProps { state, act } = panel.clone();
+    let series = state.series(state.options.side).cloned();
     let main = use_main_tag();
     html! {
-        <ContextProvider<Say> context={say}>
-            <@{main} data-main="" class="lens nodes-lens" hidden={*hidden} lang={view.language.tag()}>
-                <h2 class="unseen">{Lens::Nodes.label(view.language)}</h2>
-                <Question desk={desk.clone()} act={act.clone()} />
-                <Answer desk={desk.clone()} act={act.clone()} />
-                <div class="nodes-deck">
-                    <div class="nodes-stage">
-                        <section class={classes!("zones", few.then_some("few"))} aria-label={say.zones()}>
-                            if let Some(cards) = cards {
-                                {cards}
-                            } else {
-                                <p class="none">{if desk.refused.is_some() { say.nothing_opened() } else { say.reading_nodes() }}</p>
-                            }
-                        </section>
-                        <Charts
-                            fleet={desk.fleet.clone()}
-                            tapes={[desk.told[0].tape.clone(), desk.told[1].tape.clone().filter(|_| desk.compares)]}
-                            settings={*desk.shown()}
-                            until={desk.until}
-                            cursor={desk.cursor}
-                            other={desk.side == Side::B}
-                            compares={desk.compares}
-                            act={act.clone()}
-                        />
-                        <Happenings fleet={desk.fleet.clone()} tape={tape.clone()} cursor={desk.cursor} act={act.clone()} />
-                        <Values fleet={desk.fleet.clone()} tape={tape.clone()} />
-                    </div>
-                    <Knobs desk={desk.clone()} has_source={view.source.is_some()} act={act.clone()} />
+        <@{main} data-main="" class="lens nodes-lens" hidden={*hidden} lang={lang.tag()}>
+            <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
+            <FaultBar ..panel.clone() />
+            <Summary ..panel.clone() />
+            <div class="nodes-deck">
+                <div class="nodes-stage">
+                    <Zones ..panel.clone() />
+                    <ZoneCharts ..panel.clone() />
+                    <EventList fleet={state.fleet.clone()} series={series.clone()} cursor={state.cursor()} {act} />
+                    <Values fleet={state.fleet.clone()} {series} />
                 </div>
-                <TimeBar desk={desk.clone()} act={act.clone()} />
-            </@>
-        </ContextProvider<Say>>
+                <SettingsPanel ..panel.clone() />
+            </div>
+            <TimePanel ..panel />
+        </@>
     }
 }
 
-/// The keys of the lens. Says whether this was one.
-fn press(desk: &Desk, act: &Callback<Act>, key: &str) -> bool {
-    let tape = desk.tape();
-    let to = match key {
-        " " => {
-            act.emit(Act::Play(!desk.playing));
-            return true;
-        }
-        "Home" => Some(kubeloupe_core::object::Time::START),
-        "End" => Some(desk.until),
-        "ArrowRight" => tape.map(|tape| tape.next_happening(desk.cursor)),
-        "ArrowLeft" => tape.map(|tape| tape.previous_happening(desk.cursor)),
-        "n" | "N" => tape.map(|tape| tape.next_turn(desk.cursor)),
-        _ => return false,
-    };
-    if let Some(at) = to {
-        act.emit(Act::Play(false));
-        act.emit(Act::Seek(at));
-    }
-    true
-}
-
-fn wants_little_motion() -> bool {
-    let window = web_sys::window();
-    let query = window.and_then(|window| {
-        window
-            .match_media("(prefers-reduced-motion: reduce)")
-            .ok()
-            .flatten()
+#[component]
+fn Zones(PanelProps { state, act }: &PanelProps) -> Html {
+    let lang = use_lang();
+    let series = state.series(state.options.side);
+    let sample = series.and_then(|series| Some((series.clone(), series.index(state.cursor())?)));
+    let sample = use_memo(sample, |sample| {
+        sample
+            .as_ref()
+            .map(|(series, index)| (series.rows[*index].clone(), series.bits(*index)))
     });
-    query.is_some_and(|query| query.matches())
+    html! {
+        <section class="zones" aria-label={tr!(lang, nodes_zones)}>
+            if let (Some(fleet), Some((row, bits))) = (&state.fleet, &*sample) {
+                for (number, zone) in row.zones.iter().enumerate() {
+                    <ZoneCard
+                        key={number}
+                        fleet={fleet.clone()}
+                        {number}
+                        zone={zone.clone()}
+                        bits={bits.clone()}
+                        at={row.at}
+                        cursor={state.cursor()}
+                        note={zone_note(zone, row, &state.settings())}
+                        chosen={state.chosen.clone()}
+                        target={state.zone == Some(number)}
+                        {act}
+                    />
+                }
+            } else {
+                <p class="none">{state.error.as_deref().unwrap_or(tr!(lang, nodes_loading))}</p>
+            }
+        </section>
+    }
+}
+
+fn key_message(state: &NodesState, key: &str) -> Option<Msg> {
+    Some(Msg::Step(match key {
+        " " => StepCommand::Play(!state.playing),
+        "Home" => StepCommand::Start,
+        "End" => StepCommand::End,
+        "ArrowRight" => StepCommand::Next,
+        "ArrowLeft" => StepCommand::Back,
+        "n" | "N" => return Some(Msg::NextZoneEvent),
+        _ => return None,
+    }))
 }

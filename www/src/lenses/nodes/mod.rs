@@ -1,22 +1,25 @@
-//! Nodes and zones: zones as columns of nodes, their limiters and queues, charts over virtual time, faults at their
-//! times, flags, and two settings side by side. `state/` runs the question to its end and keeps a tape of it; what is
-//! shown is a moment of a tape.
+//! The Nodes lens. It simulates a scenario to its end, records a time series, and shows one moment of that series.
 
-mod answer;
 mod charts;
+mod cluster_form;
+mod event_list;
+mod fault_bar;
 mod fault_form;
-mod happenings;
-mod knobs;
 mod lens;
 mod node_grid;
-mod plan_form;
-mod question;
+mod settings_panel;
 mod state;
+mod summary;
 mod text;
-mod time_bar;
-mod use_desk;
-mod use_runs;
+mod time_panel;
 mod values;
 mod zone_card;
 
 pub use lens::NodesLens;
+
+/// The properties of the panels that read the whole state.
+#[derive(yew::Properties, Clone, PartialEq)]
+pub struct PanelProps {
+    state: std::rc::Rc<state::NodesState>,
+    act: yew::Callback<state::Msg>,
+}

@@ -1,6 +1,7 @@
-use super::state::{Act, Bits, Fleet, Mark};
-use super::text::Say;
-use super::use_desk::use_say;
+use super::state::{Bits, Fleet, Mark, Msg};
+use super::text;
+use crate::ui::use_lang;
+use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::ops::Range;
@@ -24,8 +25,8 @@ pub struct Props {
     pub marks: [u32; Mark::ALL.len()],
     /// Chosen nodes.
     pub chosen: Rc<BTreeSet<usize>>,
-    /// What changes the desk.
-    pub act: Callback<Act>,
+    /// What changes the state.
+    pub act: Callback<Msg>,
 }
 
 /// A zone with more nodes is a picture, one with fewer has a button for each.
@@ -48,7 +49,7 @@ pub fn NodeGrid(props: &Props) -> Html {
 /// One stop for Tab; arrows go from node to node.
 #[component]
 fn ButtonGrid(props: &Props) -> Html {
-    let say = use_say();
+    let lang = use_lang();
     let root = use_node_ref();
     let stop = use_state_eq(|| 0_usize);
     let count = props.nodes.len();
@@ -74,16 +75,16 @@ fn ButtonGrid(props: &Props) -> Html {
         })
     };
     html! {
-        <div ref={root} class="node-grid" role="group" aria-label={say.nodes_by_mark(say.zone_name(&props.fleet, props.number), &props.marks)} {onkeydown}>
+        <div ref={root} class="node-grid" role="group" aria-label={text::nodes_by_mark(lang, text::zone_name(lang, &props.fleet, props.number), &props.marks)} {onkeydown}>
             for (place, node) in props.nodes.clone().enumerate() {
-                {button(say, props, place, node, *stop == place, &stop)}
+                {button(lang, props, place, node, *stop == place, &stop)}
             }
         </div>
     }
 }
 
 fn button(
-    say: Say,
+    lang: Lang,
     props: &Props,
     place: usize,
     node: usize,
@@ -92,7 +93,7 @@ fn button(
 ) -> Html {
     let bits = props.bits.get(node).copied().unwrap_or_default();
     let mark = bits.mark();
-    let told = say.node(props.fleet.node_name(node), bits);
+    let told = text::node(lang, props.fleet.node_name(node), bits);
     let lamed = bits.has(Bits::LAMED) && !bits.has(Bits::SILENT);
     html! {
         <button
@@ -103,7 +104,7 @@ fn button(
             aria-pressed={props.chosen.contains(&node).to_string()}
             aria-label={told.clone()}
             title={told}
-            onclick={props.act.reform(move |_: MouseEvent| Act::Choose(node))}
+            onclick={props.act.reform(move |_: MouseEvent| Msg::Choose(node))}
             onfocus={ let stop = stop.clone(); move |_: FocusEvent| stop.set(place) }
         >{mark.sign()}</button>
     }
@@ -122,7 +123,7 @@ fn focus(root: &NodeRef, place: usize) {
 /// Many nodes: one path for each mark, so that thousands cost a few elements.
 #[component]
 fn DenseGrid(props: &Props) -> Html {
-    let say = use_say();
+    let lang = use_lang();
     let root = use_node_ref();
     let columns = columns_of(props.nodes.len());
     let rows = props.nodes.len().div_ceil(columns);
@@ -163,11 +164,15 @@ fn DenseGrid(props: &Props) -> Html {
             );
             let node = nodes.start + row * columns + column;
             if nodes.contains(&node) {
-                act.emit(Act::Choose(node));
+                act.emit(Msg::Choose(node));
             }
         })
     };
-    let label = say.nodes_by_mark(say.zone_name(&props.fleet, props.number), &props.marks);
+    let label = text::nodes_by_mark(
+        lang,
+        text::zone_name(lang, &props.fleet, props.number),
+        &props.marks,
+    );
     html! {
         <svg ref={root} class="node-picture" viewBox={format!("0 0 {} {}", columns * CELL, rows * CELL)} role="img" aria-label={label} {onclick}>
             for (mark, path) in Mark::ALL.iter().zip(paths.iter()).filter(|(_, path)| !path.is_empty()) {
@@ -215,6 +220,7 @@ fn shape(mark: Mark) -> &'static str {
         Mark::Tainted => {
             "m1 2.500l1.500-1.500 2.500 2.500 2.500-2.500 1.500 1.500-2.500 2.500 2.500 2.500-1.500 1.500-2.500-2.500-2.500 2.500-1.500-1.500 2.500-2.500z"
         }
+        Mark::Absent => "m4 4h2v2h-2z",
         Mark::Draining => "m5 0l5 5-5 5-5-5z",
     }
 }

@@ -1,6 +1,8 @@
-use super::state::{Fleet, Row, Scale, Tape};
-use super::use_desk::use_say;
-use kubeloupe_core::object::Duration;
+use super::charts::metrics;
+use super::state::{Fleet, Row, TimeSeries};
+use super::text;
+use crate::text::moment;
+use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -10,74 +12,63 @@ pub struct Props {
     /// The nodes.
     pub fleet: Option<Rc<Fleet>>,
     /// The run.
-    pub tape: Option<Rc<Tape>>,
+    pub series: Option<Rc<TimeSeries>>,
 }
 
 /// The most rows of the table.
 const MOST_ROWS: usize = 400;
-/// The columns of each zone.
-const COLUMNS: [Scale; 6] = [
-    Scale::Ready,
-    Scale::State,
-    Scale::Tokens,
-    Scale::Waiting,
-    Scale::Tainted,
-    Scale::Evicted,
-];
 
 /// The charts as a table: a row for each change of what they show, but for tokens that come by themselves.
 #[component]
-pub fn Values(Props { fleet, tape }: &Props) -> Html {
-    let say = use_say();
+pub fn Values(Props { fleet, series }: &Props) -> Html {
+    let lang = use_lang();
     let opens = use_state_eq(|| false);
     let onclick = {
         let opens = opens.clone();
         move |_: MouseEvent| opens.set(!*opens)
     };
-    let table = opens.then(|| fleet.as_ref().zip(tape.as_ref())).flatten().map(|(fleet, tape)| {
-        let rows = changes(tape);
+    let table = opens.then(|| fleet.as_ref().zip(series.as_ref())).flatten().map(|(fleet, series)| {
+        let (rows, columns) = (changes(series), metrics(lang));
         let more = rows.len().saturating_sub(MOST_ROWS);
         html! {
-            <div class="values-frame" tabindex="0" role="region" aria-label={say.values()}>
+            <div class="values-frame" tabindex="0" role="region" aria-label={tr!(lang, nodes_values)}>
                 <table>
-                    <caption class="unseen">{say.values_about()}</caption>
+                    <caption class="unseen">{tr!(lang, nodes_values_about)}</caption>
                     <thead>
-                        <tr><td></td>for (number, _) in fleet.zones.iter().enumerate() { <th key={number} scope="colgroup" colspan="6">{say.zone_name(fleet, number)}</th> }</tr>
-                        <tr><th scope="col">{say.column_time()}</th>for (number, _) in fleet.zones.iter().enumerate() { for scale in COLUMNS { <th key={format!("{number} {}", scale.slug())} scope="col">{say.scale(scale)}</th> } }</tr>
+                        <tr><td></td>for (number, _) in fleet.zones.iter().enumerate() { <th key={number} scope="colgroup" colspan="6">{text::zone_name(lang, fleet, number)}</th> }</tr>
+                        <tr><th scope="col">{tr!(lang, nodes_column_time)}</th>for _ in &fleet.zones { for (plot, _) in &columns { <th scope="col">{plot.title}</th> } }</tr>
                     </thead>
                     <tbody>
                         for row in rows.iter().take(MOST_ROWS) {
-                            <tr key={row.at.0.to_string()} data-at={row.at.0.to_string()}>
-                                <th scope="row">{say.time(row.at)}</th>
-                                for (number, zone) in row.zones.iter().enumerate() { for scale in COLUMNS {
-                                    <td key={format!("{number} {}", scale.slug())}>{if scale == Scale::State { say.state(zone.state).to_owned() } else { say.value(scale, scale.value(zone, Duration::ZERO)) }}</td>
+                            <tr data-at={row.at.0.to_string()}>
+                                <th scope="row">{moment(lang, row.at)}</th>
+                                for zone in row.zones.iter() { for (plot, read) in &columns {
+                                    <td>{plot.unit.format(read(zone))}</td>
                                 } }
                             </tr>
                         }
                     </tbody>
                 </table>
-                if more > 0 { <p class="more">{say.more(u32::try_from(more).unwrap_or(u32::MAX))}</p> }
+                if more > 0 { <p class="more">{tr!(lang, nodes_more, count = more)}</p> }
             </div>
         }
     });
     html! {
         <section class="values">
-            <button type="button" class="ghost" aria-expanded={opens.to_string()} {onclick}>{say.values()}</button>
+            <button type="button" class="ghost" aria-expanded={opens.to_string()} {onclick}>{tr!(lang, nodes_values)}</button>
             {table.unwrap_or_default()}
         </section>
     }
 }
 
 /// The rows at which a chart changes.
-fn changes(tape: &Tape) -> Vec<&Row> {
+fn changes(series: &TimeSeries) -> Vec<&Row> {
     let mut rows: Vec<&Row> = Vec::new();
-    for row in &tape.rows {
+    for row in &series.rows {
         let same = rows.last().is_some_and(|last| {
             last.zones.iter().zip(row.zones.iter()).all(|(old, new)| {
-                let values = |zone| {
-                    [Scale::Ready, Scale::Waiting, Scale::Tainted, Scale::Evicted]
-                        .map(|scale: Scale| scale.value(zone, Duration::ZERO).to_bits())
-                };
+                let values =
+                    |zone: &super::state::ZoneRow| [zone.ready, zone.queue, zone.tainted, zone.evicted];
                 old.state == new.state && values(old) == values(new)
             })
         });

@@ -1,10 +1,12 @@
 use super::node_grid::NodeGrid;
-use super::state::{Act, Bits, Fleet, LimiterRow, ZoneNote, ZoneRow};
-use super::text::Say;
-use super::use_desk::use_say;
+use super::state::{Bits, Fleet, LimiterRow, Msg, ZoneNote, ZoneRow};
+use super::text;
 use crate::components::RuleLink;
+use crate::text::moment;
+use crate::ui::use_lang;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -30,14 +32,14 @@ pub struct Props {
     pub chosen: Rc<BTreeSet<usize>>,
     /// Buttons are about this zone.
     pub target: bool,
-    /// What changes the desk.
-    pub act: Callback<Act>,
+    /// What changes the state.
+    pub act: Callback<Msg>,
 }
 
 /// A zone: its nodes, its limiter, who waits, and why.
 #[component]
 pub fn ZoneCard(props: &Props) -> Html {
-    let say = use_say();
+    let lang = use_lang();
     let (fleet, zone, number) = (&props.fleet, &props.zone, props.number);
     let class = match zone.state {
         Some(ZoneState::PartialDisruption) => "partial",
@@ -45,8 +47,8 @@ pub fn ZoneCard(props: &Props) -> Html {
         Some(ZoneState::Normal) => "normal",
         None | Some(ZoneState::Initial | ZoneState::Empty) => "initial",
     };
-    let name = say.zone_name(fleet, number);
-    let (note, rules) = say.zone_note(&props.note);
+    let name = text::zone_name(lang, fleet, number);
+    let (note, rules) = text::zone_note(lang, &props.note);
     let more = zone
         .queue
         .saturating_sub(u32::try_from(zone.waiting.len()).unwrap_or(u32::MAX));
@@ -54,48 +56,48 @@ pub fn ZoneCard(props: &Props) -> Html {
     let target = props.target;
     let on_target = props
         .act
-        .reform(move |_: MouseEvent| Act::Zone((!target).then_some(number)));
+        .reform(move |_: MouseEvent| Msg::Zone((!target).then_some(number)));
     html! {
         <article class={classes!("zone", class)} aria-label={name.to_owned()} data-zone={name.to_owned()} data-state={zone.state.map_or("", ZoneState::text)}>
             <header>
-                <h3><button type="button" class="thing" aria-pressed={target.to_string()} title={say.selected_zone()} onclick={on_target}>{name}</button></h3>
-                <span class="zone-state">{say.state(zone.state)}</span>
+                <h3><button type="button" class="thing" aria-pressed={target.to_string()} title={tr!(lang, nodes_selected_zone)} onclick={on_target}>{name}</button></h3>
+                <span class="zone-state">{text::state(lang, zone.state)}</span>
             </header>
             <NodeGrid fleet={fleet.clone()} {number} {nodes} bits={props.bits.clone()} marks={zone.marks} chosen={props.chosen.clone()} act={props.act.clone()} />
             <div class="limiter">
                 {bucket(zone.limiter, props)}
                 <div>
-                    <h4>{say.limiter()}</h4>
+                    <h4>{tr!(lang, nodes_limiter)}</h4>
                     if let Some(limiter) = zone.limiter {
-                        <p class="rate">{say.rate(limiter.rate())}</p>
-                        <small>{token_text(say, &limiter, props.cursor)}</small>
+                        <p class="rate">{tr!(lang, nodes_rate, rate = limiter.rate().to_string())}</p>
+                        <small>{token_text(lang, &limiter, props.cursor)}</small>
                         if let Some(swap) = &zone.swap {
-                            <small>{say.swap(swap)}</small>
+                            <small>{text::swap(lang, swap)}</small>
                         }
                     } else {
                         <p class="rate">{"–"}</p>
-                        <small>{say.no_limiter()}</small>
+                        <small>{tr!(lang, nodes_no_limiter)}</small>
                     }
                 </div>
             </div>
             <div class="queue">
-                <h4>{say.waiting()}<small>{zone.queue}</small></h4>
+                <h4>{tr!(lang, nodes_waiting)}<small>{zone.queue}</small></h4>
                 <ol>
                     if zone.queue == 0 {
-                        <li class="none">{say.nobody_waits()}</li>
+                        <li class="none">{tr!(lang, nodes_queue_empty)}</li>
                     }
-                    for (place, waiting) in zone.waiting.iter().take(4).enumerate() {
+                    for (place, waiting) in zone.waiting.iter().enumerate() {
                         <li key={waiting.node}>
                             <span>{fleet.node_name(waiting.node as usize)}</span>
                             <small>{match turn(zone.limiter, place, waiting.process_at) {
-                                Some(at) if at > props.cursor => say.next_at(at),
-                                _ if waiting.process_at > props.cursor => say.not_before(waiting.process_at),
-                                _ => say.queued(waiting.added_at),
+                                Some(at) if at > props.cursor => tr!(lang, nodes_next_at, time = moment(lang, at)),
+                                _ if waiting.process_at > props.cursor => tr!(lang, nodes_not_before, time = moment(lang, waiting.process_at)),
+                                _ => tr!(lang, nodes_queued, time = moment(lang, waiting.added_at)),
                             }}</small>
                         </li>
                     }
-                    if more > 0 || zone.waiting.len() > 4 {
-                        <li class="more">{say.more(zone.queue - 4)}</li>
+                    if more > 0 {
+                        <li class="more">{tr!(lang, nodes_more, count = more)}</li>
                     }
                 </ol>
             </div>
@@ -128,11 +130,15 @@ fn bucket(limiter: Option<LimiterRow>, props: &Props) -> Html {
     }
 }
 
-fn token_text(say: Say, limiter: &LimiterRow, cursor: Time) -> String {
+fn token_text(lang: Lang, limiter: &LimiterRow, cursor: Time) -> String {
     match (limiter.qps, limiter.next_token) {
-        (None, _) => say.never().to_owned(),
-        (Some(_), Some(at)) if at > cursor => say.next_token(at - cursor),
-        (Some(_), None) if limiter.tokens < 1.0 => say.never().to_owned(),
-        _ => say.bucket_full().to_owned(),
+        (None, _) => tr!(lang, nodes_tainting_paused).to_owned(),
+        (Some(_), Some(at)) if at > cursor => tr!(
+            lang,
+            nodes_next_token,
+            time = crate::text::format_duration(lang, at - cursor)
+        ),
+        (Some(_), None) if limiter.tokens < 1.0 => tr!(lang, nodes_tainting_paused).to_owned(),
+        _ => tr!(lang, nodes_bucket_full).to_owned(),
     }
 }

@@ -1,8 +1,8 @@
 use kubeloupe_core::object::ConditionStatus;
 
-/// What is known of a node at one time, in eight bits.
+/// What is known of a node at one time.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Bits(pub u8);
+pub struct Bits(pub u16);
 
 /// What a node is drawn as. Where several things are true of it, the later one wins.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -23,23 +23,27 @@ pub enum Mark {
     Tainted,
     /// Its pods are being deleted.
     Draining,
+    /// It was deleted, or is created later.
+    Absent,
 }
 
-const STATUS: u8 = 0b11;
+const STATUS: u16 = 0b11;
 
 impl Bits {
     /// No sign of life comes from its kubelet.
-    pub const SILENT: u8 = 1 << 2;
+    pub const SILENT: u16 = 1 << 2;
     /// Tainted NoExecute.
-    pub const TAINTED: u8 = 1 << 3;
+    pub const TAINTED: u16 = 1 << 3;
     /// Pods of it were evicted.
-    pub const DRAINING: u8 = 1 << 4;
+    pub const DRAINING: u16 = 1 << 4;
     /// It is left out of its zone's count.
-    pub const EXCLUDED: u8 = 1 << 5;
+    pub const EXCLUDED: u16 = 1 << 5;
     /// It was skipped in the last pass.
-    pub const SKIPPED: u8 = 1 << 6;
+    pub const SKIPPED: u16 = 1 << 6;
     /// Some of its signs of life are missing or late.
-    pub const LAMED: u8 = 1 << 7;
+    pub const LAMED: u16 = 1 << 7;
+    /// The Node does not exist.
+    pub const ABSENT: u16 = 1 << 8;
 
     /// The bits of this Ready condition alone.
     pub fn of_status(status: Option<ConditionStatus>) -> Self {
@@ -53,12 +57,12 @@ impl Bits {
 
     /// With this bit set, if `is` so.
     #[must_use]
-    pub fn with(self, bit: u8, is: bool) -> Self {
+    pub fn with(self, bit: u16, is: bool) -> Self {
         Bits(if is { self.0 | bit } else { self.0 })
     }
 
     /// Whether this bit is set.
-    pub fn has(self, bit: u8) -> bool {
+    pub fn has(self, bit: u16) -> bool {
         self.0 & bit != 0
     }
 
@@ -69,7 +73,9 @@ impl Bits {
 
     /// What it is drawn as.
     pub fn mark(self) -> Mark {
-        if self.has(Self::DRAINING) && self.has(Self::TAINTED) {
+        if self.has(Self::ABSENT) {
+            Mark::Absent
+        } else if self.has(Self::DRAINING) {
             Mark::Draining
         } else if self.has(Self::TAINTED) {
             Mark::Tainted
@@ -91,7 +97,7 @@ impl Bits {
 
 impl Mark {
     /// All of them, from well to unwell.
-    pub const ALL: [Mark; 8] = [
+    pub const ALL: [Mark; 9] = [
         Mark::Ready,
         Mark::Excluded,
         Mark::Silent,
@@ -100,6 +106,7 @@ impl Mark {
         Mark::Unknown,
         Mark::Tainted,
         Mark::Draining,
+        Mark::Absent,
     ];
 
     /// Its class in the style sheet.
@@ -113,6 +120,7 @@ impl Mark {
             Mark::Unknown => "unknown",
             Mark::Tainted => "tainted",
             Mark::Draining => "draining",
+            Mark::Absent => "absent",
         }
     }
 
@@ -127,6 +135,7 @@ impl Mark {
             Mark::Unknown => "!",
             Mark::Tainted => "✕",
             Mark::Draining => "◔",
+            Mark::Absent => "",
         }
     }
 }

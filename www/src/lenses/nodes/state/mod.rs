@@ -1,33 +1,32 @@
-//! What the lens knows, without Yew: the cluster that is built, what goes wrong, the run, its tape, and what it means.
+//! The state of the lens and the jobs that compute it.
 
-mod chart;
-mod desk;
+mod export;
 mod fault;
 mod fleet;
+mod load;
 mod mark;
-mod opened;
-mod plan;
+mod options;
 mod preset;
-mod run;
-mod scenario;
+mod recorder;
+mod series;
 mod settings;
+mod simulate;
 mod situation;
-mod tape;
+mod store;
 #[cfg(test)]
 mod tests;
 
-pub use chart::{Axis, Figure, Scale, figures, ticks};
-pub use desk::{Act, Desk, Pace, Side, Told};
+pub use export::scenario_file;
 pub use fault::{FaultPlan, Place, What};
-pub use fleet::{DumpTold, Fleet, FleetBuilder, FleetNode, FleetZone};
+pub use fleet::Fleet;
+pub use load::load;
 pub use mark::{Bits, Mark};
-pub use opened::{DumpReading, Gathering};
-pub use plan::{ClusterPlan, MOST_NODES, MOST_PODS, MOST_ZONES, PlanError};
+pub use options::{MAX_SECONDS, Options, check_topology};
 pub use preset::Preset;
-pub use run::{Run, reached};
-pub use scenario::scenario_text;
-pub use settings::{Flag, Settings};
-pub use situation::{Course, Situation, ZoneNote, situation, zone_note};
-pub use tape::{
-    Happened, Happening, LimiterRow, Outcome, Row, Stale, Swap, SwapCause, Tape, Waiting, ZoneRow,
+pub use series::{
+    EventKind, LimiterRow, Outcome, Row, RunEvent, Stale, Swap, SwapCause, TimeSeries, Waiting, ZoneRow,
 };
+pub use settings::{Flag, Settings};
+pub use simulate::{Checkpoint, RunRequest, simulate};
+pub use situation::{Course, Situation, ZoneNote, situation, zone_note};
+pub use store::{Msg, NodesState, SIDES, TICK};

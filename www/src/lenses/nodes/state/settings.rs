@@ -1,6 +1,7 @@
 use kubeloupe_core::nodes::{NodeFlags, Rate};
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::versions::{Overrides, Switch, Switches};
+use kubeloupe_core::sim::Config;
+use kubeloupe_core::versions::{Switch, Switches};
 
 /// How the controller is set.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -40,13 +41,12 @@ impl Settings {
         }
     }
 
-    /// The same behaviour as overrides of that minor.
-    pub fn overrides(&self, minor: u32) -> Overrides {
-        let mut overrides = Overrides::default();
-        if Switches::of_minor(minor).has(Switch::NodeLeaseCircuitBreaker) != self.breaker {
-            overrides.set(Switch::NodeLeaseCircuitBreaker, self.breaker);
+    /// The settings of a scenario.
+    pub fn from_config(config: &Config) -> Self {
+        Settings {
+            flags: config.nodes.flags,
+            breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
         }
-        overrides
     }
 }
 

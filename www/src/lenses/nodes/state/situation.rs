@@ -1,4 +1,4 @@
-use super::{Bits, FaultPlan, Fleet, Row, Settings, Stale, Tape, ZoneRow};
+use super::{Bits, Row, Settings, Stale, TimeSeries, ZoneRow};
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
 
@@ -52,8 +52,6 @@ pub enum Situation {
     },
     /// No zone has a ready node: nothing is evicted.
     Master {
-        /// How many zones.
-        zones: u32,
         /// Nodes in all.
         nodes: u32,
     },
@@ -116,10 +114,6 @@ pub enum Situation {
 pub struct Course {
     /// Nodes of the zone that are tainted now.
     pub tainted: u32,
-    /// Nodes of the zone that wait.
-    pub waiting: u32,
-    /// When the zone's bucket has its next token.
-    pub next_token: Option<Time>,
     /// When the next pod is evicted, anywhere.
     pub next_eviction: Option<Time>,
     /// Pods evicted from the zone.
@@ -161,15 +155,9 @@ pub enum ZoneNote {
         large: bool,
     },
     /// Full, beside others that are not (ZN-7).
-    Full {
-        /// Counted.
-        size: u32,
-    },
+    Full,
     /// Full, as all zones are (ZN-8).
-    Master {
-        /// Counted.
-        size: u32,
-    },
+    Master,
 }
 
 impl Situation {
@@ -204,18 +192,11 @@ impl Situation {
 }
 
 /// What is going on at `at`.
-pub fn situation(
-    tape: &Tape,
-    fleet: &Fleet,
-    settings: &Settings,
-    faults: &[FaultPlan],
-    at: Time,
-) -> Option<Situation> {
-    let index = tape.index(at)?;
-    let row = &tape.rows[index];
-    let nodes = u32::try_from(fleet.nodes.len()).unwrap_or(u32::MAX);
+pub fn situation(series: &TimeSeries, settings: &Settings, faults: &[Time], at: Time) -> Option<Situation> {
+    let index = series.index(at)?;
+    let row = &series.rows[index];
     let sum = |of: fn(&ZoneRow) -> u32| row.zones.iter().map(of).sum::<u32>();
-    // For a moment the tape is of other nodes than those that were just opened: then nothing is told.
+    let nodes = sum(ZoneRow::nodes);
     let silent = sum(|zone| zone.silent);
     let alive = nodes.checked_sub(silent)?;
     let unready = nodes.checked_sub(sum(|zone| zone.ready))?;
@@ -230,7 +211,7 @@ pub fn situation(
         });
     }
     if row.stalled && unready > 0 {
-        let bits = tape.bits(index);
+        let bits = series.bits(index);
         let deceived = bits
             .iter()
             .filter(|bits| !bits.is_ready() && !bits.has(Bits::SILENT));
@@ -244,10 +225,7 @@ pub fn situation(
         }
     }
     if row.is_master() {
-        return Some(Situation::Master {
-            zones: u32::try_from(row.zones.len()).unwrap_or(u32::MAX),
-            nodes,
-        });
+        return Some(Situation::Master { nodes });
     }
     if let Some(worst) = worst_zone(row, settings) {
         return Some(worst);
@@ -276,11 +254,7 @@ pub fn situation(
     }
     Some(Situation::Calm {
         nodes,
-        next_fault: faults
-            .iter()
-            .map(|fault| fault.at)
-            .filter(|fault| *fault > at)
-            .min(),
+        next_fault: faults.iter().copied().filter(|fault| *fault > at).min(),
     })
 }
 
@@ -300,8 +274,6 @@ fn worst_zone(row: &Row, settings: &Settings) -> Option<Situation> {
     let rate = zone.limiter.map_or(0.0, |limiter| limiter.rate());
     let course = Course {
         tainted: zone.tainted_now(),
-        waiting: zone.queue,
-        next_token: zone.limiter.and_then(|limiter| limiter.next_token),
         next_eviction: row.next_eviction,
         evicted: zone.evicted,
     };
@@ -340,8 +312,8 @@ pub fn zone_note(zone: &ZoneRow, row: &Row, settings: &Settings) -> ZoneNote {
     let threshold = settings.flags.unhealthy_zone_threshold.get();
     match zone.state {
         None => ZoneNote::Forgotten,
-        Some(ZoneState::FullDisruption) if row.is_master() => ZoneNote::Master { size },
-        Some(ZoneState::FullDisruption) => ZoneNote::Full { size },
+        Some(ZoneState::FullDisruption) if row.is_master() => ZoneNote::Master,
+        Some(ZoneState::FullDisruption) => ZoneNote::Full,
         Some(ZoneState::PartialDisruption) => ZoneNote::Partial {
             not_ready,
             size,

@@ -1,75 +1,109 @@
+use super::load::script;
 use super::*;
+use crate::lenses::nodes::charts::chart_data;
+use crate::state::{Inputs, LensSource, LensState, Reading};
+use crate::ui::StepCommand;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::input::Source;
-use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
+use kubeloupe_formats::scenario::{RunOptions, Topology, run_scenario};
+use kubeloupe_formats::text::Lang;
+use serde_json::{from_value, json};
 use std::rc::Rc;
+use std::task::{Context, Waker};
 
 const MINOR: u32 = 37;
 
-fn source(text: &str) -> Source<'_> {
-    Source {
-        name: "scenario",
-        bytes: text.as_bytes(),
+impl Checkpoint for () {
+    async fn checkpoint(&mut self) -> Option<bool> {
+        Some(false)
     }
 }
 
-fn no_files(name: &str) -> Result<Vec<u8>, String> {
-    Err(format!("{name} is not there"))
+impl NodesState {
+    /// Applies a message and runs the jobs that it starts.
+    fn then(&self, msg: Msg) -> Self {
+        let mut state = self.after(msg);
+        let jobs = async {
+            if state.fleet.is_none() {
+                state = state.after(Msg::Loaded(
+                    state.generation,
+                    load(&state, Lang::En, &mut ()).await.map(Rc::new),
+                ));
+            }
+            let requests: Vec<_> = (0..2)
+                .filter_map(|side| Some((side, state.request(side)?)))
+                .collect();
+            simulate(&requests, &mut (), |msg| state = state.after(msg)).await;
+        };
+        assert!(
+            Box::pin(jobs)
+                .as_mut()
+                .poll(&mut Context::from_waker(Waker::noop()))
+                .is_ready()
+        );
+        state
+    }
+
+    fn samples(&self) -> Rc<TimeSeries> {
+        self.current(self.options.side)
+            .unwrap_or_else(|| panic!("{:?}", self.error))
+            .clone()
+    }
 }
 
-fn fleet(plan: ClusterPlan) -> Rc<Fleet> {
-    let mut builder = FleetBuilder::new(plan, MINOR, false).expect("the kinds are built in");
-    while !builder.advance(100) {}
-    Rc::new(builder.finish())
+fn preset(slug: &str) -> NodesState {
+    NodesState::new(MINOR).then(Msg::Preset(Preset::find(slug).unwrap()))
 }
 
-fn run_of(fleet: &Rc<Fleet>, settings: Settings, faults: &[FaultPlan], until: Time) -> Tape {
-    let mut run =
-        Run::new(fleet.clone(), &settings, MINOR, faults.to_vec(), until).expect("the kinds are built in");
-    while !run.advance() {}
-    run.tape().clone()
+fn file(text: &str) -> NodesState {
+    let state = LensState {
+        source: LensSource::Scenario(script(text)),
+        position: 0,
+        options: Options::default(),
+    };
+    NodesState::new(MINOR).then(Msg::Open(state.into()))
 }
 
-fn preset(preset: Preset) -> (Rc<Fleet>, Settings, Tape) {
-    let fleet = fleet(preset.plan());
-    let settings = preset.settings(Settings::of(MINOR));
-    let tape = run_of(&fleet, settings, &preset.faults(), preset.until());
-    (fleet, settings, tape)
+fn topology(zones: u32, nodes: u32, pods: u32) -> Topology {
+    from_value(json!({ "zones": zones, "nodesPerZone": nodes, "podsPerNode": pods })).unwrap()
+}
+
+fn add(seconds: i64, what: What, place: Place) -> Msg {
+    Msg::Add(FaultPlan {
+        at: at(seconds),
+        what,
+        place,
+    })
 }
 
 fn at(seconds: i64) -> Time {
     Time::from_secs(seconds)
 }
 
-fn seen(one: Preset, seconds: i64) -> Situation {
-    let (fleet, settings, tape) = preset(one);
-    situation(&tape, &fleet, &settings, &one.faults(), at(seconds)).expect("there is always something")
+fn seen(slug: &str, seconds: i64) -> Situation {
+    let state = preset(slug);
+    situation(&state.samples(), &state.settings(), &[], at(seconds)).unwrap()
 }
 
 #[test]
-fn a_fleet_is_as_large_as_asked_and_no_larger_than_allowed() {
-    let fleet = fleet(ClusterPlan::DEFAULT);
+fn a_generated_cluster_has_the_requested_size_within_the_limits() {
+    let fleet = preset("one-node").fleet.unwrap();
     assert_eq!((fleet.zones.len(), fleet.nodes.len(), fleet.pods), (3, 60, 600));
-    assert_eq!(fleet.node_name(0), "zone-a-01");
-    assert_eq!(fleet.node_name(59), "zone-c-20");
-    assert!(fleet.zones[1].nodes.contains(&20) && !fleet.zones[0].nodes.contains(&20));
-    let with = |zones, nodes, pods| {
-        ClusterPlan {
-            zones,
-            nodes,
-            pods,
-            toleration_s: 300,
-        }
-        .check()
-    };
-    assert_eq!(with(3, 1667, 30), Ok(()));
-    assert_eq!(with(0, 1, 1), Err(PlanError::Nothing));
-    assert_eq!(with(MOST_ZONES + 1, 1, 1), Err(PlanError::Zones));
-    assert_eq!(with(2, MOST_NODES, 1), Err(PlanError::Nodes));
-    assert_eq!(with(1, 6_000, 31), Err(PlanError::Pods));
-    assert_eq!(with(u32::MAX, u32::MAX, u32::MAX), Err(PlanError::Zones));
+    assert_eq!(
+        [0, 59].map(|node| fleet.node_name(node)),
+        ["zone-a-01", "zone-c-20"]
+    );
+    assert_eq!(fleet.zones[1].nodes, 20..40);
+    assert_eq!(check_topology(Lang::En, topology(3, 1667, 30)), Ok(()));
+    for (size, error) in [
+        (topology(0, 1, 1), "no Nodes"),
+        (topology(10, 1, 1), "9 zones"),
+        (topology(2, 6_000, 1), "6,000 nodes"),
+        (topology(1, 6_000, 31), "180,000 pods"),
+        (topology(9, u32::MAX, u32::MAX), "6,000 nodes"),
+    ] {
+        assert!(check_topology(Lang::En, size).unwrap_err().contains(error));
+    }
 }
 
 #[test]
@@ -96,8 +130,8 @@ fn sliders_stop_at_the_defaults_and_keep_what_they_are_given() {
 
 #[test]
 fn more_than_half_of_a_small_zone_is_not_evicted() {
-    let (_, _, tape) = preset(Preset::HalfZone);
-    let row = tape.row(at(78)).expect("a row");
+    let series = preset("half-zone").samples();
+    let row = series.row(at(78)).expect("a row");
     let zone = &row.zones[1];
     assert_eq!(zone.state, Some(ZoneState::PartialDisruption));
     assert_eq!((zone.not_ready, zone.size), (12, 20));
@@ -113,36 +147,36 @@ fn more_than_half_of_a_small_zone_is_not_evicted() {
         size: 20,
         rate,
         ..
-    } = seen(Preset::HalfZone, 78)
+    } = seen("half-zone", 78)
     else {
-        panic!("{:?}", seen(Preset::HalfZone, 78));
+        panic!("{:?}", seen("half-zone", 78));
     };
     assert!(rate.abs() < f32::EPSILON);
 }
 
 #[test]
 fn each_preset_comes_to_what_it_is_about() {
-    let outcome = |one: Preset| preset(one).2.outcome();
-    let one = outcome(Preset::OneNode);
+    let outcome = |slug| preset(slug).samples().outcome();
+    let one = outcome("one-node");
     assert_eq!(
         (one.tainted, one.evicted, one.worst),
         (1, 10, Some(ZoneState::Normal))
     );
-    let zone = outcome(Preset::OneZone);
+    let zone = outcome("one-zone");
     assert_eq!(zone.worst, Some(ZoneState::FullDisruption));
     assert!(zone.tainted >= 20 && zone.evicted > 0 && !zone.master, "{zone:?}");
-    let all = outcome(Preset::AllZones);
+    let all = outcome("all-zones");
     assert!(all.master && all.unknown == 60, "{all:?}");
-    let held = outcome(Preset::StaleBreaker);
+    let held = outcome("stale-breaker");
     assert_eq!((held.unknown, held.tainted), (0, 0));
-    let deceived = outcome(Preset::StaleNoBreaker);
+    let deceived = outcome("stale-no-breaker");
     // Each kubelet soon says that it is ready, so that not all are Unknown at once; some are tainted all the same.
     assert!(deceived.unknown > 30 && deceived.tainted > 0, "{deceived:?}");
-    let large = outcome(Preset::HalfLargeZone);
+    let large = outcome("half-large-zone");
     assert_eq!(large.worst, Some(ZoneState::PartialDisruption));
     assert!(large.tainted > 1, "{large:?}");
     assert!(matches!(
-        seen(Preset::OneNode, 66),
+        seen("one-node", 66),
         Situation::Normal {
             zone: 1,
             not_ready: 1,
@@ -150,19 +184,16 @@ fn each_preset_comes_to_what_it_is_about() {
         }
     ));
     assert!(matches!(
-        seen(Preset::OneNode, 30),
+        seen("one-node", 30),
         Situation::Silent {
             nodes: 1,
             zone: Some(1),
             ..
         }
     ));
+    assert!(matches!(seen("one-node", 2), Situation::Calm { nodes: 60, .. }));
     assert!(matches!(
-        seen(Preset::OneNode, 2),
-        Situation::Calm { nodes: 60, .. }
-    ));
-    assert!(matches!(
-        seen(Preset::OneNode, 890),
+        seen("one-node", 890),
         Situation::Recovered {
             tainted: 1,
             evicted: 10,
@@ -170,7 +201,7 @@ fn each_preset_comes_to_what_it_is_about() {
         }
     ));
     assert!(matches!(
-        seen(Preset::OneZone, 130),
+        seen("one-zone", 130),
         Situation::Full {
             zone: 1,
             size: 20,
@@ -178,137 +209,195 @@ fn each_preset_comes_to_what_it_is_about() {
         }
     ));
     assert!(matches!(
-        seen(Preset::AllZones, 90),
+        seen("all-zones", 90),
         Situation::Master { nodes: 60, .. }
     ));
     assert!(matches!(
-        seen(Preset::StaleBreaker, 100),
+        seen("stale-breaker", 100),
         Situation::Held { alive: 60, .. }
     ));
-    assert!(matches!(
-        seen(Preset::StaleNoBreaker, 77),
-        Situation::Deceived { .. }
-    ));
+    assert!(matches!(seen("stale-no-breaker", 77), Situation::Deceived { .. }));
 }
 
-/// The tape is compared with what the engine says of the same question as a scenario file.
 #[test]
-fn the_tape_shows_what_the_engine_tells_of_the_same_scenario() {
+fn presets_meet_their_expectations_and_match_the_command_line() {
     for one in Preset::ALL {
-        let (fleet, settings, tape) = preset(one);
-        let text = scenario_text(&one.plan(), &fleet, &settings, MINOR, &one.faults(), one.until());
-        let scenario =
-            read_scenario(source(&text), &mut no_files, Limits::default()).expect("it is well formed");
-        let result = run_scenario(&scenario, RunOptions::default());
-        let taint = "node.kubernetes.io/unreachable:NoExecute";
-        let tainted = result
-            .nodes
-            .iter()
-            .filter(|node| node.change == "taint" && node.taint.as_deref() == Some(taint));
-        let tainted: Vec<(String, String)> =
-            tainted.map(|node| (node.at.clone(), node.node.clone())).collect();
-        let mut ours = Vec::new();
-        let mut before: Option<Rc<[Bits]>> = None;
-        for (index, row) in tape.rows.iter().enumerate() {
-            let bits = tape.bits(index);
-            for (node, bits) in bits.iter().enumerate() {
-                let was = before
-                    .as_ref()
-                    .is_some_and(|before| before[node].has(Bits::TAINTED));
-                if bits.has(Bits::TAINTED) && !was {
-                    ours.push((row.at.to_string(), fleet.node_name(node).to_owned()));
-                }
-            }
-            before = Some(bits);
+        assert!(one.document()["expect"]["objects"][0].is_object());
+        assert_matches_run(&preset(one.slug), one.file);
+    }
+}
+
+#[test]
+fn an_exported_file_reproduces_every_kind_of_change() {
+    let mut state = preset("half-zone")
+        .after(Msg::Replaces(true))
+        .then(Msg::Generate(topology(3, 14, 1)));
+    let places = [Place::Node(1), Place::Zone(2), Place::First { zone: 0, count: 3 }];
+    for (index, what) in What::ALL.into_iter().enumerate() {
+        state = state.after(add(20 * index as i64, what, places[(index + 1) % 3]));
+    }
+    let settings = Flag::ALL.into_iter().fold(Settings::of(36), |settings, flag| {
+        flag.set(settings, flag.stops()[5])
+    });
+    let state = state
+        .after(Msg::Compare(true))
+        .after(Msg::Until(900))
+        .then(Msg::Set(settings));
+    assert!(state.samples().outcome().evicted > 0);
+    assert_matches_run(&state, &scenario_file(&state));
+    let reopened = file(&scenario_file(&state));
+    assert_eq!(
+        (reopened.settings(), reopened.samples().outcome()),
+        (settings, state.samples().outcome())
+    );
+    let changed = reopened.then(add(400, What::Recovers, Place::All));
+    assert_matches_run(&changed, &scenario_file(&changed));
+}
+
+#[test]
+fn a_file_can_create_and_delete_nodes_and_run_until_quiescent() {
+    let text = "kubeloupe: v1
+controllers: [kubelet, nodelifecycle, tainteviction]
+generate: {nodesPerZone: 3, podsPerNode: 1}
+actions:
+- {at: 10s, delete: {kind: Node, name: zone-a-03}}
+- {at: 20s, create: {apiVersion: v1, kind: Node, metadata: {name: zz, labels: {topology.kubernetes.io/zone: zone-a}}}}
+- {at: 30s, fault: {nodeOutage: {node: zone-a-01}}}";
+    let state = file(text);
+    let series = state.samples();
+    assert_eq!(
+        [5, 15, 25].map(|time| series.row(at(time)).unwrap().zones[0].nodes()),
+        [3, 2, 3]
+    );
+    assert!(state.until() > series.outcome().first_eviction.unwrap());
+    assert_matches_run(&state, text);
+}
+
+#[test]
+fn invalid_options_of_a_link_are_rejected() {
+    for options in [
+        json!({ "side": 1 }),
+        json!({ "until": -1 }),
+        json!({ "generate": { "nodesPerZone": 7000 } }),
+        json!({ "changes": [{ "flags": { "node-monitor-period": 0 } }, {}] }),
+        json!({ "faults": [{ "at": -1, "what": "down", "place": "all" }] }),
+    ] {
+        assert!(from_value::<Options>(options).unwrap().check(Lang::En).is_err());
+    }
+}
+
+/// Compares the samples with the result of `kubeloupe run` for `text`.
+fn assert_matches_run(state: &NodesState, text: &str) {
+    let (fleet, series, one) = (state.fleet.as_ref().unwrap(), state.samples(), &state.source);
+    let result = run_scenario(&script(text).read(Lang::En).unwrap(), RunOptions::default());
+    assert!(
+        result.expectations.iter().all(|one| one.ok),
+        "{one:?} {:?}",
+        result.expectations
+    );
+    let mut tainted = Vec::new();
+    let changes = || {
+        result.nodes.iter().filter(|node| {
+            node.taint
+                .as_ref()
+                .is_some_and(|taint| taint.ends_with("NoExecute"))
+        })
+    };
+    for added in changes().filter(|node| node.change == "taint") {
+        // Swapping `not-ready` and `unreachable` leaves the node tainted.
+        if !changes()
+            .any(|other| other.change == "untaint" && (&other.at, &other.node) == (&added.at, &added.node))
+        {
+            tainted.push((added.at.clone(), added.node.clone()));
         }
-        assert_eq!(ours, tainted, "{one:?}");
-        let evictions = result
-            .events
-            .iter()
-            .filter(|event| event.reason == "TaintManagerEviction");
-        let evictions = evictions
-            .filter(|event| event.message.starts_with("Marking"))
-            .count();
-        assert_eq!(tape.outcome().evicted as usize, evictions, "{one:?}");
-        for (number, zone) in fleet.zones.iter().enumerate() {
-            let key = format!("region-1::{}", zone.name);
-            let theirs = result.zones.iter().filter(|change| change.zone == key);
-            let theirs: Vec<Option<&str>> = theirs.map(|change| change.state).collect();
-            let mut ours: Vec<Option<ZoneState>> = Vec::new();
-            for row in &tape.rows {
-                let state = row.zones[number].state;
-                if ours.last() != Some(&state) {
-                    ours.push(state);
-                }
+    }
+    let mut ours = Vec::new();
+    let mut before: Option<Rc<[Bits]>> = None;
+    for (index, row) in series.rows.iter().enumerate() {
+        let bits = series.bits(index);
+        for (node, bits) in bits.iter().enumerate() {
+            let was = before
+                .as_ref()
+                .is_some_and(|before| before[node].has(Bits::TAINTED));
+            if bits.has(Bits::TAINTED) && !was {
+                ours.push((row.at.to_string(), fleet.node_name(node).to_owned()));
             }
-            // What changes twice within a pass shows its end only.
-            let ours: Vec<Option<&str>> = ours.into_iter().map(|state| state.map(ZoneState::text)).collect();
-            let mut rest = theirs.iter();
-            for state in &ours {
-                assert!(
-                    rest.any(|other| other == state),
-                    "{one:?} {key}: {ours:?} in {theirs:?}"
-                );
-            }
-            assert_eq!(ours.last(), theirs.last(), "{one:?} {key}");
         }
+        before = Some(bits);
+    }
+    assert_eq!(ours, tainted, "{one:?}");
+    let evictions = result
+        .events
+        .iter()
+        .filter(|event| event.reason == "TaintManagerEviction");
+    let evictions = evictions
+        .filter(|event| event.message.starts_with("Marking"))
+        .count();
+    assert_eq!(series.outcome().evicted as usize, evictions, "{one:?}");
+    for (number, zone) in fleet.zones.iter().enumerate() {
+        let key = fleet.text(zone.key.zone);
+        let theirs = result.zones.iter().filter(|change| change.zone.ends_with(key));
+        let theirs: Vec<Option<&str>> = theirs.map(|change| change.state).collect();
+        let mut ours: Vec<Option<ZoneState>> = Vec::new();
+        for row in &series.rows {
+            let state = row.zones[number].state;
+            if ours.last() != Some(&state) {
+                ours.push(state);
+            }
+        }
+        // What changes twice within a pass shows its end only.
+        let ours: Vec<Option<&str>> = ours.into_iter().map(|state| state.map(ZoneState::text)).collect();
+        let mut rest = theirs.iter();
+        for state in &ours {
+            assert!(
+                rest.any(|other| other == state),
+                "{one:?} {key}: {ours:?} in {theirs:?}"
+            );
+        }
+        assert_eq!(ours.last(), theirs.last(), "{one:?} {key}");
     }
 }
 
 #[test]
 fn a_moment_is_the_same_whichever_way_it_is_reached() {
-    let (_, _, tape) = preset(Preset::AllZones);
-    assert!(tape.rows.len() > 100);
-    let mut bits: Vec<Bits> = tape.bits(0).to_vec();
-    for index in 1..tape.rows.len() {
-        let new = tape.bits(index);
+    let series = preset("all-zones").samples();
+    assert!(series.rows.len() > 100);
+    let mut bits: Vec<Bits> = series.bits(0).to_vec();
+    for index in 1..series.rows.len() {
+        let new = series.bits(index);
         let counted = |mark: Mark| new.iter().filter(|bits| bits.mark() == mark).count();
         for mark in Mark::ALL {
-            let told: u32 = tape.rows[index].zones.iter().map(|zone| zone.count(mark)).sum();
+            let told: u32 = series.rows[index].zones.iter().map(|zone| zone.count(mark)).sum();
             assert_eq!(told as usize, counted(mark), "row {index}, {mark:?}");
         }
-        assert!(tape.rows[index - 1].at <= tape.rows[index].at);
+        assert!(series.rows[index - 1].at <= series.rows[index].at);
         bits = new.to_vec();
     }
     assert_eq!(bits.len(), 60);
-    assert_eq!(tape.index(Time(-1)), None);
+    assert_eq!(series.index(Time(-1)), None);
     assert_eq!(
-        tape.row(at(100_000)).map(|row| row.at),
-        tape.rows.last().map(|row| row.at)
+        series.row(at(100_000)).map(|row| row.at),
+        series.rows.last().map(|row| row.at)
     );
 }
 
 #[test]
-fn figures_read_what_the_rows_hold() {
-    let (_, settings, tape) = preset(Preset::OneZone);
-    let axis = Axis {
-        until: Preset::OneZone.until(),
+fn charts_plot_the_samples() {
+    let data = chart_data(Lang::En, &preset("one-zone"));
+    let reaches = |plot: usize, value| {
+        [0, 1, 2].map(|zone| {
+            data.plots[plot].series[zone]
+                .points
+                .iter()
+                .any(|point| point.1 == value)
+        })
     };
-    let figures = figures(&[Some(Rc::new(tape)), None], &settings, axis);
-    assert_eq!(figures.len(), Scale::ALL.len());
-    let of = |scale: Scale| {
-        figures
-            .iter()
-            .find(|figure| figure.scale == scale)
-            .expect("each is there")
-    };
-    assert_eq!(of(Scale::Ready).lines.len(), 3);
-    assert!(
-        of(Scale::Ready).lines[0].path.ends_with("H1000.0"),
-        "{}",
-        of(Scale::Ready).lines[0].path
-    );
-    // The zone that dies falls to the bottom and rises to the top again.
-    assert!(of(Scale::Ready).lines[1].path.contains("V100.0"));
-    assert!(of(Scale::Tainted).top >= 20.0);
-    let full = of(Scale::State)
-        .bands
-        .iter()
-        .filter(|band| band.state == Some(ZoneState::FullDisruption));
-    assert_eq!(full.map(|band| band.zone).collect::<Vec<_>>(), [1]);
-    assert_eq!(ticks(at(900)).last(), Some(&at(900)));
-    assert!(ticks(at(3_600)).len() <= 7);
-    assert!((axis.x(at(450)) - 500.0).abs() < 1e-9 && axis.time(0.5) == at(450));
+    // Only zone-b has no ready nodes, a full disruption and 20 taints.
+    for (plot, value) in [(0, 0.0), (1, 4.0), (4, 20.0)] {
+        assert_eq!(reaches(plot, value), [false, true, false]);
+    }
+    assert_eq!((data.plots.len(), data.end), (6, 1.0));
+    assert_eq!(data.ticks[5..], [(1.0, "15 min".to_owned())]);
 }
 
 #[test]
@@ -329,80 +418,56 @@ fn a_bucket_fills_between_two_moments() {
 }
 
 #[test]
-fn a_desk_starts_with_something_and_forgets_what_no_longer_holds() {
-    let desk = Desk::new(MINOR);
-    assert_eq!(desk.preset, Some(Preset::HalfZone));
-    let fault = FaultPlan {
-        at: at(3),
-        what: What::Down,
-        place: Place::Zone(2),
-    };
-    let more = desk.after(Act::Add(fault));
-    assert_eq!((more.preset, more.faults[0]), (None, fault));
-    assert_eq!(more.after(Act::Remove(0)).faults, desk.faults);
-    assert_eq!(more.after(Act::Remove(99)).faults.len(), more.faults.len());
-    let small = fleet(ClusterPlan {
-        zones: 1,
-        nodes: 3,
-        pods: 0,
-        toleration_s: 0,
-    });
-    let placed = more.after(Act::Plan(ClusterPlan {
-        zones: 1,
-        nodes: 3,
-        pods: 0,
-        toleration_s: 0,
-    }));
-    let placed = placed.after(Act::Fleet(small));
-    assert!(placed.faults.is_empty() && placed.zone.is_none());
-    let older = desk.after(Act::Minor(31));
-    assert_eq!(older.settings[0], Settings::of(31));
-    let rate = Flag::EvictionRate.set(desk.settings[0], 1.0);
+fn edits_keep_what_still_applies() {
+    let state = preset("half-zone");
+    let more = state.after(add(3, What::Down, Place::Zone(2)));
     assert_eq!(
-        desk.after(Act::Set(Side::A, rate)).after(Act::Minor(31)).settings[0],
-        rate
+        (more.is_complete(0), more.faults()[0].place),
+        (false, Place::Zone(2))
     );
-    let compared = desk.after(Act::Compare(true));
-    assert_eq!((compared.side, compared.settings[1]), (Side::B, desk.settings[0]));
+    assert_eq!(more.after(Msg::Remove(0)).faults(), state.faults());
+    assert_eq!(more.after(Msg::Remove(99)).faults().len(), 3);
+    let small = more.then(Msg::Generate(topology(1, 3, 0)));
+    assert!(small.faults().is_empty() && small.zone.is_none());
+    assert_eq!(state.then(Msg::Shell(31, None)).settings(), Settings::of(31));
+    let faster = state.after(Msg::Set(Flag::EvictionRate.set(state.settings(), 1.0)));
+    assert_eq!(
+        faster.then(Msg::Shell(31, None)).settings(),
+        Flag::EvictionRate.set(Settings::of(31), 1.0)
+    );
+    let compared = faster.after(Msg::Compare(true));
+    assert_eq!(
+        (compared.options.side, compared.settings()),
+        (1, faster.settings())
+    );
 }
 
 #[test]
-fn time_passes_no_further_than_the_run_has_come() {
-    let (_, _, tape) = preset(Preset::OneNode);
-    let desk = Desk::new(MINOR).after(Act::Preset(Preset::OneNode));
-    let told = Told {
-        tape: Some(Rc::new(tape)),
-        progress: 1000,
-    };
-    let desk = desk.after(Act::Told(Side::A, told));
-    assert_eq!(desk.cursor, Preset::OneNode.look_at());
-    let played = desk.after(Act::Play(true)).after(Act::Tick(1.0));
-    assert_eq!(played.cursor, desk.cursor + Duration::from_secs(10));
-    let ended = played.after(Act::Tick(1e6));
-    assert!(ended.cursor == ended.until && !ended.playing);
-    assert_eq!(ended.after(Act::Play(true)).cursor, Time::START);
-    assert_eq!(desk.after(Act::Seek(at(1_000_000))).cursor, desk.until);
+fn playback_stays_within_the_simulated_time() {
+    let state = preset("one-node");
+    let tick = |state: &NodesState, count| state.after(Msg::Step(StepCommand::Tick(count)));
+    assert_eq!(
+        [0, 100, 1_000_000].map(|count| tick(&state, count).cursor()),
+        [66, 76, 900].map(at)
+    );
+    assert_eq!(tick(&state.after(Msg::Remove(0)), 100).cursor(), at(66));
+    let ended = state.after(Msg::Seek(at(1_000_000)));
+    assert_eq!(ended.cursor(), at(900));
+    assert_eq!(
+        ended.after(Msg::Step(StepCommand::Play(true))).cursor(),
+        Time::START
+    );
 }
 
 #[test]
 fn with_a_rate_of_one_a_zone_that_was_stopped_stays_stopped() {
-    // RQ-6: the limiter that never lets through reads a rate of 1.
-    let fleet = fleet(ClusterPlan::DEFAULT);
-    let settings = Flag::EvictionRate.set(Settings::of(MINOR), 1.0);
-    let faults = [
-        FaultPlan {
-            at: at(5),
-            what: What::Down,
-            place: Place::First { zone: 1, count: 12 },
-        },
-        FaultPlan {
-            at: at(200),
-            what: What::Recovers,
-            place: Place::First { zone: 1, count: 4 },
-        },
-    ];
-    let tape = run_of(&fleet, settings, &faults, at(400));
-    let zone = &tape.row(at(390)).expect("a row").zones[1];
+    // RQ-6: a stopped limiter reports a rate of 1.
+    let series = preset("half-zone")
+        .after(Msg::Set(Flag::EvictionRate.set(Settings::of(MINOR), 1.0)))
+        .after(Msg::Remove(1))
+        .then(add(200, What::Recovers, Place::First { zone: 1, count: 4 }))
+        .samples();
+    let zone = &series.row(at(390)).expect("a row").zones[1];
     assert_eq!(zone.state, Some(ZoneState::Normal));
     assert_eq!(zone.limiter.map(|limiter| limiter.qps), Some(None));
     // Those that were tainted before the zone was stopped stay tainted; the others wait for ever.
@@ -458,30 +523,36 @@ items:
   status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 "#;
 
-fn opened(text: &str, replaces: bool) -> Result<Rc<Fleet>, PlanError> {
-    let inputs = crate::state::Inputs::one("dump.yaml", text.as_bytes().to_vec());
-    let mut reading = DumpReading::new(inputs, MINOR, replaces);
-    while reading.advance(100) == Some(false) {}
-    let mut gathering = reading.finish(300, replaces).expect("it can be read");
-    while !gathering.advance(2) {}
-    gathering.finish().map(Rc::new)
+fn opened(text: &str, replaces: bool) -> NodesState {
+    let mut reading = Reading::new(
+        Inputs::one("dump.yaml", text.as_bytes().to_vec()),
+        MINOR,
+        Lang::En,
+    );
+    while !reading.advance(1 << 20).unwrap().done {}
+    let source = reading.finish().unwrap().into_session().source().clone();
+    NodesState::new(MINOR)
+        .after(Msg::Shell(MINOR, Some(source)))
+        .after(Msg::Replaces(replaces))
+        .then(Msg::UseCluster)
 }
 
 #[test]
 fn a_dump_goes_on_from_where_it_was_taken() {
-    let fleet = opened(DUMP, false).expect("there are nodes");
-    let told = fleet.dump.expect("it is a dump");
+    let state = opened(DUMP, false);
+    let fleet = state.fleet.as_ref().unwrap();
+    let snapshot = fleet.snapshot.as_ref().unwrap();
+    assert!(!snapshot.assumes_ready && !snapshot.assumes_tolerations);
+    assert_eq!(state.samples().rows[0].zones[1].silent, 2);
+    let mut exported: serde_json::Value = scenario_file(&state).parse().unwrap();
+    let cascade = kubeloupe_core::analyse::Cascade::ApiDefault;
+    exported["objects"] =
+        crate::state::scenario(state.cluster.as_ref().unwrap(), &[], cascade)["objects"].take();
     assert_eq!(
-        told,
-        DumpTold {
-            leases: 5,
-            silent: 2,
-            tainted: 1,
-            no_conditions: false,
-            no_tolerations: false,
-        }
+        file(&exported.to_string()).samples().outcome(),
+        state.samples().outcome()
     );
-    let zones: Vec<_> = fleet.zones.iter().map(|zone| zone.name.as_str()).collect();
+    let zones: Vec<_> = fleet.zones.iter().map(|zone| fleet.text(zone.key.zone)).collect();
     assert_eq!((zones, fleet.pods), (vec!["east", "west"], 3));
     let number = |name: &str| {
         (0..fleet.nodes.len())
@@ -489,20 +560,19 @@ fn a_dump_goes_on_from_where_it_was_taken() {
             .expect("a node")
     };
     let (dead, mute, well, apart) = (number("dead"), number("mute"), number("well"), number("apart"));
-    assert!(fleet.nodes[apart].excluded && fleet.nodes[dead].pods == 2);
-    let tape = run_of(&fleet, Settings::of(MINOR), &[], at(600));
+    let series = state.samples();
     // At the start all is as the dump has it.
-    let start = tape.bits(tape.index(at(0)).expect("a row"));
+    let start = series.bits(series.index(at(0)).expect("a row"));
     let marks = [dead, mute, well, apart].map(|node| start[node].mark());
     // The lease of one is older than the grace, which the first pass finds out.
     assert_eq!(marks, [Mark::Tainted, Mark::Unknown, Mark::Ready, Mark::Excluded]);
-    assert_eq!(tape.rows[0].tainted, 0, "the taint was there");
+    assert_eq!(series.rows[0].tainted, 0, "the taint was there");
     // The taint is two minutes old, and the pod tolerates it for half a minute more; the daemon's pod stays.
-    let evicted = |seconds: i64| tape.row(at(seconds)).expect("a row").evicted;
+    let evicted = |seconds: i64| series.row(at(seconds)).expect("a row").evicted;
     assert_eq!((evicted(29), evicted(31)), (0, 1));
-    assert_eq!(tape.row(at(1)).expect("a row").tainted, 1);
+    assert_eq!(series.row(at(1)).expect("a row").tainted, 1);
     assert_eq!((evicted(299), evicted(302)), (1, 2));
-    assert_eq!(tape.bits(tape.rows.len() - 1)[well].mark(), Mark::Ready);
+    assert_eq!(series.bits(series.rows.len() - 1)[well].mark(), Mark::Ready);
 }
 
 #[test]
@@ -515,42 +585,21 @@ items:
 - {apiVersion: v1, kind: Node, metadata: {name: b, uid: b}}
 - {apiVersion: v1, kind: Pod, metadata: {name: p, namespace: d, uid: p}, spec: {nodeName: a}, status: {phase: Running}}
 ";
-    let fleet = opened(text, false).expect("there are nodes");
-    let told = fleet.dump.expect("it is a dump");
-    assert!(told.no_conditions && told.no_tolerations && told.leases == 0);
-    let fault = FaultPlan {
-        at: at(5),
-        what: What::Down,
-        place: Place::Node(0),
-    };
-    let tape = run_of(&fleet, Settings::of(MINOR), &[fault], at(500));
-    let row = |seconds: i64| tape.row(at(seconds)).expect("a row");
+    let state = opened(text, false).then(add(5, What::Down, Place::Node(0)));
+    let snapshot = state.fleet.as_ref().unwrap().snapshot.as_ref().unwrap();
+    assert!(snapshot.assumes_ready && snapshot.assumes_tolerations);
+    let series = state.samples();
+    let row = |seconds: i64| series.row(at(seconds)).expect("a row");
     assert_eq!(row(4).zones[0].ready, 2);
     assert_eq!((row(300).evicted, row(499).evicted), (0, 1));
     let none = "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: d}}]}";
-    assert_eq!(opened(none, false).map(|_| ()), Err(PlanError::Nothing));
+    assert!(opened(none, false).error.unwrap().contains("no Nodes"));
 }
 
 #[test]
 fn evicted_pods_of_replica_sets_are_replaced_where_that_is_asked_for() {
-    let plan = ClusterPlan {
-        zones: 2,
-        nodes: 3,
-        pods: 2,
-        toleration_s: 30,
-    };
-    let run = |replaces: bool| {
-        let mut builder = FleetBuilder::new(plan, MINOR, replaces).expect("the kinds are built in");
-        while !builder.advance(4) {}
-        let fleet = Rc::new(builder.finish());
-        assert_eq!((fleet.replaces, fleet.pods), (replaces, 12));
-        let fault = FaultPlan {
-            at: at(5),
-            what: What::Down,
-            place: Place::Node(0),
-        };
-        run_of(&fleet, Settings::of(MINOR), &[fault], at(200)).outcome()
-    };
+    let state = preset("one-node").after(Msg::Generate(topology(2, 11, 2)));
+    let run = |replaces| state.then(Msg::Replaces(replaces)).samples().outcome();
     let (without, with) = (run(false), run(true));
     assert_eq!((without.evicted, without.replaced), (2, 0));
     assert_eq!((with.evicted, with.replaced), (2, 2));
@@ -571,31 +620,17 @@ items:
   spec: {nodeName: a, tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}], containers: [{name: c, image: i}]}
   status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 "#;
-    let fleet = opened(text, true).expect("there are nodes");
-    let fault = FaultPlan {
-        at: at(5),
-        what: What::Down,
-        place: Place::Node(0),
-    };
-    let outcome = run_of(&fleet, Settings::of(MINOR), &[fault], at(200)).outcome();
+    let outcome = opened(text, true)
+        .then(add(5, What::Down, Place::Node(0)))
+        .samples()
+        .outcome();
     assert_eq!((outcome.evicted, outcome.replaced), (1, 1));
 }
 
 #[test]
 fn a_cache_that_makes_all_states_forgotten_is_no_normal_course() {
-    let (_, _, tape) = preset(Preset::StaleBreaker);
-    let outcome = tape.outcome();
+    let series = preset("stale-breaker").samples();
+    let outcome = series.outcome();
     assert!(outcome.forgotten && !outcome.master && outcome.worst == Some(ZoneState::Normal));
-    assert!(!preset(Preset::OneNode).2.outcome().forgotten);
-}
-
-#[test]
-fn what_a_run_has_reached_is_told_by_its_progress() {
-    let until = Time::from_secs(900);
-    assert_eq!(reached(0, until), Time::START);
-    assert_eq!(reached(100, until), Time::START);
-    assert_eq!(reached(550, until), Time::from_secs(450));
-    assert_eq!(reached(1000, until), until);
-    // Rounded down twice, it is never ahead of the run.
-    assert!(reached(999, until) < until);
+    assert!(!preset("one-node").samples().outcome().forgotten);
 }

@@ -1,5 +1,7 @@
-use super::state::{Act, Fleet, Tape};
-use super::use_desk::use_say;
+use super::state::{Fleet, Msg, TimeSeries};
+use super::text;
+use crate::text::moment;
+use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -10,36 +12,36 @@ pub struct Props {
     /// The nodes.
     pub fleet: Option<Rc<Fleet>>,
     /// The run.
-    pub tape: Option<Rc<Tape>>,
+    pub series: Option<Rc<TimeSeries>>,
     /// The moment that is shown.
     pub cursor: Time,
-    /// What changes the desk.
-    pub act: Callback<Act>,
+    /// What changes the state.
+    pub act: Callback<Msg>,
 }
 
 /// How many are listed before and after the moment that is shown.
 const AROUND: usize = 30;
 
-fn place(tape: &Tape, cursor: Time) -> usize {
-    tape.happened.partition_point(|happened| happened.at <= cursor)
+fn place(series: &TimeSeries, cursor: Time) -> usize {
+    series.events.partition_point(|happened| happened.at <= cursor)
 }
 
 /// What happens around the moment that is shown, each a place to go to.
 #[component]
-pub fn Happenings(
+pub fn EventList(
     Props {
         fleet,
-        tape,
+        series,
         cursor,
         act,
     }: &Props,
 ) -> Html {
-    let say = use_say();
+    let lang = use_lang();
     let root = use_node_ref();
-    let here = tape.as_ref().map_or(0, |tape| place(tape, *cursor));
+    let here = series.as_ref().map_or(0, |series| place(series, *cursor));
     {
         let root = root.clone();
-        use_effect_with((here, tape.clone()), move |_| {
+        use_effect_with((here, series.clone()), move |_| {
             let list = root.cast::<web_sys::Element>();
             let current = list
                 .as_ref()
@@ -55,20 +57,20 @@ pub fn Happenings(
             }
         });
     }
-    let Some((fleet, tape)) = fleet.as_ref().zip(tape.as_ref()) else {
-        return html! { <section class="happenings"><h3>{say.happened()}</h3></section> };
+    let Some((fleet, series)) = fleet.as_ref().zip(series.as_ref()) else {
+        return html! { <section class="happenings"><h3>{tr!(lang, nodes_events)}</h3></section> };
     };
     let from = here.saturating_sub(AROUND);
-    let to = tape.happened.len().min(here + AROUND);
-    let listed = tape.happened[from..to].iter().enumerate();
+    let to = series.events.len().min(here + AROUND);
+    let listed = series.events[from..to].iter().enumerate();
     html! {
-        <section class="happenings" aria-label={say.happened()}>
-            <h3>{say.happened()}<small>{tape.happened.len()}</small></h3>
+        <section class="happenings" aria-label={tr!(lang, nodes_events)}>
+            <h3>{tr!(lang, nodes_events)}<small>{series.events.len()}</small></h3>
             <ol ref={root}>
                 for (number, happened) in listed {
                     <li key={from + number} class={classes!((happened.at > *cursor).then_some("ahead"))} aria-current={(from + number + 1 == here).then_some("step")}>
-                        <button type="button" class="thing" onclick={act.reform({ let at = happened.at; move |_: MouseEvent| Act::Seek(at) })}>
-                            <span class="moment">{say.time(happened.at)}</span>{say.happening(fleet, &happened.what)}
+                        <button type="button" class="thing" onclick={act.reform({ let at = happened.at; move |_: MouseEvent| Msg::Seek(at) })}>
+                            <span class="moment">{moment(lang, happened.at)}</span>{text::event(lang, fleet, &happened.what)}
                         </button>
                     </li>
                 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 /// What a run has shown so far: enough to draw any of its moments without the world.
 #[derive(Clone, Debug, Default)]
-pub struct Tape {
+pub struct TimeSeries {
     /// How far the run has come.
     pub end: Time,
     /// It has come to its end.
@@ -13,7 +13,7 @@ pub struct Tape {
     /// The moments at which anything that is drawn had changed, in order.
     pub rows: Vec<Row>,
     /// What happened, in order.
-    pub happened: Vec<Happened>,
+    pub events: Vec<RunEvent>,
     /// Changes of nodes, in order; each row knows how many belong to it and those before.
     changes: Vec<(u32, Bits)>,
     /// All nodes at some rows, so that a moment needs few changes.
@@ -32,8 +32,6 @@ pub struct Row {
     pub zones: Rc<[ZoneRow]>,
     /// Passes over the nodes that were begun.
     pub passes: u64,
-    /// When the next one begins.
-    pub next_pass: Time,
     /// Nodes that the last pass skipped.
     pub skipped: u32,
     /// What holds all evaluation.
@@ -48,7 +46,7 @@ pub struct Row {
     pub replaced: u32,
     /// When the next pod is evicted.
     pub next_eviction: Option<Time>,
-    /// How many of the tape's changes led here; the tape sets it.
+    /// How many of the series's changes led here; the series sets it.
     pub(super) changes: usize,
 }
 
@@ -140,24 +138,24 @@ pub struct Waiting {
 
 /// Something worth stopping at.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Happened {
+pub struct RunEvent {
     /// When.
     pub at: Time,
     /// What.
-    pub what: Happening,
+    pub what: EventKind,
 }
 
 /// What happened. Of nodes of one zone at one time it is told together.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Happening {
+pub enum EventKind {
     /// A fault.
     Fault(FaultPlan),
+    /// Any other action of the scenario, by its index.
+    Scripted(usize),
     /// A zone changed its state; `None` for forgotten.
     Zone {
         /// The zone.
         zone: u32,
-        /// From.
-        from: Option<ZoneState>,
         /// To.
         to: Option<ZoneState>,
     },
@@ -185,8 +183,8 @@ pub enum Happening {
     Hold(bool),
 }
 
-impl PartialEq for Tape {
-    /// What a tape was taken of does not change: another one is another look at the run.
+impl PartialEq for TimeSeries {
+    /// What a series was taken of does not change: another one is another look at the run.
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
@@ -217,7 +215,7 @@ impl ZoneRow {
 
     /// How many nodes there are.
     pub fn nodes(&self) -> u32 {
-        self.marks.iter().sum()
+        self.marks.iter().sum::<u32>() - self.count(Mark::Absent)
     }
 
     /// Nodes that are tainted now, with pods leaving or not.
@@ -227,23 +225,6 @@ impl ZoneRow {
 }
 
 impl Row {
-    pub(super) fn new(at: Time) -> Self {
-        Row {
-            at,
-            zones: Rc::from([]),
-            passes: 0,
-            next_pass: at,
-            skipped: 0,
-            stale: None,
-            stalled: false,
-            tainted: 0,
-            evicted: 0,
-            replaced: 0,
-            next_eviction: None,
-            changes: 0,
-        }
-    }
-
     /// Whether no zone that has a state has a ready node, so that nothing is evicted (ZN-8).
     pub fn is_master(&self) -> bool {
         let mut known = self.zones.iter().filter_map(|zone| zone.state).peekable();
@@ -260,7 +241,7 @@ impl Row {
     }
 }
 
-impl Tape {
+impl TimeSeries {
     /// Adds a row with the nodes that changed for it; a row that shows nothing new is left out.
     pub(super) fn push(&mut self, mut row: Row, changed: &[(u32, Bits)], all: &[Bits]) {
         if changed.is_empty() && self.rows.last().is_some_and(|last| row.shows(last)) {
@@ -315,24 +296,28 @@ impl Tape {
     }
 
     /// The next time after `at` at which something happened, or the end.
-    pub fn next_happening(&self, at: Time) -> Time {
-        let next = self.happened.partition_point(|happened| happened.at <= at);
-        self.happened.get(next).map_or(self.end, |happened| happened.at)
+    pub fn next_event(&self, at: Time) -> Time {
+        let next = self.events.partition_point(|happened| happened.at <= at);
+        self.events.get(next).map_or(self.end, |happened| happened.at)
     }
 
     /// The last time before `at` at which something happened, or the start.
-    pub fn previous_happening(&self, at: Time) -> Time {
-        let next = self.happened.partition_point(|happened| happened.at < at);
+    pub fn previous_event(&self, at: Time) -> Time {
+        let next = self.events.partition_point(|happened| happened.at < at);
         next.checked_sub(1)
-            .map_or(Time::START, |index| self.happened[index].at)
+            .map_or(Time::START, |index| self.events[index].at)
     }
 
     /// The next time at which a zone's state or a fault changed the course, or the end.
     pub fn next_turn(&self, at: Time) -> Time {
-        let turns = self.happened.iter().filter(|happened| {
+        let turns = self.events.iter().filter(|happened| {
             matches!(
                 happened.what,
-                Happening::Fault(_) | Happening::Zone { .. } | Happening::Master(_) | Happening::Hold(_)
+                EventKind::Fault(_)
+                    | EventKind::Scripted(_)
+                    | EventKind::Zone { .. }
+                    | EventKind::Master(_)
+                    | EventKind::Hold(_)
             )
         });
         turns

@@ -1,0 +1,73 @@
+//! Writes the state of the lens as a scenario file.
+
+use super::{NodesState, Options};
+use crate::state::{LensSource, Script};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limit;
+use kubeloupe_formats::scenario::with_actions;
+use serde_json::{Value, json};
+
+/// The scenario without the editable faults and the changed settings. For the open cluster, it has no objects.
+pub(super) fn base_document(state: &NodesState) -> Value {
+    let options = &state.options;
+    let mut document = json!({ "kubeloupe": "v1", "nodes": { "fromDump": true }, "until": "15m" });
+    if let Some(preset) = state.preset() {
+        document = preset.document();
+        if let Some(fields) = document.as_object_mut() {
+            fields.retain(|name, _| !["title", "actions", "expect"].contains(&name.as_str()));
+        }
+        if let Some(topology) = options.generate {
+            document["generate"] = json!(topology);
+        }
+        document["generate"]["replicaSets"] = options.replaces.into();
+    }
+    if let LensSource::Scenario(script) = &state.source {
+        let source = Source {
+            name: &script.name,
+            bytes: script.text.as_bytes(),
+        };
+        document = with_actions(source, Vec::new()).unwrap_or_default();
+    } else {
+        let controllers = ["kubelet", "nodelifecycle", "tainteviction"].into_iter();
+        document["controllers"] = controllers
+            .chain(options.replaces.then_some("replicaset"))
+            .collect();
+        document["maxSteps"] = Limit::Steps.default_value().into();
+    }
+    document["kubernetes"] = format!("1.{}", state.minor).into();
+    document
+}
+
+/// The run that is shown. An unchanged file keeps its `expect`.
+pub fn scenario_file(state: &NodesState) -> String {
+    let original = match &state.source {
+        LensSource::Scenario(script) => Some(script.clone()),
+        _ => state.preset().map(|preset| super::load::script(preset.file)),
+    };
+    if let Some(script) = original.filter(|_| state.options == Options::default()) {
+        return Script {
+            minor: Some(state.minor),
+            ..script
+        }
+        .written();
+    }
+    let mut document = base_document(state);
+    let changes = &state.options.changes[state.options.side];
+    for (flag, value) in changes.valid_flags() {
+        // Parsing the text keeps integers whole, and 0.1 short.
+        document["flags"][flag.name()] = value.to_string().parse().unwrap_or_default();
+    }
+    if let Some(on) = changes.breaker {
+        document["switches"]["node_lease_circuit_breaker"] = on.into();
+    }
+    if let Some(until) = state.planned_end() {
+        document["until"] = until.to_string().into();
+    }
+    if let Some(fleet) = &state.fleet {
+        let scripted = document["actions"].as_array().into_iter().flatten().cloned();
+        document["actions"] = scripted
+            .chain(state.faults().iter().flat_map(|fault| fault.to_json(fleet)))
+            .collect();
+    }
+    format!("{document:#}\n")
+}

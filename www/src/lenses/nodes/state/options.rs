@@ -1,0 +1,115 @@
+use super::{FaultPlan, Flag, Settings, What};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::scenario::Topology;
+use kubeloupe_formats::text::Lang;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+const MAX_ZONES: u32 = 9;
+const MAX_NODES: usize = 6_000;
+const MAX_PODS: usize = 180_000;
+/// The latest time that the user can enter.
+pub const MAX_SECONDS: i64 = 86_400;
+
+/// What the user changed. This is part of the link format.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Options {
+    /// Replaces the cluster of a preset.
+    pub generate: Option<Topology>,
+    /// Runs the ReplicaSet controller, for a preset or the open cluster.
+    pub replaces: bool,
+    /// Replaces the faults of a preset, or adds to the actions of a file.
+    pub faults: Option<Vec<FaultPlan>>,
+    /// The duration in seconds.
+    pub until: Option<i64>,
+    /// The changed settings of runs A and B.
+    pub changes: [Changes; 2],
+    /// Whether run B is simulated.
+    pub compares: bool,
+    /// The index of the run that is shown.
+    pub side: usize,
+}
+
+/// Settings that differ from those of the scenario.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Changes {
+    pub flags: BTreeMap<String, f32>,
+    pub breaker: Option<bool>,
+}
+
+impl Changes {
+    pub fn between(base: Settings, settings: Settings) -> Self {
+        let changed = Flag::ALL
+            .into_iter()
+            .filter(|flag| flag.get(&base) != flag.get(&settings));
+        Changes {
+            flags: changed
+                .map(|flag| (flag.name().to_owned(), flag.get(&settings)))
+                .collect(),
+            breaker: Some(settings.breaker).filter(|on| *on != base.breaker),
+        }
+    }
+
+    /// The changed flags, without unknown names and values that no slider offers.
+    pub fn valid_flags(&self) -> impl Iterator<Item = (Flag, f32)> {
+        let flags = Flag::ALL
+            .into_iter()
+            .filter_map(|flag| Some((flag, *self.flags.get(flag.name())?)));
+        flags.filter(|(flag, value)| flag.stops().contains(value))
+    }
+
+    pub fn apply(&self, mut base: Settings) -> Settings {
+        base.breaker = self.breaker.unwrap_or(base.breaker);
+        self.valid_flags()
+            .fold(base, |settings, (flag, value)| flag.set(settings, value))
+    }
+}
+
+impl Options {
+    /// Checks options from a link.
+    pub fn check(&self, lang: Lang) -> Result<(), String> {
+        self.generate
+            .map_or(Ok(()), |topology| check_topology(lang, topology))?;
+        // A fault can start at the latest time and last as long.
+        let times = Time::START..=Time::from_secs(2 * MAX_SECONDS);
+        let mut faults = self.faults.iter().flatten();
+        let checks = [
+            (
+                "faults",
+                faults.all(|fault| times.contains(&fault.at) && What::ALL.contains(&fault.what)),
+            ),
+            (
+                "until",
+                self.until.is_none_or(|until| (1..=MAX_SECONDS).contains(&until)),
+            ),
+            (
+                "changes",
+                self.changes
+                    .iter()
+                    .all(|one| one.valid_flags().count() == one.flags.len()),
+            ),
+            ("side", self.side <= usize::from(self.compares)),
+        ];
+        let invalid = checks.iter().find(|(_, valid)| !valid);
+        invalid.map_or(Ok(()), |(name, _)| {
+            Err(tr!(lang, share_invalid_option, name = name))
+        })
+    }
+}
+
+pub fn check_topology(lang: Lang, topology: Topology) -> Result<(), String> {
+    if topology.zones > MAX_ZONES {
+        return Err(tr!(lang, nodes_too_many_zones, max = MAX_ZONES));
+    }
+    check_size(lang, topology.nodes() as usize, topology.pods() as usize)
+}
+
+pub(super) fn check_size(lang: Lang, nodes: usize, pods: usize) -> Result<(), String> {
+    match (nodes, pods) {
+        (0, _) => Err(tr!(lang, nodes_none).to_owned()),
+        (..=MAX_NODES, ..=MAX_PODS) => Ok(()),
+        _ => Err(tr!(lang, nodes_too_large, nodes = MAX_NODES, pods = MAX_PODS)),
+    }
+}
