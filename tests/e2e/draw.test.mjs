@@ -86,7 +86,7 @@ test("a cluster is drawn from nothing, asked about, and saved", async (t) => {
   await assertAccessible(page);
   await owners.getByLabel("blockOwnerDeletion").click();
   await page.locator(".edge:not(.blocking)").waitFor({ state: "attached" });
-  assert.equal(await undo(page).getAttribute("aria-label"), "Undo: blockOwnerDeletion of Pod default/web-1");
+  assert.equal(await undo(page).getAttribute("aria-label"), "Undo: change blockOwnerDeletion of Pod default/web-1");
 
   // Undo and redo by keys and by buttons.
   await page.locator(".canvas").focus();
@@ -96,7 +96,7 @@ test("a cluster is drawn from nothing, asked about, and saved", async (t) => {
   await page.locator(".edge:not(.blocking)").waitFor({ state: "attached" });
   await undo(page).click();
   await page.locator(".edge.blocking").waitFor({ state: "attached" });
-  assert.equal(await redo(page).getAttribute("aria-label"), "Redo: blockOwnerDeletion of Pod default/web-1");
+  assert.equal(await redo(page).getAttribute("aria-label"), "Redo: change blockOwnerDeletion of Pod default/web-1");
 
   // What becomes of it is told like of anything that was opened.
   await node(page, "web").click();

@@ -11,11 +11,11 @@ schedule_random_about = Pick each step at random, using a fixed seed
 schedule_manual_about = Choose each step yourself, or inject a fault
 
 caption_start = The controllers are running. The delete request has not been sent yet.
-caption_not_started = The forecast is shown above. Select “Play deletion” to follow it step by step.
+caption_not_started = The forecast is shown above. Start playback to follow it step by step.
 caption_no_target = Select an object above, or press Delete on one in the list, to preview what would be deleted.
 caption_finished = The simulation is complete. Controllers may keep retrying, but no more objects will change.
 
-queue_title = Queues and API calls
+queue_title = Queues and calls
 queue_delayed = delayed
 queue_processing = processing
 queue_empty = empty

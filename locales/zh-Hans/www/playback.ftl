@@ -1,6 +1,6 @@
 playback_title = 播放控制
-playback_next_timer = 下个定时器
-playback_next_timer_about = 跳到下一个定时器
+playback_next_timer = 下个计时器
+playback_next_timer_about = 跳到下一个计时器
 
 schedule_title = 步骤顺序
 schedule_fair = 公平
@@ -11,7 +11,7 @@ schedule_random_about = 使用固定的种子随机选择每一步
 schedule_manual_about = 手动选择每一步，或注入故障
 
 caption_start = 控制器正在运行，删除请求尚未发送。
-caption_not_started = 预测结果显示在上方。点击“播放删除过程”可逐步查看。
+caption_not_started = 预测结果显示在上方。开始播放后可逐步查看。
 caption_no_target = 在上方选择对象，或在列表中的对象上按 Delete 键，即可预览哪些对象会被删除。
 caption_finished = 模拟已完成。控制器可能继续重试，但对象不会再有变化。
 
@@ -19,7 +19,7 @@ queue_title = 队列和 API 调用
 queue_delayed = 延迟中
 queue_processing = 处理中
 queue_empty = 空
-queue_retry = { $duration }后进行第 { $attempt } 次尝试
+queue_retry = { $duration }后第 { $attempt } 次尝试
 queue_calls = 此步骤的 API 调用
 queue_calls_none = 无
 queue_absent = 不存在的属主
@@ -37,9 +37,9 @@ jump_next_decision = 关于 { $object } 的下一个决策
 jump_previous_decision = 关于 { $object } 的上一个决策
 jump_decision_about = 垃圾收集器或命名空间控制器决定如何处理该对象的步骤
 jump_decision_unselected = 选择对象后可跳转到相关决策
-jump_timer = 下个定时器
+jump_timer = 下个计时器
 jump_timer_about = { $time }：{ $event }
-jump_no_timer = 没有待触发的定时器
+jump_no_timer = 没有待触发的计时器
 jump_continue = 继续运行
 jump_continue_about = { $count ->
     [0] 运行到结尾（未启用断点）
