@@ -68,7 +68,7 @@ test("created objects appear in the answer and in playback, and leave with it", 
     await page.keyboard.press("Home");
     await page.locator('.objects [data-live="later"]').first().click();
     await shows(page, ".inspector", "This object is created during playback.");
-    await shows(page, ".happened", /created/);
+    await shows(page, ".happened", /creates/);
     await page.locator(".inspector .title button").click();
     await page.locator(".happened button").last().click();
     await page.getByRole("button", { name: leave }).click();
