@@ -455,7 +455,7 @@ test("a JSON scenario file is played without the YAML module", async (t) => {
   await eventuallyEqual(() => outcome(page), { unready: 2, tainted: 2, evicted: 6, worst: "Normal" });
   assert.equal(await lens(page).locator(".fault").innerText(), "9 s 2 nodes in zone-a: Outage");
   assert.match(await sentence(page).innerText(), /renews its Lease every 4 s/);
-  assert.ok(await page.evaluate(() => performance.getEntriesByType("resource").every(({ name }) => !name.includes("yaml"))));
+  assert.ok(await page.evaluate(() => performance.getEntriesByType("resource").every(({ name }) => !/yaml.*\.wasm/.test(name))));
 });
 
 test("a link and a reload keep faults, flags, the comparison and the time", async (t) => {

@@ -11,8 +11,10 @@ use yew::prelude::*;
 pub fn TimePanel(PanelProps { state, act }: &PanelProps) -> Html {
     let lang = use_lang();
     let (side, cursor, until) = (state.options.side, state.cursor(), state.until());
-    let position =
-        |at: Time| usize::try_from(at.0.unsigned_abs().div_ceil(TICK.0 as u64)).unwrap_or(usize::MAX);
+    // The end is rounded up, so that the track can reach it.
+    let position = |at: Time| {
+        usize::try_from(at.0 / TICK.0 + i64::from(at >= until && at.0 % TICK.0 > 0)).unwrap_or(usize::MAX)
+    };
     let scripted = state
         .fleet
         .iter()

@@ -270,6 +270,7 @@ impl TimeSeries {
     }
 
     /// What is shown at this time.
+    #[cfg(test)]
     pub fn row(&self, at: Time) -> Option<&Row> {
         self.index(at).map(|index| &self.rows[index])
     }
