@@ -68,7 +68,9 @@ async function advance(page) {
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("Home");
   await page.locator('.transport[data-step="0"]:visible').waitFor();
-  for (let count = 0; count < 3; count += 1) {
+  // In Nodes, later events can share a step, so only the first move is certain to change it.
+  const moves = (await moment(page)).lens === "#/nodes" ? 1 : 3;
+  for (let count = 0; count < moves; count += 1) {
     const { step } = await moment(page);
     await page.keyboard.press("ArrowRight");
     await page.locator(`.transport:not([data-step="${step}"]):visible`).waitFor();
