@@ -102,7 +102,7 @@ test("another version is diagnosed", async () => {
 test("bad input ends with 2", async () => {
   for (const [args, message] of [
     [[], /diagnose needs a dump/],
-    [["no-such-file.json"], /there is no file no-such-file\.json/],
+    [["no-such-file.json"], /file not found: no-such-file\.json/],
     [[stuck, "--json", "--markdown"], /not both/],
     [[stuck, "--kubernetes", "banana"], /banana/],
   ]) {

@@ -67,7 +67,7 @@ for (const [line, expected] of [
 }
 
 for (const [line, message] of [
-  ["dumb.json deploy/web", /there is no file dumb\.json/],
+  ["dumb.json deploy/web", /file not found: dumb\.json/],
   ["dump.json deploy web -l app", /takes only kinds/],
   ["dump.json deploy -l app=db", /no objects match/],
   ["dump.json deploy -l app=a=b", /invalid at column 6/],
