@@ -24,8 +24,26 @@ export interface Scenario {
   readonly files?: readonly string[] | undefined;
   readonly actions?: readonly TimedRequest[] | undefined;
   readonly until?: string | undefined;
+  readonly generate?: Topology | undefined;
+  readonly nodes?: NodeSettings | undefined;
   readonly maxSteps?: number | undefined;
   readonly expect?: Expect | undefined;
+}
+
+/** Generates zones of identical nodes with Pods. */
+export interface Topology {
+  readonly zones?: number | undefined;
+  readonly nodesPerZone?: number | undefined;
+  readonly podsPerNode?: number | undefined;
+  readonly tolerationSeconds?: number | undefined;
+  readonly replicaSets?: boolean | undefined;
+}
+
+/** The kubelets' heartbeat intervals, and whether the nodes come from a running cluster. */
+export interface NodeSettings {
+  readonly leaseRenewInterval?: string | undefined;
+  readonly statusReportInterval?: string | undefined;
+  readonly fromDump?: boolean | undefined;
 }
 
 /** Latencies, as durations such as `20ms`. */
@@ -116,8 +134,8 @@ export interface PatchRequest {
 
 /** A fault to inject or clear. Set exactly one field. */
 export interface FaultRequest {
-  readonly zoneOutage?: { readonly zone: string } | undefined;
-  readonly zoneRecovers?: { readonly zone: string } | undefined;
+  readonly zoneOutage?: { readonly zone: string; readonly count?: number } | undefined;
+  readonly zoneRecovers?: { readonly zone: string; readonly count?: number } | undefined;
   readonly nodeOutage?: { readonly node: string } | undefined;
   readonly nodeRecovers?: { readonly node: string } | undefined;
   readonly leaseStops?: { readonly node: string } | undefined;

@@ -8,6 +8,8 @@ const source = await readFile(new URL("../src/scenario-types.ts", import.meta.ur
 const unknown = { zzzzzzzz: {} };
 const scenarios = {
   Scenario: unknown,
+  Topology: { generate: unknown },
+  NodeSettings: { nodes: unknown },
   Latency: { latency: unknown },
   FinalizerController: { finalizers: { "example.com/hold": unknown } },
   StatedKind: { kinds: [unknown] },
