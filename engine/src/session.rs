@@ -120,6 +120,20 @@ impl<R: Recorder> Session<R> {
         times.max().unwrap_or_default()
     }
 
+    /// The first known position at which `reached` is true. It must stay true for all later positions.
+    pub fn find(&self, reached: impl Fn(usize) -> bool) -> Option<usize> {
+        let (mut low, mut high) = (0, self.length());
+        while low < high {
+            let middle = usize::midpoint(low, high);
+            (low, high) = if reached(middle) {
+                (low, middle)
+            } else {
+                (middle + 1, high)
+            };
+        }
+        reached(low).then_some(low)
+    }
+
     fn extend_timeline(&mut self) {
         loop {
             let end = self.length();

@@ -9,7 +9,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{
     Action, Config, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, World,
 };
-use kubeloupe_formats::scenario::{Course, NextStep, Scenario, Until, next_step};
+use kubeloupe_formats::scenario::{Course, NextStep, Scenario, Until, bind_action, next_step};
 use std::sync::Arc;
 
 /// One simulated cluster and its steps.
@@ -22,8 +22,6 @@ pub struct Run<R> {
     pub recorder: R,
     /// Chooses among the possible steps.
     pub schedule: Schedule,
-    /// Splits each sync into one step per API request.
-    pub call_by_call: bool,
     /// [`advance`](Run::advance) stops after this many steps.
     pub max_steps: u64,
     history: History,
@@ -65,7 +63,6 @@ impl<R: Recorder> Run<R> {
         Run {
             recorder,
             schedule: Schedule::Fair,
-            call_by_call: false,
             max_steps: u64::MAX,
             tracks: vec![Track {
                 times: vec![world.now()],
@@ -168,7 +165,9 @@ impl<R: Recorder> Run<R> {
             .scenario
             .as_ref()
             .and_then(|scenario| scenario.actions.get(before.acted));
-        let is_due = due.is_some_and(|due| due.at <= self.world().now() && due.action == *action);
+        let is_due = due.is_some_and(|due| {
+            due.at <= self.world().now() && bind_action(self.world(), &due.action) == *action
+        });
         let position = self.position;
         self.apply_and_show(
             action,
@@ -315,16 +314,12 @@ impl<R: Recorder> Run<R> {
     }
 
     fn next_action(&self, until: Until, cursor: &mut Course) -> Option<Action> {
-        let action = match &self.scenario {
+        Some(match &self.scenario {
             None => self.world().next(self.schedule)?,
             Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, cursor) {
                 NextStep::Own(action) | NextStep::Asked(action) => action,
                 NextStep::End { sleep, .. } => sleep?,
             },
-        };
-        Some(match action {
-            Action::Attempt(worker) if self.call_by_call => Action::Take(worker),
-            action => action,
         })
     }
 

@@ -4,6 +4,7 @@ use super::Run;
 use crate::recorder::Recorder;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Fault, HistoryError, Schedule};
+use kubeloupe_formats::scenario::bind_action;
 
 impl<R: Recorder> Run<R> {
     /// The action that follows `position`.
@@ -84,7 +85,7 @@ impl<R: Recorder> Run<R> {
             .and_then(|cursor| self.scenario.as_ref()?.actions.get(cursor.acted))
             .map(|timed| {
                 if timed.at <= self.world().now() {
-                    timed.action.clone()
+                    bind_action(self.world(), &timed.action)
                 } else {
                     Action::Fault(Fault::Sleep(timed.at))
                 }
@@ -137,7 +138,6 @@ impl<R: Recorder> Run<R> {
         Ok(Run {
             recorder: (),
             schedule: self.schedule,
-            call_by_call: self.call_by_call,
             max_steps: self.max_steps,
             history,
             keeps_history: self.keeps_history,

@@ -78,6 +78,10 @@ fn problem(problem: &Problem, lang: Lang) -> String {
             name = name,
             hint = proposal(*nearest, known, lang)
         ),
+        // `Vocabulary` cannot gain a variant for kinds.
+        Problem::UnknownWord { word, known, .. } if known.contains(&"ReplicaSet") => {
+            tr!(lang, error_not_scalable, kind = word, kinds = known.join(", "))
+        }
         Problem::UnknownWord {
             vocabulary,
             word,

@@ -3,6 +3,7 @@ use crate::reference::ObjectRef;
 use crate::reference::identity_reference;
 use crate::text::{Lang, describe_request, node_effect_word, sentence, workload_key, zone_name};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, Fault, InformerId, Item, QueueName, Watcher, WorkerId};
@@ -186,10 +187,12 @@ fn describe(cluster: &Cluster, action: &Action) -> String {
             )
         }
         Action::Fault(Fault::LoseEvents { kind, count }) => {
-            format!(
-                "lose {count} events of {}",
-                text(cluster.kinds.get(*kind).resource)
-            )
+            let resource = text(cluster.kinds.get(*kind).resource);
+            match EventLoss::from_count(*count) {
+                Some(EventLoss::Add) => format!("lose the next add event of {resource}"),
+                Some(_) => format!("lose the next deletion of {resource}"),
+                None => format!("lose {count} events of {resource}"),
+            }
         }
         Action::Fault(Fault::Relist(kind)) => format!("relist {}", text(cluster.kinds.get(*kind).resource)),
         Action::Fault(Fault::Quota { namespace, pods }) => match pods {

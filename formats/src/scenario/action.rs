@@ -3,7 +3,8 @@
 use super::derive::{Record, Variants, fail, readers, record, with_context, wrong_type};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
-    Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Span, first_empty, one_of, variant,
+    Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Span, bounded, first_empty, one_of,
+    variant,
 };
 use crate::dump::{Collector, Document, Draft};
 use crate::error::{Expected, Problem, Vocabulary};
@@ -28,6 +29,7 @@ pub(super) enum DraftVerb {
     Update(Box<Draft>),
     Delete(DraftTarget, DeleteOptions),
     Patch(DraftTarget, DraftPatch),
+    Scale(DraftTarget, i32),
     Finalize(DraftTarget, Vec<Name>),
     Fault(DraftFault),
 }
@@ -57,6 +59,7 @@ enum ActionField {
     Update(#[serde(with = "Manifest")] Box<Draft>),
     Delete(#[serde(deserialize_with = "record")] Delete),
     Patch(#[serde(deserialize_with = "record")] Patch),
+    Scale(#[serde(deserialize_with = "record")] Scale),
     Finalize(#[serde(deserialize_with = "record")] Finalize),
     Fault(#[serde(with = "OneFault")] DraftFault),
 }
@@ -78,6 +81,7 @@ readers! {
                 ActionField::Update(object) => verbs.push(DraftVerb::Update(object)),
                 ActionField::Delete(delete) => verbs.push(delete.into_verb()),
                 ActionField::Patch(patch) => verbs.push(patch.into_verb()),
+                ActionField::Scale(scale) => verbs.push(scale.into_verb()),
                 ActionField::Finalize(finalize) => verbs.push(finalize.into_verb()),
                 ActionField::Fault(fault) => verbs.push(DraftVerb::Fault(fault)),
             }
@@ -97,6 +101,11 @@ readers! {
         variant(input, Vocabulary::PatchType, |word| PatchFormDef::deserialize(word))
     }
     IsStatus(input) -> bool { Ok(one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
+    Replicas(input) -> Option<i32> { Ok(bounded(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }
+    ScalableKind(input) -> Name {
+        let kind = one_of(input, Vocabulary::Fault, &["ReplicaSet", "Deployment"])?;
+        with_context(|context| Ok(context.names.intern(kind)))
+    }
     Metadata(input) -> Value { MetadataSeed.read(input) }
     /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
     AnyValue(input) -> Value { Value::deserialize(input).map_err(Failed::custom) }
@@ -176,6 +185,40 @@ pub(super) struct Preconditions {
 }
 
 impl Record for Preconditions {}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+struct Scale {
+    #[serde(with = "Interned")]
+    api_version: Name,
+    #[serde(with = "ScalableKind")]
+    kind: Name,
+    #[serde(with = "Interned")]
+    namespace: Name,
+    #[serde(with = "Interned")]
+    name: Name,
+    #[serde(with = "Replicas")]
+    replicas: Option<i32>,
+}
+
+impl Record for Scale {
+    fn missing(&self) -> Option<&'static str> {
+        first_empty(&[("kind", self.kind), ("name", self.name)])
+            .or(self.replicas.is_none().then_some("replicas"))
+    }
+}
+
+impl Scale {
+    fn into_verb(self) -> DraftVerb {
+        let target = DraftTarget {
+            api_version: self.api_version,
+            kind: self.kind,
+            namespace: self.namespace,
+            name: self.name,
+        };
+        DraftVerb::Scale(target, self.replicas.unwrap_or(0))
+    }
+}
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]

@@ -26,7 +26,9 @@ pub(super) enum DraftFault {
     MonitorRecovers(#[serde(deserialize_with = "record")] Monitor),
     LagEvents(#[serde(deserialize_with = "record")] Lag),
     LoseEvents(#[serde(deserialize_with = "record")] Loss),
-    Relist(#[serde(deserialize_with = "record")] Relist),
+    LoseNextAdd(#[serde(deserialize_with = "record")] Watch),
+    LoseNextDeletion(#[serde(deserialize_with = "record")] Watch),
+    Relist(#[serde(deserialize_with = "record")] Watch),
     Quota(#[serde(deserialize_with = "record")] Quota),
     IgnoreExpectations(#[serde(deserialize_with = "record")] NoFields),
     HeedExpectations(#[serde(deserialize_with = "record")] NoFields),
@@ -119,12 +121,12 @@ impl Record for Loss {
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct Relist {
+pub(super) struct Watch {
     #[serde(with = "Interned")]
     pub(super) kind: Name,
 }
 
-impl Record for Relist {
+impl Record for Watch {
     fn missing(&self) -> Option<&'static str> {
         first_empty(&[("kind", self.kind)])
     }

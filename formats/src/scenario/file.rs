@@ -171,6 +171,7 @@ impl File {
             Field::FeatureGates(gates) => self.choice.gates.extend(without_nulls(gates)),
             Field::Seed(seed) => self.seed = seed,
             Field::Schedule(schedule) => self.schedule = Some(schedule),
+            Field::StepByRequest(on) => self.config.set_step_by_request(on == Some(true)),
             Field::Controllers(names) => self.controllers = Some(names),
             Field::Snapshot(snapshot) => self.snapshot = snapshot == Some(true),
             Field::Flags(flags) => self.flags.push(flags),

@@ -10,6 +10,7 @@ mod fields;
 mod file;
 mod flags;
 mod generate;
+mod late_binding;
 mod node_fault;
 mod node_settings;
 mod resolve;
@@ -22,6 +23,7 @@ pub use amend::with_actions;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, Operator, WaitsExpected};
 pub use generate::Topology;
+pub use late_binding::{active_pods, as_scale, bind_action};
 pub use step::{Course, NextStep, next_step};
 pub use words::words;
 
@@ -144,6 +146,16 @@ pub fn read_scenario_without_reconcilers(
 /// Reads one action as scenario files write it, without its time, for a world that is under way: kinds, nodes and zones
 /// are those that it knows.
 pub fn read_action(
+    source: Source<'_>,
+    world: &mut World,
+    epoch: Epoch,
+    limits: Limits,
+) -> Result<Action, LoadError> {
+    read_unbound_action(source, world, epoch, limits).map(|action| bind_action(world, &action))
+}
+
+/// Like [`read_action`] without [`bind_action`], for an action that is added to a scenario and runs later.
+pub fn read_unbound_action(
     source: Source<'_>,
     world: &mut World,
     epoch: Epoch,

@@ -14,6 +14,7 @@ use crate::limits::{Limit, Limits};
 use crate::snapshot::NodeSnapshot;
 use crate::wire::{MINOR, read_patch};
 use kubeloupe_core::apiserver::{Cluster, Create, Finalize, Patch, Reason, Request, Target, Verb};
+use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::nodes::{NodeFault, NodeFlags, RefusedCalls, RefusedVerb, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, KnownFrom, List, Name,
@@ -366,6 +367,10 @@ impl Resolver<'_> {
                 let target = self.target(&field, target)?;
                 (target, Verb::Patch(Box::new(self.patch(&field, patch)?)))
             }
+            DraftVerb::Scale(target, replicas) => {
+                let target = self.target(&format!("{of}scale"), target)?;
+                super::late_binding::scale(self.names, target, replicas)
+            }
             DraftVerb::Finalize(target, finalizers) => {
                 let finalize = Finalize {
                     resource_version: 0,
@@ -512,8 +517,16 @@ impl Resolver<'_> {
             },
             DraftFault::LoseEvents(loss) => Fault::LoseEvents {
                 kind: self.kind(field, Name::EMPTY, loss.kind)?,
-                count: loss.count.unwrap_or(1),
+                count: loss.count.map_or(1, |count| {
+                    EventLoss::from_count(count).map_or(count, |_| u32::MAX)
+                }),
             },
+            DraftFault::LoseNextAdd(watch) => {
+                EventLoss::Add.fault(self.kind(field, Name::EMPTY, watch.kind)?)
+            }
+            DraftFault::LoseNextDeletion(watch) => {
+                EventLoss::Deletion.fault(self.kind(field, Name::EMPTY, watch.kind)?)
+            }
             DraftFault::Relist(relist) => Fault::Relist(self.kind(field, Name::EMPTY, relist.kind)?),
             DraftFault::Quota(quota) => Fault::Quota {
                 namespace: quota.namespace,

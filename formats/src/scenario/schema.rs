@@ -36,6 +36,7 @@ pub(super) enum Field {
     FeatureGates(#[serde(with = "Gates")] Vec<(Gate, Option<bool>)>),
     Seed(#[serde(with = "RandomSeed")] Option<u64>),
     Schedule(#[serde(with = "ScheduleName")] Schedule),
+    StepByRequest(#[serde(with = "OptionalBool")] Option<bool>),
     Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
     Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
     Flags(#[serde(deserialize_with = "record")] Flags),

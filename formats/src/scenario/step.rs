@@ -49,7 +49,7 @@ pub fn next_step(
     let pending = scenario.actions.get(course.acted);
     if let Some(Timed { action, .. }) = pending.filter(|timed| timed.at <= world.now()) {
         course.acted += 1;
-        return NextStep::Asked(action.clone());
+        return NextStep::Asked(super::bind_action(world, action));
     }
     let pending = pending.map(|timed| timed.at);
     let until = match until {

@@ -26,6 +26,7 @@ export interface Scenario {
   readonly until?: string | undefined;
   readonly generate?: Topology | undefined;
   readonly nodes?: NodeSettings | undefined;
+  readonly stepByRequest?: boolean | undefined;
   readonly maxSteps?: number | undefined;
   readonly expect?: Expect | undefined;
 }
@@ -93,8 +94,18 @@ export interface TimedRequest {
   readonly update?: object | undefined;
   readonly delete?: DeleteRequest | undefined;
   readonly patch?: PatchRequest | undefined;
+  readonly scale?: ScaleRequest | undefined;
   readonly finalize?: { readonly name: string; readonly finalizers?: readonly string[] } | undefined;
   readonly fault?: FaultRequest | undefined;
+}
+
+/** Sets the replicas of a workload. */
+export interface ScaleRequest {
+  readonly apiVersion?: string | undefined;
+  readonly kind: "ReplicaSet" | "Deployment";
+  readonly namespace: string;
+  readonly name: string;
+  readonly replicas: number;
 }
 
 /** A DELETE request. */
@@ -162,6 +173,8 @@ export interface FaultRequest {
   readonly monitorRecovers?: StatedMonitor | undefined;
   readonly lagEvents?: { readonly kind: string; readonly by: string } | undefined;
   readonly loseEvents?: { readonly kind: string; readonly count?: number } | undefined;
+  readonly loseNextAdd?: { readonly kind: string } | undefined;
+  readonly loseNextDeletion?: { readonly kind: string } | undefined;
   readonly relist?: { readonly kind: string } | undefined;
   readonly quota?: { readonly namespace: string; readonly pods?: number | null } | undefined;
   readonly ignoreExpectations?: Readonly<Record<string, never>> | undefined;

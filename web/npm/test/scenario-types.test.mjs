@@ -20,6 +20,7 @@ const scenarios = {
   DeleteRequest: { actions: [{ delete: unknown }] },
   DeletePreconditions: { actions: [{ delete: { preconditions: unknown } }] },
   PatchRequest: { actions: [{ patch: unknown }] },
+  ScaleRequest: { actions: [{ scale: unknown }] },
   FaultRequest: { actions: [{ fault: unknown }] },
 };
 

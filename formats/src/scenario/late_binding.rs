@@ -1,0 +1,112 @@
+//! Actions whose request depends on the state of the cluster when they run.
+//!
+//! [`Action`] cannot gain variants, so such an action is a request for a name that contains `/`, which no Pod or
+//! workload can have:
+//!
+//! - `NAME/scale` is a PUT whose body has the number of replicas as its `generation`.
+//! - `replicaset/NAME/INDEX` and `replicaset/NAME/deleted` refer to Pods with generated names.
+
+use kubeloupe_core::apiserver::{Change, Request, Target, Verb};
+use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::object::{Facts, Name, Names, Object, ObjectKey, ObjectMeta};
+use kubeloupe_core::sim::{Action, InformerId, Watcher, World};
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_core::workloads::{controller_of, is_active};
+use std::sync::Arc;
+
+/// The active Pods that `owner` controls, oldest first and then by name. `replicaset/NAME/INDEX` counts in this order.
+pub fn active_pods<'w>(world: &'w World, owner: &Object) -> Vec<&'w Arc<Object>> {
+    let kind = world.cluster().kind_named(POD);
+    let pods = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
+    let mut pods: Vec<_> = pods
+        .filter(|pod| is_active(pod) && controls(owner, pod))
+        .collect();
+    let names = &world.cluster().names;
+    sort_by_key(&mut pods, |pod| {
+        (pod.meta.creation_timestamp, names.text(pod.meta.name))
+    });
+    pods
+}
+
+/// The workload's name and the number of replicas, if the request is a `scale` action of a scenario.
+pub fn as_scale<'n>(names: &'n Names, request: &Request) -> Option<(&'n str, i32)> {
+    let Verb::Update(body) = &request.verb else {
+        return None;
+    };
+    let name = names.text(request.target.name).strip_suffix("/scale")?;
+    Some((name, body.meta.generation.try_into().ok()?))
+}
+
+pub(super) fn scale(names: &mut Names, target: Target, replicas: i32) -> (Target, Verb) {
+    let name = names.intern(&format!("{}/scale", names.text(target.name)));
+    let body = Object {
+        kind: target.kind,
+        meta: ObjectMeta {
+            generation: replicas.into(),
+            ..ObjectMeta::default()
+        },
+        facts: Facts::None,
+    };
+    (Target { name, ..target }, Verb::Update(Box::new(body)))
+}
+
+/// Resolves `scale` and references to Pods in one of a scenario's actions. [`next_step`](super::next_step) calls this.
+///
+/// A reference that matches nothing is left as it is, so that the API server refuses the request.
+pub fn bind_action(world: &World, action: &Action) -> Action {
+    let mut action = action.clone();
+    if let Action::Client(request) = &mut action {
+        bind_scale(world, request);
+        bind_pod(world, request);
+    }
+    action
+}
+
+fn bind_scale(world: &World, request: &mut Request) -> Option<()> {
+    let names = &world.cluster().names;
+    let (name, replicas) = as_scale(names, request)?;
+    request.target.name = names.find(name)?;
+    let mut object = Object::clone(world.api().get(&request.target.key())?);
+    if let Facts::ReplicaSet(facts) = &mut object.facts {
+        Arc::make_mut(facts).spec.replicas = replicas;
+    } else if let Facts::Deployment(facts) = &mut object.facts {
+        Arc::make_mut(facts).spec.replicas = replicas;
+    }
+    request.verb = Verb::Update(Box::new(object));
+    Some(())
+}
+
+fn bind_pod(world: &World, request: &mut Request) -> Option<()> {
+    let cluster = world.cluster();
+    let Target { kind, namespace, .. } = request.target;
+    let name: &mut Name = match &mut request.verb {
+        _ if !cluster.is_kind(kind, POD) => return None,
+        Verb::Create(create) => &mut create.object.meta.name,
+        _ => &mut request.target.name,
+    };
+    let (owner, which) = cluster
+        .names
+        .text(*name)
+        .strip_prefix("replicaset/")?
+        .split_once('/')?;
+    let owner = world.api().get(&ObjectKey {
+        kind: cluster.kind_named(REPLICA_SET)?,
+        namespace,
+        name: cluster.names.find(owner)?,
+    })?;
+    let pod = if which == "deleted" {
+        let watcher = Watcher::Workloads;
+        let events = world.informers().get(InformerId { watcher, kind })?.pending();
+        let deleted =
+            events.filter(|(_, event)| event.change == Change::Deleted && controls(owner, &event.object));
+        &deleted.last()?.1.object
+    } else {
+        *active_pods(world, owner).get(which.parse::<usize>().ok()?)?
+    };
+    *name = pod.meta.name;
+    Some(())
+}
+
+fn controls(owner: &Object, pod: &Object) -> bool {
+    controller_of(pod).is_some_and(|reference| reference.uid == owner.meta.uid)
+}
