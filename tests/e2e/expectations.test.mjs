@@ -1,52 +1,48 @@
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
-import { openApp } from "./helpers/app.mjs";
+import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 
 const browser = await startBrowser(after);
-const WIDE = { viewport: { width: 1440, height: 900 } };
+const WIDE = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"] };
 
-/** Opens the lens, and waits until its story is known to its end. */
+/** Opens the lens, and waits until its scenario has been simulated. */
 async function open(t, options = WIDE) {
   const page = await openApp(browser, t, { hash: "#/expectations", ...options });
-  await told(page);
+  await simulated(page);
   return page;
 }
 
 const lens = (page) => page.locator(".expectations-lens");
 const transport = (page) => lens(page).locator(".transport");
 
-const told = (page) =>
-  page.waitForFunction(() => {
-    const transport = document.querySelector(".expectations-lens .transport");
-    return transport !== null && transport.dataset.running === "false" && Number(transport.dataset.length) > 0;
-  });
+const simulated = (page) => lens(page).locator('.transport[data-complete="true"]').waitFor();
 
-async function story(page, slug) {
-  await page.locator("#ex-story").selectOption(slug);
-  await page.locator(`.expectations-lens[data-story="${slug}"]`).waitFor();
-  await told(page);
+async function choose(page, slug) {
+  await page.locator("#ex-source").selectOption(slug);
+  await page.locator(`.expectations-lens[data-scenario="${slug.replace("cluster:", "")}"]`).waitFor();
+  await simulated(page);
   await begin(page);
 }
 
-/** Goes to the beginning: a story opens where it has something to tell. */
+/** Goes to the beginning: a preset opens where expectations matter most. */
 async function begin(page) {
   await page.keyboard.press("Home");
   await page.waitForFunction(() => document.querySelector(".expectations-lens .transport").dataset.step === "0");
 }
 
-/** Active pods at the API server and in the cache, of the real world and of the one without expectations. */
+/** Active pods at the API server and in the cache, with and without expectations. */
 const pods = (page) =>
-  page.locator(".ex-world").evaluateAll((worlds) =>
-    worlds.map(({ dataset }) => [Number(dataset.active), Number(dataset.observed)]),
-  );
+  page
+    .locator(".ex-world")
+    .evaluateAll((worlds) => worlds.map(({ dataset }) => [Number(dataset.active), Number(dataset.observed)]));
 
-/** Both counters of the real world. */
-const counters = (page) =>
-  page.locator(".ex-world").first().locator(".ex-counter > p > b").allInnerTexts();
+/** Both counters of the run with expectations. */
+const counters = (page) => page.locator(".ex-world").first().locator(".ex-counter > p > b").allInnerTexts();
 
-const gate = (page) => page.locator(".ex-world").first().locator(".ex-gate b").innerText();
+const verdict = (page) => page.locator(".ex-world").first().locator(".ex-status b").innerText();
 
 /** Goes on, step by step, until `found` says so. */
 async function walk(page, found, most = 400) {
@@ -64,31 +60,43 @@ async function walk(page, found, most = 400) {
   assert.fail(`not found within ${most} steps`);
 }
 
-test("an old cache: expectations hold the gate, and without them the pods are made twice", async (t) => {
+test("with a stale cache, Pods are created twice unless there are expectations", async (t) => {
   const page = await open(t);
   await assertAccessible(page);
-  // It opens where it has something to tell.
-  assert.deepEqual(await pods(page), [[3, 0], [6, 0]]);
+  // It opens where the runs differ most.
+  assert.deepEqual(await pods(page), [
+    [3, 0],
+    [6, 0],
+  ]);
   await begin(page);
   await assertAccessible(page);
-  assert.deepEqual(await pods(page), [[0, 0], [0, 0]]);
+  assert.deepEqual(await pods(page), [
+    [0, 0],
+    [0, 0],
+  ]);
   await walk(page, async () => (await counters(page))[0] === "3");
   // Expected before the first call is answered.
   assert.ok((await pods(page))[0][0] < 3);
   await walk(page, async () => (await pods(page))[1][0] === 6);
   assert.deepEqual((await pods(page))[0], [3, 0], "the real controller waits");
-  assert.equal(await gate(page), "closed: waiting");
-  assert.match(await lens(page).locator(".ex-say p").innerText(), /The gate is closed: 3 of its creations not seen yet/);
-  assert.match(await page.locator(".ex-world.other .ex-over").innerText(), /3 pods too many/);
+  assert.equal(await verdict(page), "Not satisfied");
+  assert.match(
+    await lens(page).locator(".ex-say p").innerText(),
+    /will not scale until it observes 3 more Pod changes/,
+  );
+  assert.match(await page.locator(".ex-world.other .ex-over").innerText(), /3 extra Pods/);
   await assertAccessible(page);
   // The gap shows: three pods at the API server, none in the cache.
-  const lane = (name) => page.locator(`.ex-world`).first().locator(`.ex-lane.${name} .ex-pod:not(.absent)`);
-  assert.deepEqual([await lane("api").count(), await lane("way").count(), await lane("cache").count()], [3, 3, 0]);
+  const lane = (name) => page.locator(`.ex-world`).first().locator(`[data-lane=${name}] .ex-pod:not(.absent)`);
+  assert.deepEqual([await lane("api").count(), await lane("watch").count(), await lane("cache").count()], [3, 3, 0]);
   await page.keyboard.press("End");
   await page.waitForFunction(() => document.querySelector(".ex-world").dataset.observed === "3");
-  assert.deepEqual(await pods(page), [[3, 3], [3, 3]]);
+  assert.deepEqual(await pods(page), [
+    [3, 3],
+    [3, 3],
+  ]);
   assert.deepEqual(await counters(page), ["0", "0"]);
-  // Backwards it is the same story.
+  // Stepping back shows the same states.
   await walkBack(page, async () => (await pods(page))[1][0] === 6);
   assert.deepEqual((await pods(page))[0][0], 3);
 });
@@ -103,18 +111,18 @@ async function walkBack(page, found) {
   assert.fail("not found on the way back");
 }
 
-test("a quota: batches double, the first failure ends the sync, and doomed calls are counted against the bound", async (t) => {
+test("a quota: batches double, the first failure ends the sync, and rejected requests are counted", async (t) => {
   const page = await open(t);
-  await story(page, "quota");
+  await choose(page, "quota");
   const world = page.locator(".ex-world").first();
-  await walk(page, async () => (await world.locator(".ex-doomed").count()) === 1);
-  assert.deepEqual(
-    await world.locator(".ex-batch > small").allInnerTexts(),
-    ["1", "2", "4", "8"],
+  await walk(page, async () => (await world.locator(".ex-rejected").count()) === 1);
+  assert.deepEqual(await world.locator(".ex-batch > small").allInnerTexts(), ["1", "2", "4", "8"]);
+  assert.match(
+    await world.locator(".ex-rejected").innerText(),
+    /5 requests were rejected in a batch of 8.*Without slow start, 90 /s,
   );
-  assert.match(await world.locator(".ex-doomed").innerText(), /5 doomed calls.*up to 8.*All at once it would have been 90/s);
-  await walk(page, async () => /1 doomed call /.test(await world.locator(".ex-doomed").innerText()));
-  assert.match(await world.locator(".ex-doomed").innerText(), /at most min\(N, 1\) = 1/);
+  await walk(page, async () => /^1 request was/.test(await world.locator(".ex-rejected").innerText()));
+  assert.match(await world.locator(".ex-rejected").innerText(), /in a batch of 1,/);
   await assertAccessible(page);
   await page.keyboard.press("End");
   await page.waitForFunction(() => document.querySelector(".ex-world").dataset.observed === "100");
@@ -122,57 +130,72 @@ test("a quota: batches double, the first failure ends the sync, and doomed calls
   await assertAccessible(page);
 });
 
-test("a lost event stalls the gate until it expires and somebody asks", async (t) => {
+test("a lost event blocks scaling until the first sync after expiry", async (t) => {
   const page = await open(t);
-  await story(page, "lost-add");
-  await walk(page, async () => (await gate(page)) === "closed: waiting" && /no event is on its way/.test(await lens(page).locator(".ex-say p").innerText()));
+  await choose(page, "lost-add");
+  await walk(
+    page,
+    async () =>
+      (await verdict(page)) === "Not satisfied" &&
+      /no watch event is pending/.test(await lens(page).locator(".ex-say p").innerText()),
+  );
   assert.equal((await counters(page))[0], "1");
   await walk(page, async () => (await pods(page))[0][0] === 4);
   await page.keyboard.press("End");
   await page.waitForFunction(() => document.querySelector(".ex-world").dataset.active === "3");
 });
 
-test("deeds happen in both worlds, at the moment that is shown", async (t) => {
+test("user actions apply to both runs at the current step", async (t) => {
   const page = await open(t);
-  await story(page, "label-away");
+  await choose(page, "label-away");
   await page.keyboard.press("End");
   await page.waitForFunction(() => document.querySelector(".ex-world").dataset.observed === "3");
-  const replicas = page.getByLabel("Replicas web", { exact: true });
+  const replicas = page.getByLabel("Replicas of web", { exact: true });
   await replicas.fill("5");
   await replicas.press("Enter");
-  await told(page);
+  await simulated(page);
   await page.locator("body").click({ position: { x: 2, y: 300 } });
   await page.keyboard.press("End");
   await page.waitForFunction(() => document.querySelector(".ex-world").dataset.observed === "5");
-  assert.deepEqual(await pods(page), [[5, 5], [5, 5]]);
-  await page.locator(".ex-lane.api .ex-pod.set0").first().click();
-  await page.getByRole("button", { name: "Kill a pod" }).click();
-  assert.deepEqual((await pods(page)).map(([active]) => active), [4, 4]);
-  await page.getByRole("button", { name: "Second ReplicaSet, same selector" }).click();
-  await told(page);
+  assert.deepEqual(await pods(page), [
+    [5, 5],
+    [5, 5],
+  ]);
+  await page.locator("[data-lane=api] .ex-pod.set0").first().click();
+  await page.getByRole("button", { name: "Delete Pod" }).click();
+  await simulated(page);
+  assert.deepEqual(
+    (await pods(page)).map(([active]) => active),
+    [4, 4],
+  );
+  await page.getByRole("button", { name: "Add a second ReplicaSet" }).click();
+  await simulated(page);
   await page.keyboard.press("End");
   await page.waitForFunction(() => document.querySelectorAll(".ex-world .ex-set").length === 4);
   await assertAccessible(page);
-  await page.getByLabel("Beside it, without expectations").uncheck();
+  await page.getByLabel("Compare without expectations").uncheck();
   await page.waitForFunction(() => document.querySelectorAll(".ex-world").length === 1);
   await assertAccessible(page);
 });
 
-test("replicas that are typed while the story plays are the user's", async (t) => {
+test("playback does not overwrite typed replicas", async (t) => {
   const page = await open(t);
-  await story(page, "label-away");
-  const replicas = page.getByLabel("Replicas web", { exact: true });
-  await page.getByRole("radio", { name: "½×" }).click();
+  await choose(page, "label-away");
+  const replicas = page.getByLabel("Replicas of web", { exact: true });
+  await lens(page).locator(".speed input").fill("2");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await replicas.fill("7");
   const typed = Number(await transport(page).getAttribute("data-step"));
-  await page.waitForFunction((typed) => Number(document.querySelector(".expectations-lens .transport").dataset.step) > typed, typed);
-  assert.equal(await replicas.inputValue(), "7", "the story goes on and leaves the field alone");
-  await replicas.press("Enter");
-  await told(page);
-  await page.locator(".ex-lane.api").first().waitFor();
+  await page.waitForFunction(
+    (typed) => Number(document.querySelector(".expectations-lens .transport").dataset.step) > typed,
+    typed,
+  );
   assert.equal(await replicas.inputValue(), "7");
-  // Left without a change it says what the story says.
+  await replicas.press("Enter");
+  await simulated(page);
+  await page.locator("[data-lane=api]").first().waitFor();
+  assert.equal(await replicas.inputValue(), "7");
+  // An empty field returns to the current value.
   await replicas.fill("");
   await replicas.blur();
   await page.waitForFunction(() => document.querySelector(".ex-replicas input").value === "7");
@@ -180,7 +203,7 @@ test("replicas that are typed while the story plays are the user's", async (t) =
 
 test("the tracked key counts once, though a deletion has two events", async (t) => {
   const page = await open(t);
-  await story(page, "scale-down");
+  await choose(page, "scale-down");
   await walk(page, async () => (await counters(page))[1] === "3");
   assert.equal(await page.locator(".ex-world").first().locator(".ex-tracked code").count(), 3);
   await page.keyboard.press("End");
@@ -206,7 +229,90 @@ for (const [name, options] of [
 test("the lens speaks Chinese", async (t) => {
   const page = await open(t);
   await page.getByRole("button", { name: "中文" }).click();
-  await page.getByRole("heading", { name: "有预期", exact: true }).waitFor();
+  await page.getByRole("heading", { name: "启用预期", exact: true }).waitFor();
   await page.keyboard.press("ArrowRight");
   await assertAccessible(page);
+});
+
+const shown = async (page) => ({
+  source: await page.locator("#ex-source").inputValue(),
+  step: await transport(page).evaluate(({ dataset }) => ({ ...dataset })),
+  text: await page.locator(".ex-deck").innerText(),
+});
+
+/** Checks that a link in a fresh browser and a reload both show the same moment. Returns the link's fragment. */
+async function assertRestored(t, page) {
+  await simulated(page);
+  const expected = await shown(page);
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("button", { name: "Copy link" }).click();
+  const { hash } = new URL(await copied(page, /#/));
+  await page.reload();
+  for (const restored of [page, await openApp(browser, t, { ...WIDE, hash })]) {
+    const { step, steps } = expected.step;
+    await lens(restored).locator(`[data-complete="true"][data-step="${step}"][data-steps="${steps}"]`).waitFor();
+    assert.deepEqual(await shown(restored), expected);
+  }
+  return hash;
+}
+
+test("a preset needs no YAML parser, and its short link and a reload keep the user's actions", async (t) => {
+  const page = await open(t);
+  const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  assert.doesNotMatch(loaded.join(), /yaml/);
+  await choose(page, "scale-down");
+  await walk(page, async () => (await pods(page))[0][0] === 5);
+  await page.getByRole("button", { name: "Recreate Pod" }).click();
+  const hash = await assertRestored(t, page);
+  assert.ok(hash.length < 300, hash);
+});
+
+test("a ReplicaSet of the open cluster can be scaled, exported and shared", async (t) => {
+  const page = await open(t);
+  const option = page.locator('option[value^="cluster:shop/api-"]').first();
+  await choose(page, await option.getAttribute("value"));
+  const [[before]] = await pods(page);
+  assert.ok(before > 0);
+  await page.keyboard.press("End");
+  await page.locator(".ex-choice select").nth(1).selectOption("5000");
+  await page.getByRole("button", { name: new RegExp(`^Scale .* to ${before + 1}$`) }).click();
+  await simulated(page);
+  await walk(page, async () => (await pods(page))[1][0] === before + 2);
+  assert.deepEqual((await pods(page))[0], [before + 1, before]);
+  await assertRestored(t, page);
+
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: /JSON/ }).click();
+  const { objects, actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
+  assert.deepEqual([objects.length, actions[1].scale.replicas], [before + 1, before + 1]);
+});
+
+test("a scenario file whose Deployment creates the ReplicaSet is played and shared", async (t) => {
+  const page = await open(t);
+  const text = `kubeloupe: v1
+controllers: [deployment, replicaset, kubelet]
+objects:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: cart, namespace: demo }
+  spec:
+    selector: { matchLabels: { app: cart } }
+    template: { metadata: { labels: { app: cart } }, spec: { containers: [{ name: cart, image: nginx }] } }
+actions:
+- { at: 10s, scale: { kind: Deployment, namespace: demo, name: cart, replicas: 4 } }
+`;
+  await page.locator("button.source").click();
+  await page
+    .locator("input[type=file]")
+    .first()
+    .setInputFiles({ name: "cart.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
+  await page.locator('[data-scenario="cart.yaml"]').waitFor();
+  await simulated(page);
+  assert.match(await page.locator(".ex-planned").innerText(), /Scale cart to 4/);
+  await page.keyboard.press("End");
+  await page.locator('.ex-world:not(.other)[data-observed="4"]').waitFor();
+  await page.getByRole("button", { name: "Delete Pod" }).click();
+  await assertRestored(t, page);
+  assert.deepEqual((await pods(page))[0], [3, 4]);
 });

@@ -1,19 +1,15 @@
-//! ReplicaSets that wait for their own writes, and what happens where they do not.
+//! The ReplicaSet controller with and without expectations, side by side.
 
+mod action_panel;
 mod batches;
-mod bench;
+mod caption;
+mod charts;
 mod counters;
-mod deed_panel;
 mod lanes;
-mod legend;
 mod lens;
-mod narrate;
+mod run_card;
+mod source_bar;
 mod state;
-mod story_bar;
 mod sync_log;
-mod text;
-mod timeline;
-mod transport;
-mod world_card;
 
 pub use lens::ExpectationsLens;

@@ -1,20 +1,15 @@
-//! What the lens knows, apart from how it looks. Nothing here knows Yew.
+//! The lens's logic, without Yew.
 
-mod deed;
-mod lab;
-mod line;
-mod loss;
-mod picture;
-mod record;
-mod situation;
-mod story;
+mod comparison;
+mod recording;
+mod run_view;
+mod source;
 #[cfg(test)]
 mod tests;
+mod user_action;
 
-pub use deed::{Deed, Planned, Watched};
-pub use lab::{Guards, Lab};
-pub use loss::Lost;
-pub use picture::{Heading, Picture, PodCell, PodState, SetPicture};
-pub use record::{Attempted, CallVerb, Sample};
-pub use situation::Situation;
-pub use story::{Story, set_name};
+pub use comparison::{Command, Comparison, MAX_STEPS, Options, Target};
+pub use recording::{RequestKind, Sample, SyncRecord};
+pub use run_view::{PodState, PodView, RunView, SetView};
+pub use source::{PRESETS, replica_sets, scenario_file};
+pub use user_action::{MAX_REPLICAS, UserAction, WatchedKind};

@@ -1,167 +1,268 @@
 use super::*;
+use crate::state::{LensSource, Script};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::Verdict;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+use kubeloupe_formats::text::Lang::En;
 
-fn told(story: Story, minor: u32) -> Lab {
-    let mut lab = Lab::new(story, minor, true);
-    while !lab.advance(2_000).expect("the story can be followed") {}
-    lab
+const END: Target = Target::Position(usize::MAX);
+
+fn finish(lens: &mut Comparison) {
+    while !lens.advance().unwrap() {}
 }
 
-/// The most pods that the first ReplicaSet had at once in a world.
-fn most(lab: &Lab, number: usize) -> u32 {
-    let samples = &lab.line(number).record.samples;
-    samples
-        .iter()
-        .map(|sample| sample.sets[0].stored)
+fn play_with(slug: &str, options: Options, target: Target) -> Comparison {
+    let source = LensSource::Preset(slug.to_owned());
+    let file = scenario_file(&source, None, "", En).unwrap();
+    let mut lens = Comparison::new(source, file, options, target, En).unwrap();
+    finish(&mut lens);
+    lens
+}
+
+fn play(slug: &str, target: Target) -> Comparison {
+    play_with(slug, Options::default(), target)
+}
+
+fn act(lens: &mut Comparison, action: UserAction) {
+    lens.act(action, En).unwrap();
+    finish(lens);
+}
+
+/// The active Pods of both runs at the position.
+fn stored(lens: &Comparison) -> [i64; 2] {
+    [0, 1].map(|run| lens.views[run].sets[0].counts.stored)
+}
+
+fn peak(lens: &Comparison, run: usize) -> i64 {
+    (0..=lens.session.length())
+        .map(|at| lens.sample(run, at).stored)
         .max()
-        .unwrap_or(0)
+        .unwrap()
+}
+
+/// Runs the exported file as the CLI does, and returns its number of expectations.
+fn assert_export_matches(lens: &mut Comparison) -> usize {
+    let file = Script {
+        text: lens.export().into(),
+        ..lens.file.clone()
+    };
+    let mut run = ScenarioRun::owned(file.read(En).unwrap(), RunOptions::default());
+    run.advance(u64::MAX);
+    lens.seek(usize::MAX).unwrap();
+    assert_eq!(
+        run.world().digest(),
+        lens.session.primary().world().digest(),
+        "{}",
+        file.text
+    );
+    let result = run.finish();
+    assert!(result.refused.is_empty(), "{:?}", result.refused);
+    assert!(
+        result.expectations.iter().all(|one| one.ok),
+        "{:?}",
+        result.expectations
+    );
+    result.expectations.len()
 }
 
 #[test]
-fn every_story_is_told_to_its_end() {
-    for story in Story::ALL {
-        for minor in [30, 35, 37] {
-            let mut lab = told(story, minor);
-            assert!(lab.len() > 3, "{story:?}");
-            let end = lab.len();
-            lab.show(end).expect("the end is there");
-            assert_eq!(lab.picture(0).time, lab.line(0).time(lab.line(0).len()));
+fn presets_meet_their_expectations_and_match_the_scenario_runner() {
+    for (slug, _) in PRESETS {
+        let mut lens = play(slug, END);
+        assert!(assert_export_matches(&mut lens) > 0, "{slug}");
+        for minor in [30, 35] {
+            let mut older = lens.reconfigured(Options::default(), minor, En).unwrap();
+            finish(&mut older);
+            assert_eq!(
+                (peak(&older, 0), older.views[0].time),
+                (peak(&lens, 0), lens.views[0].time),
+                "{slug}"
+            );
         }
     }
 }
 
 #[test]
-fn without_expectations_an_old_cache_doubles_the_pods() {
-    let lab = told(Story::Behind, 37);
-    assert_eq!((most(&lab, 0), most(&lab, 1) > 3), (3, true));
-    // Both end as wanted: what is too much is deleted once it is seen.
-    for number in 0..2 {
-        let last = lab
-            .line(number)
-            .record
-            .samples
-            .last()
-            .expect("there is a beginning");
-        assert_eq!((last.sets[0].stored, last.sets[0].cached), (3, 3));
+fn only_the_run_with_expectations_waits_for_a_stale_cache() {
+    let lens = play("behind", END);
+    assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 6));
+    for (index, run) in lens.session.runs().iter().enumerate() {
+        let waited = run
+            .recorder
+            .syncs
+            .iter()
+            .any(|sync| sync.verdict == Some(Verdict::Waiting));
+        let end = lens.views[index].sets[0].counts;
+        assert_eq!((waited, end.stored, end.cached), (index == 0, 3, 3));
     }
 }
 
 #[test]
-fn the_gate_says_waiting_until_the_last_add_arrives() {
-    let lab = told(Story::Behind, 37);
-    let waited = |sync: &&Attempted| sync.verdict == Some(Verdict::Waiting);
-    assert!(lab.line(0).record.syncs.iter().any(|sync| waited(&sync)));
-    assert!(!lab.line(1).record.syncs.iter().any(|sync| waited(&sync)));
-    let lowered = lab
-        .line(0)
-        .record
-        .samples
-        .iter()
-        .find(|sample| sample.time >= Time::from_secs(5));
-    assert!(lowered.is_some());
-}
-
-#[test]
-fn a_quota_dooms_the_batch_that_meets_it_and_then_one_call_a_sync() {
-    let lab = told(Story::Quota, 37);
-    let record = &lab.line(0).record;
-    let end = lab.line(0).len();
-    let making: Vec<&Attempted> = record.syncs.iter().filter(|sync| sync.creations > 0).collect();
-    let sizes: Vec<u32> = making[0].batches.iter().map(|(_, size)| *size).collect();
-    assert_eq!(
-        (sizes, making[0].doomed(end), making[0].began_doomed()),
-        (vec![1, 2, 4, 8], 5, false)
-    );
-    let doomed: Vec<usize> = making[1..]
-        .iter()
-        .filter(|sync| sync.began_doomed())
-        .map(|sync| sync.doomed(end))
-        .collect();
-    assert!(
-        doomed.len() > 3 && doomed.iter().all(|count| *count == 1),
-        "{doomed:?}"
-    );
-    // What failed and what was never tried is taken back.
-    assert_eq!((making[0].creations, making[0].skipped), (100, 90));
-}
-
-#[test]
-fn a_deletion_that_nobody_hears_of_leaves_a_killed_pod_unreplaced_until_it_expires() {
-    let lab = told(Story::LostDeletion, 37);
-    let at = |seconds: i64| {
-        let samples = lab.line(0).record.samples.iter();
-        let sample = samples
-            .take_while(|sample| sample.time <= Time::from_secs(seconds))
-            .last();
-        sample.expect("there is a beginning").sets[0]
+fn a_quota_rejects_part_of_one_batch_and_then_one_request_per_sync() {
+    let lens = play("quota", END);
+    let syncs = lens.session.primary().recorder.syncs.iter();
+    let failed: Vec<_> = syncs.filter(|sync| sync.failed && sync.creations > 0).collect();
+    let rejected = |sync: &SyncRecord| {
+        sync.results(RequestKind::Create, usize::MAX)
+            .filter(|ok| !ok)
+            .count()
     };
-    assert_eq!((at(29).stored, at(29).del), (4, 1));
-    assert_eq!((at(60).stored, at(60).desired), (3, 4));
-    assert_eq!((at(300).stored, at(300).del), (3, 1));
-    assert_eq!(at(400).stored, 4);
-}
-
-#[test]
-fn a_deed_in_the_past_begins_anew_from_there_in_both_worlds() {
-    let mut lab = told(Story::LabelAway, 37);
-    let moment = lab
-        .moments()
-        .partition_point(|moment| moment.time < Time::from_secs(1));
-    lab.show(moment).expect("the moment is there");
-    let before = lab.moments()[..=lab.position()].to_vec();
-    lab.act(Deed::Scale { set: 0, replicas: 5 })
-        .expect("it can be done");
-    assert_eq!(lab.moments()[..before.len()], before[..], "what was before stays");
-    for number in 0..2 {
-        assert_eq!(lab.picture(number).sets[0].desired, 5);
-    }
-    while !lab.advance(500).expect("it can be followed") {}
-    lab.show(lab.len()).expect("the end is there");
-    let ends = [0, 1].map(|number| lab.picture(number).sets[0].stored);
-    assert_eq!(ends, [5, 5]);
-    // Backwards and forwards again it is the same.
-    let (end, picture) = (lab.len(), lab.picture(0));
-    lab.show(0).expect("the beginning is there");
-    assert_eq!(lab.picture(0).sets[0].stored, 3);
-    lab.show(end).expect("the end is there");
-    assert_eq!(lab.picture(0), picture);
-}
-
-#[test]
-fn what_is_planned_can_be_called_off_and_what_is_done_cannot() {
-    let mut lab = told(Story::Quota, 37);
-    lab.show(1).expect("the moment is there");
-    assert_eq!(lab.plan.len(), 2);
-    lab.call_off(0).expect("it is done already");
-    assert_eq!(lab.plan.len(), 2);
-    lab.call_off(1).expect("it can be called off");
-    assert_eq!(lab.plan.len(), 1);
-    while !lab.advance(500).expect("it can be followed") {}
-    assert_eq!(most(&lab, 0), 10, "the quota stays");
-}
-
-#[test]
-fn a_name_that_comes_back_counts_once() {
-    let lab = told(Story::SameName, 37);
-    let record = &lab.line(0).record;
-    assert!(
-        record.samples.iter().all(|sample| sample.sets[0].del >= 0),
-        "never below zero"
+    let sizes: Vec<_> = failed[0].batches.iter().map(|batch| batch.1).collect();
+    assert_eq!(
+        (failed[0].creations, sizes, rejected(failed[0])),
+        (100, vec![1, 2, 4, 8], 5)
     );
-    assert!(record.samples.iter().any(|sample| sample.sets[0].del == 1));
-    let last = record.samples.last().expect("there is a beginning");
-    assert_eq!((last.sets[0].stored, last.sets[0].del), (2, 0));
+    assert_eq!(lens.session.primary().recorder.samples[failed[0].start].add, 10);
+    assert!(failed.len() > 4 && failed[1..].iter().all(|sync| rejected(sync) == 1));
 }
 
 #[test]
-fn a_story_opens_where_it_has_something_to_tell() {
-    let mut lab = told(Story::Behind, 37);
-    lab.show(lab.telling()).expect("the moment is there");
-    let [real, other] = [0, 1].map(|number| lab.picture(number));
-    assert_eq!((real.sets[0].stored, other.sets[0].stored), (3, 6));
-    assert!(matches!(real.situation, Situation::Waits { add: 3, del: 0, .. }));
-    let mut lab = told(Story::ScaleDown, 37);
-    lab.show(lab.telling()).expect("the moment is there");
-    assert_eq!(lab.picture(0).sets[0].tracked.len(), 3);
+fn a_lost_deletion_blocks_replacements_for_five_minutes() {
+    let at = |seconds| play("lost-deletion", Target::Time(Time::from_secs(seconds))).views[0].sets[0].counts;
+    let counts = [29, 60, 300, 400]
+        .map(at)
+        .map(|counts| (counts.desired, counts.stored, counts.del));
+    assert_eq!(counts, [(4, 4, 1), (4, 3, 1), (4, 3, 1), (4, 4, 0)]);
+}
+
+#[test]
+fn the_deletion_of_a_recreated_pod_counts_once() {
+    let lens = play("same-name", END);
+    let counter = || {
+        lens.session
+            .primary()
+            .recorder
+            .samples
+            .iter()
+            .map(|sample| sample.del)
+    };
+    assert_eq!(
+        (counter().min(), counter().max(), counter().next_back()),
+        (Some(0), Some(1), Some(0))
+    );
+    assert_eq!(stored(&lens)[0], 2);
+}
+
+#[test]
+fn a_preset_opens_where_expectations_matter() {
+    let lens = play("behind", Target::Highlight);
+    let set = &lens.views[0].sets[0];
+    assert_eq!(
+        (stored(&lens), set.verdict, set.counts.add),
+        ([3, 6], Some(Verdict::Waiting), 3)
+    );
+    assert_eq!(
+        play("scale-down", Target::Highlight).views[0].sets[0]
+            .tracked
+            .len(),
+        3
+    );
+}
+
+#[test]
+fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
+    let mut lens = play("label-away", Target::Position(5));
+    let before = std::mem::take(&mut lens.views);
+    lens.seek(5).unwrap();
+    act(&mut lens, UserAction::Scale("web".into(), 5));
+    assert!(lens.views.iter().all(|view| view.sets[0].counts.desired == 5));
+    lens.seek(usize::MAX).unwrap();
+    assert_eq!(stored(&lens), [5, 5]);
+    lens.seek(5).unwrap();
+    assert_eq!(lens.views, before);
+}
+
+#[test]
+fn only_upcoming_actions_can_be_cancelled() {
+    let mut lens = play("quota", Target::Acted(1));
+    for (index, left) in [(0, 2), (usize::MAX, 2), (1, 1)] {
+        act(&mut lens, UserAction::Cancel(index));
+        assert_eq!(lens.scenario().actions.len(), left);
+    }
+    assert_eq!(peak(&lens, 0), 10);
+    assert_export_matches(&mut lens);
+}
+
+#[test]
+fn every_user_action_is_performed_and_exported() {
+    use UserAction::*;
+    let mut lens = play("restart", END);
+    let actions = [
+        (DeletePod(1), 2),
+        (DeleteAllPods, 0),
+        (RecreatePod(2), 2),
+        (RemoveLabels(0), 3),
+        (CreatePod, 3),
+        (Annotate, 3),
+        (Scale("web".into(), 4), 3),
+        (CopyReplicaSet, 4),
+        (Wait, 4),
+        (Restart, 4),
+        (Relist, 4),
+        (LoseAdd, 4),
+        (LoseDeletion, 4),
+        (Quota(Some(1)), 4),
+        (Quota(None), 4),
+        (Lag(WatchedKind::Pod, 500), 4),
+    ];
+    for (action, pods) in actions {
+        let done = lens.actions_done();
+        act(&mut lens, action.clone());
+        assert_eq!(
+            (lens.actions_done() > done, stored(&lens)),
+            (true, [pods; 2]),
+            "{action:?}"
+        );
+        assert_export_matches(&mut lens);
+    }
+    let released = lens.views[0].pods.iter().filter(|pod| pod.set.is_none());
+    assert_eq!(released.count(), 1);
+    assert_eq!((lens.views[0].sets.len(), lens.views[0].losses.len()), (2, 2));
+}
+
+#[test]
+fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
+    let mut lens = play("behind", Target::Highlight);
+    act(&mut lens, UserAction::Scale("web".into(), 7));
+    lens.seek(5).unwrap();
+    act(&mut lens, UserAction::DeletePod(0));
+    lens.seek(40).unwrap();
+    let options = serde_json::from_value(serde_json::to_value(&lens.options).unwrap()).unwrap();
+    assert_eq!(
+        play_with("behind", options, Target::Position(40)).views,
+        lens.views
+    );
+
+    let options = Options {
+        single: true,
+        step_by_request: Some(false),
+        ..lens.options.clone()
+    };
+    let mut lens = lens.reconfigured(options, 37, En).unwrap();
+    lens.seek(usize::MAX).unwrap();
+    finish(&mut lens);
+    assert_eq!((lens.views.len(), lens.views[0].sets[0].counts.stored), (1, 7));
+}
+
+#[test]
+fn untrusted_state_is_rejected_or_clamped() {
+    assert!(
+        scenario_file(&LensSource::Preset("nope".into()), None, "", En)
+            .unwrap_err()
+            .contains("nope")
+    );
+    assert!(
+        scenario_file(&LensSource::Cluster, None, "a/b", En)
+            .unwrap_err()
+            .contains("a/b")
+    );
+    let options = serde_json::json!({ "edits": [
+        { "position": 9999, "time": -1, "action": { "scale": ["", 1] } },
+        { "time": 0, "action": { "deletePod": 99 } },
+        { "time": i64::MAX, "action": "wait" },
+    ] });
+    let mut lens = play_with("label-away", serde_json::from_value(options).unwrap(), END);
+    assert_eq!(stored(&lens), [3, 3]);
+    let error = (0..200).find_map(|_| lens.act(UserAction::Relist, En).err());
+    assert!(error.unwrap().contains("at most 200"));
 }

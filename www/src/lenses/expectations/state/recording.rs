@@ -1,0 +1,266 @@
+//! What the lens records about each step of a run.
+
+use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::object::{Facts, Name, Names, Object, Time};
+use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
+use kubeloupe_core::workloads::{Expected, Verdict, WorkloadEffect, WorkloadWhat, controller_of, is_active};
+use kubeloupe_engine::{RecordedStep, Recorder};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+#[derive(Debug, Default)]
+pub struct Recording {
+    /// The `namespace/name` of the sampled ReplicaSet. If empty, the first one to have replicas is chosen.
+    pub focus: String,
+    /// The same for every ReplicaSet so far.
+    pub replica_sets: BTreeSet<String>,
+    /// One for each position.
+    pub samples: Vec<Sample>,
+    /// The ReplicaSet controller's effects, with their positions.
+    pub effects: Vec<(usize, Time, WorkloadEffect)>,
+    pub syncs: Vec<SyncRecord>,
+    /// The position at which each object was created and the index of that effect, by UID.
+    pub(super) created: Map<Name, (usize, usize)>,
+}
+
+/// The counts of one ReplicaSet.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Sample {
+    pub desired: i64,
+    /// Active Pods in the API server.
+    pub stored: i64,
+    /// Active Pods in the informer cache.
+    pub cached: i64,
+    /// Unobserved creations. Negative if more were observed than expected.
+    pub add: i64,
+    /// Unobserved deletions.
+    pub del: i64,
+}
+
+/// One sync of a ReplicaSet. Requests and batches have positions, because a sync can span several steps.
+#[derive(Debug, Default)]
+pub struct SyncRecord {
+    pub key: Name,
+    pub time: Time,
+    pub start: usize,
+    end: Option<usize>,
+    worker: Option<WorkerId>,
+    /// `None` if the sync ended before it checked its expectations.
+    pub verdict: Option<Verdict>,
+    /// Cached and desired Pods.
+    pub counted: Option<(u32, i32)>,
+    pub creations: usize,
+    pub deletions: usize,
+    /// The position and size of each slow start batch.
+    pub batches: Vec<(usize, usize)>,
+    requests: Vec<(usize, RequestKind, bool)>,
+    pub failed: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RequestKind {
+    Create,
+    Delete,
+    /// Adopts or releases a Pod.
+    Claim,
+    Status,
+}
+
+impl SyncRecord {
+    pub fn has_ended(&self, position: usize) -> bool {
+        self.end.is_some_and(|end| end <= position)
+    }
+
+    /// Whether each request of this kind up to `position` succeeded.
+    pub fn results(&self, kind: RequestKind, position: usize) -> impl Iterator<Item = bool> {
+        self.requests
+            .iter()
+            .filter(move |request| request.0 <= position && request.1 == kind)
+            .map(|request| request.2)
+    }
+
+    fn record(&mut self, effect: &Effect, position: usize) {
+        match effect {
+            Effect::Forgotten { .. } => self.end = Some(position),
+            Effect::Call(call) => {
+                let kind = match call.request.verb {
+                    Verb::Create(_) => RequestKind::Create,
+                    Verb::Delete(_) => RequestKind::Delete,
+                    Verb::Patch(_) => RequestKind::Claim,
+                    Verb::UpdateStatus(_) => RequestKind::Status,
+                    _ => return,
+                };
+                self.requests.push((position, kind, call.response.is_success()));
+            }
+            Effect::Workload(effect) => match &effect.what {
+                WorkloadWhat::Gate { verdict, .. } => self.verdict = Some(*verdict),
+                WorkloadWhat::Pods { active, desired, .. } => self.counted = Some((*active, *desired)),
+                WorkloadWhat::ExpectsCreations(count) => self.creations = *count as usize,
+                WorkloadWhat::ExpectsDeletions(pods) => self.deletions = pods.len(),
+                WorkloadWhat::Batch { size, .. } => self.batches.push((position, *size as usize)),
+                WorkloadWhat::Failed(_) => (self.failed, self.end) = (true, Some(position)),
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+}
+
+impl Recording {
+    pub(super) fn new(world: &World, focus: String) -> Self {
+        let mut recording = Recording {
+            focus,
+            ..Recording::default()
+        };
+        recording.sample(world);
+        recording
+    }
+
+    /// The sampled ReplicaSet, or the first one while none has replicas.
+    pub(super) fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
+        let names = &world.cluster().names;
+        let focus = self.focus.split_once('/');
+        stored_sets(world).find(|set| {
+            focus.is_none_or(|focus| focus == (names.text(set.meta.namespace), names.text(set.meta.name)))
+        })
+    }
+
+    fn sample(&mut self, world: &World) {
+        let key = |set: &Arc<Object>| queue_key(&world.cluster().names, set);
+        if self.samples.is_empty() {
+            self.replica_sets.extend(stored_sets(world).map(key));
+        }
+        if self.focus.is_empty() {
+            self.focus
+                .extend(stored_sets(world).find(|set| replicas(set) > Some(0)).map(key));
+        }
+        let sample = self.focused(world).map(|set| Sample::new(world, set));
+        self.samples.push(sample.unwrap_or_default());
+    }
+}
+
+impl Recorder for Recording {
+    fn record(
+        &mut self,
+        &RecordedStep {
+            position,
+            world,
+            action,
+            effects,
+            ..
+        }: &RecordedStep<'_>,
+    ) {
+        self.sample(world);
+        let (time, cluster) = (world.now(), world.cluster());
+        let worker = match *action {
+            Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. } => Some(worker),
+            _ => None,
+        };
+        for (index, effect) in effects.iter().enumerate() {
+            match effect {
+                Effect::Written {
+                    before: None, after, ..
+                } => {
+                    self.created.insert(after.meta.uid, (position, index));
+                    self.replica_sets
+                        .extend(replicas(after).map(|_| queue_key(&cluster.names, after)));
+                }
+                &Effect::Dequeued {
+                    queue: QueueName::ReplicaSet,
+                    item: Item::Key { key, .. },
+                } => {
+                    self.syncs.push(SyncRecord {
+                        key,
+                        time,
+                        worker,
+                        start: position,
+                        ..SyncRecord::default()
+                    });
+                }
+                Effect::Workload(effect) if effect.by == Actor::ReplicaSetController => {
+                    self.effects.push((position, time, WorkloadEffect::clone(effect)));
+                }
+                _ => {}
+            }
+            if worker.is_some_and(|worker| worker.queue == QueueName::ReplicaSet)
+                && let Some(sync) = self.syncs.iter_mut().rfind(|sync| sync.worker == worker)
+            {
+                sync.record(effect, position);
+            }
+        }
+    }
+
+    fn truncate(&mut self, _: BranchId, length: usize) {
+        self.samples.truncate(length + 1);
+        self.effects.retain(|effect| effect.0 <= length);
+        self.syncs.retain(|sync| sync.start <= length);
+        for sync in self.syncs.iter_mut().filter(|sync| !sync.has_ended(length)) {
+            (sync.end, sync.failed) = (None, false);
+            sync.requests.retain(|request| request.0 <= length);
+            sync.batches.retain(|batch| batch.0 <= length);
+        }
+    }
+}
+
+impl Sample {
+    pub(super) fn new(world: &World, set: &Object) -> Self {
+        let uid = set.meta.uid;
+        let stored =
+            stored_pods(world).filter(|pod| controller_of(pod).is_some_and(|owner| owner.uid == uid));
+        let cached = world.workloads().cache().pods.controlled_by(uid);
+        let (add, del) = expected(world, set).map_or((0, 0), |expected| (expected.add, expected.del));
+        Sample {
+            desired: replicas(set).unwrap_or(0),
+            stored: stored.filter(|pod| is_active(pod)).count() as i64,
+            cached: cached.filter(|pod| is_active(pod)).count() as i64,
+            add,
+            del,
+        }
+    }
+
+    /// How many more active Pods there are than desired.
+    pub fn surplus(self) -> i64 {
+        (self.stored - self.desired).max(0)
+    }
+}
+
+pub(super) fn stored_pods(world: &World) -> impl Iterator<Item = &Arc<Object>> {
+    world
+        .cluster()
+        .kind_named(POD)
+        .into_iter()
+        .flat_map(|kind| world.api().of_kind(kind))
+}
+
+/// The ReplicaSets whose spec is known.
+pub(super) fn stored_sets(world: &World) -> impl Iterator<Item = &Arc<Object>> {
+    let kind = world.cluster().kind_named(REPLICA_SET);
+    kind.into_iter()
+        .flat_map(|kind| world.api().of_kind(kind))
+        .filter(|set| replicas(set).is_some())
+}
+
+pub(super) fn replicas(set: &Object) -> Option<i64> {
+    let Facts::ReplicaSet(facts) = &set.facts else {
+        return None;
+    };
+    Some(facts.spec.replicas.into())
+}
+
+pub(super) fn expected(world: &World, set: &Object) -> Option<Expected> {
+    let names = &world.cluster().names;
+    let key = names.find(&queue_key(names, set))?;
+    world
+        .workloads()
+        .replica_sets()?
+        .expectations()
+        .counters()
+        .get(key)
+        .copied()
+}
+
+pub(super) fn queue_key(names: &Names, set: &Object) -> String {
+    format!("{}/{}", names.text(set.meta.namespace), names.text(set.meta.name))
+}

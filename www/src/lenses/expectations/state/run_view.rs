@@ -1,0 +1,258 @@
+//! What is drawn of one run at one position.
+
+use super::recording::{Recording, Sample, expected, queue_key, replicas, stored_pods, stored_sets};
+use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::informer::{EventLoss, Informer};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
+use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_core::workloads::{Expected, Verdict, controller_of, ready_since};
+use kubeloupe_engine::Run;
+use kubeloupe_formats::scenario::active_pods;
+
+#[derive(PartialEq, Debug, Default)]
+pub struct RunView {
+    pub time: Time,
+    /// The run's own position.
+    pub position: usize,
+    /// The effects of the last step.
+    pub effects: Vec<Effect>,
+    /// The focused ReplicaSet, and at most one that shares its owner or selects its Pods.
+    pub sets: Vec<SetView>,
+    /// Their Pods and the namespace's unowned Pods, oldest first.
+    pub pods: Vec<PodView>,
+    /// The extra watch delay of Pods and of ReplicaSets.
+    pub lags: [Duration; 2],
+    pub quota: Option<u32>,
+    pub losses: Vec<EventLoss>,
+}
+
+#[derive(PartialEq, Debug)]
+pub struct SetView {
+    /// The key in the work queue; empty until it is first queued.
+    pub key: Name,
+    pub name: String,
+    pub counts: Sample,
+    /// `spec.replicas` in the cache.
+    pub desired_cached: Option<i64>,
+    pub expected: Option<Expected>,
+    /// `None` if the controller ignores expectations.
+    pub verdict: Option<Verdict>,
+    /// The Pods whose deletion is expected.
+    pub tracked: Vec<String>,
+    /// When a failed sync is retried, and the number of failures.
+    pub retry: Option<(Time, u32)>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct PodView {
+    pub uid: Name,
+    pub name: String,
+    /// The index of its owner in [`RunView::sets`].
+    pub set: Option<usize>,
+    /// Its index among the active Pods of the focused ReplicaSet.
+    pub index: Option<usize>,
+    /// Its state in the API server, in its next watch event, and in the cache.
+    pub lanes: [PodState; 3],
+    /// When its pending watch events arrive.
+    pub events: Vec<Time>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum PodState {
+    Pending,
+    Ready,
+    Terminating,
+    Finished,
+    Added,
+    Modified,
+    Removed,
+    #[default]
+    Absent,
+}
+
+impl PodState {
+    /// The CSS class and message selector of each variant.
+    pub const IDS: [&str; 8] = [
+        "pending",
+        "ready",
+        "terminating",
+        "finished",
+        "added",
+        "modified",
+        "removed",
+        "absent",
+    ];
+
+    pub fn id(self) -> &'static str {
+        Self::IDS[self as usize]
+    }
+
+    fn of(pod: &Object) -> Self {
+        match &pod.facts {
+            Facts::Pod(facts) if facts.phase.is_finished() => Self::Finished,
+            _ if pod.meta.is_deleting() => Self::Terminating,
+            Facts::Pod(facts)
+                if facts.phase == PodPhase::Running && ready_since(pod, Name::READY).is_some() =>
+            {
+                Self::Ready
+            }
+            _ => Self::Pending,
+        }
+    }
+}
+
+impl RunView {
+    /// `time` is that of the common timeline. An idle run's own clock can be behind it.
+    pub(super) fn new(run: &Run<Recording>, time: Time) -> Self {
+        let world = run.world();
+        let informers = [POD, REPLICA_SET].map(|kind| {
+            world.informers().get(InformerId {
+                watcher: Watcher::Workloads,
+                kind: world.cluster().kind_named(kind)?,
+            })
+        });
+        let mut view = RunView {
+            time,
+            position: run.position(),
+            effects: run.effects().to_vec(),
+            lags: informers.map(|informer| informer.map_or(Duration::ZERO, Informer::lag)),
+            losses: informers[0]
+                .map(|informer| informer.pending_losses().to_vec())
+                .unwrap_or_default(),
+            ..RunView::default()
+        };
+        if let Some(focus) = run.recorder.focused(world) {
+            let other = stored_sets(world)
+                .filter(|set| is_related(focus, set))
+                .max_by_key(|set| replicas(set));
+            let sets: Vec<&Object> = [focus].into_iter().chain(other).map(AsRef::as_ref).collect();
+            view.sets = sets.iter().map(|set| SetView::new(world, set, time)).collect();
+            view.pods = pods(run, &sets, informers[0]);
+            view.quota = world
+                .api()
+                .quotas()
+                .find(|quota| quota.0 == focus.meta.namespace)
+                .map(|quota| quota.1);
+        }
+        view
+    }
+
+    /// When the pending watch events of the shown Pods arrive.
+    pub fn events(&self) -> impl Iterator<Item = Time> {
+        self.pods.iter().flat_map(|pod| pod.events.iter().copied())
+    }
+
+    pub fn shows(&self, key: Name) -> bool {
+        self.sets.iter().any(|set| set.key == key)
+    }
+}
+
+impl SetView {
+    fn new(world: &World, set: &Object, time: Time) -> Self {
+        let (names, workloads) = (&world.cluster().names, world.workloads());
+        let key = names.find(&queue_key(names, set)).unwrap_or_default();
+        let expectations = workloads
+            .replica_sets()
+            .map(|controller| controller.expectations());
+        let tracked = expectations
+            .and_then(|all| all.tracked(key))
+            .into_iter()
+            .flatten();
+        let queue = workloads.queue(QueueName::ReplicaSet);
+        let retry = queue.and_then(|queue| queue.delayed().find(|one| one.item == key && one.failures > 0));
+        let cached = workloads
+            .cache()
+            .replica_sets
+            .get(set.meta.namespace, set.meta.name);
+        SetView {
+            key,
+            name: names.text(set.meta.name).to_owned(),
+            counts: Sample::new(world, set),
+            desired_cached: cached.and_then(|set| replicas(set)),
+            expected: expected(world, set),
+            verdict: expectations
+                .filter(|_| world.config().expectations)
+                .map(|all| all.counters().verdict(key, time)),
+            tracked: tracked.map(|pod| names.text(pod.name).to_owned()).collect(),
+            retry: retry.map(|retry| (retry.due, retry.failures)),
+        }
+    }
+}
+
+fn owner(object: &Object) -> Option<Name> {
+    controller_of(object).map(|owner| owner.uid)
+}
+
+fn is_related(focus: &Object, other: &Object) -> bool {
+    let (Facts::ReplicaSet(ours), Facts::ReplicaSet(theirs)) = (&focus.facts, &other.facts) else {
+        return false;
+    };
+    let overlaps = theirs
+        .spec
+        .selector
+        .as_ref()
+        .is_some_and(|selector| selector.matches(&ours.spec.template.labels));
+    focus.meta.uid != other.meta.uid
+        && focus.meta.namespace == other.meta.namespace
+        && (overlaps || owner(focus).is_some() && owner(focus) == owner(other))
+}
+
+fn pods(run: &Run<Recording>, sets: &[&Object], informer: Option<&Informer>) -> Vec<PodView> {
+    let world = run.world();
+    let names = &world.cluster().names;
+    let stored = stored_pods(world).map(|pod| (pod, 0, PodState::of(pod), None));
+    let pending = informer
+        .into_iter()
+        .flat_map(Informer::pending)
+        .map(|(due, event)| {
+            let state = match event.change {
+                Change::Deleted => PodState::Removed,
+                _ if event.object.meta.is_deleting() => PodState::Terminating,
+                Change::Added => PodState::Added,
+                Change::Modified => PodState::Modified,
+            };
+            (&event.object, 1, state, Some(due))
+        });
+    let cached = world
+        .workloads()
+        .cache()
+        .pods
+        .iter()
+        .map(|pod| (pod, 2, PodState::of(pod), None));
+    let indexes: Map<Name, usize> = active_pods(world, sets[0])
+        .iter()
+        .map(|pod| pod.meta.uid)
+        .zip(0..)
+        .collect();
+    let mut views = Map::default();
+    for (pod, lane, state, due) in stored.chain(pending).chain(cached) {
+        let (uid, name) = (pod.meta.uid, names.text(pod.meta.name));
+        let set = sets.iter().position(|set| Some(set.meta.uid) == owner(pod));
+        if pod.meta.namespace != sets[0].meta.namespace || set.is_none() && owner(pod).is_some() {
+            continue;
+        }
+        let (_, view) = views.entry(uid).or_insert_with(|| {
+            let age = (run.recorder.created.get(&uid), pod.meta.creation_timestamp, name);
+            (
+                age,
+                PodView {
+                    uid,
+                    name: name.to_owned(),
+                    set,
+                    index: indexes.get(&uid).copied(),
+                    ..PodView::default()
+                },
+            )
+        });
+        if view.lanes[lane] == PodState::Absent {
+            view.lanes[lane] = state;
+        }
+        view.events.extend(due);
+    }
+    let mut views: Vec<_> = views.values().collect();
+    sort_by_key(&mut views, |(age, _)| *age);
+    views.into_iter().map(|(_, view)| view.clone()).collect()
+}

@@ -1,0 +1,82 @@
+//! Turns a preset or a ReplicaSet of the open cluster into a scenario file.
+
+use super::recording::queue_key;
+use crate::state::{LensSource, Script, Source};
+use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::object::Object;
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::written;
+use serde_json::json;
+
+macro_rules! presets {
+    ($($slug:literal)*) => {
+        [$(($slug, include_str!(concat!("../../../../samples/expectations/", $slug, ".json")))),*]
+    };
+}
+
+/// Slugs and scenario files. They are JSON, so that opening the lens does not load the YAML parser.
+pub const PRESETS: [(&str, &str); 11] = presets!(
+    "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion" "same-name" "two-sets" "label-away" "restart"
+    "burst"
+);
+
+/// The scenario file of a source. `replica_set` selects from the open cluster.
+pub fn scenario_file(
+    source: &LensSource,
+    cluster: Option<&Source>,
+    replica_set: &str,
+    lang: Lang,
+) -> Result<Script, String> {
+    let (name, text) = match source {
+        LensSource::Scenario(file) => return Ok(file.clone()),
+        LensSource::Preset(slug) => {
+            let preset = PRESETS.iter().find(|preset| preset.0 == slug);
+            let (name, text) = preset.ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
+            (*name, (*text).to_owned())
+        }
+        LensSource::Cluster => {
+            let text = cluster.and_then(|cluster| extract(cluster, replica_set));
+            (
+                replica_set,
+                text.ok_or_else(|| tr!(lang, ex_no_replica_set, name = replica_set))?,
+            )
+        }
+    };
+    Ok(Script {
+        name: name.into(),
+        text: text.into(),
+        files: [].into(),
+        minor: None,
+        reconcilers: true,
+    })
+}
+
+/// The ReplicaSets of the open cluster, each with its `namespace/name`.
+pub fn replica_sets(source: &Source) -> impl Iterator<Item = (String, &Object)> {
+    let kind = source.cluster.kind_named(REPLICA_SET);
+    objects(source)
+        .filter(move |object| Some(object.kind) == kind)
+        .map(|set| (queue_key(&source.cluster.names, set), set))
+}
+
+fn objects(source: &Source) -> impl Iterator<Item = &Object> {
+    source
+        .catalog
+        .opened()
+        .filter_map(|id| source.catalog.get(id).object.as_deref())
+}
+
+/// A scenario with one ReplicaSet and its Pods. No Deployment controller runs, because it would undo the user's scaling.
+fn extract(source: &Source, key: &str) -> Option<String> {
+    let (_, set) = replica_sets(source).find(|(name, _)| name == key)?;
+    let pods = objects(source).filter(|pod| {
+        controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid)
+            && source.cluster.is_kind(pod.kind, POD)
+    });
+    let write = |object| written(&source.cluster, source.epoch, &[], object);
+    let objects: Vec<_> = [set].into_iter().chain(pods).map(write).collect();
+    let spec = &objects[0]["spec"];
+    let scenario = json!({ "kubeloupe": "v1", "title": key, "controllers": ["replicaset", "kubelet"], "objects": objects });
+    (spec["selector"].is_object() && spec["template"].is_object()).then(|| scenario.to_string())
+}

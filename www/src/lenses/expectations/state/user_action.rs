@@ -1,0 +1,114 @@
+//! The user's actions, and how scenario files write them.
+
+use kubeloupe_core::object::{Facts, Name, Names, Object};
+use kubeloupe_formats::wire::selector;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+/// The most replicas that the user can ask for.
+pub const MAX_REPLICAS: i32 = 1_000;
+
+/// A change to both runs. A Pod is given by its index among the active ones, because each run generates its own names.
+///
+/// The serialized form is part of the link format.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum UserAction {
+    LoseAdd,
+    LoseDeletion,
+    /// Delays watch events by this many milliseconds.
+    Lag(WatchedKind, u32),
+    Relist,
+    Restart,
+    Quota(Option<u32>),
+    /// The name of a ReplicaSet, and its replicas.
+    Scale(String, i32),
+    Annotate,
+    CopyReplicaSet,
+    CreatePod,
+    DeletePod(usize),
+    DeleteAllPods,
+    RecreatePod(usize),
+    RemoveLabels(usize),
+    /// Advances the clock past the timeout of expectations.
+    Wait,
+    /// Removes the upcoming action with this index.
+    Cancel(usize),
+}
+
+/// The kinds that the ReplicaSet controller watches.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum WatchedKind {
+    Pod,
+    ReplicaSet,
+}
+
+impl UserAction {
+    /// The entries of a scenario's `actions`, without times. `set` has up to `pods` active Pods, and `serial` makes new
+    /// names unique.
+    pub(super) fn entries(&self, names: &Names, set: &Object, pods: usize, serial: usize) -> Vec<Value> {
+        let Facts::ReplicaSet(facts) = &set.facts else {
+            return Vec::new();
+        };
+        let (namespace, name) = (names.text(set.meta.namespace), names.text(set.meta.name));
+        let template = &facts.spec.template;
+        let label = |&(key, value): &(Name, Name)| (names.text(key).to_owned(), names.text(value).into());
+        let mut labels: Map<String, Value> = template.labels.iter().map(label).collect();
+        let pod_spec = json!({ "terminationGracePeriodSeconds": template.pod.termination_grace_period_s });
+        let request = |verb: &str, kind: &str, name: &str, field: &str, value: Value| json!({ verb: { "kind": kind, "namespace": namespace, "name": name, field: value } });
+        let create = |version: &str, kind: &str, name: String, spec: &Value| {
+            let metadata = json!({ "namespace": namespace, "name": name, "labels": labels });
+            json!({ "create": { "apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec } })
+        };
+        let pod = |index: usize| format!("replicaset/{name}/{index}");
+        let delete = |index| request("delete", "Pod", &pod(index), "gracePeriodSeconds", 0.into());
+        let fault = |name: &str, fields: Value| json!({ "fault": { name: fields } });
+        vec![match self {
+            Self::LoseAdd => fault("loseNextAdd", json!({ "kind": "Pod" })),
+            Self::LoseDeletion => fault("loseNextDeletion", json!({ "kind": "Pod" })),
+            Self::Lag(kind, ms) => fault("lagEvents", json!({ "kind": kind, "by": format!("{ms}ms") })),
+            Self::Relist => fault("relist", json!({ "kind": "Pod" })),
+            Self::Restart => fault("restartControllers", json!({})),
+            Self::Quota(pods) => fault("quota", json!({ "namespace": namespace, "pods": pods })),
+            Self::Scale(name, count) => request(
+                "scale",
+                "ReplicaSet",
+                name,
+                "replicas",
+                json!(count.clamp(&0, &MAX_REPLICAS)),
+            ),
+            Self::Annotate => {
+                let metadata = json!({ "annotations": { "example.com/sync": serial.to_string() } });
+                request("patch", "ReplicaSet", name, "metadata", metadata)
+            }
+            Self::CopyReplicaSet => {
+                let spec = json!({
+                    "replicas": facts.spec.replicas,
+                    "selector": facts.spec.selector.as_ref().map(|one| selector(names, one)),
+                    "template": { "metadata": { "labels": labels }, "spec": pod_spec },
+                });
+                create("apps/v1", "ReplicaSet", format!("{name}-2"), &spec)
+            }
+            Self::CreatePod => create("v1", "Pod", format!("{name}-bare{serial}"), &pod_spec),
+            Self::DeletePod(index) => delete(*index),
+            Self::DeleteAllPods => return vec![delete(0); pods],
+            Self::RecreatePod(index) => {
+                return vec![
+                    delete(*index),
+                    create("v1", "Pod", format!("replicaset/{name}/deleted"), &pod_spec),
+                ];
+            }
+            Self::RemoveLabels(index) => {
+                labels.values_mut().for_each(|value| *value = Value::Null);
+                request(
+                    "patch",
+                    "Pod",
+                    &pod(*index),
+                    "metadata",
+                    json!({ "labels": labels }),
+                )
+            }
+            Self::Wait | Self::Cancel(_) => return Vec::new(),
+        }]
+    }
+}
