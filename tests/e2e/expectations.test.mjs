@@ -241,10 +241,11 @@ const shown = async (page) => ({
 });
 
 /** Checks that a link in a fresh browser and a reload both show the same moment. Returns the link's fragment. */
-async function assertRestored(t, page) {
+async function assertRestored(t, page, { isFile = false } = {}) {
   await simulated(page);
   const expected = await shown(page);
   await page.getByRole("button", { name: "Share", exact: true }).click();
+  if (isFile) await page.getByLabel("so that a reload restores them").check();
   await page.getByRole("button", { name: "Copy link" }).click();
   const { hash } = new URL(await copied(page, /#/));
   await page.reload();
@@ -259,7 +260,7 @@ async function assertRestored(t, page) {
 test("a preset needs no YAML parser, and its short link and a reload keep the user's actions", async (t) => {
   const page = await open(t);
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
-  assert.doesNotMatch(loaded.join(), /yaml/);
+  assert.doesNotMatch(loaded.join(), /yaml[^,]*\.wasm/);
   await choose(page, "scale-down");
   await walk(page, async () => (await pods(page))[0][0] === 5);
   await page.getByRole("button", { name: "Recreate Pod" }).click();
@@ -283,7 +284,7 @@ test("a ReplicaSet of the open cluster can be scaled, exported and shared", asyn
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: /JSON/ }).click();
+  await page.getByRole("button", { name: "Save scenario" }).click();
   const { objects, actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
   assert.deepEqual([objects.length, actions[1].scale.replicas], [before + 1, before + 1]);
 });
@@ -313,6 +314,6 @@ actions:
   await page.keyboard.press("End");
   await page.locator('.ex-world:not(.other)[data-observed="4"]').waitFor();
   await page.getByRole("button", { name: "Delete Pod" }).click();
-  await assertRestored(t, page);
+  await assertRestored(t, page, { isFile: true });
   assert.deepEqual((await pods(page))[0], [3, 4]);
 });

@@ -77,6 +77,10 @@ fn extract(source: &Source, key: &str) -> Option<String> {
     let write = |object| written(&source.cluster, source.epoch, &[], object);
     let objects: Vec<_> = [set].into_iter().chain(pods).map(write).collect();
     let spec = &objects[0]["spec"];
-    let scenario = json!({ "kubeloupe": "v1", "title": key, "controllers": ["replicaset", "kubelet"], "objects": objects });
+    // The run without expectations may never become quiescent. Each user action postpones the end.
+    let scenario = json!({
+        "kubeloupe": "v1", "title": key, "until": "5s",
+        "controllers": ["replicaset", "kubelet"], "objects": objects,
+    });
     (spec["selector"].is_object() && spec["template"].is_object()).then(|| scenario.to_string())
 }
