@@ -509,7 +509,7 @@ finalizers: {fourth: {after: 1s}}
 }
 
 #[test]
-fn repeated_json_fields_are_merged_or_reported() {
+fn repeated_json_lists_are_merged_and_the_last_value_wins() {
     let actions = r#""actions": [{"fault": {"restartControllers": null}}]"#;
     assert_eq!(
         read(&format!(r#"{{"kubeloupe": "v1", {actions}, {actions}}}"#))
@@ -517,9 +517,17 @@ fn repeated_json_fields_are_merged_or_reported() {
             .len(),
         2
     );
-    let found = error(r#"{"kubeloupe": "v1", "latency": {"api": 1, "api": 2}}"#);
-    assert_eq!(found.field, "latency.api");
-    assert_eq!(found.problem, Problem::Syntax("duplicate field `api`".to_owned()));
+    let config = |latency| {
+        read(&format!(
+            r#"{{"kubeloupe": "v1", "title": "\"}}", "latency": {latency}}}"#
+        ))
+        .config
+    };
+    assert_eq!(
+        config(r#"{"api": 1, "watch": 3, "api": 5, "api": 2}"#),
+        config(r#"{"watch": 3, "api": 2}"#)
+    );
+    assert_ne!(config(r#"{"api": 1, "api": 2}"#), config(r#"{"api": 1}"#));
 }
 
 #[test]

@@ -155,6 +155,18 @@ fn read_files(
 
 impl File {
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
+        Self::read_once(source, context).or_else(|error| {
+            let repeats =
+                matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
+            let bytes = &repeats
+                .then(|| super::repeated_keys::blank_overridden(source.bytes))
+                .flatten()
+                .ok_or(error)?;
+            Self::read_once(Source { bytes, ..source }, context)
+        })
+    }
+
+    fn read_once(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         let mut file = File::default();
         file.collector = read_document(source, context, &mut |input| {
             Variants(None, &mut |_, field| file.add(field)).read(input)

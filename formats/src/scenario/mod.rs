@@ -13,6 +13,7 @@ mod generate;
 mod late_binding;
 mod node_fault;
 mod node_settings;
+mod repeated_keys;
 mod resolve;
 mod schema;
 mod step;

@@ -1,0 +1,36 @@
+//! JSON scenarios may repeat a key, and the last value wins. Derived readers reject that.
+
+use serde_json::Deserializer;
+use std::collections::BTreeMap;
+
+/// Replaces each overridden entry of a nested object with spaces, so that error positions stay the same.
+pub(super) fn blank_overridden(json: &[u8]) -> Option<Vec<u8>> {
+    let mut blanked = json.to_vec();
+    // For each open object: the offset of each entry, and the index of each key's latest entry.
+    let mut objects: Vec<(Vec<usize>, BTreeMap<String, usize>)> = Vec::new();
+    let mut offset = 0;
+    while let Some(&byte) = json.get(offset) {
+        let start = offset;
+        offset += 1;
+        match byte {
+            b'{' => objects.push(Default::default()),
+            b'}' => drop(objects.pop()),
+            b'"' => {
+                let mut strings = Deserializer::from_slice(&json[start..]).into_iter::<String>();
+                let key = strings.next()?.ok()?;
+                offset = start + strings.byte_offset();
+                if let [_, .., (entries, latest)] = &mut objects[..]
+                    && json[offset..].trim_ascii_start().starts_with(b":")
+                {
+                    entries.push(start);
+                    if let Some(earlier) = latest.insert(key, entries.len() - 1) {
+                        let entry = blanked[entries[earlier]..entries[earlier + 1]].iter_mut();
+                        entry.filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    Some(blanked)
+}
