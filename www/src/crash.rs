@@ -1,8 +1,9 @@
 //! What is left when the program itself fails. `www/boot.js` shows it, and `web/npm/src/crash.ts` in elements, since they
 //! still work then; here is what they ask for.
 
+use crate::cluster::{Source, ThingId, call};
 use crate::host::Host;
-use crate::state::{Script, Shared, SharedPlace, Source, ThingId, call, scenario};
+use crate::state::{Script, Shared, SharedPlace, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
 use serde_json::{Value, json};
@@ -126,7 +127,8 @@ fn rescued(kept: Option<&Kept>, panic: &str) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::{Sample, opened_sample};
+    use crate::cluster::Sample;
+    use crate::state::opened_sample;
 
     #[test]
     fn what_is_kept_can_be_opened_again() {

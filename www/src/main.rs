@@ -6,9 +6,10 @@
 #[macro_use]
 extern crate kubeloupe_formats;
 
+mod app;
+mod cluster;
 mod components;
 mod crash;
-mod draw;
 mod embed;
 mod graph;
 mod hooks;

@@ -210,13 +210,11 @@ fn wasm_tests(gate: &Gate, name: Option<&str>, tally: &mut Tally) -> Outcome {
     let workspace = gate.workspace;
     let runner = tools::test_runner(workspace)?;
     let chromium = Chromium::ready()?;
-    let mut tests = cargo(workspace, &["test", "--package", "kubeloupe-web"]);
+    let mut tests = cargo(
+        workspace,
+        &["test", "--package", "kubeloupe-web", "--package", "kubeloupe-www"],
+    );
     tests.args(UNOPTIMISED);
-    // The runner only finds `#[wasm_bindgen_test]` functions. Without that dependency the visualizer has none.
-    if String::from_utf8_lossy(&site::read(&workspace.path("www/Cargo.toml"))?).contains("wasm-bindgen-test")
-    {
-        tests.args(["--package", "kubeloupe-www"]);
-    }
     tests
         .args(["--tests", "--no-fail-fast", "--target", WASM, "--"])
         .args(name);

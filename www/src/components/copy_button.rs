@@ -1,5 +1,6 @@
-use crate::hooks::{copy, use_desk, use_lang};
+use crate::hooks::{copy, use_desk};
 use crate::state::Act;
+use crate::ui::use_lang;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-use crate::state::Mark;
+use crate::cluster::Mark;
 use yew::prelude::*;
 
 /// Which mark.

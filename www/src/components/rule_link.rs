@@ -1,5 +1,6 @@
-use crate::hooks::{use_desk, use_lang};
+use crate::hooks::use_desk;
 use crate::state::{Act, Sheet};
+use crate::ui::use_lang;
 use yew::prelude::*;
 
 /// Which rule.

@@ -1,6 +1,6 @@
-use super::icon::{Icon, Shape};
-use crate::hooks::{use_desk, use_lang};
+use crate::hooks::use_desk;
 use crate::state::Act;
+use crate::ui::{Icon, Shape, use_lang};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
-use crate::hooks::use_lang;
-use crate::state::{Filter, Source, ThingId};
+use crate::cluster::{Filter, Source, ThingId};
 use crate::text::short_kind;
+use crate::ui::use_lang;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 use super::slot::{Props as SlotProps, Slot};
-use super::{Listener, Opening};
-use crate::components::{App, AppProps};
+use crate::app::{App, AppProps, Listener, Opening};
+use crate::cluster::Sample;
 use crate::hooks::Desk;
 use crate::host::{Controls, Host, Wishes};
-use crate::state::{Act, Lens, Lesson, Sample, Theme};
+use crate::state::{Act, Lens, Lesson, Theme};
 use js_sys::Function;
 use kubeloupe_formats::text::Lang;
 use std::cell::Cell;

@@ -2,9 +2,4 @@
 //! that page may do. The custom element itself is in `web/npm/src`.
 
 mod exports;
-mod listener;
-mod opening;
 mod slot;
-
-pub use listener::{Listener, use_listener};
-pub use opening::Opening;

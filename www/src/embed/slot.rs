@@ -1,4 +1,4 @@
-use crate::components::{App, AppProps};
+use crate::app::{App, AppProps};
 use yew::prelude::*;
 
 /// What is in the slot, and the how manieth that is.

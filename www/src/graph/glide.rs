@@ -130,8 +130,8 @@ fn shifted(rect: Rect, by: Point) -> Rect {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::ThingId;
     use crate::graph::{Arrangement, Edge, Picture};
-    use crate::state::ThingId;
     use std::rc::Rc;
 
     fn rect(x: f64, y: f64) -> Rect {

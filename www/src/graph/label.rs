@@ -1,5 +1,5 @@
 use super::{Common, Group, Node, PART, Picture, Size};
-use crate::state::{Source, ThingId};
+use crate::cluster::{Source, ThingId};
 use crate::text::{kind_count, shorten};
 use kubeloupe_formats::text::Lang;
 

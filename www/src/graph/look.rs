@@ -1,4 +1,4 @@
-use crate::state::{Live, Mark};
+use crate::cluster::{Live, Mark};
 
 /// How a box is painted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]

@@ -1,4 +1,4 @@
-use crate::state::ThingId;
+use crate::cluster::ThingId;
 use kubeloupe_core::object::Name;
 
 /// What stands in a picture.

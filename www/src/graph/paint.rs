@@ -1,6 +1,6 @@
 use super::arrange::HEAD;
 use super::{Look, Point, Rect, Scene, Standing, Tone};
-use crate::state::Mark;
+use crate::cluster::Mark;
 
 /// The colours that a picture is painted with, by their roles.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

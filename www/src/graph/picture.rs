@@ -1,5 +1,5 @@
 use super::{Common, Group, Node};
-use crate::state::{Grouping, Source, ThingId};
+use crate::cluster::{Grouping, Source, ThingId};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -99,7 +99,7 @@ enum Tops {
 
 /// Whether and where something stands below a thing.
 enum Children<'a> {
-    Forest(&'a crate::state::Forest),
+    Forest(&'a crate::cluster::Forest),
     Some(Map<ThingId, Vec<ThingId>>),
     None,
 }

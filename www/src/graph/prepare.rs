@@ -1,7 +1,7 @@
 use super::{
     Arrangement, Arranging, Common, Group, Label, Making, Node, Picture, Scene, Subject, label, settle,
 };
-use crate::state::{Source, ThingId};
+use crate::cluster::{Source, ThingId};
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

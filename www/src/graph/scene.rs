@@ -285,8 +285,8 @@ fn index(value: f64) -> usize {
 #[cfg(test)]
 mod tests {
     use super::{Grid, Heading, Rect, Scene};
+    use crate::cluster::ThingId;
     use crate::graph::{Arrangement, Edge, Node, Picture, Point};
-    use crate::state::ThingId;
     use std::rc::Rc;
 
     fn rect(x: f64, y: f64) -> Rect {

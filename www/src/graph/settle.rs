@@ -56,7 +56,7 @@ pub fn settle(
 #[cfg(test)]
 mod tests {
     use super::{Arrangement, Node, Picture, Rect, settle};
-    use crate::state::ThingId;
+    use crate::cluster::ThingId;
 
     fn rects(xs: &[f64]) -> Vec<Rect> {
         xs.iter()

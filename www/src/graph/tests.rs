@@ -1,7 +1,8 @@
 //! Pictures of whole clusters, made as the page makes them.
 
 use super::*;
-use crate::state::{Grouping, Inputs, Reading, Source, ThingId};
+use crate::cluster::{Grouping, Source, ThingId};
+use crate::state::{Inputs, Reading};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 use std::fmt::Write;

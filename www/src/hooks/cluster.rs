@@ -116,7 +116,7 @@ impl Run {
             return;
         };
         self.desk.act(Act::Busy(Some(Busy::Reading(0, 0))));
-        super::breath::paint().await;
+        crate::ui::paint().await;
         if !self.desk.is_current(self.task) {
             return;
         }

@@ -1,16 +1,16 @@
-use super::breath::{Breath, paint};
 use super::gather::{Gathered, read_file};
 use super::picture::SavedPicture;
 use super::settings::{preferred_version, remember_version};
 use super::use_view::Viewing;
 use super::yaml::{load_yaml, wants_yaml};
-use crate::draw::{Document, Drawing};
+use crate::cluster::{Live, Sample, ThingId};
 use crate::host::Host;
 use crate::state::{
-    Act, Busy, Inputs, Lens, Live, Player, PlayerError, Queues, Read, Reading, Sample, Scope, Script,
-    Session, Shared, SharedPlace, Sheet, Stage, ThingId, View, Written,
+    Act, Busy, DeletionSession, Document, Drawing, Inputs, Lens, PlayerError, Queues, Read, Reading, Scope,
+    Script, Shared, SharedPlace, Sheet, Stage, View, Workspace, Written,
 };
 use crate::text::history_error;
+use crate::ui::{TimeSlicer, paint};
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::ObjectKey;
@@ -27,7 +27,7 @@ use yew::UseReducerDispatcher;
 pub struct Desk(pub(super) Rc<Inner>);
 
 pub(super) struct Inner {
-    pub(super) session: RefCell<Option<Session>>,
+    pub(super) session: RefCell<Option<Workspace>>,
     view: RefCell<Rc<View>>,
     dispatcher: UseReducerDispatcher<Viewing>,
     host: Host,
@@ -72,8 +72,6 @@ pub(super) enum Origin {
     Sample(Sample),
     /// In these files, by their names.
     Files(Vec<(String, File)>),
-    /// In a link or the tab's storage, with node fields but without whole pod templates.
-    Saved(Rc<Shared>),
 }
 
 /// Takes what is dropped and pasted.
@@ -186,7 +184,7 @@ impl Desk {
 
     /// Looks at the session that the view shows. There is none while another source is just being put in its place:
     /// the numbers of things in the view would mean other things in it.
-    pub(super) fn with_session<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
+    pub(super) fn with_session<T>(&self, look: impl FnOnce(&Workspace) -> T) -> Option<T> {
         let session = self.0.session.borrow();
         let session = session.as_ref()?;
         let view = self.0.view.borrow();
@@ -203,24 +201,24 @@ impl Desk {
     }
 
     /// Like [`Desk::with_session`], but `None` while playback runs ahead with names that the view cannot resolve yet.
-    fn with_rendered<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
+    fn with_rendered<T>(&self, look: impl FnOnce(&Workspace) -> T) -> Option<T> {
         self.with_session(|session| (!session.is_source_stale()).then(|| look(session)))
             .flatten()
     }
 
     /// Looks at the history that is watched.
-    pub fn with_player<T>(&self, look: impl FnOnce(&Player) -> T) -> Option<T> {
+    pub fn with_player<T>(&self, look: impl FnOnce(&DeletionSession) -> T) -> Option<T> {
         self.with_rendered(|session| session.player().map(look)).flatten()
     }
 
     /// Reads the player even if the view lags behind it. The result must not contain names or ids.
-    pub(super) fn read_player<T>(&self, read: impl FnOnce(&Player) -> T) -> Option<T> {
+    pub(super) fn read_player<T>(&self, read: impl FnOnce(&DeletionSession) -> T) -> Option<T> {
         self.0.session.borrow().as_ref()?.player().map(read)
     }
 
     /// The queues of the world that is shown, while nothing is watched.
     pub fn queues(&self) -> Queues {
-        self.with_rendered(Session::queues).unwrap_or_default()
+        self.with_rendered(Workspace::queues).unwrap_or_default()
     }
 
     /// Chooses a policy. What is watched belongs to another one, so the watching ends. A scenario says its policies itself.
@@ -344,7 +342,7 @@ impl Desk {
     /// Opens what a link carries, and shows the step that it was made at.
     pub fn open_shared(&self, shared: Shared) {
         self.act(Act::Look(Lens::Deletion));
-        self.restore_cluster(shared, &serde_json::Value::Null);
+        self.restore_cluster(shared);
     }
 
     /// Opens what was dropped or chosen, unless nothing was.
@@ -395,7 +393,6 @@ impl Desk {
         let origin = self.0.origin.borrow().clone();
         match origin {
             Origin::Nowhere => None,
-            Origin::Saved(shared) => Some(Inputs::of_shared(&shared)),
             Origin::Sample(sample) => Some(Inputs::one(sample.name, sample.json.as_bytes())),
             Origin::Files(files) => {
                 let mut inputs = Inputs::default();
@@ -447,14 +444,14 @@ impl Desk {
                 return;
             }
             let mut reading = Reading::new(inputs, minor, desk.view().language);
-            let mut breath = Breath::new();
+            let mut slicer = TimeSlicer::new();
             loop {
                 match reading.advance(SLICE_BYTES) {
                     Err(_) if reading.lacks_yaml() && load_yaml().await => {}
                     Err(problem) => return desk.refuse(problem),
                     Ok(progress) if progress.done => break,
                     Ok(progress) => {
-                        let paused = breath.take().await;
+                        let paused = slicer.take().await;
                         if !desk.is_current(task) {
                             return;
                         }
@@ -500,33 +497,33 @@ impl Desk {
     }
 
     /// Arranges what was read, stage by stage; `None` where that was ended.
-    pub(super) async fn arrange(&self, task: u64, read: Read) -> Option<Session> {
+    pub(super) async fn arrange(&self, task: u64, read: Read) -> Option<Workspace> {
         paint().await;
-        let mut breath = Breath::new();
+        let mut slicer = TimeSlicer::new();
         let mut arranging = read.arrange();
         while self.is_current(task) {
             match arranging.advance() {
                 Ok(session) => return Some(*session),
                 Err(further) => arranging = further,
             }
-            breath.take().await;
+            slicer.take().await;
         }
         None
     }
 
     /// Lets the controllers of a new session take in the objects, finds out what happens anyway, and shows it.
-    pub(super) async fn prepare(&self, task: u64, mut session: Session, next: Next) {
-        let mut breath = Breath::new();
+    pub(super) async fn prepare(&self, task: u64, mut session: Workspace, next: Next) {
+        let mut slicer = TimeSlicer::new();
         self.act(Act::Busy(Some(Busy::WarmingUp)));
         while !session.warm_up(STRIDE) {
-            breath.take().await;
+            slicer.take().await;
             if !self.is_current(task) {
                 return;
             }
         }
         let mut run = session.forecast(&[], Cascade::Background);
         while !run.advance(u64::from(STRIDE)) {
-            let paused = breath.take().await;
+            let paused = slicer.take().await;
             if !self.is_current(task) {
                 return;
             }
@@ -540,7 +537,7 @@ impl Desk {
             if let Some(findings) = diagnosis.advance(u64::from(STRIDE)) {
                 session.set_findings(findings);
             }
-            breath.take().await;
+            slicer.take().await;
             if !self.is_current(task) {
                 return;
             }
@@ -676,7 +673,7 @@ impl Desk {
     }
 
     /// Replaces the session with one that has the same objects.
-    fn restart(&self, change: impl FnOnce(&Session) -> Session) {
+    fn restart(&self, change: impl FnOnce(&Workspace) -> Workspace) {
         let session = self.0.session.borrow().as_ref().map(change);
         let Some(session) = session else { return };
         let task = self.begin();
@@ -716,7 +713,7 @@ impl Desk {
     }
 
     async fn forecast(&self, task: u64, question: &[ThingId], order: Vec<Cascade>) {
-        let mut breath = Breath::new();
+        let mut slicer = TimeSlicer::new();
         for cascade in order {
             let begun = self
                 .0
@@ -726,7 +723,7 @@ impl Desk {
                 .map(|session| ImpactRun::new(session.forecast(question, cascade)));
             let Some(mut run) = begun else { break };
             let answer = loop {
-                let paused = breath.take().await;
+                let paused = slicer.take().await;
                 if !self.is_current(task) {
                     return;
                 }
@@ -740,7 +737,7 @@ impl Desk {
                 }
             };
             self.act(Act::Answer(cascade, Rc::new(answer)));
-            breath.take().await;
+            slicer.take().await;
             if !self.is_current(task) {
                 return;
             }
@@ -805,7 +802,7 @@ impl Desk {
         self.0.chasing.set(true);
         let desk = self.clone();
         spawn_local(async move {
-            let mut breath = Breath::new();
+            let mut slicer = TimeSlicer::new();
             for (at, step) in &place.chosen {
                 let at = *at;
                 let mut known = false;
@@ -818,7 +815,7 @@ impl Desk {
                         Some(Ok(known)) => known,
                         failed => return desk.lose_way(failed.and_then(Result::err), place.schedule),
                     };
-                    breath.take().await;
+                    slicer.take().await;
                     if desk.0.chase.get() != chase {
                         return;
                     }
@@ -865,7 +862,7 @@ impl Desk {
         self.0.chasing.set(true);
         let desk = self.clone();
         spawn_local(async move {
-            let mut breath = Breath::new();
+            let mut slicer = TimeSlicer::new();
             let mut steps = 0;
             loop {
                 match desk.play(|player| player.run_ahead(schedule, STRIDE)) {
@@ -882,7 +879,7 @@ impl Desk {
                         break;
                     }
                 }
-                let paused = breath.take().await;
+                let paused = slicer.take().await;
                 if desk.0.chase.get() != chase {
                     return;
                 }
@@ -900,7 +897,7 @@ impl Desk {
         });
     }
 
-    pub(super) fn play<T>(&self, act: impl FnOnce(&mut Player) -> T) -> Option<T> {
+    pub(super) fn play<T>(&self, act: impl FnOnce(&mut DeletionSession) -> T) -> Option<T> {
         self.0
             .session
             .borrow_mut()
@@ -977,7 +974,7 @@ impl Desk {
             .session
             .borrow_mut()
             .as_mut()
-            .and_then(Session::update_source);
+            .and_then(Workspace::update_source);
         if let Some(source) = updated {
             self.act(Act::Grow(source));
         }
@@ -993,7 +990,7 @@ impl Desk {
     }
 
     pub(super) fn fail(&self, error: PlayerError) {
-        let most = crate::state::MOST_BRANCHES;
+        let most = crate::state::MAX_BRANCHES;
         let text = history_error(self.view().language, error, most);
         self.act(Act::Problem(Some(text.into())));
         self.act(Act::Play(false));

@@ -1,9 +1,10 @@
 use super::desk::Next;
 use super::{Desk, download};
-use crate::draw::{
-    Applied, Deed, Document, Edit, Refusal, Step, StepName, Why, apply, kept_text, manifest, read_kept,
+use crate::cluster::{Source, ThingId};
+use crate::state::{
+    Act, Applied, Busy, Deed, Diagnosed, Document, Edit, Refusal, Sheet, Stage, Step, StepName, Why, apply,
+    kept_text, manifest, read_kept, scenario,
 };
-use crate::state::{Act, Busy, Diagnosed, Sheet, Source, Stage, ThingId, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::ObjectKey;
 use std::rc::Rc;
@@ -86,7 +87,7 @@ impl Desk {
         let desk = self.clone();
         spawn_local(async move {
             desk.act(Act::Busy(Some(Busy::WarmingUp)));
-            let session = crate::state::Session::of_document(document);
+            let session = crate::state::Workspace::of_document(document);
             desk.prepare(task, session, next).await;
         });
     }

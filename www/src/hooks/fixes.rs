@@ -1,9 +1,10 @@
 //! Plays fixes, and keeps outcomes, findings and reports consistent with them.
 
 use super::Desk;
-use super::breath::Breath;
 use super::desk::STRIDE;
-use crate::state::{Act, Scope, Session, Stage, ThingId};
+use crate::cluster::ThingId;
+use crate::state::{Act, Scope, Stage, Workspace};
+use crate::ui::TimeSlicer;
 use kubeloupe_core::analyse::diagnosis::Fix;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -45,13 +46,13 @@ impl Desk {
                 desk.read_player(|player| (player.branch(), player.length())),
             )
         };
-        let run = self.0.session.borrow().as_ref().and_then(Session::aftermath);
+        let run = self.0.session.borrow().as_ref().and_then(Workspace::aftermath);
         let Some(mut run) = run else {
             return self.act(Act::Recomputed(None));
         };
         let (desk, started) = (self.clone(), state(self));
         spawn_local(async move {
-            let mut breath = Breath::new();
+            let mut slicer = TimeSlicer::new();
             while state(&desk).1 == started.1 {
                 if state(&desk).0 != started.0 {
                     return desk.branch_changed();
@@ -65,7 +66,7 @@ impl Desk {
                 if let Some(aftermath) = result {
                     return desk.act(Act::Recomputed(Some(Rc::new(aftermath))));
                 }
-                breath.take().await;
+                slicer.take().await;
             }
         });
     }
@@ -81,7 +82,7 @@ impl Desk {
             return report;
         };
         let summary = aftermath.summary(view.language);
-        let applied = self.with_session(Session::applied).unwrap_or_default();
+        let applied = self.with_session(Workspace::applied).unwrap_or_default();
         let applied: Vec<String> = applied.iter().map(ToString::to_string).collect();
         let original = view
             .diagnosed

@@ -2,25 +2,22 @@
 
 use super::desk::{Next, Origin};
 use super::yaml::wants_yaml;
-use super::{Desk, load_yaml, use_desk};
+use super::{Desk, load_yaml};
+use crate::cluster::{Sample, Source};
 use crate::state::{
-    Act, Inputs, Lens, LensExports, LensRequest, LensSource, LensState, LinkError, MOST_SHARED, Sample,
-    SavedState, Script, Shared, Source, View, add_node_fields, node_fields, scenario,
+    Act, Inputs, Lens, LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, Script,
+    Shared, scenario,
 };
-use crate::ui::use_job;
-use kubeloupe_formats::dump::{DumpReader, Options};
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;
 use std::rc::Rc;
 use std::sync::Arc;
 use wasm_bindgen_futures::spawn_local;
-use yew::hook;
 
 /// The shell's state for links and reloads.
 #[derive(Default)]
 pub(super) struct Sharing {
     lenses: [Option<Rc<LensExports>>; Lens::ALL.len()],
-    node_fields: Value,
     /// The open cluster was drawn or edited.
     pub(super) edited: bool,
     /// The user allows the tab to store unfiltered files.
@@ -87,17 +84,11 @@ impl Desk {
             cluster.place.step = None;
             cluster.place.chosen.clear();
         }
-        match self.unedited_sample() {
-            Some(sample) => cluster.scenario["sample"] = sample.slug.into(),
-            None if lens != Lens::Deletion => saved.node_fields = self.node_fields(),
-            None => {}
+        if let Some(sample) = self.unedited_sample() {
+            cluster.scenario["sample"] = sample.slug.into();
         }
         saved.cluster = Some(cluster);
         Ok(saved)
-    }
-
-    pub(super) fn node_fields(&self) -> Value {
-        self.0.sharing.borrow().node_fields.clone()
     }
 
     /// The scenario file of the lens that is shown.
@@ -115,7 +106,6 @@ impl Desk {
             return text;
         };
         let mut cluster = scenario(source, &[], view.cascade);
-        add_node_fields(&mut cluster, &self.node_fields());
         let Ok(Value::Object(mut file)) = serde_json::from_str(&text) else {
             return format!(
                 "{text}\nkinds: {}\nobjects: {}\n",
@@ -134,7 +124,7 @@ impl Desk {
         let minor = saved.minor.unwrap_or(view.minor);
         let is_opening = self.0.preparing.get() != u64::MAX;
         match saved.cluster {
-            Some(cluster) => self.restore_cluster(cluster, &saved.node_fields),
+            Some(cluster) => self.restore_cluster(cluster),
             None if view.source.is_some() || is_opening => self.simulate(minor),
             None if self.host().is_page() => {
                 // `open` reads the version before the next render.
@@ -157,19 +147,11 @@ impl Desk {
         (sharing.task, sharing.waiting, sharing.restores_drawing) = (self.0.preparing.get(), waiting, false);
     }
 
-    pub(super) fn restore_cluster(&self, cluster: Shared, node_fields: &Value) {
+    pub(super) fn restore_cluster(&self, cluster: Shared) {
         if let Some(script) = cluster.script {
             return self.open_script(script, Next::Plays(Some(Box::new(cluster.place))));
         }
-        let origin = match cluster.sample() {
-            Some(sample) => Origin::Sample(sample),
-            None if node_fields.is_null() => Origin::Nowhere,
-            None => {
-                let mut detailed = cluster.clone();
-                add_node_fields(&mut detailed.scenario, node_fields);
-                Origin::Saved(Rc::new(detailed))
-            }
-        };
+        let origin = cluster.sample().map_or(Origin::Nowhere, Origin::Sample);
         self.open(
             Inputs::of_shared(&cluster),
             Next::Follows(Box::new(cluster)),
@@ -245,43 +227,4 @@ impl Desk {
             ));
         }
     }
-}
-
-/// Reads the node fields of the open cluster in advance, because a page that is unloading cannot wait for files.
-#[hook]
-pub(super) fn use_node_fields(view: &View) {
-    let desk = use_desk();
-    let may_be_stored = |source: &Source| {
-        desk.host().is_page()
-            && desk.unedited_sample().is_none()
-            && source.catalog.object_count() <= MOST_SHARED
-    };
-    let source = view
-        .source
-        .clone()
-        .filter(|source| may_be_stored(source) || view.visited[Lens::Nodes as usize]);
-    use_job((view.lineage, source.is_some()), async move |_, mut job| {
-        desk.0.sharing.borrow_mut().node_fields = Value::Null;
-        let source = source?;
-        let options = Options {
-            epoch: Some(source.epoch),
-            nodes: true,
-            ..Options::default()
-        };
-        let mut reader = DumpReader::new(source.cluster.clone(), options);
-        source
-            .catalog
-            .objects()
-            .find(|&id| source.catalog.kind_of(id) == "Node")?;
-        for file in desk.read_again().await?.files {
-            reader.add_found(file.name, file.bytes);
-        }
-        while !reader.advance(16 << 10).ok()?.done {
-            job.checkpoint().await?;
-        }
-        let (cluster, dump) = reader.finish();
-        job.checkpoint().await?;
-        desk.0.sharing.borrow_mut().node_fields = node_fields(&cluster, &dump.ok()?);
-        Some(())
-    });
 }

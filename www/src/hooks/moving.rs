@@ -1,5 +1,6 @@
 use super::Desk;
-use crate::state::{Act, BreakpointAct, Differences, PlayerError, ThingId, Touch, call};
+use crate::cluster::{ThingId, Touch, call};
+use crate::state::{Act, BreakpointAct, Differences, PlayerError};
 use kubeloupe_core::sim::{BranchId, Schedule};
 use std::rc::Rc;
 

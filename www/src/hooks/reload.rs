@@ -1,10 +1,10 @@
 //! Restores every lens after a reload, through the tab's `sessionStorage`.
 
 use super::drawing::tab;
-use super::lens_state::use_node_fields;
 use super::settings::preferred_version;
 use super::{Desk, use_desk};
-use crate::state::{Act, Lens, LensSource, LinkError, Sample, SavedState, View};
+use crate::cluster::Sample;
+use crate::state::{Act, Lens, LensSource, LinkError, SavedState, View};
 use gloo_events::EventListener;
 use kubeloupe_core::controllers::ControllerSet;
 use serde::{Deserialize, Serialize};
@@ -36,8 +36,7 @@ enum Omission {
 
 /// Stores the state when the page is unloaded or hidden: browsers discard hidden tabs without notice.
 #[hook]
-pub fn use_reload(view: &View) {
-    use_node_fields(view);
+pub fn use_reload() {
     let desk = use_desk();
     use_effect_with(desk, |desk| {
         let window = web_sys::window().filter(|_| desk.host().is_page());
@@ -88,7 +87,6 @@ impl Desk {
         };
         let mut all = SavedState {
             minor: Some(view.minor),
-            node_fields: self.node_fields(),
             ..SavedState::default()
         };
         for lens in Lens::ALL {
@@ -122,7 +120,7 @@ impl Desk {
                 break;
             }
             record.omitted.push(omission);
-            (all.cluster, all.node_fields) = (None, Value::Null);
+            all.cluster = None;
             all.lenses
                 .retain(|(_, state)| matches!(state.source, LensSource::Preset(_)));
         }

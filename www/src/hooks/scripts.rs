@@ -1,8 +1,9 @@
 use super::Desk;
-use super::breath::{Breath, paint};
 use super::desk::Next;
 use super::yaml::{load_yaml, wants_yaml};
-use crate::state::{Act, Busy, Lesson, Script, SharedPlace, Source, Stage, Told};
+use crate::cluster::Source;
+use crate::state::{Act, Busy, Lesson, Script, SharedPlace, Stage, Told};
+use crate::ui::{TimeSlicer, paint};
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -56,9 +57,9 @@ impl Desk {
             if matches!(next, Next::Plays(None)) && rehearsal.script.minor.is_none() {
                 desk.route_scenario(rehearsal.script.clone(), rehearsal.scenario.clone());
             }
-            let mut breath = Breath::new();
+            let mut slicer = TimeSlicer::new();
             while !rehearsal.advance(STRIDE) {
-                let paused = breath.take().await;
+                let paused = slicer.take().await;
                 if !desk.is_current(task) {
                     return;
                 }
@@ -66,7 +67,7 @@ impl Desk {
                     desk.act(Act::Busy(Some(Busy::RunningAhead(rehearsal.steps()))));
                 }
             }
-            breath.take().await;
+            slicer.take().await;
             if desk.is_current(task) {
                 let session = rehearsal.finish().into_session();
                 desk.prepare(task, session, next).await;

@@ -1,7 +1,8 @@
 use super::settings::taken;
 use super::{Desk, download, picture_of};
+use crate::cluster::ThingId;
 use crate::graph::Picture;
-use crate::state::{Act, Lens, LinkError, SavedState, Session, Shared, Sheet, ThingId, mermaid, scenario};
+use crate::state::{Act, Lens, LinkError, SavedState, Shared, Sheet, Workspace, mermaid, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_formats::forecast::impact_markdown;
 use serde_json::json;
@@ -82,7 +83,7 @@ impl Desk {
         let Some(source) = &view.source else {
             return String::new();
         };
-        let applied = self.with_session(Session::applied).unwrap_or_default();
+        let applied = self.with_session(Workspace::applied).unwrap_or_default();
         if let Some(told) = view.played() {
             return told.script.with_actions(applied);
         }
@@ -149,7 +150,7 @@ impl Desk {
         // The sheet would hide a part of what is measured.
         self.act(Act::Sheet(None));
         spawn_local(async move {
-            super::breath::paint().await;
+            crate::ui::paint().await;
             let picture = desk
                 .painted()
                 .or_else(|| picture_of(desk.host(), "#picture .canvas svg"));

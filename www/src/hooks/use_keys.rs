@@ -1,5 +1,6 @@
 use super::use_desk;
-use crate::state::{Act, Lens, Panel, Sheet, Stage, Touch};
+use crate::cluster::Touch;
+use crate::state::{Act, Lens, Panel, Sheet, Stage};
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::analyse::Cascade;
 use wasm_bindgen::JsCast;

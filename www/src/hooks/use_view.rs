@@ -43,5 +43,3 @@ pub fn use_main_tag() -> &'static str {
         "div"
     }
 }
-
-pub use crate::ui::use_lang;

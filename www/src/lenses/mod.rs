@@ -1,6 +1,7 @@
 //! The lenses beside the one of deletion, a room each. A lens is mounted when it is first looked through, and hidden, not
 //! removed, while another is.
 
+pub mod deletion;
 mod expectations;
 mod hash;
 mod nodes;

@@ -16,8 +16,9 @@
 //!   0 and default options, if `Lens::plays` accepts it. It also becomes the open cluster shortly afterwards.
 //!   `Script::read` parses it again, for example with another `minor`.
 
-use crate::hooks::{use_desk, use_lang};
+use crate::hooks::use_desk;
 use crate::state::{Act, Lens, LensExports, LensState, View};
+use crate::ui::use_lang;
 use kubeloupe_formats::scenario::Scenario;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

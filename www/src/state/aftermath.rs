@@ -1,7 +1,9 @@
 //! Recomputes outcomes and findings for a branch in which the user applied a fix or made a request.
 
+use super::Diagnosed;
 use super::share::worded_action;
-use super::{Answer, Diagnosed, Session};
+use super::workspace::Workspace;
+use crate::cluster::Answer;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Finding;
 use kubeloupe_core::analyse::{ForecastRun, Impact};
@@ -56,7 +58,7 @@ pub struct AftermathRun {
     diagnosis: Option<DiagnosisRun>,
 }
 
-impl Session {
+impl Workspace {
     /// Starts the computation; `None` if the user has changed nothing in the shown branch.
     pub fn aftermath(&self) -> Option<AftermathRun> {
         let player = self
@@ -90,7 +92,7 @@ impl Session {
 
 impl AftermathRun {
     /// Takes up to `steps` steps, and returns the result when there is one.
-    pub fn advance(&mut self, session: &Session, steps: u32) -> Option<Aftermath> {
+    pub fn advance(&mut self, session: &Workspace, steps: u32) -> Option<Aftermath> {
         for action in self.actions.by_ref().take(steps as usize) {
             self.replay.apply(&action);
         }

@@ -1,5 +1,7 @@
 use super::tests::{followed, open, opened};
-use super::{Aftermath, Inputs, Sample, Session, scenario};
+use super::workspace::Workspace;
+use super::{Aftermath, Inputs, scenario};
+use crate::cluster::Sample;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_formats::Source;
@@ -8,7 +10,7 @@ use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, with_a
 use kubeloupe_formats::text::Lang;
 
 /// Plays the last step of the cause whose title contains `title`.
-fn fix(session: &mut Session, findings: &Findings, title: &str) -> Aftermath {
+fn fix(session: &mut Workspace, findings: &Findings, title: &str) -> Aftermath {
     let (number, cause) = findings
         .causes(Lang::En)
         .enumerate()
@@ -28,7 +30,7 @@ fn fix(session: &mut Session, findings: &Findings, title: &str) -> Aftermath {
         .unwrap()
 }
 
-fn assert_exports_repeat(session: &Session) {
+fn assert_exports_repeat(session: &Workspace) {
     let text = scenario(session.source(), &[], Cascade::Background).to_string();
     let text = with_actions(
         Source {

@@ -1,4 +1,4 @@
-use super::{ThingId, Touch};
+use crate::cluster::{ThingId, Touch};
 
 /// The most breakpoints at a time.
 pub const MOST_BREAKPOINTS: usize = 64;
@@ -101,7 +101,7 @@ impl Breakpoints {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::{EffectKind, ThingId};
+    use crate::cluster::{EffectKind, ThingId};
 
     #[test]
     fn breakpoints_are_set_switched_and_taken_away() {

@@ -1,4 +1,5 @@
-use super::{Frame, rule_of};
+use super::Frame;
+use crate::cluster::rule_of;
 use crate::text::{Narration, tell};
 use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_formats::text::Lang;

@@ -1,4 +1,4 @@
-use super::{Catalog, Mark, ThingId};
+use crate::cluster::{Catalog, Mark, ThingId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
 use kubeloupe_core::analyse::{Assumption, Fate, Impact};

@@ -1,4 +1,5 @@
-use super::{Answer, Catalog, Frame, Live, Mark, ThingId};
+use super::Frame;
+use crate::cluster::{Answer, Catalog, Live, Mark, ThingId};
 use crate::graph::{Look, Node, Picture, Tally, Tone};
 use kubeloupe_core::sim::{Effect, Item};
 use std::collections::BTreeSet;

@@ -1,5 +1,4 @@
-use super::log::{Happened, ThingLog};
-use super::{Catalog, Live, ThingId, live_on_branch};
+use crate::cluster::{Catalog, Happened, Live, ThingId, ThingLog, live_on_branch};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Effect, World};

@@ -1,4 +1,7 @@
-use super::{BranchView, Player, Queues, Session, ThingId};
+use super::deletion_session::DeletionSession;
+use super::workspace::Workspace;
+use super::{BranchView, Queues};
+use crate::cluster::ThingId;
 use crate::text::{call_path, call_verb};
 use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Verb};
 use kubeloupe_core::controllers::reconciler_of;
@@ -69,12 +72,12 @@ impl PartialEq for Frame {
 }
 
 impl Frame {
-    pub(super) fn new(session: &Session, revision: u64) -> Self {
+    pub(super) fn new(session: &Workspace, revision: u64) -> Self {
         let world = session.world();
         let player = session.player();
         let catalog = &session.source().catalog;
         let cluster = world.cluster().clone();
-        let effects = player.map_or_else(Vec::new, Player::relative_effects);
+        let effects = player.map_or_else(Vec::new, DeletionSession::relative_effects);
         let calls = effects.iter().filter_map(|effect| match effect {
             Effect::Call(call) => Some(CallRow {
                 thing: catalog.by_key(&call.request.target.key()),
@@ -87,7 +90,7 @@ impl Frame {
             position: player.map_or(0, |player| player.position()),
             length: player.map_or(0, |player| player.length()),
             complete: player.is_some_and(|player| player.is_complete()),
-            time: player.map_or(Time::START, Player::now),
+            time: player.map_or(Time::START, DeletionSession::now),
             reconciler: player
                 .and_then(|player| player.last_action())
                 .and_then(|action| reconciler_of(&cluster.names, action)),
@@ -96,7 +99,7 @@ impl Frame {
                 player.map_or(time, |player| player.since_start(time))
             })),
             choices: Rc::new(player.map_or_else(Vec::new, |player| player.choices())),
-            branches: Rc::new(player.map_or_else(Vec::new, Player::branches)),
+            branches: Rc::new(player.map_or_else(Vec::new, DeletionSession::branches)),
             branch: player.map_or_else(BranchId::default, |player| player.branch()),
             effects: Rc::new(effects),
             due: player.and_then(|player| {

@@ -1,4 +1,4 @@
-use super::{Catalog, ThingId};
+use crate::cluster::{Catalog, ThingId};
 use kubeloupe_core::gc::{GraphChangeKind, Identity, NodeId};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::queue::WorkQueue;

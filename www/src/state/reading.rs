@@ -1,8 +1,10 @@
+use super::draw::state_kinds;
 use super::plain::plain_names;
 use super::script::is_file;
 use super::share::snapshot_controllers;
-use super::{Catalog, Script, Session, Shared, Source};
-use crate::draw::state_kinds;
+use super::workspace::Workspace;
+use super::{Script, Shared};
+use crate::cluster::{Catalog, Source};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
@@ -389,7 +391,7 @@ impl Read {
 
     /// A session with what was read, at once.
     #[cfg(test)]
-    pub fn into_session(self) -> Session {
+    pub fn into_session(self) -> Workspace {
         let mut arranging = self.arrange();
         loop {
             match arranging.advance() {
@@ -427,7 +429,7 @@ pub struct Parts {
 
 impl Arranging {
     /// Goes on by one stage; the session is the last one.
-    pub fn advance(self) -> Result<Box<Session>, Arranging> {
+    pub fn advance(self) -> Result<Box<Workspace>, Arranging> {
         match self {
             Arranging::Read(read) => {
                 let Read {
@@ -480,7 +482,7 @@ impl Arranging {
                     config,
                     ..
                 } = *shared;
-                Ok(Box::new(Session::new(source, cluster, objects, listed, config)))
+                Ok(Box::new(Workspace::new(source, cluster, objects, listed, config)))
             }
         }
     }

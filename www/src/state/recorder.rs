@@ -1,5 +1,5 @@
-use super::touch::{Rules, Touches};
-use super::{Catalog, Label, Source, ThingLog};
+use super::Label;
+use crate::cluster::{Catalog, Rules, Source, ThingLog, Touches};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};

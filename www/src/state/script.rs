@@ -1,4 +1,5 @@
-use super::{Answer, Catalog, Session, Source};
+use super::workspace::Workspace;
+use crate::cluster::{Answer, Catalog, Source};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
@@ -237,8 +238,8 @@ impl Rehearsed {
     }
 
     /// A session that begins with the objects, before anything is done.
-    pub fn into_session(self) -> Session {
-        Session::of_script(self)
+    pub fn into_session(self) -> Workspace {
+        Workspace::of_script(self)
     }
 
     /// What is told of it beside the picture, where things have the numbers of this catalog.

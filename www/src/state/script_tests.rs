@@ -1,10 +1,9 @@
 //! Scenarios as the page plays them.
 
-use super::{
-    Chosen, Grouping, Inputs, Lesson, Live, Opened, Outline, RowId, Script, Session, Shared, SharedPlace,
-    Source, ThingId, Told, Written, link, read_link,
-};
-use crate::draw::Deed;
+use super::draw::Deed;
+use super::workspace::Workspace;
+use super::{Chosen, Inputs, Lesson, Script, Shared, SharedPlace, Told, Written, link, read_link};
+use crate::cluster::{Grouping, Live, Opened, Outline, RowId, Source, ThingId};
 use crate::graph::{Making, Node, Subject};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Time;
@@ -64,7 +63,7 @@ fn inputs_of(path: &Path) -> Inputs {
 }
 
 /// The session of a scenario that stands where nothing was done yet, and what it comes to.
-fn staged(inputs: &Inputs) -> Option<(Session, String)> {
+fn staged(inputs: &Inputs) -> Option<(Workspace, String)> {
     let Some(Written::Script(script)) = inputs.scenario() else {
         return None;
     };
@@ -79,7 +78,7 @@ fn staged(inputs: &Inputs) -> Option<(Session, String)> {
 }
 
 /// Plays it to its end.
-fn played(session: &mut Session) -> Told {
+fn played(session: &mut Workspace) -> Told {
     let schedule = session.schedule();
     session
         .play(|player| {
@@ -92,7 +91,7 @@ fn played(session: &mut Session) -> Told {
 }
 
 /// Lists and pictures show each object once, those that come into being later and owners that are missing among them.
-fn everything_is_seen_once(session: &Session, name: &str) {
+fn everything_is_seen_once(session: &Workspace, name: &str) {
     let Source { catalog, forest, .. } = &**session.source();
     let all: Vec<ThingId> = catalog.objects().collect();
     let mut opened: Opened = all.iter().copied().map(RowId::Thing).collect();
@@ -168,12 +167,12 @@ fn every_lesson_comes_to_what_it_says_in_either_language() {
     }
 }
 
-fn recreated() -> Session {
+fn recreated() -> Workspace {
     let inputs = Inputs::one("s.yaml", RECREATED.as_bytes());
     staged(&inputs).expect("it is a scenario").0
 }
 
-fn pods(session: &Session) -> Vec<ThingId> {
+fn pods(session: &Workspace) -> Vec<ThingId> {
     let catalog = &session.source().catalog;
     catalog
         .objects()
@@ -281,7 +280,7 @@ objects:
   metadata: { name: two, namespace: a, uid: u-2, ownerReferences: [{ apiVersion: v1, kind: ConfigMap, name: one, uid: u-1 }] }
 "#;
 
-fn pair(rest: &str) -> Session {
+fn pair(rest: &str) -> Workspace {
     let inputs = Inputs::one("pair.yaml", format!("{PAIR}{rest}").into_bytes());
     staged(&inputs).expect("it is a scenario").0
 }
@@ -400,13 +399,13 @@ fn an_exported_scenario_names_the_version_that_was_chosen() {
 }
 
 /// The session of a scenario that a link carried.
-fn of_script(script: &Script) -> Session {
+fn of_script(script: &Script) -> Workspace {
     let inputs = Inputs::one("s.yaml", script.text.as_bytes().to_vec());
     staged(&inputs).expect("it is a scenario").0
 }
 
 /// Goes the way that a link tells, in another session of the same scenario.
-fn followed(other: &mut Session, place: &SharedPlace) {
+fn followed(other: &mut Workspace, place: &SharedPlace) {
     for (at, step) in &place.chosen {
         other.play(|player| {
             while player.length() < *at
@@ -437,7 +436,7 @@ fn a_link_tells_what_was_done_by_hand() {
     let (one, held) = (object("ConfigMap", "one"), object("Secret", "held"));
     let finalizer = held.meta.finalizers[1];
     session.play(|player| player.seek(0).expect("the start is known"));
-    let ask = |session: &mut Session, deed: &Deed| {
+    let ask = |session: &mut Workspace, deed: &Deed| {
         let made = session.request(deed).expect("it can be asked");
         made.expect("it is within the limits");
     };

@@ -1,9 +1,9 @@
 //! Forecasts, playback, links and exports of dumps with all controllers.
 
-use super::narrate;
+use super::draw::Deed;
 use super::tests::{answer, digest, followed, open, prepared};
-use super::*;
-use crate::draw::Deed;
+use super::{narrate, *};
+use crate::cluster::*;
 use crate::text::explain;
 use kubeloupe_core::analyse::{Cascade, Fate, Impact};
 use kubeloupe_core::controllers::ControllerSet;
@@ -17,14 +17,14 @@ fn fixture(path: &str) -> Vec<u8> {
     std::fs::read(format!("{}/../tests/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-fn full_cluster(file: &str) -> Session {
+fn full_cluster(file: &str) -> Workspace {
     let packed = fixture(&format!("dumps/full-cluster/{file}.json.gz"));
     let json = std::io::read_to_string(flate2::read::GzDecoder::new(&packed[..])).unwrap();
     open(Inputs::one(file, json.into_bytes()))
 }
 
 /// The first object whose name starts with `prefix`.
-fn find(session: &Session, kind: &str, prefix: &str) -> ThingId {
+fn find(session: &Workspace, kind: &str, prefix: &str) -> ThingId {
     let catalog = &session.source().catalog;
     catalog
         .objects()
@@ -32,7 +32,7 @@ fn find(session: &Session, kind: &str, prefix: &str) -> ThingId {
         .expect(prefix)
 }
 
-fn play_to_end(session: &mut Session) {
+fn play_to_end(session: &mut Workspace) {
     session.play(|player| {
         while !player.run_ahead(Schedule::Fair, 64).unwrap() {}
         player.seek(usize::MAX).unwrap();
@@ -41,7 +41,7 @@ fn play_to_end(session: &mut Session) {
 }
 
 /// Restarts the controllers after the third step, and plays that branch.
-fn branch(session: &mut Session) {
+fn branch(session: &mut Workspace) {
     session.play(|player| {
         player.seek(3).unwrap();
         player.act(&Action::Fault(Fault::RestartControllers)).unwrap();

@@ -1,6 +1,7 @@
 //! The state behind the page, tried out on the sample clusters.
 
 use super::*;
+use crate::cluster::*;
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::dump::PassedOver;
@@ -13,15 +14,15 @@ fn read(inputs: Inputs) -> Result<Read, String> {
     reading.finish()
 }
 
-pub(super) fn opened(sample: Sample) -> Session {
+pub(super) fn opened(sample: Sample) -> Workspace {
     open(Inputs::one(sample.name, sample.json.as_bytes()))
 }
 
-pub(super) fn open(inputs: Inputs) -> Session {
+pub(super) fn open(inputs: Inputs) -> Workspace {
     prepared(read(inputs).expect("the input is valid").into_session())
 }
 
-pub(super) fn prepared(mut session: Session) -> Session {
+pub(super) fn prepared(mut session: Workspace) -> Workspace {
     while !session.warm_up(64) {}
     let mut run = session.forecast(&[], Cascade::Background);
     while !run.advance(64) {}
@@ -36,7 +37,7 @@ pub fn opened_sample(sample: Sample) -> Rc<Source> {
     opened(sample).source().clone()
 }
 
-pub(super) fn asked(session: &Session, sample: Sample) -> ThingId {
+pub(super) fn asked(session: &Workspace, sample: Sample) -> ThingId {
     let (kind, namespace, name) = sample.ask;
     session
         .source()
@@ -45,7 +46,7 @@ pub(super) fn asked(session: &Session, sample: Sample) -> ThingId {
         .expect("the sample's question is about one of its objects")
 }
 
-pub(super) fn answer(session: &Session, thing: ThingId, cascade: Cascade) -> Answer {
+pub(super) fn answer(session: &Workspace, thing: ThingId, cascade: Cascade) -> Answer {
     let mut run = ImpactRun::new(session.forecast(&[thing], cascade));
     loop {
         if let Some(answer) = session.advance(&mut run, 64) {
@@ -54,7 +55,7 @@ pub(super) fn answer(session: &Session, thing: ThingId, cascade: Cascade) -> Ans
     }
 }
 
-pub(super) fn digest(session: &Session) -> u128 {
+pub(super) fn digest(session: &Workspace) -> u128 {
     session.player().expect("something is watched").world().digest()
 }
 
@@ -97,7 +98,7 @@ fn rewinding_gives_the_same_state_under_every_schedule() {
             .watch(&[thing], Cascade::Foreground)
             .expect("the request can be made");
         for schedule in [Schedule::Fair, Schedule::Random] {
-            let play = |session: &mut Session, position: usize| {
+            let play = |session: &mut Workspace, position: usize| {
                 session
                     .play(|player| player.seek(position).expect("the step is there"))
                     .expect("something is watched");
@@ -125,7 +126,7 @@ fn another_schedule_branches_only_off_what_was_shown() {
     session
         .watch(&[web], Cascade::Foreground)
         .expect("the request can be made");
-    let choose = |session: &mut Session, schedule: Schedule, shown: usize| {
+    let choose = |session: &mut Workspace, schedule: Schedule, shown: usize| {
         session.play(|player| {
             player.reschedule().expect("the step is there");
             while !player.run_ahead(schedule, 64).expect("it runs") {}
@@ -320,7 +321,7 @@ fn what_is_stuck_is_found_and_a_fix_frees_it() {
 }
 
 /// Goes the way of a link in a session of its own, and returns that.
-pub(super) fn followed(shared: &Shared) -> Session {
+pub(super) fn followed(shared: &Shared) -> Workspace {
     let fragment = link(shared).expect("it fits into a link");
     let read_back = read_link(&fragment).expect("it is a link").expect("it is whole");
     assert_eq!(&read_back, shared);

@@ -2,6 +2,7 @@
 
 use super::tests::{asked, opened, prepared};
 use super::*;
+use crate::cluster::*;
 use crate::text::history_error;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
@@ -9,11 +10,11 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Fault, QueueName, Schedule};
 use kubeloupe_formats::text::Lang;
 
-fn watched() -> (Session, ThingId) {
+fn watched() -> (Workspace, ThingId) {
     watch(opened(Sample::SHOP))
 }
 
-fn watch(mut session: Session) -> (Session, ThingId) {
+fn watch(mut session: Workspace) -> (Workspace, ThingId) {
     let web = asked(&session, Sample::SHOP);
     session
         .watch(&[web], Cascade::Foreground)
@@ -23,23 +24,23 @@ fn watch(mut session: Session) -> (Session, ThingId) {
     (session, web)
 }
 
-fn play<T>(session: &mut Session, act: impl FnOnce(&mut Player) -> T) -> T {
+fn play<T>(session: &mut Workspace, act: impl FnOnce(&mut DeletionSession) -> T) -> T {
     session.play(act).expect("something is watched")
 }
 
-fn follow(session: &mut Session, schedule: Schedule) {
+fn follow(session: &mut Workspace, schedule: Schedule) {
     play(session, |player| {
         while !player.run_ahead(schedule, 64).expect("it runs") {}
     });
 }
 
-fn seek(session: &mut Session, position: usize) {
+fn seek(session: &mut Workspace, position: usize) {
     play(session, |player| {
         player.seek(position).expect("the step is there")
     });
 }
 
-fn act(session: &mut Session, action: &Action) -> Result<(), PlayerError> {
+fn act(session: &mut Workspace, action: &Action) -> Result<(), PlayerError> {
     play(session, |player| player.act(action))
 }
 
@@ -47,12 +48,12 @@ fn sleep(seconds: i64) -> Action {
     Action::Fault(Fault::Sleep(Time::from_secs(1_000_000_000 + seconds)))
 }
 
-fn player(session: &Session) -> &Player {
+fn player(session: &Workspace) -> &DeletionSession {
     session.player().expect("something is watched")
 }
 
 /// Every position whose step hits, found by looking at each.
-fn hits_one_by_one(session: &mut Session, stop: Touch) -> Vec<usize> {
+fn hits_one_by_one(session: &mut Workspace, stop: Touch) -> Vec<usize> {
     let length = player(session).length();
     let mut hits = Vec::new();
     for position in 1..=length {
@@ -161,7 +162,7 @@ fn a_decision_is_found_for_the_thing_alone() {
 #[test]
 fn an_attempt_is_gone_into_and_over() {
     let (mut session, _) = watched();
-    let attempts = |session: &Session| (0..player(session).length()).collect::<Vec<_>>();
+    let attempts = |session: &Workspace| (0..player(session).length()).collect::<Vec<_>>();
     let mut into = None;
     for position in attempts(&session) {
         seek(&mut session, position);
@@ -338,9 +339,9 @@ fn there_are_only_so_many_branches_and_the_message_says_what_to_do() {
             break;
         }
     }
-    assert_eq!(refused, Some((PlayerError::TooManyBranches, MOST_BRANCHES)));
+    assert_eq!(refused, Some((PlayerError::TooManyBranches, MAX_BRANCHES)));
     for language in Lang::ALL {
-        let text = history_error(language, PlayerError::TooManyBranches, MOST_BRANCHES);
+        let text = history_error(language, PlayerError::TooManyBranches, MAX_BRANCHES);
         assert!(text.contains("64"), "{text}");
     }
     // There is room again once one is gone.

@@ -1,9 +1,8 @@
-use super::{
-    Answer, BreakpointAct, Breakpoints, Diagnosed, Frame, Grouping, Lens, Opened, RowId, Source, Speed,
-    ThingId, Told,
-};
-use crate::draw::Traces;
+use super::draw::Traces;
+use super::{BreakpointAct, Breakpoints, Diagnosed, Frame, Lens, Told};
+use crate::cluster::{Answer, Grouping, Opened, RowId, Source, ThingId};
 use crate::graph::{Subject, Way};
+use crate::ui::Speed;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_core::versions::COMPARED;
@@ -67,7 +66,7 @@ pub struct View {
     /// How everything is arranged, where the picture is of everything.
     pub arranged: Grouping,
     /// The panels' places, in CSS pixels, or folded.
-    pub panels: [Place; 3],
+    pub panels: [PanelLayout; 3],
     /// What is laid over the page.
     pub sheet: Option<Sheet>,
     /// The present step of what is watched.
@@ -161,7 +160,7 @@ pub enum Panel {
 
 /// How large a panel is, and whether it is folded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Place {
+pub struct PanelLayout {
     /// Width or height in CSS pixels.
     pub size: i32,
     /// Folded away.
@@ -315,7 +314,7 @@ impl Busy {
 
 impl Default for View {
     fn default() -> Self {
-        let place = |size| Place { size, folded: false };
+        let place = |size| PanelLayout { size, folded: false };
         View {
             language: Lang::default(),
             theme: Theme::default(),

@@ -1,9 +1,13 @@
 //! Components and hooks that all lenses share. They know nothing about the app's state.
 
+#[cfg(all(test, target_arch = "wasm32"))]
+mod browser_tests;
+pub mod chart;
 mod icon;
 mod job;
 mod playback;
 mod progress;
+mod segments;
 mod select;
 mod speed;
 mod step_bar;
@@ -11,6 +15,7 @@ mod step_bar;
 pub use icon::{Icon, Shape};
 pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
 pub use progress::Progress;
+pub use segments::{Segment, Segments};
 pub use select::Select;
 pub use speed::Speed;
 pub use step_bar::{StepBar, StepCommand};
@@ -20,4 +25,3 @@ pub use step_bar::{StepBar, StepCommand};
 pub fn use_lang() -> kubeloupe_formats::text::Lang {
     yew::use_context().unwrap_or_default()
 }
-pub mod chart;

@@ -5,10 +5,10 @@ use super::state::{Busy, Comparison, HashAct, HashOptions, HashView, Load, Other
 use super::subject_bar::SubjectBar;
 use super::template_panel::TemplatePanel;
 use super::version_list::VersionList;
-use crate::hooks::{use_desk, use_lang, use_lens_keys, use_main_tag};
+use crate::hooks::{use_desk, use_lens_keys, use_main_tag};
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Act, Inputs, Lens, LensState};
-use crate::ui::Progress;
+use crate::ui::{Progress, use_lang};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;

@@ -1,7 +1,6 @@
 use super::jobs::use_send;
 use super::state::{Entry, HashAct, MAX_EDITED_BYTES, edited};
-use crate::components::{Segment, Segments};
-use crate::ui::use_lang;
+use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::hash::Form;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;

@@ -1,5 +1,5 @@
+use crate::cluster::{Answer, Catalog, Mark};
 use crate::graph::{Common, Edge, Node, Picture};
-use crate::state::{Answer, Catalog, Mark};
 use crate::text::kind_count;
 use std::fmt::Write;
 

@@ -4,7 +4,6 @@ mod deed;
 mod lens_state;
 mod link;
 mod mermaid;
-mod node_fields;
 mod place;
 mod saved;
 mod scenario;
@@ -15,7 +14,6 @@ pub use link::{LinkError, Shared};
 #[cfg(test)]
 pub use link::{link, read_link};
 pub use mermaid::mermaid;
-pub use node_fields::{add_node_fields, node_fields};
 pub use place::{Chosen, SharedPlace};
 pub use saved::SavedState;
 pub use scenario::{scenario, snapshot_controllers};

@@ -1,5 +1,5 @@
 use super::deed;
-use crate::state::Player;
+use crate::state::deletion_session::DeletionSession;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Fix;
@@ -101,7 +101,7 @@ impl SharedPlace {
         cascade: Cascade,
         schedule: Schedule,
         epoch: Epoch,
-        player: Option<&Player>,
+        player: Option<&DeletionSession>,
         fixes: &[Fix],
     ) -> Option<Self> {
         let mut place = SharedPlace {

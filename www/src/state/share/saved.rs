@@ -1,7 +1,8 @@
 //! The content of a `#v3/` link, which is also what a tab stores over a reload.
 
 use super::{LensSource, LensState, Shared, SharedPlace, snapshot_controllers};
-use crate::state::{Lens, Lesson, Sample, Script};
+use crate::cluster::Sample;
+use crate::state::{Lens, Lesson, Script};
 use kubeloupe_core::versions::KNOWN;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -19,8 +20,6 @@ pub struct SavedState {
     pub minor: Option<u32>,
     /// The open cluster and the state of the Deletion lens.
     pub cluster: Option<Shared>,
-    /// The result of [`node_fields`](super::node_fields) for the cluster, or null.
-    pub node_fields: Value,
     /// The other lenses. A link has at most one, and opens it.
     pub lenses: Vec<(Lens, LensState)>,
 }
@@ -51,7 +50,6 @@ impl SavedState {
             Some(cluster) => cluster.content(),
         };
         content["minor"] = self.minor.into();
-        content["nodeFields"] = self.node_fields.clone();
         for (lens, state) in &self.lenses {
             let mut value = match &state.source {
                 LensSource::Preset(slug) => json!({ "preset": slug }),
@@ -110,11 +108,9 @@ impl SavedState {
                 },
             ));
         }
-        let node_fields = content["nodeFields"].clone();
         (cluster.is_some() || !lenses.is_empty()).then_some(SavedState {
             minor,
             cluster,
-            node_fields,
             lenses,
         })
     }

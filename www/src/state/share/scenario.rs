@@ -1,4 +1,4 @@
-use crate::state::{Source, ThingId};
+use crate::cluster::{Source, ThingId};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Object;

@@ -1,7 +1,8 @@
 //! Turns a preset or a ReplicaSet of the open cluster into a scenario file.
 
 use super::recording::queue_key;
-use crate::state::{LensSource, Script, Source};
+use crate::cluster::Source;
+use crate::state::{LensSource, Script};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;

@@ -1,5 +1,6 @@
 use super::{HashOptions, OpenNow, TemplateReading};
-use crate::state::{Input, Inputs, LensSource, Sample, Source, is_scenario};
+use crate::cluster::{Sample, Source};
+use crate::state::{Input, Inputs, LensSource, is_scenario};
 use kubeloupe_formats::scenario::with_actions;
 use kubeloupe_formats::text::Lang;
 use serde_json::json;

@@ -1,4 +1,4 @@
-use crate::state::{Source, ThingId, call};
+use crate::cluster::{Source, ThingId, call};
 use kubeloupe_core::Map;
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_formats::template::TemplateObject;
@@ -104,8 +104,9 @@ impl OpenNow {
 mod tests {
     use super::super::TemplateReading;
     use super::*;
-    use crate::draw::{Change, Document, Edit, apply};
-    use crate::state::{Sample, opened_sample};
+    use crate::cluster::Sample;
+    use crate::state::opened_sample;
+    use crate::state::{Change, Document, Edit, apply};
     use kubeloupe_core::apiserver::Cluster;
     use kubeloupe_formats::text::Lang;
     use std::borrow::Cow;

@@ -1,6 +1,7 @@
 use super::options::Changes;
 use super::{FaultPlan, Fleet, Options, Place, Preset, RunRequest, Settings, TimeSeries};
-use crate::state::{LensSource, LensState, Source};
+use crate::cluster::Source;
+use crate::state::{LensSource, LensState};
 use crate::ui::{Speed, StepCommand};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::{Topology, Until};

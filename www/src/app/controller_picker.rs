@@ -1,0 +1,64 @@
+use crate::hooks::use_desk;
+use crate::ui::use_lang;
+use kubeloupe_core::controllers::ControllerSet;
+use yew::prelude::*;
+
+/// These need heartbeats, which a snapshot does not have.
+const NODE_CONTROLLERS: [&str; 2] = ["nodelifecycle", "tainteviction"];
+/// The controllers of drawings and `#v1/` links.
+const BASIC: [&str; 3] = ["garbagecollector", "namespace", "kubelet"];
+
+/// The current selection.
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    /// The controllers of the open source, if it is a snapshot.
+    pub controllers: Option<ControllerSet>,
+    /// Whether a computation is running, which may be applying a new selection.
+    pub busy: bool,
+}
+
+/// Selects the controllers that run on the open cluster.
+#[component]
+pub fn ControllerPicker(props: &Props) -> Html {
+    let (lang, desk) = (use_lang(), use_desk());
+    let requested = use_state_eq(|| None);
+    {
+        let requested = requested.setter();
+        use_effect_with(props.busy, move |busy| {
+            if !busy {
+                requested.set(None);
+            }
+        });
+    }
+    let selected = requested.or(props.controllers);
+    let is_on = |name: &str| selected.map_or(BASIC.contains(&name), |set| set.contains(name));
+    let names: Vec<_> = ControllerSet::all()
+        .names()
+        .filter(|name| !NODE_CONTROLLERS.contains(name))
+        .collect();
+    let count = names.iter().filter(|name| is_on(name)).count();
+    let select = Callback::from(move |set| {
+        requested.set(Some(set));
+        desk.select_controllers(set);
+    });
+    let toggle = |toggled: &str| {
+        let names = names
+            .iter()
+            .copied()
+            .filter(|name| is_on(name) != (*name == toggled));
+        let set = ControllerSet::from_names(names).unwrap_or_default();
+        select.reform(move |_: Event| set)
+    };
+    html! {
+        <details class="controller-picker">
+            <summary>{tr!(lang, controllers_selected, selected = count, total = names.len())}</summary>
+            <p class="note">{tr!(lang, controllers_about)}</p>
+            <div>
+                for &name in &names {
+                    <label key={name}><input type="checkbox" checked={is_on(name)} onchange={toggle(name)} />{name}</label>
+                }
+            </div>
+            <button type="button" class="ghost" disabled={count == names.len()} onclick={select.reform(|_| ControllerSet::all())}>{tr!(lang, controllers_select_all)}</button>
+        </details>
+    }
+}

@@ -1,0 +1,26 @@
+use crate::hooks::use_desk;
+use crate::state::Act;
+use crate::ui::{Icon, Shape, use_lang};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What could not be done.
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    /// The problem.
+    pub problem: Option<Rc<str>>,
+}
+
+/// Says what could not be done. What was open before is still there.
+#[component]
+pub fn ProblemNotice(Props { problem }: &Props) -> Html {
+    let (lang, desk) = (use_lang(), use_desk());
+    let dismiss = move |_| desk.act(Act::Problem(None));
+    html! {
+        <div class="problem-place" role="alert">
+            if let Some(problem) = problem {
+                <div class="problem"><p>{problem.to_string()}</p><button type="button" class="ghost square" aria-label={tr!(lang, app_dismiss)} title={tr!(lang, app_dismiss)} onclick={dismiss}><Icon shape={Shape::Cross} /></button></div>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,190 @@
+use crate::components::{CopyButton, SheetFrame};
+use crate::hooks::{Desk, copy, download, use_desk};
+use crate::state::{Act, Lens, LinkError, SavedState};
+use crate::ui::use_lang;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// What there is to share.
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    /// The lens that is shown.
+    pub lens: Lens,
+    /// A history is watched.
+    pub watching: bool,
+    /// The graph is shown.
+    pub graph: bool,
+    /// Something is asked about.
+    pub asked: bool,
+    /// A scenario is played, whose file is JSON or not.
+    pub script: Option<bool>,
+}
+
+/// The link to what is shown, and everything that can be saved of it.
+#[component]
+pub fn ShareSheet(props: &Props) -> Html {
+    let (lang, desk) = (use_lang(), use_desk());
+    let copied = use_state_eq(|| false);
+    let revision = use_state_eq(|| 0_u32);
+    let saved = use_memo((desk.view().lineage, *revision), |_| {
+        desk.saved_state(props.lens).ok()
+    });
+    let saved = (*saved).as_ref();
+    let is_private = saved.is_some_and(SavedState::is_private);
+    let is_built_in = saved.is_some_and(|saved| {
+        saved
+            .cluster
+            .iter()
+            .all(|cluster| cluster.script.is_some() || cluster.sample().is_some())
+    });
+    let needs_consent = is_private && props.lens == Lens::Hash;
+    let (consented, stores) = (use_state_eq(|| false), use_state_eq(|| desk.stores_private()));
+    let disabled = needs_consent && !*consented;
+    // Files can be pasted or finish loading while the sheet is open. Show the warning before sharing them.
+    let became_private = {
+        let (desk, lens) = (desk.clone(), props.lens);
+        move || {
+            let changed = !is_private && desk.saved_state(lens).is_ok_and(|saved| saved.is_private());
+            revision.set(*revision + u32::from(changed));
+            changed
+        }
+    };
+    let on_consent = {
+        let consented = consented.clone();
+        move |_| consented.set(!*consented)
+    };
+    let on_store = {
+        let (desk, stores) = (desk.clone(), stores.clone());
+        move |_| {
+            desk.set_stores_private(!*stores);
+            stores.set(!*stores);
+        }
+    };
+    let on_scenario = {
+        let (desk, became_private) = (desk.clone(), became_private.clone());
+        move |_| {
+            if became_private() {
+                return;
+            }
+            let text = desk.lens_scenario();
+            let format = if text.starts_with('{') { "json" } else { "yaml" };
+            if !download(
+                &format!("kubeloupe-scenario.{format}"),
+                &format!("application/{format}"),
+                &text,
+            ) {
+                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+            }
+        }
+    };
+    let on_link = {
+        let (desk, copied) = (desk.clone(), copied.setter());
+        move |_: MouseEvent| {
+            let (desk, copied) = (desk.clone(), copied.clone());
+            if became_private() {
+                return;
+            }
+            let link = match desk.link() {
+                Ok(link) => link,
+                Err(error) => {
+                    let why = match error {
+                        LinkError::Loading => tr!(lang, link_loading),
+                        LinkError::TooLong => tr!(lang, link_too_long),
+                        LinkError::Untold => tr!(lang, link_unsupported_step),
+                        LinkError::OfCluster => tr!(lang, link_live_cluster),
+                        LinkError::Broken | LinkError::Newer(_) => tr!(lang, link_broken),
+                    };
+                    return desk.act(Act::Problem(Some(why.into())));
+                }
+            };
+            spawn_local(async move {
+                if copy(&link).await {
+                    copied.set(true);
+                } else {
+                    desk.act(Act::Problem(Some(tr!(lang, app_copy_failed).into())));
+                }
+            });
+        }
+    };
+    let save = |name: &'static str, media_type: &'static str, text: fn(&Desk) -> String| {
+        let desk = desk.clone();
+        move |_: MouseEvent| {
+            if !download(name, media_type, &text(&desk)) {
+                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+            } else if name.contains("scenario") {
+                desk.note_saved();
+            }
+        }
+    };
+    let text_of = |text: fn(&Desk) -> String| {
+        let desk = desk.clone();
+        Callback::from(move |()| text(&desk))
+    };
+    let picture = |png: bool| {
+        let desk = desk.clone();
+        move |_: MouseEvent| desk.save_picture(png)
+    };
+    html! {
+        <SheetFrame title={tr!(lang, share_title)} class="share">
+            <p>{tr!(lang, share_link_lead)}</p>
+            if needs_consent {
+                <label class="check share-warning"><input type="checkbox" checked={*consented} onchange={on_consent} />{tr!(lang, share_include_templates)}</label>
+            } else if is_private {
+                <p class="share-warning">{tr!(lang, share_unfiltered)}</p>
+            }
+            <p><button type="button" class="primary" {disabled} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else { tr!(lang, share_copy_link) }}</span></button></p>
+            if !is_private {
+                <p class="note">{if is_built_in { tr!(lang, share_built_in) } else { tr!(lang, share_private) }}</p>
+            }
+            if is_private || *stores {
+                <label class="check"><input type="checkbox" checked={*stores} onchange={on_store} />{tr!(lang, share_store_private)}</label>
+            }
+            <dl class="shares">
+                if props.lens == Lens::Deletion {
+                    <dt>{tr!(lang, share_image)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" disabled={!props.graph} onclick={picture(false)}>{"SVG"}</button>
+                        <button type="button" class="ghost" disabled={!props.graph} onclick={picture(true)}>{"PNG"}</button>
+                        if !props.graph {
+                            <small>{tr!(lang, share_needs_graph)}</small>
+                        }
+                    </dd>
+                    <dt>{tr!(lang, share_graph)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" onclick={save("kubeloupe.mmd", "text/plain", Desk::mermaid_text)}>{"Mermaid"}</button>
+                        <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::mermaid_text)} />
+                    </dd>
+                    <dt>{tr!(lang, share_report)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" disabled={!props.asked} onclick={save("kubeloupe.md", "text/markdown", Desk::report_text)}>{"Markdown"}</button>
+                        if props.asked {
+                            <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::report_text)} />
+                        }
+                    </dd>
+                    <dt>{tr!(lang, share_scenario)}</dt>
+                    <dd>
+                        if props.script == Some(false) {
+                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.yaml", "application/yaml", Desk::scenario_text)}>{"YAML"}</button>
+                        } else {
+                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.json", "application/json", Desk::scenario_text)}>{"JSON"}</button>
+                        }
+                        <small>{tr!(lang, share_scenario_about)}</small>
+                    </dd>
+                    <dt>{tr!(lang, share_trace)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" disabled={!props.watching} onclick={save("kubeloupe-trace.json", "application/json", Desk::trace_text)}>{"JSON"}</button>
+                        if !props.watching {
+                            <small>{tr!(lang, share_needs_playback)}</small>
+                        }
+                    </dd>
+                } else {
+                    <dt>{tr!(lang, share_scenario)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" {disabled} onclick={on_scenario}>{tr!(lang, share_save_scenario)}</button>
+                        <small>{tr!(lang, share_lens_scenario)}</small>
+                    </dd>
+                }
+            </dl>
+        </SheetFrame>
+    }
+}

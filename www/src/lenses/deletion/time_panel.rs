@@ -1,0 +1,49 @@
+use super::queue_cards::QueueCards;
+use super::step_sentence::StepSentence;
+use super::transport::Transport;
+use crate::state::{Panel, Sheet, Stage, View};
+use crate::ui::use_lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What the bottom shows.
+#[derive(Properties, Clone)]
+pub struct Props {
+    /// The view.
+    pub view: Rc<View>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.view, &other.view)
+    }
+}
+
+/// Time: where in the history one is, what happens now, and the queues behind it.
+#[component]
+pub fn TimePanel(Props { view }: &Props) -> Html {
+    let lang = use_lang();
+    let folded = view.panels[Panel::Queues as usize].folded;
+    let sheet = view.sheet == Some(Sheet::Panel(Panel::Queues));
+    // The findings need the space while nothing is played.
+    if view.stage == Stage::Findings && view.frame.is_none() && !sheet {
+        return Html::default();
+    }
+    let summary = view.aftermath.as_ref().map(|after| after.summary(lang));
+    html! {
+        <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={tr!(lang, playback_title)}>
+            <Transport
+                frame={view.frame.clone()}
+                asked={!view.question.is_empty() || view.frame.is_some()}
+                playing={view.playing}
+                speed={view.speed}
+                schedule={view.schedule}
+                {folded}
+                breakpoints={view.breakpoints.clone()}
+                sheet={view.sheet}
+            />
+            <StepSentence {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} />
+            <QueueCards source={view.source.clone()} frame={view.frame.clone()} selected={view.selected} />
+        </section>
+    }
+}

@@ -1,0 +1,179 @@
+use super::branch::BranchView;
+use super::ending::Ending;
+use super::recorder::{DeletionRecorder, relative};
+use crate::cluster::{Source, ThingId, ThingLog, Touch, code};
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError, Schedule, World};
+use kubeloupe_engine::{Run, Session};
+use kubeloupe_formats::result::StepResult;
+use kubeloupe_formats::scenario::Scenario;
+use std::ops::{Deref, DerefMut};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// The Deletion lens's queries on a session with one run. Times are relative to the run's start.
+#[derive(Clone, Debug)]
+pub struct DeletionSession(Session<DeletionRecorder>);
+
+/// Why a step or a seek failed.
+pub type PlayerError = HistoryError;
+
+/// The maximum number of branches.
+pub const MAX_BRANCHES: usize = Run::<()>::MAX_BRANCHES;
+
+impl Deref for DeletionSession {
+    type Target = Run<DeletionRecorder>;
+
+    fn deref(&self) -> &Self::Target {
+        self.0.primary()
+    }
+}
+
+impl DerefMut for DeletionSession {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.0.runs_mut()[0]
+    }
+}
+
+impl DeletionSession {
+    /// Starts with `actions`, in a world whose controllers are running.
+    pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, PlayerError> {
+        let recorder = DeletionRecorder::new(source.clone(), world.now());
+        Ok(DeletionSession(Session::new(
+            Run::new(world, recorder).starting_with(actions)?,
+        )))
+    }
+
+    /// Plays a scenario in a world whose controllers took `startup` steps to fill their caches.
+    pub fn from_scenario(world: World, source: &Rc<Source>, scenario: Arc<Scenario>, startup: u64) -> Self {
+        let recorder = DeletionRecorder::new(source.clone(), world.now());
+        let mut run = Run::new(world, recorder).playing(scenario);
+        run.max_steps = run.max_steps.saturating_sub(startup);
+        DeletionSession(Session::new(run))
+    }
+
+    /// Advances the session with `schedule`.
+    pub fn run_ahead(&mut self, schedule: Schedule, steps: u32) -> Result<bool, PlayerError> {
+        self.schedule = schedule;
+        self.0.advance(steps)
+    }
+
+    /// The time at the position.
+    pub fn now(&self) -> Time {
+        self.since_start(self.world().now())
+    }
+
+    /// Converts a time of the world.
+    pub fn since_start(&self, time: Time) -> Time {
+        Time::START + (time - self.recorder.origin)
+    }
+
+    /// The effects of the step that led to the position.
+    pub fn relative_effects(&self) -> Vec<Effect> {
+        relative(self.recorder.origin, self.effects()).into_owned()
+    }
+
+    /// The events of each object on the current branch.
+    pub fn log(&self) -> &ThingLog {
+        &self.recorder.branches[self.branch().0].log
+    }
+
+    /// Whether a scenario is played.
+    pub fn is_scripted(&self) -> bool {
+        self.scenario().is_some()
+    }
+
+    /// All branches with their labels, oldest first.
+    pub fn branches(&self) -> Vec<BranchView> {
+        let branches = self.0.primary().branches().zip(&self.recorder.branches);
+        branches
+            .map(|(branch, record)| BranchView {
+                id: branch.id,
+                parent: branch.parent,
+                label: record.label.clone(),
+                length: branch.length,
+                complete: branch.complete,
+                end: self.since_start(branch.end),
+            })
+            .collect()
+    }
+
+    /// Names a branch. An empty name restores the default.
+    pub fn rename(&mut self, branch: BranchId, name: &str) {
+        if let Some(record) = self.recorder.branches.get_mut(branch.0) {
+            record.label.get_or_insert_default().rename(name);
+        }
+    }
+
+    /// The last known state of a branch.
+    pub fn ending(&mut self, branch: BranchId) -> Result<Ending, PlayerError> {
+        self.at_end_of(branch, |world, recorder, complete| {
+            Ending::of(
+                world,
+                &recorder.source.catalog,
+                &recorder.branches[branch.0].log,
+                complete,
+            )
+        })
+    }
+
+    /// Tests whether the step that led to a position matches one of `stops`.
+    fn matcher(&self, stops: &[Touch]) -> impl Fn(&usize) -> bool {
+        let codes: Vec<u32> = stops
+            .iter()
+            .filter_map(|&stop| code(&self.recorder.rules, stop))
+            .collect();
+        let tags = &self.recorder.branches[self.branch().0].tags;
+        move |&position| position > 0 && codes.iter().any(|code| tags.of(position - 1).contains(code))
+    }
+
+    /// The breakpoints that the current step matches.
+    pub fn hits(&self, stops: &[Touch]) -> Vec<Touch> {
+        stops
+            .iter()
+            .copied()
+            .filter(|&stop| self.matcher(&[stop])(&self.position()))
+            .collect()
+    }
+
+    /// The nearest position at most `within` steps away that matches a breakpoint.
+    pub fn nearest_hit(&self, stops: &[Touch], forwards: bool, within: usize) -> Option<usize> {
+        let position = self.position();
+        if forwards {
+            (position + 1..=position.saturating_add(within).min(self.length())).find(self.matcher(stops))
+        } else {
+            (position.saturating_sub(within)..position).rfind(self.matcher(stops))
+        }
+    }
+
+    /// The next or previous position at which the garbage collector decides about an object.
+    pub fn decision(&self, thing: ThingId, forwards: bool) -> Option<usize> {
+        self.nearest_hit(&[Touch::Decision(thing)], forwards, usize::MAX)
+    }
+
+    /// The initial world and every action of the current branch.
+    pub fn recording(&self) -> Option<(World, Vec<Action>)> {
+        let actions = (0..self.length()).filter_map(|position| self.action(position).cloned());
+        Some((self.rewound().ok()?.world().clone(), actions.collect()))
+    }
+
+    /// The first `limit` steps up to the position, with their effects.
+    pub fn trace(&self, limit: usize) -> Vec<StepResult> {
+        let Ok(mut run) = self.rewound() else {
+            return Vec::new();
+        };
+        (0..self.position().min(limit))
+            .map_while(|step| {
+                run.seek(step + 1).ok()?;
+                let (world, effects) = (run.world(), relative(self.recorder.origin, run.effects()));
+                Some(StepResult::of(
+                    world.cluster(),
+                    step as u64,
+                    self.since_start(world.now()),
+                    run.last_action()?,
+                    &effects,
+                ))
+            })
+            .collect()
+    }
+}
