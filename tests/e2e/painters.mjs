@@ -1,7 +1,7 @@
 // How fast pictures of the owner graph are moved and made: `cargo xtask serve` in one terminal, then
 // `node tests/e2e/painters.mjs [BOXES…]`. Prints, for each number of boxes and each painter, the times of frames while
 // everything is seen and the picture is zoomed and panned, and on a canvas while boxes glide, then how long layered and tidy layouts take. The thresholds in
-// www/src/components/owner_graph.rs and www/src/graph/arrange.rs come from here.
+// www/src/lenses/deletion/owner_graph.rs and www/src/graph/arrange.rs come from here.
 import { APP_URL } from "./helpers/app.mjs";
 import { launch } from "./helpers/browser.mjs";
 import { dropCluster, opened } from "./helpers/clusters.mjs";

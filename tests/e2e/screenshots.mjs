@@ -29,8 +29,7 @@ const LENSES = {
     }
   },
   nodes: (page) => page.locator('.outcome[data-side="A"][data-complete="true"]').waitFor(),
-  expectations: (page) =>
-    page.locator('.expectations-lens .transport[data-complete="true"]').waitFor(),
+  expectations: (page) => page.locator('.expectations-lens .transport[data-complete="true"]').waitFor(),
   hash: (page) => page.locator('.hash-versions ol[aria-busy="false"]').waitFor(),
 };
 

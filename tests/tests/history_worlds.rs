@@ -172,7 +172,7 @@ fn a_history_keeps_as_many_old_revisions_as_its_limit() {
             assert_eq!(end.status, Some((newest.clone(), newest, Some(0))));
         }
         let told = texts(&result);
-        assert!(told.contains("number 3."), "{told}");
+        assert!(told.contains("(revision 3)."), "{told}");
     }
 }
 

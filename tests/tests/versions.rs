@@ -26,7 +26,10 @@ fn sources() -> Vec<(String, String)> {
             let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
             if entry.path().is_dir() {
                 folders.push(path);
-            } else if path != "formats/src/text/switch.rs" && path.ends_with(".rs") {
+            } else if !["formats/src/text/switch.rs", "formats/src/version_choice.rs"]
+                .contains(&path.as_str())
+                && path.ends_with(".rs")
+            {
                 let text = fs::read_to_string(entry.path()).expect("a text");
                 found.push((path, text));
             }

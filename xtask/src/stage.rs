@@ -13,7 +13,7 @@ use crate::{
     serve,
     server::Server,
     setup::{self, NO_STD},
-    site::{self, Names},
+    site::Names,
     tally::Tally,
     tools::{self, WASM},
     trunk,

@@ -12,7 +12,7 @@ objects:
       metadata: { labels: { app: web } }
       spec: { containers: [{ name: web, image: nginx }] }
 actions:
-- { at: 60s, patch: { apiVersion: apps/v1, kind: Deployment, namespace: shop, name: web, spec: { replicas: 1 } } }
+- { at: 60s, scale: { apiVersion: apps/v1, kind: Deployment, namespace: shop, name: web, replicas: 1 } }
 - { at: 120s, delete: { apiVersion: apps/v1, kind: Deployment, namespace: shop, name: web, propagationPolicy: Background } }
 expect:
   objects:

@@ -61,4 +61,4 @@ pub use share::{link, read_link};
 #[cfg(test)]
 pub use tests::opened_sample;
 pub use view::{Act, Busy, MOST_HOPS, Panel, PanelLayout, Policies, Scope, Sheet, Stage, Theme, View};
-pub use workspace::{MOST_SHARED, Workspace};
+pub use workspace::Workspace;
