@@ -21,7 +21,7 @@ const CUSTOM: [(&str, &str, Scope); 2] = [
     ("ClusterWidget", "clusterwidgets", Scope::Cluster),
 ];
 
-/// The kinds of `oracle/gc`: nine monitored ones, and every other built-in kind of `1.minor` mapped without being
+/// The kinds in the garbage collector recordings: nine monitored ones, and every other built-in kind of `1.minor` mapped without being
 /// monitored. `nope.example.com/v1 Ghost` and `extensions/v1beta1` are unknown.
 pub fn oracle_cluster(minor: u32) -> Cluster {
     let mut names = Names::default();

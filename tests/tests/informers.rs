@@ -1,5 +1,5 @@
 //! How what an informer received gets into its store and to the handlers: in order or object by object, in batches,
-//! and after a relist (spec versions, section 7).
+//! and after a relist.
 
 use kubeloupe_core::object::KindId;
 use kubeloupe_core::sim::{Action, Effect, Fault, InformerId, Rejected, Schedule, Watcher, World};

@@ -1,4 +1,4 @@
-//! What the order decides where Kubernetes leaves it open (spec nodes, section 8): for each source of nondeterminism two
+//! What the order decides where Kubernetes leaves it open: for each source of nondeterminism two
 //! orders that come to two different things, both of which `World::enabled` offers.
 
 use kubeloupe_core::apiserver::{Reason, Verb};

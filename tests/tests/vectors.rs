@@ -1,4 +1,4 @@
-//! Every vector of the specification in `tests/vectors`.
+//! Every test vector in `tests/vectors`.
 
 use std::path::Path;
 

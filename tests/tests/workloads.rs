@@ -41,7 +41,7 @@ fn deployments_are_synced_as_recorded() {
     replay("deployment-sync", 580, 2157);
 }
 
-/// Vectors TV-1 to TV-40 (spec 9.1): each is a case of its own or a recording, with the members that the vector is about.
+/// Vectors TV-1 to TV-40: each is a case of its own or a recording, with the members that the vector is about.
 #[test]
 fn the_vectors_of_the_specification_hold() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));

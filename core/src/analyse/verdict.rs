@@ -4,7 +4,7 @@ use crate::sim::Rule;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What becomes of an object (design 4.2).
+/// What becomes of an object.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Fate {
     /// It is gone.

@@ -1,4 +1,4 @@
-//! The API server: its store, validation, and the DELETE protocol (spec gc sections 2, 3, 8).
+//! The API server: its store, validation, and the DELETE protocol.
 
 mod address;
 mod create;

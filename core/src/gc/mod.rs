@@ -1,4 +1,4 @@
-//! The garbage collector (spec gc sections 5 to 9): graph, graph builder, attempts to delete and to orphan.
+//! The garbage collector: graph, graph builder, attempts to delete and to orphan.
 //!
 //! It never reaches into the API server: it is shown watch events and answers, and says what it asks next.
 

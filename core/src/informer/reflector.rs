@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 /// How many objects one batch takes into the store at most.
 const BATCH: usize = 1000;
 
-/// How what has arrived gets into the store and to the handlers (spec versions, section 7).
+/// How what has arrived gets into the store and to the handlers.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Intake {
     /// Changes are handed over in the order of their arrival; else all of one object together, at the place of the first.

@@ -156,7 +156,7 @@ pub enum Fault {
         count: u32,
     },
     /// The informer of the controllers of workloads lists a kind anew: what was on its way is lost, and what it missed
-    /// becomes known, deletions as tombstones (spec versions, section 7).
+    /// becomes known, deletions as tombstones.
     Relist(KindId),
     /// From now on a namespace may hold so many unfinished pods; `None`: as many as it likes.
     Quota {

@@ -7,7 +7,7 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The id of a rule of the specification, such as `GC-41`.
+/// The id of a rule in `docs/rules`, such as `GC-41`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Rule(pub &'static str);
 

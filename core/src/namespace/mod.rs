@@ -1,4 +1,4 @@
-//! Namespace termination (spec gc section 13): the controller's queue, one pass over a namespace, its content, the
+//! Namespace termination: the controller's queue, one pass over a namespace, its content, the
 //! conditions that it writes.
 
 mod conditions;

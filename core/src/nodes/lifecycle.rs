@@ -14,7 +14,7 @@ use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The node lifecycle controller (spec nodes, sections 1 to 5).
+/// The node lifecycle controller.
 ///
 /// A pass is begun, evaluates one node after the other, and ends with the judgement of the zones; whoever drives it may
 /// let the taint loop run in between, as it does in reality (ZN-8).

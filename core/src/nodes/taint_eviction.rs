@@ -36,7 +36,7 @@ pub struct Timer {
     pub waiting: Option<(Time, Time)>,
 }
 
-/// The taint eviction controller (spec nodes, section 6).
+/// The taint eviction controller.
 #[derive(Clone, Debug)]
 pub struct TaintEviction {
     switches: NodeSwitches,

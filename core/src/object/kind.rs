@@ -161,7 +161,7 @@ impl Kinds {
         (0..u32::try_from(self.table.len()).expect("kinds fit u32")).map(KindId)
     }
 
-    /// All ids sorted by group, version and resource, the order taken where Go's is that of a map (spec gc section 14).
+    /// All ids sorted by group, version and resource, the order taken where Go's is that of a map.
     pub fn sorted(&self, names: &Names) -> Vec<KindId> {
         let mut ids: Vec<KindId> = self.ids().collect();
         sort_by(&mut ids, |&left, &right| {

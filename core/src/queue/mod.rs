@@ -1,4 +1,4 @@
-//! The controllers' work queue: deduplication, delayed and rate-limited adds, the overall token bucket (spec gc section 4).
+//! The controllers' work queue: deduplication, delayed and rate-limited adds, the overall token bucket.
 
 mod key;
 mod token_bucket;

@@ -93,7 +93,7 @@ impl World {
         }
     }
 
-    /// The alternatives to the fixed orders of the nodes' controllers (spec nodes, section 8): which thing comes first, and
+    /// The alternatives to the fixed orders of the nodes' controllers: which thing comes first, and
     /// one event alone where several have reached a cache of theirs (ND-6).
     pub(super) fn choices_of_nodes(&self) -> Vec<Action> {
         let Some(nodes) = &self.controllers.nodes else {

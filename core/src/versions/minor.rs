@@ -1,6 +1,6 @@
 use core::ops::RangeInclusive;
 
-/// The minors of which everything was compared (spec versions, section 0).
+/// The minors of which everything was compared.
 pub const COMPARED: RangeInclusive<u32> = 29..=37;
 
 /// The minors that can be simulated. Of those below [`COMPARED`] only the facts of the API server that the table marks

@@ -21,7 +21,7 @@ pub enum Priority {
 }
 
 impl Priority {
-    /// 1 or 2, as the specification counts.
+    /// 1 or 2.
     pub fn number(self) -> u32 {
         match self {
             Priority::Outcome => 1,
@@ -355,7 +355,7 @@ impl Switch {
         self.row().gate
     }
 
-    /// The rules of the specification that it changes.
+    /// The rules that it changes.
     pub fn rules(self) -> &'static [&'static str] {
         self.row().rules
     }

@@ -1,5 +1,4 @@
-//! Controllers of workloads: expectations, slow start, claiming, ReplicaSets, Deployments and histories of revisions (spec expectations-hash,
-//! sections 1 to 3 and 4.5).
+//! Controllers of workloads: expectations, slow start, claiming, ReplicaSets, Deployments and histories of revisions.
 
 mod cache;
 mod claim;

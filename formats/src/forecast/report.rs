@@ -102,7 +102,7 @@ pub struct WhyReport {
     /// Whose reason it is: an owner further up, or nothing for the object itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<String>,
-    /// Rule of the specification.
+    /// The rule id.
     pub rule: &'static str,
     /// What happened, in words.
     pub because: &'static str,

@@ -1,4 +1,4 @@
-//! The result of a scenario as JSON (design 4.2). Keys never change their meaning within v1; new ones may come.
+//! The result of a scenario as JSON. Keys never change their meaning within v1; new ones may come.
 
 mod call;
 mod event;

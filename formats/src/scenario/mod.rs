@@ -1,4 +1,4 @@
-//! Scenario files (design 4.1), version `kubeloupe/v1`: a cluster, what is done to it and when, and what is expected.
+//! Scenario files, version `kubeloupe/v1`: a cluster, what is done to it and when, and what is expected.
 
 mod action;
 mod amend;

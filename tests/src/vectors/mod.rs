@@ -1,4 +1,4 @@
-//! The vectors of the specification (gc section 17) as data: process an event, process an attempt, assert.
+//! The test vectors as data: process an event, process an attempt, assert.
 //!
 //! A file of `tests/vectors/gc` holds one vector, or a list of them: a world in small, and steps, each an object with one
 //! member whose name is the verb. What verbs there are is said in the modules, one for each bench:

@@ -31,7 +31,7 @@ pub struct Inputs {
     pub passed_over: Vec<(String, PassedOver)>,
     /// The moment that becomes time 0, where it is known already.
     pub epoch: Option<Epoch>,
-    /// The kinds that a scenario states (design 4.1).
+    /// The kinds that a scenario states.
     pub kinds: Value,
     /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
     pub controllers: Option<ControllerSet>,

@@ -21,7 +21,7 @@ pub struct NodeFlags {
     pub unhealthy_zone_threshold: Rate,
 }
 
-/// What the nodes' controllers do differently from minor to minor (spec versions, section 4).
+/// What the nodes' controllers do differently from minor to minor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeSwitches {
     /// NoExecute follows the Ready condition as it is now, not as it was when the evaluation began (NT-4 to NT-6).

@@ -3,8 +3,7 @@ use super::pod_id::PodId;
 use super::zone_key::ZoneKey;
 use crate::object::Name;
 
-/// One thing out of what a step of the nodes' controllers does in a fixed order. Which comes first is open in reality
-/// (spec nodes, section 8).
+/// One thing out of what a step of the nodes' controllers does in a fixed order. Which comes first is open in reality.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeChoice {
     /// One kubelet renews and posts, before the others that are due (ND-7).

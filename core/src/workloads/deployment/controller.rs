@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 /// How often a failing key is tried again before it is dropped (DP-15).
 const MAX_RETRIES: u32 = 15;
 
-/// Switches of the controller, by minor version and gate (spec versions, section 9).
+/// Switches of the controller, by minor version and gate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DeploymentConfig {
     /// Kind of Deployments.

@@ -1,4 +1,4 @@
-//! The Deployment controller (spec expectations-hash, sections 4.2 and 4.5).
+//! The Deployment controller.
 
 mod annotations;
 mod budget;

@@ -11,7 +11,7 @@ use crate::workloads::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Switches of the controller, by minor version and gate (spec versions, section 9).
+/// Switches of the controller, by minor version and gate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReplicaSetConfig {
     /// Kind of pods.

@@ -1,4 +1,4 @@
-//! The ReplicaSet controller (spec expectations-hash, section 2).
+//! The ReplicaSet controller.
 
 mod controller;
 mod handlers;

@@ -1,4 +1,4 @@
-//! Follows a recording of the node lifecycle controller, pass by pass (spec nodes, sections 1 to 5).
+//! Follows a recording of the node lifecycle controller, pass by pass.
 
 use super::api::Model;
 use super::compare::{micros, same, shown};

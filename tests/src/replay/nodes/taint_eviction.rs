@@ -1,4 +1,4 @@
-//! Follows a recording of the taint eviction controller (spec nodes, section 6).
+//! Follows a recording of the taint eviction controller.
 
 use super::api::{Model, parse_taint, show_taint};
 use super::compare::{micros, same, shown, shown_or_null, text};

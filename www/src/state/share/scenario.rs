@@ -5,7 +5,7 @@ use kubeloupe_core::object::Object;
 use kubeloupe_formats::wire::{stated_kind, written};
 use serde_json::{Map, Value, json};
 
-/// What is open and what is asked, as a scenario file (design 4.1).
+/// What is open and what is asked, as a scenario file.
 pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Value {
     let cluster = &source.cluster;
     let objects = source.catalog.opened();
