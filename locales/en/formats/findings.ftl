@@ -49,7 +49,7 @@ finding_blocker_refusal = { $object }, which the API server refuses to orphan ({
 finding_blocker_instance = its instance { $object }
 finding_blocker_content_after_pods = { $object }, which is deleted after the pods
 finding_blocker_discovery = discovery of { $group }, which fails: { $error }
-finding_blocker_whole_discovery = discovery, which fails: { $error }
+finding_blocker_whole_discovery = API discovery, which fails: { $error }
 finding_blocker_condition = its content ({ $condition }: { $message })
 finding_blocker_spec_finalizer = { $finalizer } in its spec.finalizers
 finding_blocker_grace = the kubelet of { $node }, until its grace period is over
@@ -57,7 +57,7 @@ finding_blocker_unconfirmed = the kubelet of { $node }, although its grace perio
 finding_blocker_no_kubelet = a kubelet, but kubelets are not simulated
 finding_blocker_namespace_controller = the namespace controller
 finding_blocker_controller = the controller that removes { $finalizer }
-finding_blocker_nothing = the next update to the object, which completes its deletion
+finding_blocker_nothing = any update to the object (nothing else blocks its deletion)
 finding_blocker_user = { $object }, which uses it
 
 ## Why a request fails

@@ -1,6 +1,6 @@
 ### Captions of the workload controllers' steps.
 
-workload_expectations_absent = { $object } has no recorded expectations, so it may create or delete pods.
+workload_expectations_absent = { $object } has no recorded expectations (pod creations or deletions to wait for), so it may create or delete pods.
 workload_expectations_satisfied = { $object } has observed all the pod changes that it expected, so it may create or delete pods.
 workload_expectations_expired = The expectations of { $object } expired after five minutes, so it may create or delete pods again.
 workload_expectations_pending = { $object } does not create or delete pods until it observes its earlier changes ({ $pending }).

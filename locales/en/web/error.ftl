@@ -1,6 +1,6 @@
 error_invalid_option = invalid value `{ $value }` for { $option }; valid values: { $choices }
-error_invalid_time = invalid value `{ $value }` for now; use an RFC 3339 time such as 2026-03-09T14:00:00Z
-error_invalid_duration = invalid value `{ $value }` for until; use a duration such as 90s or 5m
+error_invalid_time = invalid value `{ $value }` for the `now` option; use an RFC 3339 time such as 2026-03-09T14:00:00Z
+error_invalid_duration = invalid value `{ $value }` for the `until` option; use a duration such as 90s or 5m
 error_file_missing = the file is missing from the `files` option
 error_no_collision = no template with the same hash was found; try another image
 error_action_rejected = the action is not possible in the current state ({ $reason }); enabled() lists the possible actions

@@ -51,7 +51,7 @@ finding_blocker_unconfirmed = { $node } 的 kubelet，尽管宽限期已结束
 finding_blocker_no_kubelet = kubelet，但未模拟任何 kubelet
 finding_blocker_namespace_controller = 命名空间控制器
 finding_blocker_controller = 负责移除 { $finalizer } 的控制器
-finding_blocker_nothing = 该对象的下一次更新，届时删除即完成
+finding_blocker_nothing = 对该对象的任意一次更新（已没有其他因素阻止删除）
 finding_blocker_user = 正在使用它的 { $object }
 
 finding_discovery_unavailable = 其服务器不可用

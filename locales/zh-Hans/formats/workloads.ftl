@@ -1,4 +1,4 @@
-workload_expectations_absent = { $object } 没有预期记录，因此可以创建或删除 Pod。
+workload_expectations_absent = { $object } 没有预期记录（需要等待的 Pod 创建或删除），因此可以创建或删除 Pod。
 workload_expectations_satisfied = { $object } 已观察到预期的所有 Pod 变更，因此可以创建或删除 Pod。
 workload_expectations_expired = { $object } 的预期已超过五分钟而过期，因此可以再次创建或删除 Pod。
 workload_expectations_pending = { $object } 在观察到先前的变更之前，不会创建或删除 Pod（{ $pending }）。

@@ -1,6 +1,6 @@
 error_invalid_option = { $option } 的值 `{ $value }` 无效；有效值：{ $choices }
-error_invalid_time = now 的值 `{ $value }` 无效；请使用 RFC 3339 格式的时间，例如 2026-03-09T14:00:00Z
-error_invalid_duration = until 的值 `{ $value }` 无效；请使用时长，例如 90s 或 5m
+error_invalid_time = `now` 选项的值 `{ $value }` 无效；请使用 RFC 3339 格式的时间，例如 2026-03-09T14:00:00Z
+error_invalid_duration = `until` 选项的值 `{ $value }` 无效；请使用时长，例如 90s 或 5m
 error_file_missing = `files` 选项中缺少该文件
 error_no_collision = 没有找到哈希相同的模板；请尝试其他镜像
 error_action_rejected = 当前状态下无法执行该操作（{ $reason }）；enabled() 会列出可执行的操作
