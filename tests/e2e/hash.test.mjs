@@ -34,7 +34,7 @@ async function choose(page, name) {
 
 test("a template's name is answered for one version and for all", async (t) => {
   const page = await openLens(t);
-  assert.match(await answer(page).innerText(), /names the ReplicaSet of Deployment nginx nginx-\w+\. From 1\.8 to 1\.37, .* different hashes/);
+  assert.match(await answer(page).innerText(), /names the ReplicaSet of Deployment nginx nginx-\w+\. From Kubernetes 1\.8 to 1\.37, .* different hashes/);
   // Hashes that real clusters gave to `kubectl create deployment nginx --image=nginx`.
   const row = page.locator(".hash-row", { hasText: "6799fc88d8" });
   assert.match(await row.innerText(), /1\.19 – 1\.22/);
@@ -180,7 +180,7 @@ test("labels of ReplicaSets tell the versions and counts that made them", async 
   await row("6799fc88d8").waitFor();
   assert.match(await row("6799fc88d8").innerText(), /1\.19 – 1\.22\s+unset/);
   assert.match(await row("5dbdb99998").innerText(), /1\.32 – 1\.33\s+1/);
-  assert.match(await row("nginx-7c4b556f5d").innerText(), /No version/);
+  assert.match(await row("nginx-7c4b556f5d").innerText(), /No Kubernetes version/);
   assert.match(await answer(page).innerText(), /of 5 ReplicaSets/);
   await page.locator(".hash-form input").fill("86c57db685");
   await page.locator("#hash-label-answer", { hasText: "1.16 – 1.17" }).waitFor();

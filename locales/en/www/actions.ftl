@@ -2,8 +2,8 @@ choice_title = Choose the next step
 choice_default = default
 choice_arrived = the watch event arrived at { $time }
 choice_changes = { $count ->
-    [one] { $count } event is queued in graphChanges
-   *[other] { $count } events are queued in graphChanges
+    [one] { $count } event is in the garbage collector's graphChanges queue
+   *[other] { $count } events are in the garbage collector's graphChanges queue
 }
 choice_discovery = the 30 s discovery period has elapsed and the API resources have changed
 choice_head = { $count ->
@@ -62,7 +62,7 @@ action_one_zone = The taint queue for { $name } is processed first
 action_check_begins = A node health check starts; other steps can run before it ends
 action_check_takes = A health check worker starts on { $name } after the Lease cache staleness check
 action_check_node = The health check evaluates { $name } next
-action_check_node_briefly = The health check evaluates { $name } next, with six attempts instead of seven
+action_check_node_briefly = The health check evaluates { $name } next (6 status write attempts, not 7)
 action_check_ends = The node health check ends and updates the zone states
 action_check_ends_with_zones = The node health check ends; remaining zones: { $name }
 action_node_down = Node { $name } goes down

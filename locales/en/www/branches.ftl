@@ -33,7 +33,7 @@ branch_delete_yes = Delete
 branch_delete_no = Keep
 branch_compare = Compare the current branch with “{ $name }”
 branch_limit = The limit of { $limit } branches has been reached. Delete one under Branches.
-branch_step_limit = The step limit has been reached. You can still play the steps simulated so far.
+branch_step_limit = The simulation reached its step limit. You can still play the steps simulated so far.
 branch_no_such_step = This step does not exist.
 branch_action_rejected = This action is not possible at the current step.
 

@@ -72,8 +72,8 @@ ex_create_pod = Create a matching Pod
 ex_create_pod_help = Create a Pod that matches the selector and has no owner
 ex_copy = Add a second ReplicaSet
 ex_copy_help = Create another ReplicaSet with the same selector
-ex_target = Target: Pod { $name }
-ex_target_oldest = Target: the oldest Pod. Click a Pod to change it.
+ex_target = Pod to act on: { $name }
+ex_target_oldest = Pod to act on: the oldest. Click another to select it.
 ex_delete = Delete Pod
 ex_delete_all = Delete all Pods
 ex_delete_help = Delete with a grace period of 0 seconds
@@ -93,9 +93,9 @@ ex_more = { $count } more
 ## Runs
 
 ex_with = With expectations
-ex_with_help = Kubernetes behavior
+ex_with_help = Real Kubernetes
 ex_without = Without expectations
-ex_without_help = For comparison
+ex_without_help = Hypothetical
 ex_desired = desired
 ex_stored = in API server
 ex_cached = in cache

@@ -30,5 +30,5 @@ graph_keys = Arrow keys move to owners, dependents and siblings. Enter expands o
 graph_legend = Legend
 graph_blocking = blocks owner deletion
 graph_non_blocking = non-blocking
-graph_virtual = virtual: referenced, not found
+graph_virtual = owner not found (virtual)
 graph_waiting = waiting

@@ -9,11 +9,11 @@ hash_names = Kubernetes { $version } names the { $kind } of { $workload } { $nam
 hash_value = In Kubernetes { $version }, the pod template of { $workload } has the hash { $hash }.
 hash_uses_count = The hash is computed with collisionCount { $count }.
 hash_distinct = { $count ->
-        [one] The pod template has the same hash in every version from 1.8 to 1.37.
-       *[other] From 1.8 to 1.37, this pod template has { $count } different hashes.
+        [one] The pod template has the same hash in every Kubernetes version from 1.8 to 1.37.
+       *[other] From Kubernetes 1.8 to 1.37, this pod template has { $count } different hashes.
     }
-hash_defaults_unverified = API defaulting is not verified for this version. For an exact hash, use the output of kubectl get.
-hash_time_zone = The template's metadata has a timestamp, so the hash depends on the time zone of kube-controller-manager. This result assumes that it has no time zone data.
+hash_defaults_unverified = The simulated API defaults are not verified for this Kubernetes version. For an exact hash, use the output of kubectl get.
+hash_time_zone = The template's metadata has a timestamp, so the hash depends on the time zone of kube-controller-manager. This result assumes that its container has no time zone data.
 hash_same = { $first } and { $second } have the same hash, { $hash }, and their pod templates are equal.
 hash_collision = { $first } and { $second } have the same hash, { $hash }, but differ in { $count ->
         [one] 1 field
@@ -39,8 +39,8 @@ hash_labels_matched = Kubernetes { $versions } produces the pod-template-hash of
 hash_labels_unmatched = { $count ->
         [one] 1 pod-template-hash label matches
        *[other] { $count } pod-template-hash labels match
-    } no version. The template may have been edited, or another controller may have created the ReplicaSet.
-hash_no_labels = No open ReplicaSet has a pod-template-hash label. Enter a label value to see which versions produce it.
+    } no hash computed for a supported Kubernetes version. The template may have been edited, or another controller may have created the ReplicaSet.
+hash_no_labels = No open ReplicaSet has a pod-template-hash label. Enter a label value to see which Kubernetes versions produce it.
 hash_search_intro = The hash has only 32 bits, so different pod templates can share one. Find a template that collides with { $workload } in Kubernetes { $version }.
 hash_searching = Searching for an annotation value that gives the same hash…
 hash_found = Two different pod templates have the hash { $hash } in Kubernetes { $version }. The controller increments collisionCount to give the second ReplicaSet a unique name.
@@ -68,16 +68,16 @@ hash_matching = Matching hashes to versions: { $done } of { $total } ReplicaSets
 hash_skipped = Some input was skipped. { $cause }
 hash_open_failed = No pod templates were opened. { $cause }
 hash_versions_title = Hash by version
-hash_versions_lead = Versions with the same hash share a row. Expand a row to see which fields changed.
+hash_versions_lead = Kubernetes versions with the same hash share a row. Expand a row to see which fields changed.
 hash_computing = Computing…
-hash_unverified_versions = API defaulting is not verified for { $versions }
+hash_unverified_versions = Simulated API defaults are not verified for { $versions }
 hash_label_value = Label value: { $label }
 hash_fields_changed = { $count ->
         [one] 1 field changed
        *[other] { $count } fields changed
     }
 hash_more = { $count } more
-hash_unknown_fields = Fields that this version lacks: { $fields }
+hash_unknown_fields = Fields that this Kubernetes version lacks: { $fields }
 hash_dropped_fields = Dropped or changed by the API server: { $fields }
 hash_field_added = added
 hash_field_removed = removed
@@ -124,7 +124,7 @@ hash_absent = absent
 hash_no_difference = The two hash inputs are identical.
 hash_show_in_text = Show { $field } in the hash input
 hash_matching_versions = Matching Kubernetes versions
-hash_no_match = No version produces this hash with a collisionCount of up to { $limit }.
+hash_no_match = No Kubernetes version produces this hash with a collisionCount of up to { $limit }.
 hash_enter_label = Check a pod-template-hash against { $workload }
 hash_label_format = A pod-template-hash has 1 to 10 characters from 456789bcdf. Up to Kubernetes 1.11, it is a decimal number.
 hash_image_label = Image for the first container of the colliding template

@@ -64,7 +64,7 @@ waits_kind = the API server to serve { $kind }
 
 assumes_title = Assumptions
 assumes_kind_seen = The API server serves { $kind }, with the same scope as the loaded objects
-assumes_kind_not_served = { $kind } is not served, because no loaded object defines it
+assumes_kind_not_served = { $kind } is not served by the API server, because no loaded object defines it
 assumes_owner_absent = { $owner } does not exist, because it is not among the loaded objects
 assumes_owner_guessed = The owner reference without a UID refers to { $owner }
 assumes_owner_exists = { $owner } exists, although no objects of its kind were loaded

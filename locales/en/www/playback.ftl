@@ -6,7 +6,7 @@ schedule_title = Step order
 schedule_fair = Fair
 schedule_random = Random
 schedule_manual = Manual
-schedule_fair_about = Process each queue in turn, then advance the clock
+schedule_fair_about = Process each controller queue in turn, then advance the clock
 schedule_random_about = Pick each step at random, using a fixed seed
 schedule_manual_about = Choose each step yourself, or inject a fault
 
@@ -47,7 +47,7 @@ jump_continue_about = { $count ->
 }
 jump_reverse = Run backward
 jump_reverse_about = Run to the previous breakpoint, or to the start
-jump_no_decision = There is no further decision about { $object } on this branch.
+jump_no_decision = There is no further controller decision about { $object } on this branch.
 
 timer_watch_event = a watch event arrives
 timer_collector = the garbage collector retries a requeued item
@@ -71,7 +71,7 @@ breakpoint_step_type = Step type
 breakpoint_set = Set a breakpoint on { $target }
 breakpoint_enable = Enable the breakpoint on { $target }
 breakpoint_rule_id = Rule ID, such as GC-41
-breakpoint_rule_hint = Rule IDs appear next to the description of each step
+breakpoint_rule_hint = A rule is one simulated behavior. Its ID appears next to the description of each step that applies it.
 breakpoint_add = Add
 breakpoint_unknown_rule = Unknown rule { $rule }.
 breakpoint_remove = Remove the breakpoint on { $target }
@@ -107,8 +107,8 @@ metrics_monitors = Resources watched
 metrics_discovery_errors = Discovery sync errors
 metrics_throttling = Client-side throttling
 metrics_nodes = { $count ->
-    [one] { $count } node, { $unobserved } of them virtual
-   *[other] { $count } nodes, { $unobserved } of them virtual
+    [one] { $count } node, { $unobserved } of them virtual (unobserved owners)
+   *[other] { $count } nodes, { $unobserved } of them virtual (unobserved owners)
 }
 metrics_cache_counts = Entries: { $entries }, hits: { $hits }, misses: { $misses }
 metrics_throttled = { $count ->
@@ -116,7 +116,7 @@ metrics_throttled = { $count ->
    *[other] { $count } calls delayed, { $duration } in total
 }
 metrics_graph = Dependency graph
-metrics_graph_about = When profiling is enabled, kube-controller-manager serves this graph at /debug/controllers/garbage-collector/graph.
+metrics_graph_about = When profiling is enabled, kube-controller-manager serves this graph at /debug/controllers/garbage-collector/graph. That output can repeat a missing owner and point edges at it by mistake; the corrected file does not.
 metrics_save_upstream = Save as DOT (Kubernetes format)
 metrics_save_corrected = Save as DOT (corrected)
 metrics_compare = Compare with a cluster's graph…

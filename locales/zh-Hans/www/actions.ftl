@@ -1,7 +1,7 @@
 choice_title = 选择下一步
 choice_default = 默认
 choice_arrived = watch 事件已于 { $time }到达
-choice_changes = graphChanges 中有 { $count } 个事件排队
+choice_changes = 垃圾收集器的 graphChanges 队列中有 { $count } 个事件
 choice_discovery = 30 秒的发现周期已到，且 API 资源有变化
 choice_head = { $count ->
     [1] 有空闲的工作线程，且这是唯一的队列项
@@ -59,7 +59,7 @@ action_one_zone = 先处理 { $name } 的污点队列
 action_check_begins = 节点健康检查开始，结束前可执行其他步骤
 action_check_takes = 健康检查工作线程在检查 Lease 缓存是否过期后开始处理 { $name }
 action_check_node = 健康检查接下来评估 { $name }
-action_check_node_briefly = 健康检查接下来评估 { $name }，尝试六次而非七次
+action_check_node_briefly = 健康检查接下来评估 { $name }，状态更新尝试 6 次而非 7 次
 action_check_ends = 节点健康检查结束，并更新可用区状态
 action_check_ends_with_zones = 节点健康检查结束，剩余的可用区：{ $name }
 action_node_down = 节点 { $name } 宕机

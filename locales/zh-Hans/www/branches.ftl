@@ -23,7 +23,7 @@ branch_delete_yes = 删除
 branch_delete_no = 保留
 branch_compare = 将当前分支与“{ $name }”比较
 branch_limit = 分支已达到 { $limit } 个的上限。请在“分支”中删除一个。
-branch_step_limit = 已达到步数上限。仍可播放已模拟的步骤。
+branch_step_limit = 模拟已达到步数上限。仍可播放已模拟的步骤。
 branch_no_such_step = 此步骤不存在。
 branch_action_rejected = 当前步骤无法执行此操作。
 

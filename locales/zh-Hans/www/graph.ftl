@@ -30,5 +30,5 @@ graph_keys = 方向键移到属主、依赖对象和同级对象。Enter 展开�
 graph_legend = 图例
 graph_blocking = 阻塞属主删除
 graph_non_blocking = 不阻塞
-graph_virtual = 虚拟：被引用但未找到
+graph_virtual = 未找到的属主（虚拟）
 graph_waiting = 等待
