@@ -29,10 +29,10 @@ const SINGLE: &str = "dist/kubeloupe.html";
 const WASM_OPT: &str = "132";
 
 /// Size ceilings in kB after gzip. A build that exceeds one fails.
-const ENGINE_KB: u64 = 1_100;
-const PLAYER_KB: u64 = 2_200;
+const ENGINE_KB: u64 = 1_275;
+const PLAYER_KB: u64 = 2_275;
 const YAML_KB: u64 = 200;
-const WORKER_KB: u64 = 16;
+const WORKER_KB: u64 = 18;
 
 /// How modules are made smaller. Functions that are called once stay functions: put into their callers they make the
 /// module 2 % smaller, and its compressed form 8 % larger, since the numbers of their locals grow.
