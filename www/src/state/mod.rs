@@ -52,9 +52,11 @@ pub use lesson::Lesson;
 pub use queues::{ItemList, QueueItem, QueueView, Queues};
 pub use reading::{Input, Inputs, Read, Reading, Written, is_scenario};
 pub use script::{Script, Told};
+#[cfg(test)]
+pub use share::Chosen;
 pub use share::{
-    Chosen, LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, Shared, SharedPlace,
-    mermaid, scenario,
+    LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, Shared, SharedPlace, mermaid,
+    scenario,
 };
 #[cfg(test)]
 pub use share::{link, read_link};

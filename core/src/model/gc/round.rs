@@ -1,4 +1,4 @@
-/// How a round of [`ResourceSync`] went.
+/// How a round of `ResourceSync` went.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Round {
     /// Discovery found nothing: the monitors stay (step 1).
