@@ -2,7 +2,7 @@
 //!
 //! A file of `tests/vectors/gc` holds one vector, or a list of them: a world in small, and steps, each an object with one
 //! member whose name is the verb. What verbs there are is said in the modules, one for each bench:
-//! [`collector`] (graph, queues, API, namespaces), [`discovery`], [`dot`] and [`queue`].
+//! `collector` (graph, queues, API, namespaces), `discovery`, `dot` and `queue`.
 
 mod calls;
 mod collector;
