@@ -24,10 +24,20 @@
 //! # Ok::<(), kubeloupe_core::sim::HistoryError>(())
 //! ```
 
+#[macro_use]
+extern crate kubeloupe_formats;
+
+pub mod events;
 mod recorder;
 mod run;
 mod session;
 pub mod view;
+
+/// The ids and variables of this crate's messages in `locales`.
+mod messages {
+    use kubeloupe_formats::catalogue::Catalogue;
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
 
 pub use recorder::{RecordedStep, Recorder};
 pub use run::{Branch, Run};

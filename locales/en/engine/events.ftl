@@ -1,0 +1,1 @@
+event_start = This is the cluster before anything changes.
