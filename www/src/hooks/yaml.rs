@@ -27,10 +27,16 @@ pub async fn load_yaml() -> bool {
     let Some(parser) = loaded().await else {
         return false;
     };
+    set_yaml_parser(parser);
+    true
+}
+
+/// Installs a YAML parser that is already loaded: the bindings of `web/yaml`.
+#[wasm_bindgen(js_name = setYamlParser)]
+pub fn set_yaml_parser(parser: JsValue) {
     kubeloupe_yaml::hand(parser);
     use_yaml_parser(kubeloupe_yaml::parse);
     LOADED.set(true);
-    true
 }
 
 async fn loaded() -> Option<JsValue> {
