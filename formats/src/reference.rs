@@ -113,7 +113,7 @@ fn coordinates(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> St
 }
 
 /// `NAME.GROUP`, or `NAME` in the core group.
-pub(crate) fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
+pub fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
     match group {
         Name::EMPTY => cluster.names.text(name).to_owned(),
         _ => format!("{}.{}", cluster.names.text(name), cluster.names.text(group)),

@@ -12,6 +12,8 @@ pub use builtin::operators::is_operator_finalizer;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_removed_by, operators, stateful_set, volumes};
 pub(crate) use manager::Manager;
-pub use reconcile::{Gaps, GroupKind, attach_fields, kinds, reconciler_of};
-pub(crate) use reconcile::{Reconcilers, Sync, detach_fields};
+pub use reconcile::{
+    Gaps, GroupKind, attach_fields, attach_patch_fields, detach_fields, kinds, reconciler_of,
+};
+pub(crate) use reconcile::{Reconcilers, Sync};
 pub use set::ControllerSet;

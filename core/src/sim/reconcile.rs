@@ -3,10 +3,12 @@
 use super::{Actor, Agent, Effect, Effects, World};
 use crate::Set;
 use crate::controllers::{Gaps, Sync, detach_fields, kinds};
-use crate::model::Request;
-use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object};
+use crate::model::{Request, Verb};
+use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object, merge_fields};
+use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde_json::Value;
 
 impl World {
     /// Declares what the snapshot leaves unknown. Call it before [`World::load`].
@@ -17,6 +19,17 @@ impl World {
     /// What the snapshot leaves unknown; `None` if the world did not start from a snapshot.
     pub fn gaps(&self) -> Option<&Gaps> {
         self.controllers.reconcilers.gaps.as_deref()
+    }
+
+    /// The current allow-listed fields of a stored object, such as a volume's `status.phase`; `null` if it has none.
+    pub fn fields(&self, object: &Object) -> Value {
+        let current = self.controllers.reconcilers.fields(object.key());
+        let loaded = self.cluster.names.fields_name(object.meta.uid);
+        self.parse_fields(current.or(loaded).unwrap_or_default())
+    }
+
+    fn parse_fields(&self, fields: Name) -> Value {
+        serde_json::from_str(self.cluster.names.text(fields)).unwrap_or_default()
     }
 
     /// The object whose sync wrote the object with this uid: a volume's claim, a pod's Node.
@@ -44,7 +57,13 @@ impl World {
     }
 
     pub(super) fn client_request(&mut self, mut request: Request, fx: &mut Effects) {
-        let fields = detach_fields(&self.cluster.names, &mut request);
+        let mut fields = detach_fields(&self.cluster.names, &mut request);
+        if let (Verb::Patch(_), Some(changes)) = (&request.verb, fields) {
+            let stored = self.api().get(&request.target.key());
+            let mut merged = stored.map(|object| self.fields(object)).unwrap_or_default();
+            merge_fields(&mut merged, &self.parse_fields(changes));
+            fields = Some(crate::apiserver::intern(&mut self.cluster, &merged.to_string()));
+        }
         self.call_with_fields(Actor::Client, request, fields, fx);
     }
 

@@ -198,7 +198,7 @@ fn text(cluster: &Cluster, name: Name) -> String {
 }
 
 /// Text from the input as one argument. No valid name starts with a hyphen, which kubectl would read as a flag.
-pub(super) fn word(text: &str) -> String {
+pub fn word(text: &str) -> String {
     quoted(&harmless(
         &text
             .strip_prefix('-')

@@ -20,6 +20,7 @@ mod vetting;
 mod words;
 
 pub use cause_report::{CauseReport, EffectsReport, StepReport};
+pub use command::word as shell_word;
 pub use finalizer::{KnownFinalizer, known_finalizer, known_finalizers};
 pub use report::{AdvisedFix, FullReport};
 pub use report::{EditReport, FinalizerReport, FindingReport, FixReport, LinkReport, OwnerReport, Report};

@@ -150,6 +150,11 @@ pub enum Note {
     GateWithoutEffect(Gate),
 }
 
+impl Note {
+    /// The value of [`Note::FlagWithoutEffect`] that reports a `patch` action with `spec` fields that are not applied.
+    pub const PATCHED_SPEC: &'static str = "patch.spec";
+}
+
 /// Why something is no object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Skipped {

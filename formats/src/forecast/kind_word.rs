@@ -4,7 +4,7 @@ use kubeloupe_core::object::{Kind, KindId, Name, Names};
 
 /// The kinds that `word` names, as kubectl would take it: plural, singular, kind or short name, in any case, with the
 /// group or version and group behind a dot. The ones that Kubernetes brings come first.
-pub(super) fn kinds_named(cluster: &Cluster, short_names: &[(Name, KindId)], word: &str) -> Vec<KindId> {
+pub fn kinds_named(cluster: &Cluster, short_names: &[(Name, KindId)], word: &str) -> Vec<KindId> {
     let word = word.to_ascii_lowercase();
     let (name, qualifier) = match word.split_once('.') {
         None => (word.as_str(), None),

@@ -3,7 +3,7 @@
 const SYMBOLS: [&str; 9] = ["!=", "==", "!", "=", ",", "(", ")", "<", ">"];
 
 /// Label keys, each with the requirement that it must meet.
-pub(super) struct Selector<'t>(Vec<(&'t str, Requirement<'t>)>);
+pub struct Selector<'t>(Vec<(&'t str, Requirement<'t>)>);
 
 enum Requirement<'t> {
     Exists,
@@ -16,7 +16,7 @@ enum Requirement<'t> {
 
 impl<'t> Selector<'t> {
     /// Parses a selector. The error is the column, from 1, of the first invalid token.
-    pub(super) fn parse(text: &'t str) -> Result<Self, usize> {
+    pub fn parse(text: &'t str) -> Result<Self, usize> {
         let mut parser = Parser {
             rest: text.trim_start(),
         };
@@ -26,7 +26,7 @@ impl<'t> Selector<'t> {
     }
 
     /// `label` returns the value of an object's label.
-    pub(super) fn matches<'l>(&self, label: impl Fn(&str) -> Option<&'l str>) -> bool {
+    pub fn matches<'l>(&self, label: impl Fn(&str) -> Option<&'l str>) -> bool {
         self.0.iter().all(|(key, requirement)| {
             let value = label(key);
             let number = || value?.parse::<i64>().ok();

@@ -47,7 +47,7 @@ pub(super) struct DraftTarget {
 pub(super) struct DraftPatch {
     pub(super) form: PatchForm,
     pub(super) status: bool,
-    /// `metadata` and `status`; of other members only that they are there.
+    /// `metadata`, `spec` and `status`. Other fields are `null`.
     pub(super) body: Map<String, Value>,
 }
 
@@ -281,16 +281,13 @@ impl Record for Patch {
 }
 
 impl Patch {
-    fn into_verb(mut self) -> DraftVerb {
+    fn into_verb(self) -> DraftVerb {
         let target = DraftTarget {
             api_version: self.api_version,
             kind: self.kind,
             namespace: self.namespace,
             name: self.name,
         };
-        if let Some(Value::Object(spec)) = &mut self.spec {
-            spec.retain(|key, _| matches!(key.as_str(), "taints" | "unschedulable"));
-        }
         let fields = [
             ("metadata", self.metadata),
             ("spec", self.spec),

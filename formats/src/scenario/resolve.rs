@@ -22,7 +22,7 @@ use kubeloupe_core::object::{
 };
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -365,7 +365,10 @@ impl Resolver<'_> {
             DraftVerb::Patch(target, patch) => {
                 let field = format!("{of}patch");
                 let target = self.target(&field, target)?;
-                (target, Verb::Patch(Box::new(self.patch(&field, patch)?)))
+                (
+                    target,
+                    Verb::Patch(Box::new(self.patch(&field, target.kind, patch)?)),
+                )
             }
             DraftVerb::Scale(target, replicas) => {
                 let target = self.target(&format!("{of}scale"), target)?;
@@ -501,12 +504,30 @@ impl Resolver<'_> {
         }
     }
 
-    fn patch(&mut self, field: &str, draft: DraftPatch) -> Result<Patch, LoadError> {
+    fn patch(&mut self, field: &str, kind: KindId, draft: DraftPatch) -> Result<Patch, LoadError> {
         let DraftPatch { form, status, body } = draft;
-        read_patch(self.names, form, status, &Value::Object(body)).map_err(|error| {
+        let body = Value::Object(body);
+        let mut patch = read_patch(self.names, form, status, &body).map_err(|error| {
             let inside = error.field.strip_prefix("body").unwrap_or(&error.field);
             self.wrong(&format!("{field}{inside}"), Problem::Patch(error.to_string()))
-        })
+        })?;
+        let ignored = Note::FlagWithoutEffect(Note::PATCHED_SPEC);
+        for (key, value) in body["spec"].as_object().into_iter().flatten() {
+            match (self.names.text(self.kinds.get(kind).kind), key.as_str()) {
+                ("Node", "taints" | "unschedulable") if !status => {}
+                ("PersistentVolume", "persistentVolumeReclaimPolicy") if self.reconcilers && !status => {
+                    if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
+                        let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
+                        return Err(self.wrong(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
+                    }
+                    let fields = self.names.intern(&json!({ "spec": { key: value } }).to_string());
+                    kubeloupe_core::controllers::attach_patch_fields(self.names, &mut patch, fields);
+                }
+                _ if self.notes.contains(&ignored) => {}
+                _ => self.notes.push(ignored.clone()),
+            }
+        }
+        Ok(patch)
     }
 
     fn fault(&mut self, field: &str, fault: DraftFault) -> Result<Action, LoadError> {

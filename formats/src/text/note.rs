@@ -195,6 +195,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             )
         }
         Note::ControllerWithoutPods(controller) => tr!(lang, note_controller, name = controller),
+        Note::FlagWithoutEffect(Note::PATCHED_SPEC) => tr!(lang, note_patched_spec).to_owned(),
         Note::FlagWithoutEffect(flag) => tr!(lang, note_flag, name = flag),
         Note::OlderMinor(minor) => older_minor(*minor, lang),
         Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch, name = switch.name()),

@@ -97,6 +97,7 @@ note_other_version = The cluster reports version { $version } and is simulated a
 note_action_refused = At { $time }, the API server rejected { $request } ({ $status }, { $rule }): { $message }.
 note_omitted = The result is truncated. Omitted requests: { $requests }; Events: { $events }; trace steps: { $steps }; node and zone changes: { $changes }.
 note_controller = The simulated { $name } controller manages only ControllerRevisions and does not create pods.
+note_patched_spec = A patch action sets spec fields that it does not apply. To change replicas, use the scale action; to change a pod template, use update.
 note_flag = The flag { $name } has no effect, because its controller is not simulated.
 note_older_minor = Kubernetes 1.{ $minor } is older than the verified versions (1.29 to 1.37), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29, except for these known differences: { $differences }
 note_older_minor_same = Kubernetes 1.{ $minor } is older than the verified versions (1.29 to 1.37), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29.

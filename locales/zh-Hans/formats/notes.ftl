@@ -53,6 +53,7 @@ note_other_version = 集群的版本是 { $version }；按 1.{ $minor } 模拟�
 note_action_refused = API 服务器在 { $time } 拒绝了 { $request }（{ $status }，{ $rule }）：{ $message }。
 note_omitted = 结果已截断，省略了 { $requests } 个请求、{ $events } 个事件、{ $steps } 个跟踪步骤以及 { $changes } 项节点和可用区变更。
 note_controller = 模拟的 { $name } 控制器只管理 ControllerRevision，不创建 Pod。
+note_patched_spec = 某个 patch 操作设置的 spec 字段不会生效。要更改副本数，请使用 scale 操作；要更改 Pod 模板，请使用 update。
 note_flag = 参数 { $name } 不起作用，因为未模拟其控制器。
 note_older_minor = Kubernetes 1.{ $minor } 早于已验证的版本（1.29 至 1.37），结果可能不准确。模拟采用 1.29 的行为和内置类型，但以下已知差异除外：{ $differences }
 note_older_minor_same = Kubernetes 1.{ $minor } 早于已验证的版本（1.29 至 1.37），结果可能不准确。模拟采用 1.29 的行为和内置类型。

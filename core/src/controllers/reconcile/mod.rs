@@ -10,8 +10,7 @@ pub mod kinds;
 mod runtime;
 mod sync;
 
-pub use body::attach_fields;
-pub(crate) use body::detach_fields;
+pub use body::{attach_fields, attach_patch_fields, detach_fields};
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;

@@ -142,6 +142,10 @@ impl Reconcilers {
         }
     }
 
+    pub(crate) fn fields(&self, key: ObjectKey) -> Option<Name> {
+        self.cache.entries.get(&key).map(|entry| entry.fields)
+    }
+
     pub(crate) fn set_fields(&mut self, key: ObjectKey, fields: Name, cx: &mut Context<'_>) {
         if let Some(entry) = self.cache.entries.get(&key).cloned() {
             self.store(Entry { fields, ..entry }, true, cx);
