@@ -28,9 +28,13 @@
 extern crate kubeloupe_formats;
 
 pub mod events;
+pub mod examples;
+mod lens;
 mod recorder;
 mod run;
+mod scenario_file;
 mod session;
+pub mod text;
 pub mod view;
 
 /// The ids and variables of this crate's messages in `locales`.
@@ -39,6 +43,8 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
+pub use lens::Lens;
 pub use recorder::{RecordedStep, Recorder};
 pub use run::{Branch, Run};
+pub use scenario_file::ScenarioFile;
 pub use session::Session;

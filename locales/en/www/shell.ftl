@@ -1,10 +1,6 @@
 app_tagline = A simulator for Kubernetes controllers
 app_skip = Skip to main content
 app_views = Views
-app_view_deletion = Deletion
-app_view_nodes = Nodes
-app_view_expectations = Expectations
-app_view_hash = Template hash
 app_open_other = Open another cluster
 app_objects = { $count ->
     [one] { $count } object
@@ -52,12 +48,6 @@ progress_simulating = { $count ->
    *[other] Simulating… { $count } steps
 }
 
-duration_milliseconds = { $value } ms
-duration_seconds = { $value } s
-duration_minutes = { $value } min
-duration_minutes_seconds = { $minutes } min { $seconds } s
-duration_hours_minutes = { $hours } h { $minutes } min
-duration_days_hours = { $days } d { $hours } h
 duration_ago = { $duration } ago
 duration_from_now = in { $duration }
 

@@ -1,10 +1,6 @@
 app_tagline = Kubernetes 控制器模拟器
 app_skip = 跳到主要内容
 app_views = 视图
-app_view_deletion = 删除
-app_view_nodes = 节点
-app_view_expectations = 预期
-app_view_hash = 模板哈希
 app_open_other = 打开另一个集群
 app_objects = { $count } 个对象
 app_find = 查找对象
@@ -40,12 +36,6 @@ progress_syncing = 正在同步控制器缓存…
 progress_forecasting = 正在预测… { $count } 步
 progress_simulating = 正在模拟… { $count } 步
 
-duration_milliseconds = { $value } 毫秒
-duration_seconds = { $value } 秒
-duration_minutes = { $value } 分钟
-duration_minutes_seconds = { $minutes } 分 { $seconds } 秒
-duration_hours_minutes = { $hours } 小时 { $minutes } 分
-duration_days_hours = { $days } 天 { $hours } 小时
 duration_ago = { $duration }前
 duration_from_now = { $duration }后
 

@@ -1,4 +1,5 @@
 use super::Script;
+use kubeloupe_engine::examples::Example;
 use kubeloupe_formats::text::Lang;
 
 /// A scenario that comes with the page and shows one thing.
@@ -8,8 +9,6 @@ pub struct Lesson {
     pub slug: &'static str,
     title: fn(Lang) -> &'static str,
     about: fn(Lang) -> &'static str,
-    /// The file. Its title is the English one.
-    text: &'static str,
 }
 
 impl PartialEq for Lesson {
@@ -27,37 +26,31 @@ impl Lesson {
             slug: "foreground",
             title: |lang| tr!(lang, example_foreground),
             about: |lang| tr!(lang, example_foreground_about),
-            text: include_str!("../../samples/lessons/foreground.yaml"),
         },
         Lesson {
             slug: "finalizer",
             title: |lang| tr!(lang, example_finalizer),
             about: |lang| tr!(lang, example_finalizer_about),
-            text: include_str!("../../samples/lessons/finalizer.yaml"),
         },
         Lesson {
             slug: "recreated",
             title: |lang| tr!(lang, example_recreated),
             about: |lang| tr!(lang, example_recreated_about),
-            text: include_str!("../../samples/lessons/recreated.yaml"),
         },
         Lesson {
             slug: "namespace",
             title: |lang| tr!(lang, example_namespace),
             about: |lang| tr!(lang, example_namespace_about),
-            text: include_str!("../../samples/lessons/namespace.yaml"),
         },
         Lesson {
             slug: "rollout",
             title: |lang| tr!(lang, example_rollout),
             about: |lang| tr!(lang, example_rollout_about),
-            text: include_str!("../../samples/lessons/rollout.yaml"),
         },
         Lesson {
             slug: "outage",
             title: |lang| tr!(lang, example_outage),
             about: |lang| tr!(lang, example_outage_about),
-            text: include_str!("../../samples/lessons/outage.yaml"),
         },
     ];
 
@@ -79,9 +72,10 @@ impl Lesson {
     /// The scenario, with its title in this language.
     pub fn script(self, language: Lang) -> Script {
         let title = self.title(language);
+        let text = Example::find(self.slug).map_or("", |example| example.text);
         Script {
             name: title.into(),
-            text: self.text.replacen(self.title(Lang::En), title, 1).into(),
+            text: text.replacen(self.title(Lang::En), title, 1).into(),
             files: [].into(),
             minor: None,
             reconcilers: true,

@@ -12,7 +12,6 @@ mod draw;
 mod dress;
 mod ending;
 mod frame;
-mod lens;
 mod lesson;
 mod plain;
 mod queues;
@@ -47,7 +46,7 @@ pub use draw::{
 pub use dress::{Dress, current};
 pub use ending::{Difference, Differences, EndOf, Subject};
 pub use frame::{CallRow, Frame, call_detail};
-pub use lens::Lens;
+pub use kubeloupe_engine::Lens;
 pub use lesson::Lesson;
 pub use queues::{ItemList, QueueItem, QueueView, Queues};
 pub use reading::{Input, Inputs, Read, Reading, Written, is_scenario};

@@ -2,19 +2,16 @@
 
 mod action;
 mod choice;
-mod kinds;
 mod labels;
 mod names;
 mod narrate;
 mod node_action;
 mod reason;
-mod shorten;
-mod span;
 mod tell;
 
 pub use action::{describe_action, queue_name};
 pub use choice::why_possible;
-pub use kinds::short_kind;
+pub use kubeloupe_engine::text::{format_clock, format_duration, moment, short_kind, short_uid, shorten};
 pub use labels::{
     cluster_error, history_error, kind_count, outcome_name, outcome_sentence, policy_description,
     policy_name, reference_class, timer_event,
@@ -22,6 +19,4 @@ pub use labels::{
 pub use names::{call_in, call_path, call_verb};
 pub use narrate::Narration;
 pub use reason::explain;
-pub use shorten::{short_uid, shorten};
-pub use span::{format_clock, format_duration, moment};
 pub use tell::{rule_entry, rule_id, tell};

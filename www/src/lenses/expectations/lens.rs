@@ -3,7 +3,7 @@ use super::caption::caption;
 use super::charts::{TimeAxis, chart_data};
 use super::run_card::run_card;
 use super::source_bar::source_bar;
-use super::state::{Command, Comparison, Options, PRESETS, Target, replica_sets, scenario_file};
+use super::state::{Command, Comparison, Options, Target, replica_sets, scenario_file};
 use super::sync_log::sync_log;
 use crate::components::RuleLink;
 use crate::hooks::{use_desk, use_lens_keys, use_main_tag};
@@ -101,7 +101,7 @@ impl Handle {
 }
 
 fn first_preset() -> LensSource {
-    LensSource::Preset(PRESETS[0].0.to_owned())
+    LensSource::Preset("behind".to_owned())
 }
 
 fn open(view: &View, source: LensSource, options: Options, target: Target) -> Result<Comparison, String> {

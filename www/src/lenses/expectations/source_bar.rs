@@ -1,9 +1,10 @@
 //! The choice of scenario and its settings.
 
-use super::state::{Command, Comparison, Options, PRESETS};
+use super::state::{Command, Comparison, Options};
 use crate::state::{LensSource, View};
 use crate::ui::Select;
 use kubeloupe_core::versions::Switch;
+use kubeloupe_engine::{Lens, examples::Example};
 use std::collections::BTreeSet;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -68,7 +69,7 @@ pub fn source_bar(
                         {group("file", &file.name, &recording.replica_sets)}
                     }
                     <optgroup label={tr!(lang, ex_presets)}>
-                        {for PRESETS.iter().map(|&(slug, _)| option(slug.to_owned(), &tr!(lang, ex_preset_title, slug = slug)))}
+                        {for Example::of(Lens::Expectations).map(|Example { name: slug, .. }| option(slug.to_owned(), &tr!(lang, ex_preset_title, slug = slug)))}
                     </optgroup>
                     if let Some(cluster) = &view.source {
                         {group("cluster", &cluster.name, cluster_sets)}

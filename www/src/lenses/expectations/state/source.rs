@@ -6,21 +6,10 @@ use crate::state::{LensSource, Script};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
+use kubeloupe_engine::{Lens, examples::Example};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::written;
 use serde_json::json;
-
-macro_rules! presets {
-    ($($slug:literal)*) => {
-        [$(($slug, include_str!(concat!("../../../../samples/expectations/", $slug, ".json")))),*]
-    };
-}
-
-/// Slugs and scenario files. They are JSON, so that opening the lens does not load the YAML parser.
-pub const PRESETS: [(&str, &str); 11] = presets!(
-    "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion" "same-name" "two-sets" "label-away" "restart"
-    "burst"
-);
 
 /// The scenario file of a source. `replica_set` selects from the open cluster.
 pub fn scenario_file(
@@ -32,9 +21,9 @@ pub fn scenario_file(
     let (name, text) = match source {
         LensSource::Scenario(file) => return Ok(file.clone()),
         LensSource::Preset(slug) => {
-            let preset = PRESETS.iter().find(|preset| preset.0 == slug);
-            let (name, text) = preset.ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
-            (*name, (*text).to_owned())
+            let preset = Example::of(Lens::Expectations).find(|preset| preset.name == slug);
+            let preset = preset.ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
+            (preset.name, preset.text.to_owned())
         }
         LensSource::Cluster => {
             let text = cluster.and_then(|cluster| extract(cluster, replica_set));

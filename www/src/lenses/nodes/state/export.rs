@@ -42,7 +42,7 @@ pub(super) fn base_document(state: &NodesState) -> Value {
 pub fn scenario_file(state: &NodesState) -> String {
     let original = match &state.source {
         LensSource::Scenario(script) => Some(script.clone()),
-        _ => state.preset().map(|preset| super::load::script(preset.file)),
+        _ => state.preset().map(|preset| super::load::script(preset.file())),
     };
     if let Some(script) = original.filter(|_| state.options == Options::default()) {
         return Script {

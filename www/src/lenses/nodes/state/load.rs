@@ -42,7 +42,7 @@ pub(super) fn script(text: &str) -> Script {
 async fn from_preset(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> Result<Fleet, String> {
     let original = Fleet::new(
         lang,
-        script(state.preset().unwrap_or(Preset::DEFAULT).file).read(lang)?,
+        script(state.preset().unwrap_or(Preset::DEFAULT).file()).read(lang)?,
     )?;
     let mut document = base_document(state);
     // The reader would generate all objects in one task.

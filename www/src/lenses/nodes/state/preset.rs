@@ -1,10 +1,10 @@
+use kubeloupe_engine::examples::Example;
 use kubeloupe_formats::text::Lang;
 
 /// A built-in scenario file. Presets are JSON, so the lens opens without the YAML module.
 #[derive(Clone, Copy)]
 pub struct Preset {
     pub slug: &'static str,
-    pub file: &'static str,
     pub label: fn(Lang) -> &'static str,
     /// The time that is shown first, in seconds.
     pub opens_at: i64,
@@ -14,7 +14,6 @@ macro_rules! preset {
     ($slug:literal, $label:ident, $opens_at:literal) => {
         Preset {
             slug: $slug,
-            file: include_str!(concat!("../../../../samples/nodes/", $slug, ".json")),
             label: |lang| tr!(lang, $label),
             opens_at: $opens_at,
         }
@@ -38,7 +37,11 @@ impl Preset {
         Self::ALL.into_iter().find(|preset| preset.slug == slug)
     }
 
+    pub fn file(self) -> &'static str {
+        Example::find(self.slug).map_or("", |example| example.text)
+    }
+
     pub fn document(self) -> serde_json::Value {
-        serde_json::from_str(self.file).unwrap_or_default()
+        serde_json::from_str(self.file()).unwrap_or_default()
     }
 }

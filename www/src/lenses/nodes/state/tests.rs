@@ -223,7 +223,7 @@ fn each_preset_comes_to_what_it_is_about() {
 fn presets_meet_their_expectations_and_match_the_command_line() {
     for one in Preset::ALL {
         assert!(one.document()["expect"]["objects"][0].is_object());
-        assert_matches_run(&preset(one.slug), one.file);
+        assert_matches_run(&preset(one.slug), one.file());
     }
 }
 

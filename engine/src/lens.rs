@@ -1,4 +1,4 @@
-use super::Lens::{Deletion, Expectations, Hash, Nodes};
+use self::Lens::{Deletion, Expectations, Hash, Nodes};
 use kubeloupe_core::sim::Action;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;

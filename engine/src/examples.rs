@@ -1,0 +1,55 @@
+//! The built-in scenarios in `www/samples`.
+
+use crate::lens::Lens;
+use crate::scenario_file::ScenarioFile;
+
+/// A built-in scenario.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Example {
+    /// Its name in links and in the element's `scenario` attribute.
+    pub name: &'static str,
+    /// The view that it was written for.
+    pub lens: Lens,
+    /// The scenario file.
+    pub text: &'static str,
+}
+
+macro_rules! examples {
+    ($($lens:ident $folder:literal $extension:literal: $($name:literal)*;)*) => {
+        &[$($(Example {
+            name: $name,
+            lens: Lens::$lens,
+            text: include_str!(concat!("../../www/samples/", $folder, "/", $name, $extension)),
+        },)*)*]
+    };
+}
+
+impl Example {
+    /// All examples. The presets of a view are JSON, so that opening it does not load the YAML parser.
+    pub const ALL: &[Example] = examples! {
+        Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage";
+        Nodes "nodes" ".json": "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones" "stale-breaker"
+            "stale-no-breaker";
+        Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
+            "same-name" "two-sets" "label-away" "restart" "burst";
+        Hash "hash" ".yaml": "template-hash";
+    };
+
+    /// The example with this name.
+    pub fn find(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|example| example.name == name)
+    }
+
+    /// The examples of one view.
+    pub fn of(lens: Lens) -> impl Iterator<Item = Self> {
+        Self::ALL
+            .iter()
+            .copied()
+            .filter(move |example| example.lens == lens)
+    }
+
+    /// The example as a file.
+    pub fn file(self) -> ScenarioFile {
+        ScenarioFile::new(self.name, self.text)
+    }
+}

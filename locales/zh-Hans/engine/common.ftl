@@ -1,0 +1,11 @@
+app_view_deletion = 删除
+app_view_nodes = 节点
+app_view_expectations = 预期
+app_view_hash = 模板哈希
+duration_milliseconds = { $value } 毫秒
+duration_seconds = { $value } 秒
+duration_minutes = { $value } 分钟
+duration_minutes_seconds = { $minutes } 分 { $seconds } 秒
+duration_hours_minutes = { $hours } 小时 { $minutes } 分
+duration_days_hours = { $days } 天 { $hours } 小时
+scenario_file_missing = 未提供此文件；请将其中的对象移入 `objects`
