@@ -17,6 +17,7 @@ mod repeated_keys;
 mod resolve;
 mod schema;
 mod step;
+mod tree;
 mod words;
 
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
@@ -26,6 +27,7 @@ pub use expectation::{Comparison, Expectation, Operator, WaitsExpected};
 pub use generate::Topology;
 pub use late_binding::{active_pods, as_scale, bind_action};
 pub use step::{Course, NextStep, next_step};
+pub use tree::{locate, read_tree};
 pub use words::words;
 
 use crate::dump::Note;

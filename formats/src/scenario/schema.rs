@@ -52,6 +52,7 @@ pub(super) enum Field {
     Until(#[serde(with = "End")] Until),
     MaxSteps(#[serde(with = "Steps")] Option<u64>),
     Expect(#[serde(deserialize_with = "record")] Expect),
+    Lesson(serde::de::IgnoredAny),
 }
 
 #[derive(Deserialize)]

@@ -29,6 +29,8 @@ export interface Scenario {
   readonly stepByRequest?: boolean | undefined;
   readonly maxSteps?: number | undefined;
   readonly expect?: Expect | undefined;
+  /** Captions, predictions and a challenge, as `kubeloupe/lesson.schema.json` defines them. */
+  readonly lesson?: object | undefined;
 }
 
 /** Generates zones of identical nodes with Pods. */

@@ -1,0 +1,65 @@
+//! A scenario file as untyped data, for tools that rewrite it or read its `lesson` section.
+
+use super::derive::read_document;
+use crate::error::{LoadError, Place};
+use crate::input::{Context, Failed, MapReader, Seed, SeqReader, Source, Token};
+use crate::limits::Limits;
+use kubeloupe_core::object::Names;
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::Value;
+
+/// Reads one JSON or YAML document without checking its fields.
+pub fn read_tree(source: Source<'_>, limits: Limits) -> Result<Value, LoadError> {
+    let (mut names, mut tree) = (Names::default(), Value::Null);
+    read_document(source, &mut Context::new(&mut names, limits), &mut |input| {
+        Value::deserialize(input).map(|value| tree = value)
+    })?;
+    Ok(tree)
+}
+
+/// The line of a field such as `expect.objects[2]`, or of its nearest parent if the field does not exist.
+pub fn locate(source: Source<'_>, field: &str) -> Place {
+    let mut names = Names::default();
+    let mut context = Context::new(&mut names, Limits::default());
+    let error = read_document(source, &mut context, &mut |input| FailAt(field).read(input)).err();
+    Place {
+        source: source.name.to_owned(),
+        line: error.map_or(0, |error| error.place.line),
+        ..Place::default()
+    }
+}
+
+/// Fails at the end of a path, because the parsers report positions only for errors.
+struct FailAt<'p>(&'p str);
+
+impl Seed for FailAt<'_> {
+    type Value = ();
+
+    fn token(self, _: Token<'_>) -> Result<(), Failed> {
+        Err(Failed::default())
+    }
+
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
+        if let Some((index, rest)) = self.0.strip_prefix('[').and_then(|path| path.split_once(']'))
+            && let Ok(index) = index.parse::<usize>()
+            && (0..index).all(|_| matches!(list.next_element(), Ok(Some(IgnoredAny))))
+        {
+            list.read(FailAt(rest))?;
+        }
+        Err(Failed::default())
+    }
+
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
+        let path = self.0.trim_start_matches('.');
+        while !path.is_empty()
+            && let Some(key) = map.key()?
+        {
+            match path.strip_prefix(&*key) {
+                Some(rest) if rest.is_empty() || rest.starts_with(['.', '[']) => map.read(FailAt(rest))?,
+                _ => map.ignore()?,
+            }
+        }
+        Err(Failed::default())
+    }
+}
