@@ -1,7 +1,23 @@
 //! Key events: the steps of a run that matter to a reader. Playback stops at them, and lesson captions attach to them.
 
-use kubeloupe_core::object::Time;
+mod deletion;
+mod edges;
+mod log;
+
+pub use deletion::KeySteps;
+pub use edges::{EdgeState, EdgeStates};
+pub use log::EventLog;
+
+use kubeloupe_core::object::{Name, Time};
 use kubeloupe_formats::text::Lang;
+
+/// The names of all events.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    [&["start", "end"], deletion::NAMES]
+        .into_iter()
+        .flatten()
+        .copied()
+}
 
 /// Something that happened in one step.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -17,24 +33,44 @@ pub struct KeyEvent {
     pub subject: String,
     /// Distinguishes events of one name: a queue, finalizer, classification or state. It can be empty.
     pub detail: String,
+    /// The subject's UID, if it is an object.
+    pub uid: Option<Name>,
+    /// Whether stepping stops here by default.
+    pub important: bool,
     /// In the order of [`Lang::ALL`].
     captions: [String; 2],
 }
 
 impl KeyEvent {
-    /// The state before the first step.
-    pub fn start() -> Self {
+    /// An important event without a UID.
+    pub(crate) fn new(
+        position: usize,
+        time: Time,
+        name: &'static str,
+        subject: String,
+        detail: String,
+        caption: impl Fn(Lang) -> String,
+    ) -> Self {
         KeyEvent {
-            position: 0,
-            time: Time::START,
-            name: "start",
-            subject: String::new(),
-            detail: String::new(),
-            captions: Lang::ALL.map(|lang| tr!(lang, event_start).to_owned()),
+            position,
+            time,
+            name,
+            subject,
+            detail,
+            uid: None,
+            important: true,
+            captions: Lang::ALL.map(caption),
         }
     }
 
-    /// One short sentence that describes the event.
+    /// The state before the first step.
+    pub fn start() -> Self {
+        KeyEvent::new(0, Time::START, "start", String::new(), String::new(), |lang| {
+            tr!(lang, event_start).to_owned()
+        })
+    }
+
+    /// A short description in plain text.
     pub fn caption(&self, lang: Lang) -> &str {
         &self.captions[lang as usize]
     }

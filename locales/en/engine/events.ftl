@@ -1,1 +1,178 @@
 event_start = This is the cluster before anything changes.
+event_sentences = { $first } { $second }
+event_objects =
+    { $count ->
+        [one] { $object } and 1 other object
+       *[other] { $object } and { $count } other objects
+    }
+
+## Requests and writes. $object can be event_objects.
+
+event_delete =
+    { $policy ->
+        [foreground] You delete { $object } in the foreground.
+        [background] You delete { $object } in the background.
+        [orphan] You delete { $object } with the orphan policy.
+       *[other] You delete { $object }.
+    }
+event_request =
+    { $verb ->
+        [create] You create { $object }.
+        [patch] You patch { $object }.
+        [finalize] You replace spec.finalizers of { $object }.
+       *[other] You update { $object }.
+    }
+event_refused = The API server rejects your request for { $object } with status { $code }.
+event_created = The cluster now contains a new { $object }.
+event_stopped = The kubelet confirms that { $object } has stopped, and the API server removes it.
+event_removed = The API server removes { $object }.
+event_deleted_by =
+    { $actor ->
+        [user] You delete { $object }.
+        [collector] The garbage collector deletes { $object }.
+        [namespace] The namespace controller deletes { $object }.
+        [eviction] The taint eviction controller deletes { $object }.
+        [replicaSet] The ReplicaSet controller deletes { $object }.
+       *[other] A controller deletes { $object }.
+    }
+event_finalizer_added = The finalizer { $finalizer } is added to { $object }.
+event_finalizer_removed =
+    { $reason ->
+        [user] You remove the finalizer { $finalizer } from { $object }.
+        [foreground] No dependent blocks { $object }, so a worker removes its { $finalizer } finalizer.
+        [orphan] No dependent refers to { $object }, so a worker removes its { $finalizer } finalizer.
+        [claim] No Pod uses { $object }, so the finalizer { $finalizer } is removed.
+       *[other] A controller removes the finalizer { $finalizer } from { $object }.
+    }
+event_reference_added = { $owner } becomes an owner of { $object }.
+event_reference_removed = The owner reference to { $owner } is removed from { $object }.
+
+## The garbage collector
+
+event_queued =
+    { $reason ->
+        [watch] The garbage collector receives a watch event for { $object } and adds it to graphChanges.
+        [notFound] A worker cannot find { $object } with the expected UID, so it adds a virtual delete event to graphChanges.
+        [removed] The graph builder sees that { $cause } is gone, and adds { $object } to { $queue }.
+        [foreground] The graph builder sees that { $cause } waits for its dependents, and adds { $object } to { $queue }.
+        [orphan] The graph builder sees the orphan finalizer, and adds { $object } to { $queue }.
+        [unblocked] { $cause } no longer blocks its owner, so the graph builder adds { $object } to { $queue }.
+        [mismatch] An owner reference does not match the graph, so the graph builder adds { $object } to { $queue }.
+       *[other] The { $queue } queue receives { $object }.
+    }
+event_dequeued =
+    { $queue ->
+        [graphChanges] The graph builder takes the event for { $object } from graphChanges.
+       *[other] A worker takes { $object } from the { $queue } queue.
+    }
+event_requeued = { $object } is requeued for a later retry.
+event_classified =
+    { $reason ->
+        [cached] { $object } has a dangling reference: { $owner } is in the absent-owner cache.
+        [notFound] { $object } has a dangling reference: { $owner } was not found.
+        [uid] { $object } has a dangling reference: { $owner } has a different UID.
+        [terminating] { $object } has a solid reference: { $owner } is Terminating, but not in the foreground.
+        [foreground] { $object } has a waiting reference: { $owner } is being deleted in the foreground.
+       *[exists] { $object } has a solid reference: { $owner } exists.
+    }
+event_kept = { $object } has a solid reference, so the garbage collector keeps it.
+event_blocked =
+    { $count ->
+        [one] { $object } stays Terminating, because 1 dependent with blockOwnerDeletion still exists.
+       *[other] { $object } stays Terminating, because { $count } dependents with blockOwnerDeletion still exist.
+    }
+event_virtual_node =
+    { $detail ->
+        [added] { $dependent } refers to an unknown owner, so the graph builder adds a virtual node for { $object }.
+        [observed] The graph builder observes { $object }, which replaces its virtual node.
+       *[removed] { $object } was not found, so the graph builder removes its node and queues its dependents.
+    }
+event_absent_owner =
+    { $detail ->
+        [hit] The worker finds { $object } in the absent-owner cache, which saves an API request.
+       *[cached] { $object } is added to the absent-owner cache.
+    }
+event_cycle = { $object } may be in an ownership cycle, so a worker sets blockOwnerDeletion to false in its owner references before deleting it.
+event_invalid_reference =
+    { $detail ->
+        [namespace] The reference from { $object } to { $owner } is invalid: the owner is in another namespace.
+        [scope] The reference from { $object } to { $owner } is invalid: a cluster-scoped object cannot have a namespaced owner.
+       *[kind] The reference from { $object } to { $owner } cannot be checked: the API server does not serve that kind.
+    }
+
+## Namespaces, volumes and faults
+
+event_namespace =
+    { $detail ->
+        [podsFirst] The namespace controller deletes the Pods in { $object } first, and waits until they are gone.
+        [contentRemains] { $object } still contains objects, so the namespace controller will check again.
+        [contentFails] The namespace controller cannot empty { $object }, and will retry.
+        [discoveryFails] API discovery fails, so the namespace controller cannot confirm that { $object } is empty.
+       *[empty] The namespace controller has emptied { $object }, and removes its kubernetes finalizer.
+    }
+event_volume =
+    { $detail ->
+        [released] The claim of { $object } is gone, so the volume is Released.
+       *[deleted] The reclaim policy of { $object } is Delete, so the volume and its data are deleted.
+    }
+event_fault =
+    { $detail ->
+        [restartControllers] The controller manager restarts and loses its graph, queues and caches.
+        [discoveryFails] API discovery starts to fail.
+        [discoveryRecovers] API discovery works again.
+        [monitorFails] The garbage collector can no longer watch one kind of object.
+        [monitorRecovers] The garbage collector's failed watch recovers.
+       *[other] A node or workload fault starts or ends.
+    }
+
+## Second sentences
+
+event_then_unchanged = Nothing changes.
+event_then_gone = The { $kind } is gone.
+event_then_held = It is Terminating, held by the finalizer { $finalizer }.
+event_then_grace_period = It is Terminating, with a grace period of { $seconds } s.
+event_then_collected =
+    { $foreground ->
+        [yes] A worker deletes the { $kind } in the foreground.
+       *[no] A worker deletes the { $kind }.
+    }
+event_then_kept = The { $kind } stays.
+event_then_stripped = The { $kind } stays, and keeps only its solid references.
+
+## The closing caption
+
+event_end_removed =
+    { $count ->
+        [0] Finished: no object was deleted.
+        [one] Finished: 1 object was deleted.
+       *[other] Finished: { $count } objects were deleted.
+    }
+event_end_volumes =
+    { $count ->
+        [one] The data of 1 volume is lost.
+       *[other] The data of { $count } volumes is lost.
+    }
+event_end_orphaned =
+    { $count ->
+        [one] 1 object lost an owner and remains.
+       *[other] { $count } objects lost an owner and remain.
+    }
+event_end_created =
+    { $count ->
+        [one] 1 object was created.
+       *[other] { $count } objects were created.
+    }
+event_end_terminating =
+    { $stuck ->
+        [yes] { $object } is stuck in Terminating.
+       *[no] The run ends while { $object } is still Terminating.
+    }
+event_end_blocker =
+    { $reason ->
+        [remains] Nothing has removed { $blocker }.
+        [kubelet] No kubelet has confirmed that { $blocker } stopped.
+        [discovery] API discovery fails, so the content of { $blocker } cannot be listed.
+        [claim] { $blocker } has the finalizer { $finalizer }, which stays while a Pod uses the claim.
+        [cycle] { $blocker } is in a cycle of objects that wait for each other.
+       *[finalizer] The blocker is the finalizer { $finalizer } on { $blocker }.
+    }

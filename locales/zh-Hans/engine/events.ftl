@@ -1,1 +1,147 @@
 event_start = 这是发生任何变化之前的集群。
+event_sentences = { $first }{ $second }
+event_objects = { $object }（及另外 { $count } 个对象）
+
+event_delete =
+    { $policy ->
+        [foreground] 你对 { $object } 发起前台删除。
+        [background] 你对 { $object } 发起后台删除。
+        [orphan] 你以孤立策略删除 { $object }。
+       *[other] 你删除 { $object }。
+    }
+event_request =
+    { $verb ->
+        [create] 你创建 { $object }。
+        [patch] 你修补 { $object }。
+        [finalize] 你替换 { $object } 的 spec.finalizers。
+       *[other] 你更新 { $object }。
+    }
+event_refused = API 服务器拒绝了你对 { $object } 的请求，状态码为 { $code }。
+event_created = 集群中新建了 { $object }。
+event_stopped = kubelet 确认 { $object } 已停止，API 服务器随即将其移除。
+event_removed = API 服务器移除 { $object }。
+event_deleted_by =
+    { $actor ->
+        [user] 你删除 { $object }。
+        [collector] 垃圾收集器删除 { $object }。
+        [namespace] 命名空间控制器删除 { $object }。
+        [eviction] 污点驱逐控制器删除 { $object }。
+        [replicaSet] ReplicaSet 控制器删除 { $object }。
+       *[other] 控制器删除 { $object }。
+    }
+event_finalizer_added = { $object } 被加上 finalizer { $finalizer }。
+event_finalizer_removed =
+    { $reason ->
+        [user] 你从 { $object } 移除 finalizer { $finalizer }。
+        [foreground] 没有依赖对象阻塞 { $object }，因此工作线程移除其 finalizer { $finalizer }。
+        [orphan] 没有依赖对象引用 { $object }，因此工作线程移除其 finalizer { $finalizer }。
+        [claim] 没有 Pod 使用 { $object }，因此 finalizer { $finalizer } 被移除。
+       *[other] 控制器从 { $object } 移除 finalizer { $finalizer }。
+    }
+event_reference_added = { $owner } 成为 { $object } 的属主。
+event_reference_removed = { $object } 中指向 { $owner } 的属主引用被移除。
+
+event_queued =
+    { $reason ->
+        [watch] 垃圾收集器收到 { $object } 的监视事件，并将其加入 graphChanges。
+        [notFound] 工作线程找不到 UID 相符的 { $object }，因此向 graphChanges 加入一个虚拟删除事件。
+        [removed] 图构建器发现 { $cause } 已不存在，于是将 { $object } 加入 { $queue }。
+        [foreground] 图构建器发现 { $cause } 在等待其依赖对象，于是将 { $object } 加入 { $queue }。
+        [orphan] 图构建器发现 orphan finalizer，于是将 { $object } 加入 { $queue }。
+        [unblocked] { $cause } 不再阻塞其属主，因此图构建器将 { $object } 加入 { $queue }。
+        [mismatch] 有属主引用与图不符，因此图构建器将 { $object } 加入 { $queue }。
+       *[other] { $object } 被加入 { $queue } 队列。
+    }
+event_dequeued =
+    { $queue ->
+        [graphChanges] 图构建器从 graphChanges 取出 { $object } 的事件。
+       *[other] 工作线程从 { $queue } 队列取出 { $object }。
+    }
+event_requeued = { $object } 重新入队，稍后重试。
+event_classified =
+    { $reason ->
+        [cached] { $object } 的引用悬空（dangling）：{ $owner } 在缺失属主缓存中。
+        [notFound] { $object } 的引用悬空（dangling）：找不到 { $owner }。
+        [uid] { $object } 的引用悬空（dangling）：{ $owner } 的 UID 不同。
+        [terminating] { $object } 的引用有效（solid）：{ $owner } 处于 Terminating 状态，但不是前台删除。
+        [foreground] { $object } 的引用处于等待中（waiting）：{ $owner } 正在进行前台删除。
+       *[exists] { $object } 的引用有效（solid）：{ $owner } 存在。
+    }
+event_kept = { $object } 仍有有效（solid）引用，因此垃圾收集器保留它。
+event_blocked = { $object } 保持 Terminating 状态，因为还有 { $count } 个设置了 blockOwnerDeletion 的依赖对象。
+event_virtual_node =
+    { $detail ->
+        [added] { $dependent } 引用了未知的属主，因此图构建器为 { $object } 添加虚拟节点。
+        [observed] 图构建器观察到 { $object }，用它取代虚拟节点。
+       *[removed] 找不到 { $object }，因此图构建器移除其节点，并将其依赖对象入队。
+    }
+event_absent_owner =
+    { $detail ->
+        [hit] 工作线程在缺失属主缓存中找到 { $object }，省去一次 API 请求。
+       *[cached] { $object } 被加入缺失属主缓存。
+    }
+event_cycle = { $object } 可能处于属主循环中，因此工作线程先将其属主引用的 blockOwnerDeletion 设为 false，再删除它。
+event_invalid_reference =
+    { $detail ->
+        [namespace] { $object } 对 { $owner } 的引用无效：属主位于另一个命名空间。
+        [scope] { $object } 对 { $owner } 的引用无效：集群作用域的对象不能有命名空间作用域的属主。
+       *[kind] 无法检查 { $object } 对 { $owner } 的引用：API 服务器未提供该类型。
+    }
+
+event_namespace =
+    { $detail ->
+        [podsFirst] 命名空间控制器先删除 { $object } 中的 Pod，并等待它们消失。
+        [contentRemains] { $object } 中仍有对象，命名空间控制器稍后会再次检查。
+        [contentFails] 命名空间控制器无法清空 { $object }，稍后会重试。
+        [discoveryFails] API 发现失败，因此命名空间控制器无法确认 { $object } 已清空。
+       *[empty] 命名空间控制器已清空 { $object }，并移除其 finalizer kubernetes。
+    }
+event_volume =
+    { $detail ->
+        [released] { $object } 的申领已不存在，因此该卷进入 Released 状态。
+       *[deleted] { $object } 的回收策略是 Delete，因此该卷及其数据被删除。
+    }
+event_fault =
+    { $detail ->
+        [restartControllers] 控制器管理器重启，其图、队列和缓存全部丢失。
+        [discoveryFails] API 发现开始失败。
+        [discoveryRecovers] API 发现恢复正常。
+        [monitorFails] 垃圾收集器无法再监视某一类对象。
+        [monitorRecovers] 垃圾收集器失败的监视已恢复。
+       *[other] 节点或工作负载的故障开始或结束。
+    }
+
+event_then_unchanged = 没有任何变化。
+event_then_gone = 该 { $kind } 已被移除。
+event_then_held = 它处于 Terminating 状态，被 finalizer { $finalizer } 阻塞。
+event_then_grace_period = 它处于 Terminating 状态，宽限期为 { $seconds } 秒。
+event_then_collected =
+    { $foreground ->
+        [yes] 工作线程对该 { $kind } 发起前台删除。
+       *[no] 工作线程删除该 { $kind }。
+    }
+event_then_kept = 该 { $kind } 得以保留。
+event_then_stripped = 该 { $kind } 得以保留，且只留下有效的引用。
+
+event_end_removed =
+    { $count ->
+        [0] 已结束：没有对象被删除。
+       *[other] 已结束：删除了 { $count } 个对象。
+    }
+event_end_volumes = { $count } 个卷的数据已丢失。
+event_end_orphaned = { $count } 个对象失去了属主，但仍然存在。
+event_end_created = 新建了 { $count } 个对象。
+event_end_terminating =
+    { $stuck ->
+        [yes] { $object } 卡在 Terminating 状态。
+       *[no] 运行结束时，{ $object } 仍处于 Terminating 状态。
+    }
+event_end_blocker =
+    { $reason ->
+        [remains] { $blocker } 尚未被移除。
+        [kubelet] 没有 kubelet 确认 { $blocker } 已停止。
+        [discovery] API 发现失败，因此无法列出 { $blocker } 的内容。
+        [claim] { $blocker } 带有 finalizer { $finalizer }；只要有 Pod 使用该申领，它就不会被移除。
+        [cycle] { $blocker } 处于相互等待的对象循环中。
+       *[finalizer] 阻塞原因是 { $blocker } 上的 finalizer { $finalizer }。
+    }

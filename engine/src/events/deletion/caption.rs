@@ -1,0 +1,150 @@
+use super::event::{Consequence, Event, Kind, short_name};
+use kubeloupe_core::apiserver::Policy;
+use kubeloupe_core::object::{Name, Names};
+use kubeloupe_core::sim::{Actor, ClassReason, QueueName, Why};
+use kubeloupe_formats::text::Lang;
+
+pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
+
+/// What happened and, for a single object, what follows for it.
+pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
+    let first = sentence(event, names, lang);
+    let kind = names.text(event.subject.kind);
+    let second = match event.consequence {
+        _ if event.more > 0 => return first,
+        Consequence::None => return first,
+        Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),
+        Consequence::Gone => tr!(lang, event_then_gone, kind = kind),
+        Consequence::Held(finalizer) => tr!(lang, event_then_held, finalizer = names.text(finalizer)),
+        Consequence::GracePeriod(seconds) => tr!(lang, event_then_grace_period, seconds = seconds),
+        Consequence::Collected(policy) => tr!(
+            lang,
+            event_then_collected,
+            kind = kind,
+            foreground = (policy == Policy::Foreground)
+        ),
+        Consequence::Kept => tr!(lang, event_then_kept, kind = kind),
+        Consequence::Stripped => tr!(lang, event_then_stripped, kind = kind),
+    };
+    tr!(lang, event_sentences, first = first, second = second)
+}
+
+fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
+    let mut object = short_name(names, event.subject);
+    if event.more > 0 {
+        object = tr!(lang, event_objects, object = object, count = event.more);
+    }
+    let other = short_name(names, event.other);
+    let (_, detail) = event.name_and_detail(names);
+    match event.kind {
+        Kind::Delete(policy) => {
+            let policy = match policy {
+                Some(Policy::Foreground) => "foreground",
+                Some(Policy::Background) => "background",
+                Some(Policy::Orphan) => "orphan",
+                _ => "other",
+            };
+            tr!(lang, event_delete, object = object, policy = policy)
+        }
+        Kind::Request(verb) => tr!(lang, event_request, object = object, verb = verb),
+        Kind::Refused(_) => tr!(lang, event_refused, object = object, code = detail),
+        Kind::Created => tr!(lang, event_created, object = object),
+        Kind::Removed(Actor::Kubelet) => tr!(lang, event_stopped, object = object),
+        Kind::Removed(Actor::NamespaceController) if event.subject.namespace != Name::EMPTY => {
+            tr!(lang, event_deleted_by, object = object, actor = "namespace")
+        }
+        Kind::Removed(_) => tr!(lang, event_removed, object = object),
+        Kind::Terminating(by) => {
+            let actor = match by {
+                Actor::Client => "user",
+                Actor::GarbageCollector => "collector",
+                Actor::NamespaceController => "namespace",
+                Actor::TaintEviction => "eviction",
+                Actor::ReplicaSetController => "replicaSet",
+                _ => "other",
+            };
+            tr!(lang, event_deleted_by, object = object, actor = actor)
+        }
+        Kind::FinalizerAdded(_) => tr!(lang, event_finalizer_added, object = object, finalizer = detail),
+        Kind::FinalizerRemoved(finalizer, by) => {
+            let reason = match finalizer {
+                _ if by == Actor::Client => "user",
+                Name::FOREGROUND_DELETION => "foreground",
+                Name::ORPHAN => "orphan",
+                _ if detail == CLAIM_PROTECTION => "claim",
+                _ => "other",
+            };
+            tr!(
+                lang,
+                event_finalizer_removed,
+                object = object,
+                finalizer = detail,
+                reason = reason
+            )
+        }
+        Kind::Queued(queue, why) => {
+            let reason = match why {
+                Why::Observed if queue == QueueName::GraphChanges => "watch",
+                Why::Gone => "notFound",
+                // Only the graph builder's events have a cause.
+                _ if other.is_empty() => "other",
+                Why::OwnerRemoved | Why::DependentRemoved => "removed",
+                Why::OwnerWaits | Why::StartsWaiting => "foreground",
+                Why::StartsOrphaning => "orphan",
+                Why::Unblocked => "unblocked",
+                Why::BadCoordinates => "mismatch",
+                _ => "other",
+            };
+            tr!(
+                lang,
+                event_queued,
+                object = object,
+                cause = other,
+                queue = detail,
+                reason = reason
+            )
+        }
+        Kind::Dequeued(_) => tr!(lang, event_dequeued, object = object, queue = detail),
+        Kind::Requeued(_) => tr!(lang, event_requeued, object = object),
+        Kind::Classified(_, reason) => {
+            let reason = match reason {
+                ClassReason::CachedAbsent => "cached",
+                ClassReason::NotFound => "notFound",
+                ClassReason::OtherUid => "uid",
+                ClassReason::Lives => "exists",
+                ClassReason::DeletingWithoutForeground => "terminating",
+                ClassReason::DeletingInForeground => "foreground",
+            };
+            tr!(
+                lang,
+                event_classified,
+                object = object,
+                owner = other,
+                reason = reason
+            )
+        }
+        Kind::Kept => tr!(lang, event_kept, object = object),
+        Kind::Blocked(count) => tr!(lang, event_blocked, object = object, count = count),
+        Kind::VirtualNode(_) => tr!(
+            lang,
+            event_virtual_node,
+            object = object,
+            dependent = other,
+            detail = detail
+        ),
+        Kind::AbsentOwner(_) => tr!(lang, event_absent_owner, object = object, detail = detail),
+        Kind::ReferenceAdded => tr!(lang, event_reference_added, object = object, owner = other),
+        Kind::ReferenceRemoved => tr!(lang, event_reference_removed, object = object, owner = other),
+        Kind::Cycle => tr!(lang, event_cycle, object = object),
+        Kind::InvalidReference(_) => tr!(
+            lang,
+            event_invalid_reference,
+            object = object,
+            owner = other,
+            detail = detail
+        ),
+        Kind::Namespace(_) => tr!(lang, event_namespace, object = object, detail = detail),
+        Kind::Volume(_) => tr!(lang, event_volume, object = object, detail = detail),
+        Kind::Fault(_) => tr!(lang, event_fault, detail = detail),
+    }
+}

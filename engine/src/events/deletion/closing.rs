@@ -1,0 +1,176 @@
+use super::caption::CLAIM_PROTECTION;
+use super::event::{Kind, full_name, identity, short_name};
+use super::extract::finalizers;
+use crate::events::KeyEvent;
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::{Map, Set};
+use kubeloupe_formats::text::Lang;
+
+/// What the closing caption counts.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Change {
+    Removed,
+    Orphaned,
+    Created,
+    VolumeDeleted,
+}
+
+impl Change {
+    pub(super) fn of(kind: Kind) -> Option<Self> {
+        match kind {
+            Kind::Removed(_) => Some(Change::Removed),
+            Kind::ReferenceRemoved => Some(Change::Orphaned),
+            Kind::Created => Some(Change::Created),
+            Kind::Volume("deleted") => Some(Change::VolumeDeleted),
+            _ => None,
+        }
+    }
+}
+
+/// The `end` event. If objects are still Terminating, it explains the one whose UID has the lowest `order`; objects
+/// without an order are ignored.
+pub(super) fn closing(
+    world: &World,
+    position: usize,
+    changes: impl Iterator<Item = (Change, Name)>,
+    order: impl Fn(Name) -> Option<usize>,
+) -> KeyEvent {
+    let names = &world.cluster().names;
+    let terminating = world.api().objects().filter(|object| object.meta.is_deleting());
+    let first = terminating
+        .filter_map(|object| Some((order(object.meta.uid)?, object)))
+        .min_by_key(|(order, object)| (*order, object.meta.resource_version));
+    let Some((_, object)) = first else {
+        let counts = count(changes);
+        return KeyEvent::new(
+            position,
+            world.now(),
+            "end",
+            String::new(),
+            "done".to_owned(),
+            |lang| outcome(counts, lang),
+        );
+    };
+    let (blocker, reason, finalizer) = find_blocker(world, object);
+    let [object, blocker] = [object, blocker].map(|object| identity(world.cluster(), object));
+    let is_stuck = world.is_at_rest();
+    let detail = if is_stuck { "stuck" } else { "running" };
+    let caption = |lang| {
+        let first = tr!(
+            lang,
+            event_end_terminating,
+            object = short_name(names, object),
+            stuck = is_stuck
+        );
+        let second = tr!(
+            lang,
+            event_end_blocker,
+            blocker = short_name(names, blocker),
+            reason = reason,
+            finalizer = names.text(finalizer)
+        );
+        tr!(lang, event_sentences, first = first, second = second)
+    };
+    KeyEvent {
+        uid: Some(blocker.uid),
+        ..KeyEvent::new(
+            position,
+            world.now(),
+            "end",
+            full_name(names, blocker),
+            detail.to_owned(),
+            caption,
+        )
+    }
+}
+
+/// The number of objects for each [`Change`].
+fn count(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
+    let (mut removed, mut created) = (0, 0);
+    let (mut orphaned, mut volumes) = (Set::default(), Set::default());
+    for (change, uid) in changes {
+        match change {
+            Change::Removed => {
+                removed += 1;
+                orphaned.remove(&uid);
+            }
+            Change::Orphaned => orphaned.extend([uid]),
+            Change::Created => created += 1,
+            Change::VolumeDeleted => volumes.extend([uid]),
+        }
+    }
+    [removed, orphaned.len(), created, volumes.len()]
+}
+
+fn outcome([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> String {
+    let further = [
+        (volumes > 0).then(|| tr!(lang, event_end_volumes, count = volumes)),
+        (orphaned > 0).then(|| tr!(lang, event_end_orphaned, count = orphaned)),
+        (created > 0).then(|| tr!(lang, event_end_created, count = created)),
+    ];
+    further
+        .into_iter()
+        .flatten()
+        .fold(tr!(lang, event_end_removed, count = removed), |first, second| {
+            tr!(lang, event_sentences, first = first, second = second)
+        })
+}
+
+/// Follows what `object` waits for. Returns the last object of that chain, the variant of `event_end_blocker` that
+/// applies to it, and its finalizer.
+fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'static str, Name) {
+    let names = &world.cluster().names;
+    let mut blocking: Map<Name, &Object> = Map::default();
+    for dependent in world.api().objects() {
+        for reference in dependent
+            .meta
+            .owner_references
+            .iter()
+            .filter(|reference| reference.blocks())
+        {
+            blocking.entry(reference.uid).or_insert(dependent);
+        }
+    }
+    let mut visited = Set::default();
+    while visited.insert(object.key()) {
+        if !object.meta.is_deleting() {
+            return (object, "remains", Name::EMPTY);
+        }
+        let dependent = blocking
+            .get(&object.meta.uid)
+            .copied()
+            .filter(|_| object.meta.has_finalizer(Name::FOREGROUND_DELETION));
+        let finalizer = finalizers(object).next().unwrap_or(Name::EMPTY);
+        let Some(next) = dependent.or_else(|| remaining_content(world, object)) else {
+            let reason = match finalizer {
+                _ if !object.meta.grace_is_over() => "kubelet",
+                Name::EMPTY => "remains",
+                Name::KUBERNETES if world.cluster().discovery_failure.is_some() => "discovery",
+                _ if names.text(finalizer) == CLAIM_PROTECTION => "claim",
+                _ => "finalizer",
+            };
+            return (object, reason, finalizer);
+        };
+        object = next;
+    }
+    (object, "cycle", Name::EMPTY)
+}
+
+/// An object that a Namespace or CRD waits for. Terminating pods come first, because other content waits for them.
+fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object> {
+    let content = match &object.facts {
+        Facts::Namespace(facts) if facts.spec_finalizers.contains(&Name::KUBERNETES) => {
+            let content = world
+                .api()
+                .objects()
+                .filter(|one| one.meta.namespace == object.meta.name);
+            let first =
+                content.min_by_key(|one| (!one.meta.is_deleting(), !matches!(one.facts, Facts::Pod(_))));
+            first.filter(|one| one.meta.is_deleting() || world.cluster().discovery_failure.is_none())
+        }
+        Facts::Crd(facts) => world.api().of_kind(facts.defines?).next(),
+        _ => None,
+    };
+    content.map(|object| &**object)
+}

@@ -1,0 +1,168 @@
+use crate::events::EdgeState;
+use kubeloupe_core::apiserver::{Cluster, Policy};
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{Name, Names, Object};
+use kubeloupe_core::sim::{Actor, ClassReason, QueueName, Why};
+
+pub(crate) const NAMES: &[&str] = &[
+    "request",
+    "refused",
+    "created",
+    "terminating",
+    "finalizerAdded",
+    "finalizerRemoved",
+    "removed",
+    "queued",
+    "dequeued",
+    "requeued",
+    "classified",
+    "kept",
+    "blocked",
+    "virtualNode",
+    "absentOwner",
+    "referenceAdded",
+    "referenceRemoved",
+    "cycle",
+    "invalidReference",
+    "namespace",
+    "volume",
+    "fault",
+];
+
+/// An event without text, which is cheap to create and store.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Event {
+    pub(super) kind: Kind,
+    pub(super) subject: Identity,
+    /// The other object in the caption, such as an owner.
+    pub(super) other: Identity,
+    pub(super) consequence: Consequence,
+    /// For an important event, how many other objects the step affects in the same way.
+    pub(super) more: usize,
+}
+
+/// The strings are the `detail` of the [`KeyEvent`](crate::events::KeyEvent).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Kind {
+    Delete(Option<Policy>),
+    Request(&'static str),
+    Refused(u16),
+    Created,
+    Terminating(Actor),
+    FinalizerAdded(Name),
+    FinalizerRemoved(Name, Actor),
+    Removed(Actor),
+    Queued(QueueName, Why),
+    Dequeued(QueueName),
+    Requeued(QueueName),
+    Classified(EdgeState, ClassReason),
+    Kept,
+    Blocked(u32),
+    VirtualNode(&'static str),
+    AbsentOwner(&'static str),
+    ReferenceAdded,
+    ReferenceRemoved,
+    Cycle,
+    InvalidReference(&'static str),
+    Namespace(&'static str),
+    Volume(&'static str),
+    Fault(&'static str),
+}
+
+/// What the same step then does to the subject: the caption's second sentence.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Consequence {
+    None,
+    Unchanged,
+    Gone,
+    Held(Name),
+    GracePeriod(i64),
+    Collected(Policy),
+    Kept,
+    Stripped,
+}
+
+impl Event {
+    pub(super) fn new(kind: Kind, subject: Identity) -> Self {
+        Event {
+            kind,
+            subject,
+            other: Identity::default(),
+            consequence: Consequence::None,
+            more: 0,
+        }
+    }
+
+    pub(super) fn with(self, other: Identity) -> Self {
+        Event { other, ..self }
+    }
+
+    pub(super) fn then(self, consequence: Consequence) -> Self {
+        Event { consequence, ..self }
+    }
+
+    pub(super) fn name_and_detail(&self, names: &Names) -> (&'static str, String) {
+        let (name, detail) = match self.kind {
+            Kind::Delete(_) => ("request", "delete"),
+            Kind::Request(verb) => ("request", verb),
+            Kind::Refused(code) => return ("refused", code.to_string()),
+            Kind::Created => ("created", ""),
+            Kind::Terminating(_) => ("terminating", ""),
+            Kind::FinalizerAdded(finalizer) => ("finalizerAdded", names.text(finalizer)),
+            Kind::FinalizerRemoved(finalizer, _) => ("finalizerRemoved", names.text(finalizer)),
+            Kind::Removed(_) => ("removed", ""),
+            Kind::Queued(queue, _) => ("queued", queue_name(queue).unwrap_or_default()),
+            Kind::Dequeued(queue) => ("dequeued", queue_name(queue).unwrap_or_default()),
+            Kind::Requeued(queue) => ("requeued", queue_name(queue).unwrap_or_default()),
+            Kind::Classified(state, _) => ("classified", state.name()),
+            Kind::Kept => ("kept", ""),
+            Kind::Blocked(count) => return ("blocked", count.to_string()),
+            Kind::VirtualNode(detail) => ("virtualNode", detail),
+            Kind::AbsentOwner(detail) => ("absentOwner", detail),
+            Kind::ReferenceAdded => return ("referenceAdded", short_name(names, self.other)),
+            Kind::ReferenceRemoved => return ("referenceRemoved", short_name(names, self.other)),
+            Kind::Cycle => ("cycle", ""),
+            Kind::InvalidReference(detail) => ("invalidReference", detail),
+            Kind::Namespace(detail) => ("namespace", detail),
+            Kind::Volume(detail) => ("volume", detail),
+            Kind::Fault(detail) => ("fault", detail),
+        };
+        (name, detail.to_owned())
+    }
+}
+
+/// `None` for the queues of workload controllers.
+fn queue_name(queue: QueueName) -> Option<&'static str> {
+    match queue {
+        QueueName::GraphChanges => Some("graphChanges"),
+        QueueName::AttemptToDelete => Some("attemptToDelete"),
+        QueueName::AttemptToOrphan => Some("attemptToOrphan"),
+        QueueName::Namespace => Some("namespace"),
+        _ => None,
+    }
+}
+
+pub(super) fn identity(cluster: &Cluster, object: &Object) -> Identity {
+    let kind = cluster.kinds.get(object.kind);
+    Identity::of(object, kind.preferred(), kind.kind)
+}
+
+/// `Kind namespace/name` or `Kind name`; empty for the default identity.
+pub(super) fn full_name(names: &Names, identity: Identity) -> String {
+    match [identity.kind, identity.namespace, identity.name].map(|name| names.text(name)) {
+        [kind, _, ""] => kind.to_owned(),
+        [kind, "", name] => format!("{kind} {name}"),
+        [kind, namespace, name] => format!("{kind} {namespace}/{name}"),
+    }
+}
+
+/// `Kind name`.
+pub(super) fn short_name(names: &Names, identity: Identity) -> String {
+    full_name(
+        names,
+        Identity {
+            namespace: Name::EMPTY,
+            ..identity
+        },
+    )
+}

@@ -1,0 +1,280 @@
+use super::event::{Consequence, Event, Kind, identity};
+use crate::recorder::RecordedStep;
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::{Change, Verb};
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::sim::{
+    Action, Actor, Decision, Effect, EventReason, Fault, Item, NamespaceDecision, QueueName, Rule, Watcher,
+    Why, World,
+};
+
+/// The events of a step, in order.
+pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
+    let mut events = Vec::from_iter(user_action(step));
+    let decided = step.effects.iter().find_map(|effect| match effect {
+        Effect::Decided { decision, .. } => match decision {
+            Decision::Keep => Some(Consequence::Kept),
+            Decision::StripReferences { .. } => Some(Consequence::Stripped),
+            Decision::Delete(policy) => Some(Consequence::Collected(*policy)),
+            _ => None,
+        },
+        _ => None,
+    });
+    for effect in step.effects {
+        match effect {
+            Effect::Written {
+                change,
+                before,
+                after,
+                by,
+                rule,
+            } => {
+                let subject = identity(step.world.cluster(), after);
+                match rule.0 {
+                    "CTL-14" => events.push(Event::new(Kind::Volume("released"), subject)),
+                    "CTL-15" => events.push(Event::new(Kind::Volume("deleted"), subject)),
+                    _ => {}
+                }
+                let before = before.as_deref().unwrap_or(after);
+                match change {
+                    Change::Added => events.push(Event::new(Kind::Created, subject)),
+                    Change::Modified => modified(subject, before, after, *by, &mut events),
+                    Change::Deleted => {
+                        events.extend(finalizers(before).map(|name| {
+                            Event::new(Kind::FinalizerRemoved(name, *by), subject).then(Consequence::Gone)
+                        }));
+                        events.push(Event::new(Kind::Removed(*by), subject));
+                    }
+                }
+            }
+            Effect::Classified {
+                item,
+                reference,
+                class,
+                because,
+                ..
+            } => events.push(
+                Event::new(Kind::Classified((*class).into(), *because), *item)
+                    .with(Identity::of_reference(reference, item.namespace))
+                    .then(decided.unwrap_or(Consequence::None)),
+            ),
+            Effect::Decided { item, decision, .. } => events.extend(of_decision(*item, decision)),
+            _ => events.extend(of_queue(step, effect).or_else(|| of_graph(effect))),
+        }
+    }
+    events
+}
+
+fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
+    let request = match step.action {
+        Action::Client(request) => request,
+        Action::Fault(fault) => {
+            let detail = match fault {
+                Fault::Sleep(_) => return None,
+                Fault::RestartControllers => "restartControllers",
+                Fault::Discovery(Some(_)) => "discoveryFails",
+                Fault::Discovery(None) => "discoveryRecovers",
+                Fault::Monitor { fails: true, .. } => "monitorFails",
+                Fault::Monitor { fails: false, .. } => "monitorRecovers",
+                _ => "",
+            };
+            return Some(Event::new(Kind::Fault(detail), Identity::default()));
+        }
+        _ => return None,
+    };
+    let (kind, name) = match &request.verb {
+        Verb::Get | Verb::List => return None,
+        Verb::Create(create) => (Kind::Request("create"), create.object.meta.name),
+        Verb::Delete(options) | Verb::DeleteCollection(options) => {
+            (Kind::Delete(options.policy), request.target.name)
+        }
+        Verb::Patch(_) => (Kind::Request("patch"), request.target.name),
+        Verb::Finalize(_) => (Kind::Request("finalize"), request.target.name),
+        _ => (Kind::Request("update"), request.target.name),
+    };
+    let key = ObjectKey {
+        name,
+        ..request.target.key()
+    };
+    let mut event = Event::new(kind, identity_at(step.world, key)).then(Consequence::Unchanged);
+    for effect in step.effects {
+        match effect {
+            Effect::Call(call) if !call.response.is_success() => {
+                return Some(Event::new(Kind::Refused(call.response.code), event.subject));
+            }
+            Effect::Written { change, after, .. } if after.kind == key.kind => {
+                event.subject = identity(step.world.cluster(), after);
+                event.consequence = if *change == Change::Deleted {
+                    Consequence::Gone
+                } else {
+                    held_by(after)
+                };
+            }
+            _ => {}
+        }
+    }
+    Some(event)
+}
+
+fn modified(subject: Identity, before: &Object, after: &Object, by: Actor, events: &mut Vec<Event>) {
+    let event = |kind| Event::new(kind, subject);
+    // A pod without a grace period is marked and removed by one request.
+    if !before.meta.is_deleting() && held_by(after) != Consequence::None {
+        events.push(event(Kind::Terminating(by)).then(held_by(after)));
+    }
+    if !finalizers(before).eq(finalizers(after)) {
+        let [old, new] = [before, after].map(|object| finalizers(object).collect::<Set<_>>());
+        let added = finalizers(after).filter(|name| !old.contains(name));
+        events.extend(added.map(|name| event(Kind::FinalizerAdded(name))));
+        let removed = finalizers(before).filter(|name| !new.contains(name));
+        events.extend(removed.map(|name| event(Kind::FinalizerRemoved(name, by)).then(held_by(after))));
+    }
+    let (old, new) = (&before.meta.owner_references, &after.meta.owner_references);
+    if old != new {
+        for (kind, references, others) in [
+            (Kind::ReferenceRemoved, old, new),
+            (Kind::ReferenceAdded, new, old),
+        ] {
+            let common: Set<Name> = others.iter().map(|reference| reference.uid).collect();
+            let changed = references
+                .iter()
+                .filter(|reference| !common.contains(&reference.uid));
+            events.extend(
+                changed
+                    .map(|reference| event(kind).with(Identity::of_reference(reference, subject.namespace))),
+            );
+        }
+    }
+}
+
+/// Includes a Namespace's `spec.finalizers`.
+pub(super) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
+    let of_spec: &[Name] = match &object.facts {
+        Facts::Namespace(facts) => &facts.spec_finalizers,
+        _ => &[],
+    };
+    object.meta.finalizers.iter().chain(of_spec).copied()
+}
+
+fn held_by(object: &Object) -> Consequence {
+    match object.meta.deletion_grace_period_s {
+        _ if !object.meta.is_deleting() => Consequence::None,
+        Some(seconds @ 1..) => Consequence::GracePeriod(seconds),
+        _ => finalizers(object)
+            .next()
+            .map_or(Consequence::None, Consequence::Held),
+    }
+}
+
+fn of_decision(item: Identity, decision: &Decision) -> Option<Event> {
+    let invalid = |detail, reference| {
+        Event::new(Kind::InvalidReference(detail), item)
+            .with(Identity::of_reference(reference, item.namespace))
+    };
+    let kind = match decision {
+        Decision::Keep | Decision::StripReferences { .. } => Kind::Kept,
+        Decision::Unblock => Kind::Cycle,
+        Decision::WaitForDependents { blocking } => Kind::Blocked(*blocking),
+        Decision::UnmappedKind { reference } => return Some(invalid("kind", reference)),
+        Decision::ScopeMismatch { reference } => return Some(invalid("scope", reference)),
+        Decision::Namespace(decision) => Kind::Namespace(match decision {
+            NamespaceDecision::PodsFirst { .. } => "podsFirst",
+            NamespaceDecision::ContentRemains { .. } => "contentRemains",
+            NamespaceDecision::ContentFails { .. } => "contentFails",
+            NamespaceDecision::DiscoveryIncomplete => "discoveryFails",
+            NamespaceDecision::Finalize => "empty",
+        }),
+        _ => return None,
+    };
+    Some(Event::new(kind, item))
+}
+
+fn of_queue(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
+    let cluster = step.world.cluster();
+    let (kind, item) = match effect {
+        Effect::Delivered { informer, object, .. } if informer.watcher == Watcher::GarbageCollector => {
+            return Some(Event::new(
+                Kind::Queued(QueueName::GraphChanges, Why::Observed),
+                identity(cluster, object),
+            ));
+        }
+        Effect::Enqueued {
+            queue,
+            item,
+            failures: Some(_),
+            ..
+        }
+        | Effect::Enqueued {
+            queue,
+            item,
+            why: Why::Remaining,
+            ..
+        } => (Kind::Requeued(*queue), item),
+        Effect::Enqueued { queue, item, why, .. } => (Kind::Queued(*queue, *why), item),
+        Effect::Dequeued { queue, item } => (Kind::Dequeued(*queue), item),
+        _ => return None,
+    };
+    let subject = match *item {
+        Item::Node { identity, .. } | Item::GraphChange { identity, .. } => identity,
+        Item::Namespace { name } => identity_at(
+            step.world,
+            ObjectKey {
+                kind: cluster.kind_named(("", "Namespace"))?,
+                namespace: Name::EMPTY,
+                name,
+            },
+        ),
+        Item::Key { .. } => return None,
+    };
+    let event = Event::new(kind, subject);
+    Some(match step.effects.first() {
+        Some(Effect::Dequeued {
+            item: Item::GraphChange { identity: cause, .. },
+            ..
+        }) => event.with(*cause),
+        _ => event,
+    })
+}
+
+fn of_graph(effect: &Effect) -> Option<Event> {
+    Some(match *effect {
+        Effect::VirtualAdded { node, dependent, .. } => {
+            Event::new(Kind::VirtualNode("added"), node).with(dependent)
+        }
+        Effect::NodeObserved { node, .. } => Event::new(Kind::VirtualNode("observed"), node),
+        Effect::NodeRemoved {
+            node,
+            rule: Rule("GC-18"),
+        } => Event::new(Kind::VirtualNode("removed"), node),
+        Effect::CacheAdded { owner, .. } => Event::new(Kind::AbsentOwner("cached"), owner),
+        Effect::CacheHit { owner, .. } => Event::new(Kind::AbsentOwner("hit"), owner),
+        Effect::EventRecorded(record) => match record.reason {
+            EventReason::OwnerRefInvalidNamespace { owner } => {
+                let detail = if record.regarding.namespace == Name::EMPTY {
+                    "scope"
+                } else {
+                    "namespace"
+                };
+                Event::new(Kind::InvalidReference(detail), record.regarding).with(owner)
+            }
+            _ => return None,
+        },
+        _ => return None,
+    })
+}
+
+/// The UID is empty if no such object exists.
+fn identity_at(world: &World, key: ObjectKey) -> Identity {
+    let kind = world.cluster().kinds.get(key.kind);
+    Identity {
+        api_version: kind.preferred(),
+        kind: kind.kind,
+        namespace: key.namespace,
+        name: key.name,
+        uid: world
+            .api()
+            .get(&key)
+            .map_or(Name::EMPTY, |object| object.meta.uid),
+    }
+}

@@ -1,0 +1,274 @@
+use super::event::{Event, Kind, full_name};
+use super::{caption, closing, extract};
+use crate::events::{EdgeState, EdgeStates, KeyEvent};
+use crate::recorder::{RecordedStep, Recorder};
+use kubeloupe_core::Map;
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{Name, Names, ObjectKey};
+use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, Why, World};
+use kubeloupe_formats::text::Lang;
+use std::sync::Arc;
+
+/// Finds the key steps of one branch: those with an important deletion event. It formats captions only on request.
+#[derive(Clone, Debug, Default)]
+pub struct KeySteps {
+    skips_background: bool,
+    steps: Vec<(usize, Event)>,
+    edges: Arc<EdgeStates>,
+    /// The UIDs that the run has affected, each with the position at which it first did.
+    involved: Map<Name, usize>,
+    /// Events that retries repeat, each with the position at which it was important.
+    shown: Map<(Name, Kind), usize>,
+    changes: Vec<(usize, closing::Change, Name)>,
+}
+
+impl KeySteps {
+    /// For a run that starts in a settled cluster. Skips the retries and deletions that were already in progress,
+    /// unless the user's actions affect them.
+    pub fn without_background() -> Self {
+        KeySteps {
+            skips_background: true,
+            ..KeySteps::default()
+        }
+    }
+
+    /// The number of key steps up to and including `position`.
+    pub fn count(&self, position: usize) -> usize {
+        self.steps.partition_point(|step| step.0 <= position)
+    }
+
+    /// The position of the key step with this index.
+    pub fn position(&self, index: usize) -> Option<usize> {
+        self.steps.get(index).map(|step| step.0)
+    }
+
+    /// The caption of the key step at `position`. Node and workload faults have none.
+    pub fn caption(&self, position: usize, names: &Names, lang: Lang) -> Option<String> {
+        let (at, event) = &self.steps[self.count(position).checked_sub(1)?];
+        (*at == position && event.kind != Kind::Fault("")).then(|| caption::caption(event, names, lang))
+    }
+
+    /// The classifications of owner references.
+    pub fn edges(&self) -> &Arc<EdgeStates> {
+        &self.edges
+    }
+
+    /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
+    pub fn closing(&self, world: &World, position: usize) -> KeyEvent {
+        let changes = self.changes.iter().take_while(|change| change.0 <= position);
+        let order = |uid| {
+            self.involved
+                .get(&uid)
+                .copied()
+                .or((!self.skips_background).then_some(usize::MAX))
+        };
+        closing::closing(
+            world,
+            position,
+            changes.map(|&(_, change, uid)| (change, uid)),
+            order,
+        )
+    }
+
+    /// Records a step, and appends all its events to `out`.
+    pub(crate) fn record_events(&mut self, step: &RecordedStep<'_>, out: &mut Vec<KeyEvent>) {
+        let names = &step.world.cluster().names;
+        let (events, important) = self.observe(step);
+        out.extend(events.iter().enumerate().map(|(index, event)| {
+            let (name, detail) = event.name_and_detail(names);
+            KeyEvent {
+                uid: Some(event.subject.uid).filter(|&uid| uid != Name::EMPTY),
+                important: important == Some(index),
+                ..KeyEvent::new(
+                    step.position,
+                    step.world.now(),
+                    name,
+                    full_name(names, event.subject),
+                    detail,
+                    |lang| caption::caption(event, names, lang),
+                )
+            }
+        }));
+    }
+
+    /// Records a step. Returns its events and the index of the important one.
+    fn observe(&mut self, step: &RecordedStep<'_>) -> (Vec<Event>, Option<usize>) {
+        let mut events = extract::events(step);
+        events.retain(|event| !self.is_routine(event, step.world));
+        let is_related = !self.skips_background || events.iter().any(|event| self.is_related(event));
+        let mut best: Option<(u8, usize)> = None;
+        for (index, event) in events.iter().enumerate() {
+            let uid = event.subject.uid;
+            let is_new = match event.kind {
+                Kind::Classified(state, _) => {
+                    Arc::make_mut(&mut self.edges).set(step.position, uid, event.other.uid, state)
+                }
+                _ => repeat_key(event).is_none_or(|key| !self.shown.contains_key(&key)),
+            };
+            if !is_related {
+                continue;
+            }
+            if uid != Name::EMPTY {
+                self.involved.entry(uid).or_insert(step.position);
+            }
+            self.changes
+                .extend(closing::Change::of(event.kind).map(|change| (step.position, change, uid)));
+            if is_new
+                && let Some(rank) = self.rank(event, step)
+                && best.is_none_or(|best| rank < best.0)
+            {
+                best = Some((rank, index));
+            }
+        }
+        if let Some((_, index)) = best {
+            let main = events[index];
+            events[index].more = events.iter().filter(|event| is_alike(event, &main)).count();
+            self.shown
+                .extend(repeat_key(&main).map(|key| (key, step.position)));
+            self.steps.push((step.position, events[index]));
+        }
+        (events, best.map(|best| best.1))
+    }
+
+    /// Whether the event only keeps the graph in sync with an unaffected object, as during the initial list.
+    fn is_routine(&self, event: &Event, world: &World) -> bool {
+        let is_sync = match event.kind {
+            Kind::Queued(QueueName::GraphChanges, Why::Observed)
+            | Kind::Dequeued(_)
+            | Kind::VirtualNode("observed") => true,
+            // The owner's own watch event is about to arrive.
+            Kind::VirtualNode("added") | Kind::Queued(_, Why::VirtualOwner) => exists(world, event.subject),
+            _ => false,
+        };
+        is_sync && !self.involved.contains_key(&event.subject.uid)
+    }
+
+    /// Whether the event follows from the user's actions. A settled cluster starts no work of its own: it only retries,
+    /// and its kubelets and garbage collector finish earlier deletions.
+    fn is_related(&self, event: &Event) -> bool {
+        self.involved.contains_key(&event.subject.uid)
+            || match event.kind {
+                Kind::Removed(by) | Kind::FinalizerRemoved(_, by) => {
+                    !matches!(by, Actor::Kubelet | Actor::GarbageCollector)
+                }
+                kind => matches!(
+                    kind,
+                    Kind::Delete(_)
+                        | Kind::Request(_)
+                        | Kind::Refused(_)
+                        | Kind::Fault(_)
+                        | Kind::Created
+                        | Kind::Terminating(_)
+                        | Kind::Classified(EdgeState::Dangling, _)
+                        | Kind::ReferenceAdded
+                        | Kind::ReferenceRemoved
+                        | Kind::Volume(_)
+                ),
+            }
+    }
+
+    /// The event with the lowest rank describes its step. An event without a rank is never important.
+    fn rank(&self, event: &Event, step: &RecordedStep<'_>) -> Option<u8> {
+        match event.kind {
+            Kind::Delete(_) | Kind::Refused(_) | Kind::Fault(_) | Kind::Cycle | Kind::Volume(_) => Some(0),
+            Kind::InvalidReference(_) | Kind::Classified(EdgeState::Solid, _) => Some(1),
+            Kind::Classified(..) | Kind::Namespace("podsFirst" | "empty") => Some(2),
+            Kind::ReferenceRemoved | Kind::ReferenceAdded | Kind::Created | Kind::Terminating(_) => Some(3),
+            Kind::FinalizerRemoved(..) | Kind::Removed(_) => Some(4),
+            Kind::Request(_) | Kind::Blocked(_) | Kind::VirtualNode(_) | Kind::Namespace(_) => Some(5),
+            Kind::Queued(QueueName::GraphChanges, Why::Observed) => {
+                let (_, last) = self.steps.last()?;
+                (matches!(last.kind, Kind::Delete(_)) && last.subject.uid == event.subject.uid).then_some(6)
+            }
+            Kind::Queued(QueueName::GraphChanges, _) => step
+                .world
+                .gc()
+                .graph()
+                .find(event.subject.uid)
+                .and_then(|node| step.world.gc().graph().get(node)?.is_virtual().then_some(6)),
+            Kind::Queued(_, Why::DependentRemoved | Why::Unblocked) => {
+                is_unblocked(step.world, event.subject.uid).then_some(6)
+            }
+            Kind::Queued(..) => (*step.action == Action::Graph).then_some(6),
+            Kind::FinalizerAdded(_)
+            | Kind::Dequeued(_)
+            | Kind::Requeued(_)
+            | Kind::Kept
+            | Kind::AbsentOwner(_) => None,
+        }
+    }
+}
+
+impl Recorder for KeySteps {
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        self.observe(step);
+    }
+
+    fn truncate(&mut self, _branch: BranchId, length: usize) {
+        self.steps.truncate(self.count(length));
+        Arc::make_mut(&mut self.edges).truncate(length);
+        self.involved.retain(|_, position| *position <= length);
+        self.shown.retain(|_, position| *position <= length);
+        self.changes.retain(|change| change.0 <= length);
+    }
+}
+
+/// Identifies an event that is important only the first time.
+fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
+    match event.kind {
+        Kind::Blocked(_) => Some((event.subject.uid, Kind::Blocked(0))),
+        Kind::Queued(_, Why::OwnerRemoved | Why::OwnerWaits) => Some((event.other.uid, event.kind)),
+        Kind::Queued(..)
+        | Kind::Cycle
+        | Kind::VirtualNode(_)
+        | Kind::InvalidReference(_)
+        | Kind::Namespace(_)
+        | Kind::Volume(_) => Some((event.subject.uid, event.kind)),
+        _ => None,
+    }
+}
+
+/// Whether `event` does to another object what `main` does to its subject.
+fn is_alike(event: &Event, main: &Event) -> bool {
+    event.subject != main.subject
+        && match (event.kind, main.kind) {
+            (Kind::Queued(one, _), Kind::Queued(other, _)) => one == other,
+            (
+                Kind::Terminating(one) | Kind::Removed(one),
+                Kind::Terminating(other) | Kind::Removed(other),
+            ) => one == other,
+            (one, other) => one == other,
+        }
+}
+
+fn exists(world: &World, identity: Identity) -> bool {
+    world
+        .cluster()
+        .kinds
+        .served(identity.api_version, identity.kind)
+        .is_some_and(|kind| {
+            [identity.namespace, Name::EMPTY]
+                .into_iter()
+                .filter_map(|namespace| {
+                    world.api().get(&ObjectKey {
+                        kind,
+                        namespace,
+                        name: identity.name,
+                    })
+                })
+                .any(|object| object.meta.uid == identity.uid)
+        })
+}
+
+/// Whether the owner is being deleted in the foreground and has no blocking dependents left in the graph.
+fn is_unblocked(world: &World, owner: Name) -> bool {
+    let graph = world.gc().graph();
+    graph.find(owner).is_some_and(|id| {
+        let mut references = graph
+            .dependents(id)
+            .filter_map(|dependent| graph.get(dependent))
+            .flat_map(|node| node.owners());
+        graph.get(id).is_some_and(|node| node.is_deleting_dependents())
+            && !references.any(|reference| reference.uid == owner && reference.blocks())
+    })
+}

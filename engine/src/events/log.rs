@@ -1,0 +1,47 @@
+use super::{EdgeStates, KeyEvent, KeySteps};
+use crate::recorder::{RecordedStep, Recorder};
+use kubeloupe_core::sim::{BranchId, World};
+
+/// Collects every deletion event of a run with one branch, and formats its captions. For large runs, use [`KeySteps`].
+#[derive(Clone, Debug)]
+pub struct EventLog {
+    events: Vec<KeyEvent>,
+    steps: KeySteps,
+}
+
+impl Default for EventLog {
+    fn default() -> Self {
+        EventLog {
+            events: vec![KeyEvent::start()],
+            steps: KeySteps::default(),
+        }
+    }
+}
+
+impl EventLog {
+    /// The events in order, from `start` and without `end`. At most one per position is important.
+    pub fn events(&self) -> &[KeyEvent] {
+        &self.events
+    }
+
+    /// The classifications of owner references.
+    pub fn edges(&self) -> &EdgeStates {
+        self.steps.edges()
+    }
+
+    /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
+    pub fn closing(&self, world: &World, position: usize) -> KeyEvent {
+        self.steps.closing(world, position)
+    }
+}
+
+impl Recorder for EventLog {
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        self.steps.record_events(step, &mut self.events);
+    }
+
+    fn truncate(&mut self, branch: BranchId, length: usize) {
+        self.events.retain(|event| event.position <= length);
+        self.steps.truncate(branch, length);
+    }
+}

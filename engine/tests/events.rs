@@ -1,0 +1,165 @@
+//! Deletion events: which steps are important, what their captions say, and how a run is summarised.
+
+use expect_test::expect_file;
+use kubeloupe_engine::events::{EdgeState, EventLog, KeyEvent, names};
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::{Run, ScenarioFile};
+use kubeloupe_formats::text::Lang;
+use std::fmt::Write;
+
+fn play(file: &ScenarioFile) -> Run<EventLog> {
+    let mut run = Run::from_scenario(file.read().unwrap().into(), EventLog::default());
+    while !run.advance(100).unwrap() {}
+    run.seek(usize::MAX).unwrap();
+    run
+}
+
+fn example(name: &str) -> Run<EventLog> {
+    play(&Example::find(name).unwrap().file())
+}
+
+fn scenario(objects: &[&str], rest: &str) -> Run<EventLog> {
+    play(&ScenarioFile::new(
+        "test.yaml",
+        format!("kubeloupe: v1\nobjects: [{}]\n{rest}", objects.join(", ")),
+    ))
+}
+
+/// A ConfigMap whose UID is its name, with blocking references to other ConfigMaps.
+fn map(namespace: &str, name: &str, owners: &[&str], finalizer: &str) -> String {
+    let reference = |owner| {
+        format!("{{apiVersion: v1, kind: ConfigMap, name: {owner}, uid: {owner}, blockOwnerDeletion: true}}")
+    };
+    let owners = owners.iter().map(reference).collect::<Vec<_>>().join(", ");
+    format!(
+        "{{apiVersion: v1, kind: ConfigMap, metadata: {{namespace: {namespace}, name: {name}, uid: {name}, ownerReferences: [{owners}], finalizers: [{finalizer}]}}}}"
+    )
+}
+
+fn delete(policy: &str) -> String {
+    format!("actions: [{{delete: {{kind: ConfigMap, namespace: ns, name: a, propagationPolicy: {policy}}}}}]")
+}
+
+fn closing(run: &Run<EventLog>) -> KeyEvent {
+    run.recorder.closing(run.world(), run.position())
+}
+
+fn held_cycle() -> Run<EventLog> {
+    scenario(
+        &[
+            &map("ns", "a", &["c"], ""),
+            &map("ns", "b", &["a"], ""),
+            &map("ns", "c", &["b"], ""),
+            &map("ns", "d", &["b"], "example.com/hold"),
+        ],
+        &delete("Foreground"),
+    )
+}
+
+const NAMESPACE: &str =
+    "{apiVersion: v1, kind: Namespace, metadata: {name: ns}, spec: {finalizers: [kubernetes]}}";
+const STORAGE: &str = "{apiVersion: v1, kind: Pod, metadata: {namespace: ns, name: db},
+    spec: {nodeName: node, volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}},
+  {apiVersion: v1, kind: PersistentVolumeClaim, spec: {volumeName: disk},
+    metadata: {namespace: ns, name: data, uid: data, finalizers: [kubernetes.io/pvc-protection]}},
+  {apiVersion: v1, kind: PersistentVolume, metadata: {name: disk, finalizers: [kubernetes.io/pv-protection]},
+    spec: {persistentVolumeReclaimPolicy: Delete, claimRef: {namespace: ns, name: data, uid: data}}, status: {phase: Bound}}";
+
+#[test]
+fn key_steps_have_short_captions() {
+    let storage = |target| {
+        scenario(
+            &[NAMESPACE, STORAGE],
+            &format!(
+                "controllers: [namespace, kubelet, pvc-protection, pv-protection, persistentvolume-binder]\nactions: [{{delete: {{{target}}}}}]"
+            ),
+        )
+    };
+    let owner = map("ns", "a", &[], "");
+    let examples = ["foreground", "finalizer", "recreated", "namespace"].map(|name| (name, example(name)));
+    let others = [
+        (
+            "two owners",
+            scenario(
+                &[&owner, &map("ns", "b", &[], ""), &map("ns", "c", &["a", "b"], "")],
+                &delete("Background"),
+            ),
+        ),
+        ("cycle", held_cycle()),
+        (
+            "owner in another namespace",
+            scenario(&[&owner, &map("other", "b", &["a"], "")], ""),
+        ),
+        ("missing target", scenario(&[NAMESPACE], &delete("Orphan"))),
+        (
+            "claim in use",
+            storage("kind: PersistentVolumeClaim, namespace: ns, name: data"),
+        ),
+        ("lost volume", storage("kind: Namespace, name: ns")),
+        (
+            "discovery",
+            scenario(
+                &[NAMESPACE],
+                "actions: [{fault: {discoveryFails: {groupVersions: [metrics.k8s.io/v1beta1]}}}, {delete: {kind: Namespace, name: ns}}]",
+            ),
+        ),
+    ];
+    let mut transcript = String::new();
+    for (title, run) in examples.into_iter().chain(others) {
+        writeln!(transcript, "# {title}").unwrap();
+        for event in run.recorder.events()[1..].iter().chain([&closing(&run)]) {
+            assert!(names().any(|name| name == event.name), "{event:?}");
+            for caption in Lang::ALL.map(|lang| event.caption(lang)) {
+                assert!((1..=170).contains(&caption.chars().count()), "{caption}");
+            }
+            if event.important {
+                writeln!(
+                    transcript,
+                    "{}({}) {}",
+                    event.name,
+                    event.detail,
+                    event.caption(Lang::En)
+                )
+                .unwrap();
+            }
+        }
+    }
+    expect_file!["events.txt"].assert_eq(&transcript);
+}
+
+#[test]
+fn the_closing_event_names_the_root_blocker() {
+    let end = closing(&held_cycle());
+    assert_eq!((&*end.subject, &*end.detail), ("ConfigMap ns/d", "stuck"));
+    assert!(end.caption(Lang::Zh).contains("example.com/hold"));
+}
+
+#[test]
+fn an_edge_changes_at_the_step_that_classifies_it() {
+    let run = example("foreground");
+    let find = |name| {
+        run.recorder
+            .events()
+            .iter()
+            .find(|event| event.name == name)
+            .unwrap()
+    };
+    let (owner, classified) = (find("request").uid.unwrap(), find("classified"));
+    let at = |position| run.recorder.edges().at(position, classified.uid.unwrap(), owner);
+    assert_eq!(at(classified.position - 1), EdgeState::Unclassified);
+    assert_eq!(at(classified.position), EdgeState::Waiting);
+}
+
+#[test]
+fn a_truncated_run_records_the_same_events_again() {
+    let whole = example("foreground");
+    for position in (0..whole.length()).step_by(5) {
+        let mut run = whole.clone();
+        run.seek(position).unwrap();
+        run.truncate().unwrap();
+        while !run.advance(100).unwrap() {}
+        run.seek(usize::MAX).unwrap();
+        assert_eq!(run.recorder.events(), whole.recorder.events());
+        assert_eq!(closing(&run), closing(&whole));
+    }
+}
