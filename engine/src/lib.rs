@@ -29,6 +29,8 @@ extern crate kubeloupe_formats;
 
 pub mod events;
 pub mod examples;
+pub mod glossary;
+pub mod kubectl;
 mod lens;
 mod recorder;
 mod run;
@@ -36,6 +38,7 @@ mod scenario_file;
 mod session;
 pub mod text;
 pub mod view;
+pub mod yaml;
 
 /// The ids and variables of this crate's messages in `locales`.
 mod messages {

@@ -1,6 +1,7 @@
-use super::{OpenNow, yaml};
+use super::OpenNow;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, form_of, prepare, unknown_fields};
+use kubeloupe_engine::yaml;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::{
     Lineage, TemplateObject, TemplateReader, Templates, describe_hash_error, read_templates,

@@ -13,7 +13,6 @@ mod saved;
 mod span;
 mod subject;
 mod view;
-mod yaml;
 
 pub use collision::{Finder, Finding, Meeting, Round};
 pub use comparison::{Comparison, Verdict};

@@ -1,4 +1,4 @@
-//! A value as YAML that reads back as the same value, for editing.
+//! A value as YAML that reads back as the same value.
 
 use kubeloupe_core::hash::{Integers, Value, go_json};
 
@@ -77,7 +77,8 @@ fn scalar(text: &str) -> String {
     ]
     .iter()
     .any(|word| text.eq_ignore_ascii_case(word));
-    if begins_as_a_word && has_plain_letters && !is_a_keyword {
+    let is_uuid = text.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && !text.contains([':', '@']);
+    if (begins_as_a_word || is_uuid) && has_plain_letters && !is_a_keyword {
         text.to_owned()
     } else {
         go_json(&Value::text(text), Integers::Exact)

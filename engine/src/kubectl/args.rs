@@ -1,0 +1,211 @@
+//! The supported commands and flags, and their parser.
+
+use super::{Error, Result, invalid};
+use kubeloupe_formats::text::Lang;
+use lexopt::{Arg, Parser};
+
+pub(super) const MAX_LINE: usize = 10_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verb {
+    Get,
+    Delete,
+    Patch,
+    Scale,
+    Label,
+}
+
+use Verb::{Delete, Get, Label, Patch, Scale};
+
+impl Verb {
+    pub(super) const ALL: [Verb; 5] = [Get, Delete, Patch, Scale, Label];
+
+    fn synopsis(self) -> &'static str {
+        match self {
+            Get => "get TYPE [NAME] [-A] [-l SELECTOR] [-o wide|name|yaml|json] [--show-labels]",
+            Delete => {
+                "delete TYPE NAME [--cascade=background|foreground|orphan] [--grace-period=N] [--force]"
+            }
+            Patch => "patch TYPE NAME [--type=strategic|merge|json] -p 'JSON'",
+            Scale => "scale TYPE NAME --replicas=N",
+            Label => "label TYPE NAME KEY=VALUE|KEY- [--overwrite]",
+        }
+    }
+
+    pub(super) fn name(self) -> &'static str {
+        self.synopsis().split(' ').next().unwrap_or_default()
+    }
+
+    pub(super) fn flags(self) -> impl Iterator<Item = &'static Flag> {
+        FLAGS.iter().filter(move |flag| flag.verbs.contains(&self))
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FlagType {
+    Bool,
+    Integer,
+    Text,
+    /// Has this value unless another follows `=`.
+    Optional(&'static str),
+}
+
+pub(super) struct Flag {
+    pub(super) long: &'static str,
+    pub(super) short: Option<char>,
+    pub(super) value: FlagType,
+    verbs: &'static [Verb],
+}
+
+const fn flag(long: &'static str, short: Option<char>, value: FlagType, verbs: &'static [Verb]) -> Flag {
+    Flag {
+        long,
+        short,
+        value,
+        verbs,
+    }
+}
+
+const FLAGS: &[Flag] = &[
+    flag("cascade", None, FlagType::Optional("background"), &[Delete]),
+    flag("force", None, FlagType::Bool, &[Delete]),
+    flag("grace-period", None, FlagType::Integer, &[Delete]),
+    flag("output", Some('o'), FlagType::Text, &[Get]),
+    flag("show-labels", None, FlagType::Bool, &[Get]),
+    flag("patch", Some('p'), FlagType::Text, &[Patch]),
+    flag("type", None, FlagType::Text, &[Patch]),
+    flag("replicas", None, FlagType::Integer, &[Scale]),
+    flag("overwrite", None, FlagType::Bool, &[Label]),
+    flag("namespace", Some('n'), FlagType::Text, &Verb::ALL),
+    flag(
+        "selector",
+        Some('l'),
+        FlagType::Text,
+        &[Get, Delete, Scale, Label],
+    ),
+    flag("all", None, FlagType::Bool, &[Delete, Scale, Label]),
+    flag("all-namespaces", Some('A'), FlagType::Bool, &[Get, Delete, Label]),
+    flag("no-headers", None, FlagType::Bool, &[Get]),
+    flag("now", None, FlagType::Bool, &[Delete]),
+    flag("wait", None, FlagType::Bool, &[Delete]),
+    flag("ignore-not-found", None, FlagType::Bool, &[Delete]),
+];
+
+pub(super) struct Args {
+    pub(super) verb: Verb,
+    /// The positional arguments after the verb.
+    pub(super) words: Vec<String>,
+    flags: Vec<(&'static Flag, String)>,
+}
+
+impl Args {
+    pub(super) fn parse(line: &str, lang: Lang) -> Result<Args> {
+        let mut parser = Parser::from_args(split(line, lang)?);
+        let (mut verb, mut words, mut flags) = (None, Vec::new(), Vec::new());
+        while let Some(arg) = parser.next().or_else(|error| invalid(&error.to_string()))? {
+            let (flag, written) = match arg {
+                Arg::Short(short) => (
+                    FLAGS.iter().find(|flag| flag.short == Some(short)),
+                    format!("-{short}"),
+                ),
+                Arg::Long(long) => (FLAGS.iter().find(|flag| flag.long == long), format!("--{long}")),
+                Arg::Value(word) => {
+                    let word = word.to_string_lossy().into_owned();
+                    if verb.is_some() {
+                        words.push(word);
+                    } else if word != "kubectl" && word != "k" {
+                        let named = Verb::ALL.into_iter().find(|verb| verb.name() == word);
+                        verb = Some(named.ok_or_else(|| unsupported(&word, lang))?);
+                    }
+                    continue;
+                }
+            };
+            let flag = flag.ok_or_else(|| unsupported(&written, lang))?;
+            let value = flag.read(&mut parser, &written).or_else(|message| {
+                let verb = verb.map(|verb| format!(" {}", verb.name())).unwrap_or_default();
+                invalid(&format!("{message}\nSee 'kubectl{verb} --help' for usage."))
+            })?;
+            flags.push((flag, value));
+        }
+        let verb = verb.ok_or_else(|| unsupported("help", lang))?;
+        match flags.iter().find(|(flag, _)| !flag.verbs.contains(&verb)) {
+            Some((flag, _)) => Err(unsupported(&format!("{} --{}", verb.name(), flag.long), lang)),
+            None => Ok(Args { verb, words, flags }),
+        }
+    }
+
+    pub(super) fn text(&self, long: &str) -> Option<&str> {
+        let (_, value) = self.flags.iter().rfind(|(flag, _)| flag.long == long)?;
+        Some(value.as_str()).filter(|value| !value.is_empty())
+    }
+
+    pub(super) fn integer(&self, long: &str) -> Option<i64> {
+        self.text(long)?.parse().ok()
+    }
+
+    pub(super) fn is_on(&self, long: &str) -> bool {
+        self.text(long).and_then(parse_bool) == Some(true)
+    }
+}
+
+impl Flag {
+    fn read(&self, parser: &mut Parser, written: &str) -> std::result::Result<String, String> {
+        let value = match self.value {
+            FlagType::Bool if !written.starts_with("--") => "true".into(),
+            FlagType::Bool => parser.optional_value().unwrap_or("true".into()),
+            FlagType::Optional(default) => parser.optional_value().unwrap_or(default.into()),
+            FlagType::Integer | FlagType::Text => parser.value().map_err(|_| match self.short {
+                Some(short) if !written.starts_with("--") => {
+                    format!("flag needs an argument: '{short}' in {written}")
+                }
+                _ => format!("flag needs an argument: {written}"),
+            })?,
+        };
+        let value = value.to_string_lossy().into_owned();
+        let function = match self.value {
+            FlagType::Bool if parse_bool(&value).is_none() => "ParseBool",
+            FlagType::Integer if value.parse::<i64>().is_err() => "ParseInt",
+            _ => return Ok(value),
+        };
+        Err(format!(
+            "invalid argument {value:?} for {written:?} flag: strconv.{function}: parsing {value:?}: invalid syntax"
+        ))
+    }
+}
+
+fn split(line: &str, lang: Lang) -> Result<Vec<String>> {
+    if line.len() > MAX_LINE {
+        return Err(Error::Simulator(tr!(lang, kubectl_too_long, count = MAX_LINE)));
+    }
+    // Phone keyboards insert typographic quotes and dashes.
+    let line = line
+        .replace(['‘', '’'], "'")
+        .replace(['“', '”'], "\"")
+        .replace('—', "--");
+    let words = shlex::split(&line).ok_or_else(|| Error::Simulator(tr!(lang, kubectl_open_quote).into()))?;
+    if words
+        .iter()
+        .any(|word| word.starts_with(['|', '&', '>', '<', ';']) || word.ends_with(['|', ';']))
+    {
+        return Err(Error::Simulator(tr!(lang, kubectl_shell).into()));
+    }
+    Ok(words)
+}
+
+/// Go's `strconv.ParseBool`.
+pub(super) fn parse_bool(text: &str) -> Option<bool> {
+    match text {
+        "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),
+        "0" | "f" | "F" | "false" | "FALSE" | "False" => Some(false),
+        _ => None,
+    }
+}
+
+/// Lists the supported commands in answer to `what`.
+pub(super) fn unsupported(what: &str, lang: Lang) -> Error {
+    let is_help = matches!(what, "help" | "--help" | "-h");
+    let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, what = what)));
+    lines.push(tr!(lang, kubectl_supported).into());
+    lines.extend(Verb::ALL.map(|verb| format!("kubectl {}", verb.synopsis())));
+    Error::Simulator(lines.join("\n"))
+}

@@ -1,0 +1,156 @@
+//! Sends a command's requests to a copy of the world, and collects its output.
+
+use super::{Context, Error, Outcome, Result};
+use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status};
+use kubeloupe_core::object::{KindId, Name, Object};
+use kubeloupe_core::sim::{Effect, World};
+use kubeloupe_formats::forecast::harmless;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::reference::qualified;
+use kubeloupe_formats::scenario::read_action;
+use kubeloupe_formats::text::{describe_error, status_message};
+use kubeloupe_formats::{Source, wire};
+use serde_json::{Value, json};
+use std::borrow::Cow;
+
+pub(super) struct Client<'a> {
+    pub(super) context: Context<'a>,
+    /// The world after the requests so far.
+    pub(super) after: Cow<'a, World>,
+    outcome: Outcome,
+    output: Vec<String>,
+    /// kubectl prints these last.
+    errors: Vec<String>,
+}
+
+impl<'a> Client<'a> {
+    pub(super) fn new(context: Context<'a>) -> Self {
+        Client {
+            context,
+            after: Cow::Borrowed(context.world),
+            outcome: Outcome::default(),
+            output: Vec::new(),
+            errors: Vec::new(),
+        }
+    }
+
+    pub(super) fn cluster(&self) -> &'a Cluster {
+        self.context.world.cluster()
+    }
+
+    pub(super) fn text(&self, name: Name) -> &'a str {
+        self.cluster().names.text(name)
+    }
+
+    /// For example, `deployment.apps/web`.
+    pub(super) fn name(&self, object: &Object) -> String {
+        format!(
+            "{}/{}",
+            type_name(self.cluster(), object.kind),
+            self.text(object.meta.name)
+        )
+    }
+
+    pub(super) fn print(&mut self, text: impl Into<String>) {
+        self.output.push(text.into());
+    }
+
+    pub(super) fn note(&mut self, note: &str) {
+        let note = printable(note);
+        if !self.outcome.notes.contains(&note) {
+            self.outcome.notes.push(note);
+        }
+    }
+
+    /// Records an error, after which the command continues with its next object.
+    pub(super) fn report(&mut self, result: Result) {
+        self.outcome.failed |= result.is_err();
+        match result {
+            Ok(()) => {}
+            Err(Error::Kubectl(message)) => self.errors.push(message),
+            Err(Error::Simulator(note)) => self.note(&note),
+        }
+    }
+
+    pub(super) fn has_failed(&self) -> bool {
+        self.outcome.failed
+    }
+
+    /// Performs the scenario action `verb` with these fields on an object.
+    pub(super) fn send(&mut self, verb: &str, object: &Object, mut fields: Value) -> Result {
+        let Context { epoch, lang, .. } = self.context;
+        let kind = self.cluster().kinds.get(object.kind);
+        let target = [
+            ("apiVersion", kind.preferred()),
+            ("kind", kind.kind),
+            ("namespace", object.meta.namespace),
+            ("name", object.meta.name),
+        ];
+        for (field, name) in target.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
+            fields[field] = self.text(name).into();
+        }
+        let entry = json!({ verb: fields });
+        let text = entry.to_string();
+        let source = Source {
+            name: "kubectl",
+            bytes: text.as_bytes(),
+        };
+        let world = self.after.to_mut();
+        let action = read_action(source, world, epoch, Limits::default())
+            .map_err(|error| Error::Simulator(describe_error(&error, lang)))?;
+        let step = world
+            .apply(&action)
+            .map_err(|_| Error::Simulator(tr!(lang, kubectl_stopped).into()))?;
+        for effect in step.effects {
+            if let Effect::Call(call) = effect
+                && let Some(status) = call.response.as_status().filter(|_| !call.response.is_success())
+            {
+                return Err(Error::Kubectl(refusal(world.cluster(), &call.request, status)));
+            }
+        }
+        self.outcome.actions.push(entry);
+        Ok(())
+    }
+
+    pub(super) fn finish(mut self, result: Result) -> Outcome {
+        self.report(result);
+        Outcome {
+            output: printable(&[self.output, self.errors].concat().join("\n")),
+            ..self.outcome
+        }
+    }
+}
+
+/// For example, `deployment.apps`.
+pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
+    let kind = cluster.kinds.get(kind);
+    qualified(cluster, kind.kind, kind.group).to_lowercase()
+}
+
+fn printable(text: &str) -> String {
+    text.lines().map(harmless).collect::<Vec<_>>().join("\n")
+}
+
+fn refusal(cluster: &Cluster, request: &Request, status: &Status) -> String {
+    let message = status_message(cluster, request, status);
+    let kind = cluster.names.text(cluster.kinds.get(request.target.kind).kind);
+    let name = cluster.names.text(request.target.name);
+    match (status.reason, message.split_once(" is invalid: ")) {
+        (Some(Reason::Invalid), Some((_, causes))) => {
+            let list = causes.strip_prefix('[').and_then(|list| list.strip_suffix(']'));
+            let list = list.map(|list| format!("\n* {}", list.replace(", metadata.", "\n* metadata.")));
+            format!(
+                "The {kind} {name:?} is invalid: {}",
+                list.as_deref().unwrap_or(causes)
+            )
+        }
+        (Some(Reason::UnsupportedMediaType), _) => {
+            let version = cluster.names.text(request.target.api_version);
+            format!(
+                "error: application/strategic-merge-patch+json is not supported by {version}, Kind={kind}: {message}"
+            )
+        }
+        (Some(reason), _) => format!("Error from server ({}): {message}", wire::reason(reason)),
+        (None, _) => format!("Error from server: {message}"),
+    }
+}

@@ -1,0 +1,161 @@
+//! The columns of `kubectl get` that the simulation can fill, after `pkg/printers/internalversion`.
+
+use super::Context;
+use super::manifest::{items, manifest};
+use kubeloupe_core::controllers::kinds::{CLAIM, CRD, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET, VOLUME};
+use kubeloupe_core::object::{Duration, Object};
+use serde_json::Value;
+
+/// A heading, and the value if it is known.
+pub(super) type Cell = (&'static str, Option<String>);
+
+/// The cells after `NAME`.
+pub(super) fn cells(context: Context<'_>, object: &Object, wide: bool) -> Vec<Cell> {
+    let manifest = manifest(context, object);
+    let (spec, status) = (&manifest["spec"], &manifest["status"]);
+    let created = object.meta.creation_timestamp;
+    let age = (
+        "AGE",
+        created.map(|created| human_duration(context.world.now() - created)),
+    );
+    let phase = match status["phase"].as_str() {
+        Some("Succeeded") => Some("Completed"),
+        Some("Failed") if manifest["kind"] == "Pod" => Some("Failed"),
+        _ if object.meta.is_deleting() => Some("Terminating"),
+        phase => phase,
+    };
+    let phase = ("STATUS", phase.map(str::to_owned));
+    let pair = |left, right| Some(format!("{}/{}", text(left)?, text(right)?));
+    let cluster = context.world.cluster();
+    let kind = cluster.kinds.get(object.kind);
+    match (cluster.names.text(kind.group), cluster.names.text(kind.kind)) {
+        POD if wide => vec![phase, age, ("NODE", Some(list(text(&spec["nodeName"]))))],
+        POD | NAMESPACE => vec![phase, age],
+        DEPLOYMENT => vec![
+            ("READY", pair(&status["readyReplicas"], &spec["replicas"])),
+            ("UP-TO-DATE", text(&status["updatedReplicas"])),
+            ("AVAILABLE", text(&status["availableReplicas"])),
+            age,
+        ],
+        REPLICA_SET => vec![
+            ("DESIRED", text(&spec["replicas"])),
+            ("CURRENT", text(&status["replicas"])),
+            ("READY", text(&status["readyReplicas"])),
+            age,
+        ],
+        NODE => vec![
+            ("STATUS", node_status(&manifest)),
+            ("ROLES", Some(roles(&manifest["metadata"]["labels"]))),
+            age,
+            ("VERSION", text(&status["nodeInfo"]["kubeletVersion"])),
+        ],
+        CLAIM => vec![
+            phase,
+            ("VOLUME", text(&spec["volumeName"])),
+            ("STORAGECLASS", text(&spec["storageClassName"])),
+            age,
+        ],
+        VOLUME => vec![
+            ("CAPACITY", text(&spec["capacity"]["storage"])),
+            ("RECLAIM POLICY", text(&spec["persistentVolumeReclaimPolicy"])),
+            phase,
+            (
+                "CLAIM",
+                pair(&spec["claimRef"]["namespace"], &spec["claimRef"]["name"]),
+            ),
+            age,
+        ],
+        CRD => vec![("CREATED AT", text(&manifest["metadata"]["creationTimestamp"]))],
+        _ => vec![age],
+    }
+}
+
+fn text(value: &Value) -> Option<String> {
+    value
+        .as_str()
+        .map(str::to_owned)
+        .or_else(|| Some(value.as_i64()?.to_string()))
+}
+
+pub(super) fn list(items: impl IntoIterator<Item = String>) -> String {
+    items
+        .into_iter()
+        .reduce(|list, item| list + "," + &item)
+        .unwrap_or_else(|| "<none>".into())
+}
+
+fn node_status(node: &Value) -> Option<String> {
+    let ready = items(&node["status"]["conditions"])
+        .iter()
+        .find(|condition| condition["type"] == "Ready")?;
+    let status = if ready["status"] == "True" {
+        "Ready"
+    } else {
+        "NotReady"
+    };
+    Some(if node["spec"]["unschedulable"] == true {
+        format!("{status},SchedulingDisabled")
+    } else {
+        status.into()
+    })
+}
+
+fn roles(labels: &Value) -> String {
+    list(
+        labels
+            .as_object()
+            .into_iter()
+            .flatten()
+            .filter_map(|(key, value)| match key.as_str() {
+                "kubernetes.io/role" => text(value),
+                _ => key.strip_prefix("node-role.kubernetes.io/").map(str::to_owned),
+            }),
+    )
+}
+
+/// Formats an age like apimachinery's `HumanDuration`.
+fn human_duration(age: Duration) -> String {
+    let seconds = age.0.max(0) / Duration::from_secs(1).0;
+    let (minutes, hours, days) = (seconds / 60, seconds / 3_600, seconds / 86_400);
+    let rest = |count: i64, unit: char| {
+        if count == 0 {
+            String::new()
+        } else {
+            format!("{count}{unit}")
+        }
+    };
+    match (minutes, hours, days / 365) {
+        (..2, ..) => format!("{seconds}s"),
+        (..10, ..) => format!("{minutes}m{}", rest(seconds % 60, 's')),
+        (_, ..3, _) => format!("{minutes}m"),
+        (_, ..8, _) => format!("{hours}h{}", rest(minutes % 60, 'm')),
+        (_, ..48, _) => format!("{hours}h"),
+        (_, ..192, _) => format!("{days}d{}", rest(hours % 24, 'h')),
+        (.., ..2) => format!("{days}d"),
+        (.., years @ ..8) => format!("{years}y{}", rest(days % 365, 'd')),
+        (.., years) => format!("{years}y"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn older_ages_are_less_precise() {
+        let ages = [
+            119,
+            120,
+            599,
+            601,
+            10_860,
+            28_860,
+            176_400,
+            694_800,
+            63_158_400,
+            252_374_400,
+        ];
+        let ages = ages.map(|seconds| human_duration(Duration::from_secs(seconds)));
+        assert_eq!(ages.join(" "), "119s 2m 9m59s 10m 3h1m 8h 2d1h 8d 2y1d 8y");
+    }
+}

@@ -1,0 +1,154 @@
+//! Completion of commands, types, names, flags and their values.
+
+use super::args::{Args, Flag, FlagType, MAX_LINE, Verb};
+use super::{Context, get, patch, select};
+use kubeloupe_core::Set;
+use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::sorted::SortedSet;
+use kubeloupe_formats::diagnosis::shell_word;
+
+/// One way to complete the last word of a line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Completion {
+    /// The completed word.
+    pub word: String,
+    /// The whole line with that word.
+    pub line: String,
+}
+
+/// The completions of the last word, which is empty if the line ends with a space.
+pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
+    if line.len() > MAX_LINE {
+        return Vec::new();
+    }
+    let (head, partial) = line.split_at(line.rfind(' ').map_or(0, |space| space + 1));
+    let start = if line.is_empty() { "kubectl " } else { head };
+    let words = candidates(context, head, partial).unwrap_or_default().into_iter();
+    let completion = |word: String| {
+        let space = if word.ends_with('=') { "" } else { " " };
+        Completion {
+            line: format!("{start}{word}{space}"),
+            word,
+        }
+    };
+    words
+        .filter(|word| word.starts_with(partial))
+        .map(completion)
+        .collect()
+}
+
+fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<String>> {
+    let parse = |suffix: &str| Args::parse(&format!("{head}{suffix}"), context.lang).ok();
+    let Some(args) = parse("") else {
+        // Either the last flag lacks its value, or the line lacks a verb.
+        if let Some(args) = parse("0").or_else(|| parse("0 get")) {
+            let written = head.split_whitespace().next_back()?;
+            return Some(values(context, &args, find_flag(&args, written)?));
+        }
+        parse("get")?;
+        let program = (head.is_empty() && !partial.is_empty()).then_some("kubectl");
+        return Some(
+            Verb::ALL
+                .map(Verb::name)
+                .into_iter()
+                .chain(program)
+                .map(str::to_owned)
+                .collect(),
+        );
+    };
+    let prefixed =
+        |prefix: String, words: Vec<String>| words.iter().map(|word| format!("{prefix}{word}")).collect();
+    let is_named = args.words.len() > 1 || args.words.iter().any(|word| word.contains('/'));
+    Some(if let Some((written, _)) = partial.split_once('=') {
+        prefixed(
+            format!("{written}="),
+            values(context, &args, find_flag(&args, written)?),
+        )
+    } else if partial.starts_with('-') || is_named && partial.is_empty() {
+        let unused = args.verb.flags().filter(|flag| args.text(flag.long).is_none());
+        unused
+            .map(|flag| {
+                format!(
+                    "--{}{}",
+                    flag.long,
+                    if flag.value == FlagType::Bool { "" } else { "=" }
+                )
+            })
+            .collect()
+    } else if let Some((kind, _)) = partial.split_once('/') {
+        prefixed(format!("{kind}/"), names(context, &args, kind))
+    } else if let Some(kind) = args.words.first() {
+        names(context, &args, kind)
+    } else {
+        let (cluster, api) = (context.world.cluster(), context.world.api());
+        let kinds = cluster
+            .kinds
+            .ids()
+            .filter(|kind| api.of_kind(*kind).next().is_some());
+        sorted(kinds.map(|kind| select::type_word(cluster, kind)))
+    })
+}
+
+fn find_flag(args: &Args, written: &str) -> Option<&'static Flag> {
+    args.verb.flags().find(|flag| {
+        written.strip_prefix("--") == Some(flag.long)
+            || flag.short.is_some_and(|short| written == format!("-{short}"))
+    })
+}
+
+fn objects<'a>(context: Context<'a>, args: &Args, kind: &str) -> Vec<&'a Object> {
+    let kind = select::kind(context.world.cluster(), kind);
+    kind.map(|kind| select::list(context.world, kind, select::namespace(context, args)))
+        .unwrap_or_default()
+}
+
+fn names(context: Context<'_>, args: &Args, kind: &str) -> Vec<String> {
+    let names = &context.world.cluster().names;
+    sorted(
+        objects(context, args, kind)
+            .iter()
+            .map(|object| names.text(object.meta.name)),
+    )
+}
+
+fn values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
+    let names = &context.world.cluster().names;
+    let kind = args
+        .words
+        .first()
+        .and_then(|word| word.split('/').next())
+        .unwrap_or_default();
+    match flag.long {
+        "cascade" => sorted(["background", "foreground", "orphan"]),
+        "output" => sorted(get::FORMATS),
+        "type" => sorted(patch::TYPES),
+        "patch" => {
+            let object = objects(context, args, kind).pop();
+            sorted(
+                object
+                    .into_iter()
+                    .flat_map(|object| patch::examples(context.world, object)),
+            )
+        }
+        "namespace" => {
+            let used: Set<Name> = context
+                .world
+                .api()
+                .objects()
+                .map(|object| object.meta.namespace)
+                .collect();
+            sorted(
+                used.iter()
+                    .filter(|name| **name != Name::EMPTY)
+                    .map(|name| names.text(*name)),
+            )
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Sorts, deduplicates and quotes words.
+fn sorted(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
+    let words: SortedSet<String> = words.into_iter().map(|word| shell_word(word.as_ref())).collect();
+    words.iter().cloned().collect()
+}

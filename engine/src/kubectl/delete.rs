@@ -1,0 +1,90 @@
+//! `kubectl delete`.
+
+use super::args::{Args, parse_bool};
+use super::client::{Client, type_name};
+use super::select::select;
+use super::{Result, invalid};
+use kubeloupe_core::object::Name;
+use serde_json::json;
+
+const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confirmation that the running resource has \
+    been terminated. The resource may continue to run on the cluster indefinitely.";
+
+pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
+    let mut options = json!({ "propagationPolicy": policy(client, args)? });
+    let grace = grace_period(args)?;
+    if let Some(seconds) = grace {
+        options["gracePeriodSeconds"] = seconds.into();
+    }
+    let selection = select(client, args, &args.words)?;
+    let operation = if grace == Some(0) {
+        client.print(FORCE_WARNING);
+        "force deleted"
+    } else {
+        "deleted"
+    };
+    if selection.objects.is_empty() && selection.named == 0 {
+        client.print("No resources found");
+    }
+    if args.text("namespace").is_some()
+        && selection
+            .objects
+            .iter()
+            .any(|object| object.meta.namespace == Name::EMPTY)
+    {
+        client.print("Warning: deleting cluster-scoped resources, not scoped to the provided namespace");
+    }
+    let waits = args.text("wait").is_none() || args.is_on("wait");
+    for object in selection.objects {
+        if let Err(error) = client.send("delete", object, options.clone()) {
+            client.report(Err(error));
+            continue;
+        }
+        let (kind, name) = (
+            type_name(client.cluster(), object.kind),
+            client.text(object.meta.name),
+        );
+        client.print(match client.text(object.meta.namespace) {
+            "" => format!("{kind} {name:?} {operation}"),
+            namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
+        });
+        if waits && client.after.api().get(&object.key()).is_some() {
+            client.note(tr!(client.context.lang, kubectl_would_wait));
+        }
+    }
+    Ok(())
+}
+
+fn policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
+    let cascade = args.text("cascade").unwrap_or("background");
+    let policy = match (cascade, parse_bool(cascade)) {
+        ("background", _) | (_, Some(true)) => "Background",
+        ("orphan", _) | (_, Some(false)) => "Orphan",
+        ("foreground", _) => "Foreground",
+        _ => {
+            return invalid(&format!(
+                r#"invalid cascade value ({cascade}). Must be "background", "foreground", or "orphan""#
+            ));
+        }
+    };
+    if parse_bool(cascade).is_some() {
+        let word = policy.to_lowercase();
+        client.print(format!("warning: --cascade={cascade} is deprecated (boolean value) and can be replaced with --cascade={word}."));
+    }
+    Ok(policy)
+}
+
+/// kubectl sends a grace period of 0 only with `--force`.
+fn grace_period(args: &Args) -> Result<Option<i64>> {
+    let mut seconds = args.integer("grace-period").filter(|seconds| *seconds >= 0);
+    if args.is_on("now") && seconds.replace(1).is_some() {
+        return invalid("--now and --grace-period cannot be specified together");
+    }
+    match (args.is_on("force"), seconds) {
+        (true, Some(1..)) => {
+            invalid("--force and --grace-period greater than 0 cannot be specified together")
+        }
+        (true, _) => Ok(Some(0)),
+        (false, _) => Ok(seconds.map(|seconds| seconds.max(1))),
+    }
+}

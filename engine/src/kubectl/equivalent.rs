@@ -1,0 +1,113 @@
+//! The commands that correspond to requests.
+
+use super::manifest::taints_json;
+use super::select;
+use kubeloupe_core::apiserver::{Cluster, PatchForm, Policy, Request, Verb};
+use kubeloupe_core::controllers::detach_fields;
+use kubeloupe_core::object::{DefaultPolicy, Name, Names, Object, ObjectKey};
+use kubeloupe_core::sim::{Action, World};
+use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::wire;
+use serde_json::{Value, json};
+
+/// The command that deletes an object. kubectl always sends a policy, so `None` becomes the default of the kind.
+pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>) -> String {
+    let orphans = cluster.kinds.get(key.kind).default_policy == DefaultPolicy::OrphanDependents;
+    let mut command = format!("kubectl delete {}", target(cluster, key));
+    if let Some(policy) = policy.or(orphans.then_some(Policy::Orphan)) {
+        command += &format!(
+            " --cascade={}",
+            shell_word(&wire::policy(&cluster.names, policy).to_lowercase())
+        );
+    }
+    command
+}
+
+/// The command that removes one finalizer and keeps the others.
+pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
+    let kept = object.meta.finalizers.iter().filter(|one| **one != finalizer);
+    let kept: Value = kept.map(|one| cluster.names.text(*one)).collect();
+    patch_command(
+        cluster,
+        object.key(),
+        "merge",
+        &json!({ "metadata": { "finalizers": kept } }),
+    )
+}
+
+/// The command for a client's deletion or patch, if there is one.
+pub fn equivalent(world: &World, action: &Action) -> Option<String> {
+    let Action::Client(request) = action else {
+        return None;
+    };
+    let (cluster, key) = (world.cluster(), request.target.key());
+    match &request.verb {
+        Verb::Delete(options) if options.dry_run.is_empty() && !options.malformed => {
+            let legacy = options.orphan_dependents.map(|orphans| {
+                if orphans {
+                    Policy::Orphan
+                } else {
+                    Policy::Background
+                }
+            });
+            let command = delete_command(cluster, key, options.policy.or(legacy));
+            Some(match options.grace_period_s {
+                None => command,
+                Some(0) => format!("{command} --force --grace-period=0"),
+                Some(seconds) => format!("{command} --grace-period={}", seconds.max(1)),
+            })
+        }
+        Verb::Patch(patch) if !patch.status && !patch.dry_run => {
+            let form = if patch.form == PatchForm::Merge {
+                "merge"
+            } else {
+                "strategic"
+            };
+            let body = patch_body(&cluster.names, request)
+                .filter(|body| !patch.touches || body["spec"].is_object())?;
+            Some(patch_command(cluster, key, form, &body))
+        }
+        _ => None,
+    }
+}
+
+/// The body of a client's patch, including the fields of `spec` that it applies.
+pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
+    let mut request = request.clone();
+    let fields = detach_fields(names, &mut request);
+    let Verb::Patch(patch) = &request.verb else {
+        return None;
+    };
+    let mut body = wire::body(names, &request.verb)?;
+    if let Some(fields) = fields {
+        json_patch::merge(&mut body, &serde_json::from_str(names.text(fields)).ok()?);
+    }
+    if let Some(taints) = &patch.taints {
+        body["spec"]["taints"] = taints_json(names, taints);
+    }
+    if let Some(unschedulable) = patch.unschedulable {
+        body["spec"]["unschedulable"] = unschedulable.into();
+    }
+    Some(body)
+}
+
+fn patch_command(cluster: &Cluster, key: ObjectKey, form: &str, body: &Value) -> String {
+    format!(
+        "kubectl patch {} --type={form} -p {}",
+        target(cluster, key),
+        shell_word(&body.to_string())
+    )
+}
+
+fn target(cluster: &Cluster, key: ObjectKey) -> String {
+    let word = |name| shell_word(cluster.names.text(name));
+    let target = format!(
+        "{} {}",
+        shell_word(&select::type_word(cluster, key.kind)),
+        word(key.name)
+    );
+    match key.namespace {
+        Name::EMPTY => target,
+        namespace => format!("{target} -n {}", word(namespace)),
+    }
+}

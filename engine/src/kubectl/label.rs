@@ -1,0 +1,82 @@
+//! `kubectl label`.
+
+use super::args::Args;
+use super::client::Client;
+use super::select::{label, select};
+use super::{Result, invalid};
+use kubeloupe_core::object::Object;
+use serde_json::{Map, json};
+
+/// A key with its new value, or with `None` to remove it.
+type Change<'a> = (&'a str, Option<&'a str>);
+
+pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
+    let (resources, rest) = args
+        .words
+        .split_at(args.words.iter().take_while(|word| parse(word).is_none()).count());
+    if let Some(word) = rest.iter().find(|word| parse(word).is_none()) {
+        return invalid(&format!(
+            "all resources must be specified before label changes: {word}"
+        ));
+    }
+    let changes: Vec<Change<'_>> = rest.iter().filter_map(|word| parse(word)).collect();
+    if changes
+        .iter()
+        .any(|(key, value)| value.is_some() && changes.contains(&(key, None)))
+    {
+        return invalid("can not both modify and remove a label in the same command");
+    }
+    if resources.is_empty() {
+        return invalid("one or more resources must be specified as <resource> <name> or <resource>/<name>");
+    }
+    if changes.is_empty() {
+        return invalid("at least one label update is required");
+    }
+    for object in select(client, args, resources)?.objects {
+        let result = apply(client, object, &changes, args.is_on("overwrite"));
+        client.report(result);
+    }
+    Ok(())
+}
+
+fn parse(word: &str) -> Option<Change<'_>> {
+    let change = match word.split_once('=') {
+        Some((key, value)) => (key, Some(value)),
+        None => (word.strip_suffix('-')?, None),
+    };
+    Some(change).filter(|(key, _)| !key.is_empty())
+}
+
+fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overwrite: bool) -> Result {
+    let (mut labels, mut growth) = (Map::new(), 0);
+    for &(key, new) in changes {
+        match (label(client.cluster(), object, key), new) {
+            (None, None) => client.print(format!("label {key:?} not found.")),
+            (old, _) if old == new => {}
+            (Some(old), Some(_)) if !overwrite => {
+                return invalid(&format!(
+                    "'{key}' already has a value ({old}), and --overwrite is false"
+                ));
+            }
+            (old, _) => {
+                let size =
+                    |value: Option<&str>| value.map_or(0, |value| format!("{key:?}:{value:?},").len() as i64);
+                growth += size(new) - size(old);
+                labels.insert(key.to_owned(), new.into());
+            }
+        }
+    }
+    let operation = if labels.is_empty() {
+        "not labeled"
+    } else {
+        client.send("patch", object, json!({ "metadata": { "labels": labels } }))?;
+        // kubectl chooses the word by comparing the lengths of the object's JSON.
+        if growth < 0 && !overwrite {
+            "unlabeled"
+        } else {
+            "labeled"
+        }
+    };
+    client.print(format!("{} {operation}", client.name(object)));
+    Ok(())
+}

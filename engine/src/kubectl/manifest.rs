@@ -1,0 +1,136 @@
+//! The current state of an object as API JSON.
+
+use super::Context;
+use kubeloupe_core::controllers::kinds::REPLICA_SET;
+use kubeloupe_core::object::{
+    ConditionStatus, DeploymentFacts, Facts, Name, Names, Object, Taint, merge_fields,
+};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::wire::{selector, written};
+use serde_json::{Value, json};
+
+/// Has only the fields that the simulation keeps.
+pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Object) -> Value {
+    let names = &world.cluster().names;
+    let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
+    let condition = |kind, status: ConditionStatus| json!({ "type": text(kind), "status": status.text() });
+    let mut manifest = written(world.cluster(), epoch, &[], object);
+    let fields = world.fields(object);
+    // A ReplicaSet that a Deployment created has the Deployment's fields.
+    if !matches!(object.facts, Facts::ReplicaSet(_)) {
+        for part in ["spec", "status"]
+            .into_iter()
+            .filter(|part| fields[part].is_object())
+        {
+            merge_fields(&mut manifest[part], &fields[part]);
+        }
+    }
+    let current = match &object.facts {
+        Facts::Pod(pod) => {
+            let conditions = pod.detail.iter().flat_map(|detail| detail.conditions.iter());
+            let conditions: Value = conditions.map(|one| condition(one.kind, one.status)).collect();
+            json!({ "spec": { "nodeName": text(pod.node) }, "status": { "conditions": conditions } })
+        }
+        Facts::Node(node) => {
+            let mut current = json!({
+                "spec": { "taints": taints_json(names, &node.taints), "unschedulable": node.unschedulable.then_some(true) },
+            });
+            if !node.conditions.is_empty() {
+                current["status"]["conditions"] = node
+                    .conditions
+                    .iter()
+                    .map(|one| condition(one.kind, one.status))
+                    .collect();
+            }
+            current
+        }
+        Facts::Lease(lease) => {
+            json!({ "spec": { "renewTime": lease.renew_time.map(|time| epoch.timestamp(time)) } })
+        }
+        Facts::ReplicaSet(set) => json!({
+            "spec": {
+                "replicas": set.spec.replicas,
+                "selector": set.spec.selector.as_ref().map(|one| selector(names, one)),
+            },
+            "status": {
+                "replicas": set.status.replicas,
+                "readyReplicas": set.status.ready_replicas,
+                "availableReplicas": set.status.available_replicas,
+            },
+        }),
+        Facts::Deployment(deployment) => json!({
+            "spec": { "replicas": deployment.spec.replicas, "selector": selector(names, &deployment.spec.selector) },
+            "status": deployment_status(world, object, deployment),
+        }),
+        _ => json!({}),
+    };
+    merge_fields(&mut manifest, &current);
+    omit_empty(&mut manifest);
+    manifest
+}
+
+/// A snapshot does not keep a Deployment's counts. Until its first sync, they are summed from its ReplicaSets.
+fn deployment_status(
+    world: &World,
+    object: &Object,
+    DeploymentFacts { spec, status, .. }: &DeploymentFacts,
+) -> Value {
+    let mut counts = [
+        status.ready_replicas,
+        status.available_replicas,
+        status.updated_replicas,
+    ];
+    let is_summed = world.config().is_snapshot() && counts == [0; 3];
+    let kind = world.cluster().kind_named(REPLICA_SET).filter(|_| is_summed);
+    for set in kind.into_iter().flat_map(|kind| world.api().of_kind(kind)) {
+        if controller_of(set).is_some_and(|owner| owner.uid == object.meta.uid)
+            && let Facts::ReplicaSet(set) = &set.facts
+        {
+            let updated = set.status.replicas * i32::from(set.spec.template.content == spec.template.content);
+            let own = [set.status.ready_replicas, set.status.available_replicas, updated];
+            counts = std::array::from_fn(|index| counts[index].saturating_add(own[index]));
+        }
+    }
+    json!({
+        "replicas": status.replicas,
+        "readyReplicas": counts[0],
+        "availableReplicas": counts[1],
+        "updatedReplicas": counts[2],
+        "collisionCount": status.collision_count,
+    })
+}
+
+pub(super) fn taints_json(names: &Names, taints: &[Taint]) -> Value {
+    let taint = |taint: &Taint| {
+        let fields = [
+            ("key", taint.key),
+            ("value", taint.value),
+            ("effect", taint.effect),
+        ]
+        .into_iter();
+        Value::from_iter(
+            fields
+                .filter(|(_, name)| *name != Name::EMPTY)
+                .map(|(key, name)| (key, names.text(name))),
+        )
+    };
+    taints.iter().map(taint).collect()
+}
+
+/// Removes `null` and empty lists, as the API server does.
+pub(super) fn omit_empty(value: &mut Value) {
+    match value {
+        Value::Object(fields) => {
+            fields.retain(|_, field| !field.is_null() && !field.as_array().is_some_and(Vec::is_empty));
+            fields.values_mut().for_each(omit_empty);
+        }
+        Value::Array(items) => items.iter_mut().for_each(omit_empty),
+        _ => {}
+    }
+}
+
+/// The elements of a list; none for any other value.
+pub(super) fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}

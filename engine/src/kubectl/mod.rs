@@ -1,0 +1,100 @@
+//! `kubectl get`, `delete`, `patch`, `scale` and `label` for a simulated cluster.
+//!
+//! [`run`] never changes the world that it is given. It sends the command's requests to a copy, and returns the accepted
+//! ones as scenario actions, which the caller can play, share and export.
+//!
+//! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own remarks are kept separate.
+
+mod args;
+mod client;
+mod columns;
+mod complete;
+mod delete;
+mod equivalent;
+mod get;
+mod label;
+mod manifest;
+mod patch;
+mod scale;
+mod select;
+mod strategic;
+
+pub use complete::{Completion, complete};
+pub use equivalent::{delete_command, equivalent, patch_body, remove_finalizer_command};
+
+use args::{Args, Verb};
+use client::Client;
+use kubeloupe_core::Map;
+use kubeloupe_core::object::Name;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::text::Lang;
+use serde_json::Value;
+
+/// What a command runs against.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    /// The cluster.
+    pub world: &'a World,
+    /// The date of time 0.
+    pub epoch: Epoch,
+    /// The namespace of a command without `-n`.
+    pub namespace: &'a str,
+    /// The language of [`Outcome::notes`].
+    pub lang: Lang,
+}
+
+/// The result of a command.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Outcome {
+    /// What kubectl prints to stdout and stderr, without the final newline.
+    pub output: String,
+    /// Remarks of the simulator, such as what it does not support.
+    pub notes: Vec<String>,
+    /// Whether the exit code is 1. A command that fails for one object can still change others.
+    pub failed: bool,
+    /// The accepted requests, as scenario actions without `at`.
+    pub actions: Vec<Value>,
+}
+
+enum Error {
+    /// Real kubectl fails with this output.
+    Kubectl(String),
+    /// The simulator refuses the command with this note.
+    Simulator(String),
+}
+
+type Result<T = ()> = std::result::Result<T, Error>;
+
+/// An error that kubectl detects without the API server.
+fn invalid<T>(message: &str) -> Result<T> {
+    Err(Error::Kubectl(format!("error: {message}")))
+}
+
+/// Runs a command line. A leading `kubectl` or `k` is optional.
+pub fn run(context: Context<'_>, line: &str) -> Outcome {
+    let mut client = Client::new(context);
+    let result = Args::parse(line, context.lang).and_then(|args| match args.verb {
+        Verb::Get => get::run(&mut client, &args),
+        Verb::Delete => delete::run(&mut client, &args),
+        Verb::Patch => patch::run(&mut client, &args),
+        Verb::Scale => scale::run(&mut client, &args),
+        Verb::Label => label::run(&mut client, &args),
+    });
+    client.finish(result)
+}
+
+/// The namespace with the most objects, apart from those of Kubernetes itself; `default` if there is none.
+pub fn default_namespace(world: &World) -> String {
+    let mut counts: Map<Name, usize> = Map::default();
+    for object in world.api().objects() {
+        *counts.entry(object.meta.namespace).or_default() += 1;
+    }
+    let counts = counts
+        .iter()
+        .map(|(name, count)| (*count, world.cluster().names.text(*name)));
+    let largest = counts
+        .filter(|(_, name)| !name.is_empty() && !name.starts_with("kube-"))
+        .max();
+    largest.map_or("default", |(_, name)| name).to_owned()
+}

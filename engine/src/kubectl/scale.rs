@@ -1,0 +1,62 @@
+//! `kubectl scale`.
+
+use super::args::Args;
+use super::client::Client;
+use super::select::select;
+use super::{Error, Result, invalid};
+use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET};
+use kubeloupe_core::object::{Facts, Object};
+use serde_json::json;
+
+const MAX_REPLICAS: i64 = 1_000;
+
+pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
+    let replicas = match args.integer("replicas") {
+        None => return invalid(r#"required flag(s) "replicas" not set"#),
+        Some(..0) => {
+            return invalid(
+                "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0",
+            );
+        }
+        Some(replicas) => replicas,
+    };
+    let objects = select(client, args, &args.words)?.objects;
+    if objects.is_empty() && !client.has_failed() {
+        return invalid("no objects passed to scale");
+    }
+    for object in objects {
+        let cluster = client.cluster();
+        let scalable = [DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET];
+        if !cluster.kinds.get(object.kind).custom
+            && !scalable.iter().any(|kind| cluster.is_kind(object.kind, *kind))
+        {
+            return Err(Error::Kubectl(
+                "Error from server (NotFound): the server could not find the requested resource".into(),
+            ));
+        }
+        check(client, object, replicas)?;
+        client.send("scale", object, json!({ "replicas": replicas }))?;
+        client.print(format!("{} scaled", client.name(object)));
+    }
+    Ok(())
+}
+
+/// Fails unless the simulation can give the object this many replicas.
+pub(super) fn check(client: &Client<'_>, object: &Object, replicas: i64) -> Result {
+    let lang = client.context.lang;
+    if !matches!(object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_)) {
+        return Err(Error::Simulator(tr!(
+            lang,
+            kubectl_not_scalable,
+            object = client.name(object)
+        )));
+    }
+    if replicas > MAX_REPLICAS {
+        return Err(Error::Simulator(tr!(
+            lang,
+            kubectl_max_replicas,
+            count = MAX_REPLICAS
+        )));
+    }
+    Ok(())
+}

@@ -1,0 +1,37 @@
+//! Strategic merge of the two patchable lists that are merged instead of replaced.
+
+use super::manifest::items;
+use serde_json::Value;
+
+pub(super) const DELETE_FINALIZERS: &str = "$deleteFromPrimitiveList/finalizers";
+
+/// Rewrites the `metadata` of a strategic merge patch as that of a merge patch. New entries come before stored ones.
+pub(super) fn resolve_lists(patch: &mut Value, stored: &Value) {
+    let Some(patch) = patch.as_object_mut() else {
+        return;
+    };
+    let deleted = patch.remove(DELETE_FINALIZERS).unwrap_or_default();
+    if let Value::Array(list) = patch.entry("finalizers").or_insert(Value::Array(Vec::new())) {
+        merge(list, items(&stored["finalizers"]), |finalizer| finalizer);
+        list.retain(|finalizer| !items(&deleted).contains(finalizer));
+    }
+    if let Some(Value::Array(list)) = patch.get_mut("ownerReferences") {
+        if list.extract_if(.., |entry| entry["$patch"] == "replace").count() == 0 {
+            merge(
+                list,
+                items(&stored["ownerReferences"]),
+                |reference| &reference["uid"],
+            );
+        }
+        list.retain(|entry| entry["$patch"] != "delete");
+    }
+}
+
+fn merge(list: &mut Vec<Value>, stored: &[Value], key: fn(&Value) -> &Value) {
+    let mut stored = stored.to_vec();
+    list.retain(|entry| {
+        let known = stored.iter_mut().find(|known| key(known) == key(entry));
+        known.map(|known| json_patch::merge(known, entry)).is_none()
+    });
+    list.extend(stored);
+}
