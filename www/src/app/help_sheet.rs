@@ -97,6 +97,7 @@ fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
     };
     keys.extend([
         ("[ ]", tr!(lang, help_views)),
+        ("P", tr!(lang, present_start)),
         ("S", tr!(lang, help_share)),
         ("O", tr!(lang, help_open)),
         ("Esc", tr!(lang, help_close)),

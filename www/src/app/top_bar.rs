@@ -20,6 +20,10 @@ pub struct Props {
     pub minor: u32,
     /// What is laid over the page.
     pub sheet: Option<Sheet>,
+    /// Whether presentation mode is on.
+    pub presenting: bool,
+    /// Whether outcomes are revealed in it.
+    pub revealed: bool,
 }
 
 /// The brand, what is open, the lenses, finding, and the settings.
@@ -31,6 +35,8 @@ pub fn TopBar(
         theme,
         minor,
         sheet,
+        presenting,
+        revealed,
     }: &Props,
 ) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
@@ -44,14 +50,15 @@ pub fn TopBar(
         Theme::Light => (Theme::Dark, tr!(lang, app_theme_light)),
         Theme::Dark => (Theme::System, tr!(lang, app_theme_dark)),
     };
-    let on_theme = {
+    let act = |act: Act| {
         let desk = desk.clone();
-        move |_| desk.act(Act::Paint(next_theme))
+        move |_: MouseEvent| desk.act(act.clone())
     };
     let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
-    let on_language = {
-        let desk = desk.clone();
-        move |_| desk.act(Act::Speak(other))
+    let present = if *presenting {
+        tr!(lang, present_stop)
+    } else {
+        tr!(lang, present_start)
     };
     let theme_title = tr!(lang, app_theme, theme = theme_word);
     html! {
@@ -92,8 +99,16 @@ pub fn TopBar(
             if source.is_some() || *lens != Lens::Deletion {
                 <button type="button" class="ghost share-button" aria-expanded={is_open(Sheet::Share)} onclick={toggle(Sheet::Share)}>{tr!(lang, share_title)}</button>
             }
-            <button type="button" class="ghost language" lang={other.tag()} onclick={on_language}>{tr!(lang, app_other_language)}</button>
-            <button type="button" class="ghost square" title={theme_title.clone()} aria-label={theme_title} onclick={on_theme}><Icon shape={Shape::Theme} /></button>
+            if *presenting {
+                <button type="button" class="ghost reveal-button" aria-pressed={revealed.to_string()} onclick={act(Act::RevealOutcomes(!revealed))}>{tr!(lang, present_reveal)}</button>
+            }
+            if desk.host().is_page() {
+                <button type="button" class="ghost square present-button" title={present} aria-label={present} onclick={act(Act::Present(!presenting))}>
+                    if *presenting { {present} } else { <Icon shape={Shape::Present} /> }
+                </button>
+            }
+            <button type="button" class="ghost language" lang={other.tag()} onclick={act(Act::Speak(other))}>{tr!(lang, app_other_language)}</button>
+            <button type="button" class="ghost square" title={theme_title.clone()} aria-label={theme_title} onclick={act(Act::Paint(next_theme))}><Icon shape={Shape::Theme} /></button>
             <button type="button" class="ghost square" title={tr!(lang, help_title)} aria-label={tr!(lang, help_title)} onclick={toggle(Sheet::Help)}>{"?"}</button>
         </header>
     }

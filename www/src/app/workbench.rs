@@ -121,11 +121,11 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
     let visited = |lens: Lens| view.visited[lens as usize];
     html! {
         <ContextProvider<SharedBreakpoints> context={view.breakpoints.clone()}>
-        <div class="app" data-controls={controls.word()}>
+        <div class="app" data-controls={controls.word()} data-presenting={view.presenting.then_some("")} data-revealed={view.revealed.then_some("")}>
             if view.lens == Lens::Deletion {
                 <a class="skip" href="#picture">{tr!(lang, app_skip)}</a>
             }
-            <TopBar source={view.source.clone()} lens={view.lens} theme={view.theme} minor={view.minor} sheet={view.sheet} />
+            <TopBar source={view.source.clone()} lens={view.lens} theme={view.theme} minor={view.minor} sheet={view.sheet} presenting={view.presenting} revealed={view.revealed} />
             <DeletionLens view={view.clone()} hidden={hidden(Lens::Deletion)} />
             if visited(Lens::Nodes) {
                 <NodesLens view={view.clone()} hidden={hidden(Lens::Nodes)} />

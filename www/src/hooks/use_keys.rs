@@ -25,9 +25,9 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
     // The handler of the latest render is the one that is called.
     let latest = use_mut_ref(|| None::<F>);
     *latest.borrow_mut() = Some(press);
-    let host = use_desk().host().clone();
+    let desk = use_desk();
     use_effect_with(listening, move |&listening| {
-        let listened = host.listened().filter(|_| listening);
+        let listened = desk.host().listened().filter(|_| listening);
         let listener = listened.map(|listened| {
             EventListener::new_with_options(
                 &listened,
@@ -40,10 +40,12 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
                     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
                         return;
                     }
-                    if event.key() != "Escape" && is_typing(event) {
+                    let arrow = page_key_as_arrow(event).filter(|_| desk.view().presenting);
+                    if arrow.is_none() && event.key() != "Escape" && is_typing(event) {
                         return;
                     }
-                    if latest.borrow().as_ref().is_some_and(|press| press(event)) {
+                    let key = arrow.as_ref().unwrap_or(event);
+                    if latest.borrow().as_ref().is_some_and(|press| press(key)) {
                         event.prevent_default();
                     }
                 },
@@ -51,6 +53,22 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
         });
         move || drop(listener)
     });
+}
+
+/// Converts the page keys, which presentation remotes send, to the arrow keys that every view steps with.
+fn page_key_as_arrow(event: &KeyboardEvent) -> Option<KeyboardEvent> {
+    let key = match event.key().as_str() {
+        "PageDown" => "ArrowRight",
+        "PageUp" => "ArrowLeft",
+        _ => return None,
+    };
+    let arrow = KeyboardEvent::new("keydown").ok()?;
+    arrow
+        .init_keyboard_event_with_bubbles_arg_and_cancelable_arg_and_view_arg_and_key_arg(
+            "keydown", false, false, None, key,
+        )
+        .ok()?;
+    Some(arrow)
 }
 
 fn is_typing(event: &KeyboardEvent) -> bool {
@@ -83,6 +101,8 @@ fn press(desk: &super::Desk, event: &KeyboardEvent) -> bool {
         "]" => desk.act(Act::Look(view.lens.beside(true))),
         "Escape" if view.sheet.is_some() => desk.act(Act::Sheet(None)),
         "Escape" if view.problem.is_some() => desk.act(Act::Problem(None)),
+        "Escape" if view.presenting => desk.act(Act::Present(false)),
+        "p" | "P" if desk.host().is_page() => desk.act(Act::Present(!view.presenting)),
         _ => return view.lens == Lens::Deletion && press_in_deletion(desk, event),
     }
     true

@@ -29,6 +29,10 @@ pub struct View {
     pub minor: u32,
     /// The one that was simulated before it.
     pub came_from: u32,
+    /// Whether presentation mode is on.
+    pub presenting: bool,
+    /// Whether the presenter has revealed the outcomes.
+    pub revealed: bool,
     /// Long work under way.
     pub busy: Option<Busy>,
     /// What could not be done, until it is put away.
@@ -205,6 +209,10 @@ pub enum Act {
     Speak(Lang),
     /// Light or dark.
     Paint(Theme),
+    /// Turns presentation mode on or off.
+    Present(bool),
+    /// Shows or hides the outcomes in presentation mode.
+    RevealOutcomes(bool),
     /// Another lens.
     Look(Lens),
     /// Mounts a lens and asks it to show a state.
@@ -324,6 +332,8 @@ impl Default for View {
             source: None,
             minor: *COMPARED.end(),
             came_from: *COMPARED.end(),
+            presenting: false,
+            revealed: false,
             busy: None,
             problem: None,
             question: Rc::default(),
@@ -366,6 +376,8 @@ impl View {
         match act {
             Act::Speak(language) => view.language = language,
             Act::Paint(theme) => view.theme = theme,
+            Act::Present(presenting) => (view.presenting, view.revealed) = (presenting, false),
+            Act::RevealOutcomes(revealed) => view.revealed = revealed,
             Act::Look(lens) => view.look_through(lens),
             Act::Request(lens, request) => {
                 view.visited[lens as usize] = true;
@@ -449,6 +461,7 @@ impl View {
     /// Nothing goes on unseen.
     pub fn look_through(&mut self, lens: Lens) {
         self.lens = lens;
+        self.revealed = false;
         self.visited[lens as usize] = true;
         self.playing = false;
         self.sheet = None;

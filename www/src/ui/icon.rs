@@ -15,6 +15,8 @@ pub enum Shape {
     Step,
     /// To the end.
     End,
+    /// Presentation mode.
+    Present,
     /// Light and dark.
     Theme,
     /// Something unfolds below.
@@ -65,6 +67,7 @@ pub fn Icon(Props { shape }: &Props) -> Html {
         Shape::Step => "M2.5 2v10L9 7zM10 2h2v10h-2z",
         Shape::End => "M1.5 2v10L9 7zM10 2h2v10h-2z",
         Shape::Theme => "M7 1a6 6 0 1 0 0 12A6 6 0 0 0 7 1zm0 1.4v9.2a4.6 4.6 0 0 1 0-9.2z",
+        Shape::Present => "M.5 1.5h13v9H7.75v1.2H10V13H4v-1.3h2.25v-1.2H.5zM2 3v6h10V3zm3.7 1L9 6 5.7 8z",
         Shape::Down => "M2.5 4.5h9L7 10z",
         Shape::FoldLeft => "M2 2h1.5v10H2zM11.5 2.5v9L5 7z",
         Shape::FoldRight => "M10.5 2H12v10h-1.500zM2.500 2.500v9L9 7z",

@@ -1,0 +1,3 @@
+present_start = Present
+present_stop = Exit presentation
+present_reveal = Reveal outcomes
