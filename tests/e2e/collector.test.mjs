@@ -19,6 +19,7 @@ const atRest = (page) =>
 test("the collector's metrics are shown, and its graph is saved and compared", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
+  await page.getByRole("button", { name: "Advanced" }).click();
   await page.getByRole("button", { name: "Metrics" }).click();
   const sheet = page.getByRole("dialog", { name: "Garbage collector metrics" });
   await sheet.waitFor();

@@ -84,7 +84,7 @@ for (const [what, paths, name] of [
     const end = await step(page);
     assert.equal(end.complete, "true");
     assert.notEqual(end.digest, start.digest);
-    assert.match(await page.locator(".say p").innerText(), /simulation is complete/);
+    assert.match(await page.locator(".say p").innerText(), /^Finished: \d+ objects were deleted|is stuck in Terminating\. \w+/);
     await page.getByRole("button", { name: "Rewind" }).click();
     await page.locator('.transport[data-step="0"][data-digest]').waitFor();
     assert.equal((await step(page)).digest, start.digest);
@@ -109,10 +109,45 @@ test("the picture follows the steps", async (t) => {
   await page.locator('.node[data-live="gone"]').nth(6).waitFor();
 });
 
+test("Step starts a paused run, which goes by key steps and shows the current state", async (t) => {
+  const page = await openApp(browser, t, { viewport: { width: 1280, height: 720 } });
+  await atRest(page);
+  const shows = (selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
+  await shows(".policies button", /Background.*target gone at 0 s/);
+  await shows(".policies button", /Foreground.*target gone at 30\.1 s/);
+  assert.equal(await page.locator(".schedule, .break:visible").count(), 0);
+  const next = page.getByRole("button", { name: "Step", exact: true });
+  for (const [selector, text] of [
+    [".inspector", "Now: Terminating"],
+    ['[data-queue="graphChanges"] .item', "web"],
+    ['[data-queue="attemptToDelete"] .item:not(.dim)', "web"],
+    [".say p", "has a waiting reference"],
+  ]) {
+    await next.click();
+    await shows(selector, text);
+  }
+  await shows(".clock", "key step 4 of");
+  await shows('[data-queue="attemptToDelete"] .taken', "web");
+  await shows(".row.questioned", "terminating");
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 720 });
+    const cut = await page
+      .locator(".source b, .pill .thing-name, .policies small, .say p")
+      .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight + 2).map((one) => one.textContent));
+    assert.deepEqual(cut, [], `at ${width} px`);
+  }
+  await page.keyboard.press("End");
+  await shows(".inspector", /Now: deleted\.\s*Outcome: deleted/);
+  await page.getByRole("button", { name: "All steps" }).click();
+  await page.keyboard.press("ArrowLeft");
+  await page.locator(`.transport[data-step="${(await step(page)).steps - 1}"]`).waitFor();
+});
+
 test("a random order ends in the same fates, and branches the history", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
   await watch(page);
+  await page.getByRole("button", { name: "Advanced" }).click();
   // Steps that nobody has seen leave no branch behind.
   await page.getByRole("radio", { name: "Random" }).click();
   await page.getByRole("radio", { name: "Fair" }).click();
@@ -136,6 +171,7 @@ test("in manual mode each step is chosen, faults too", async (t) => {
   await atRest(page);
   await watch(page);
   await page.getByRole("button", { name: "Step", exact: true }).click();
+  await page.getByRole("button", { name: "Advanced" }).click();
   await page.getByRole("radio", { name: "Manual" }).click();
   const choices = page.getByRole("list", { name: "Choose the next step" }).getByRole("button");
   await choices.filter({ hasText: "The controllers crash" }).click();
@@ -418,7 +454,7 @@ test("keys go through the history and choose the policy", async (t) => {
   await page.keyboard.press("ArrowRight");
   await page.locator('.transport[data-step="1"]').waitFor();
   await page.keyboard.press("End");
-  await page.locator(".say p", { hasText: "simulation is complete" }).waitFor();
+  await page.locator(".say p", { hasText: "Finished: 1 object was deleted. 3 objects lost an owner and remain." }).waitFor();
   await page.keyboard.press("?");
   await page.getByRole("dialog", { name: "Keyboard shortcuts and symbols" }).waitFor();
   await page.keyboard.press("Escape");

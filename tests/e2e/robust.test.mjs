@@ -45,6 +45,7 @@ test("a broken file is refused with a message, and everything that was there sta
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
   await watch(page);
+  await page.keyboard.press("k");
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("ArrowRight");
   await page.locator('.transport[data-step="2"][data-digest]').waitFor();

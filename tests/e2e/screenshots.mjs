@@ -23,9 +23,9 @@ const LENSES = {
     await page.locator(".deck:not(.empty)").waitFor();
     await idle(page);
     // Stop while the garbage collector is deleting the dependents.
-    for (let step = 0; step <= 6; step += 1) {
+    for (let step = 0; step <= 4; step += 1) {
       await page.keyboard.press(step === 0 ? "Home" : "ArrowRight");
-      await page.locator(`.transport[data-step="${step}"]`).waitFor();
+      await page.getByText(`key step ${step} of`).waitFor();
     }
   },
   nodes: (page) => page.locator('.outcome[data-side="A"][data-complete="true"]').waitFor(),

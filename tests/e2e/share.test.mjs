@@ -36,6 +36,8 @@ async function saved(page, button) {
 test("a link shows the same step in a fresh profile, on a branch too", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
+  await page.getByRole("button", { name: "Advanced" }).click();
+  await page.keyboard.press("k");
   await page.keyboard.press("w");
   await page.getByRole("button", { name: "Pause" }).click();
   await page.keyboard.press("Home");
@@ -54,6 +56,7 @@ test("a link shows the same step in a fresh profile, on a branch too", async (t)
   const fresh = await openApp(browser, t, { ...WIDE, hash: address.hash });
   await fresh.locator(`.transport[data-step="6"][data-digest="${there.digest}"]`).waitFor();
   await atRest(fresh);
+  assert.equal(await fresh.locator(".scrub .fork").count(), 0, "a link carries only the current branch");
   assert.match(await fresh.locator(".pill").innerText(), /Deployment\s*shop\/\s*web/);
 });
 

@@ -30,6 +30,8 @@ async function watch(t, options = WIDE, disabledController) {
     await page.keyboard.press("Escape");
     await atRest(page);
   }
+  await page.getByRole("button", { name: "Advanced" }).click();
+  await page.keyboard.press("k");
   await page.keyboard.press("w");
   await page.getByRole("button", { name: "Pause" }).click();
   await page.keyboard.press("Home");
@@ -244,7 +246,7 @@ test("every way through time has a key, and the sheet of keys names it", async (
   const page = await watch(t);
   await page.keyboard.press("?");
   const keys = await page.locator(".keys kbd").allInnerTexts();
-  for (const key of ["Space", "←", "→", "Home", "End", "N", "I", "V", "J", "X", "B", "Y", "M", "R", ",", ".", "C", "Q"]) {
+  for (const key of ["Space", "←", "→", "Home", "End", "K", "N", "I", "V", "J", "X", "B", "Y", "M", "R", ",", ".", "C", "Q"]) {
     assert.ok(keys.includes(key), key);
   }
   await assertAccessible(page);

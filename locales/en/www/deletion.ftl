@@ -17,12 +17,11 @@ policy_foreground_about = The owner stays in Terminating until its blocking depe
 policy_orphan_about = Dependents are kept, and their references to the owner are removed.
 policy_api_default_about = The request sets no propagationPolicy, so the API server uses the default for the kind.
 policy_same_as = same as { $policy }
-policy_waits_for_pods = { $count ->
-    [one] waits for { $count } pod
-   *[other] waits for { $count } pods
+policy_target_gone = { $count ->
+    [one] target gone at { $time }
+   *[other] targets gone at { $time }
 }
 policy_never_ends = never completes
-policy_immediate = immediate
 policy_stuck = { $count } stuck
 policy_rejected = rejected
 policy_volumes_destroyed = { $count ->

@@ -7,6 +7,11 @@ inspector_preview = Preview deletion
 inspector_add_target = Add to deletion
 inspector_show_related = Show related objects
 inspector_reasons = Reasons
+inspector_now = { $terminating ->
+    [yes] Now: Terminating, { $state }.
+   *[no] Now: { $state }.
+}
+inspector_outcome = Outcome: { $outcome }.
 inspector_created_in_playback = This object is created during playback.
 inspector_implied_namespace = This Namespace is not in the dump. It is assumed to exist because it contains objects.
 inspector_history = History

@@ -1,4 +1,9 @@
 playback_title = Playback
+playback_advanced = Advanced
+playback_all_steps = All steps
+playback_all_steps_about = Stop at every step instead of only at key steps
+playback_key_step = key step { $position } of { $length }
+playback_not_started = not started
 playback_next_timer = Next timer
 playback_next_timer_about = Skip to the next timer
 
@@ -11,11 +16,16 @@ schedule_random_about = Pick each step at random, using a fixed seed
 schedule_manual_about = Choose each step yourself, or inject a fault
 
 caption_start = The controllers are running. The delete request has not been sent yet.
-caption_not_started = The forecast is shown above. Start playback to follow it step by step.
+caption_not_started = Choose Step or Play to follow the deletion.
 caption_no_target = Select an object above, or press Delete on one in the list, to preview what would be deleted.
-caption_finished = The simulation is complete. Controllers may keep retrying, but no more objects will change.
 
 queue_title = Queues and calls
+queue_graph_changes_about = Events for the graph builder
+queue_delete_about = Objects that a worker checks and may delete
+queue_orphan_about = Owners to detach from dependents
+queue_namespaces_about = Namespaces to empty
+queue_absent_about = Cached as not found
+queue_taken = taken
 queue_delayed = delayed
 queue_processing = processing
 queue_empty = empty

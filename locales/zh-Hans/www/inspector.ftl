@@ -7,6 +7,11 @@ inspector_preview = 预览删除
 inspector_add_target = 加入删除目标
 inspector_show_related = 显示相关对象
 inspector_reasons = 原因
+inspector_now = { $terminating ->
+    [yes] 当前状态：Terminating，{ $state }。
+   *[no] 当前状态：{ $state }。
+}
+inspector_outcome = 最终结果：{ $outcome }。
 inspector_created_in_playback = 此对象在播放过程中创建。
 inspector_implied_namespace = 转储中没有此命名空间。由于其中包含对象，假定它存在。
 inspector_history = 历史记录

@@ -51,6 +51,7 @@ fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
         Lens::Deletion => vec![
             ("Space", tr!(lang, help_play)),
             ("← →", tr!(lang, help_step)),
+            ("K", tr!(lang, playback_all_steps_about)),
             ("Home End", tr!(lang, help_run)),
             ("N", tr!(lang, jump_timer)),
             ("W", tr!(lang, deletion_play)),

@@ -1,7 +1,6 @@
 use super::catalog::{Catalog, ThingId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Impact, Verdict};
-use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 
 /// How a fate is marked: a shape, and a colour second.
@@ -174,17 +173,6 @@ impl Answer {
                 let verdict = &self.impact.forecast.verdicts[number as usize];
                 (ThingId(thing), Mark::of(verdict.fate))
             })
-    }
-
-    /// When the last change that the question brings about happens.
-    pub fn settled(&self) -> Option<Time> {
-        self.impact
-            .forecast
-            .verdicts
-            .iter()
-            .filter(|verdict| !verdict.anyway)
-            .filter_map(|verdict| verdict.at)
-            .max()
     }
 }
 

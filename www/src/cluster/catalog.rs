@@ -2,7 +2,7 @@ use super::natural::natural;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object, ObjectKey, OwnerReference};
+use kubeloupe_core::object::{Kinds, Name, Names, Object, ObjectKey, OwnerReference};
 use std::sync::Arc;
 
 /// The number of a thing in a [`Catalog`]: an object of the source, or an owner that only references name.
@@ -310,11 +310,6 @@ impl Catalog {
             let identity = &self.get(id).identity;
             identity.kind == kind && identity.namespace == namespace && identity.name == name
         })
-    }
-
-    /// Whether DELETE of this kind has a grace period.
-    pub fn is_graceful(&self, kind: KindId) -> bool {
-        self.kinds.get(kind).graceful
     }
 
     /// Orders two things as lists show them: by kind, then by name, numbers by their value.

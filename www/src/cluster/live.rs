@@ -1,3 +1,4 @@
+use super::answer::Mark;
 use super::catalog::{Catalog, ThingId};
 use super::log::ThingLog;
 use kubeloupe_core::object::{Duration, Name, Object};
@@ -46,7 +47,17 @@ impl Live {
         }
     }
 
-    /// The status as shown when branches are compared.
+    /// The symbol for this state.
+    pub fn mark(self) -> Mark {
+        match self {
+            Live::Here | Live::Absent | Live::NotYet => Mark::Untouched,
+            Live::Freed => Mark::Orphaned,
+            Live::WaitsForDependents | Live::Orphaning | Live::Stopping { .. } | Live::Held => Mark::Waiting,
+            Live::Gone => Mark::Deleted,
+        }
+    }
+
+    /// The status in words.
     pub fn label(self, lang: Lang) -> &'static str {
         match self {
             Live::Here => tr!(lang, status_exists),

@@ -820,7 +820,13 @@ impl Desk {
                         return;
                     }
                 }
-                let chosen = desk.play(|player| player.seek(at)).map(|sought| {
+                // Steps that were only simulated to get here must not remain as a branch.
+                let rewind = |player: &mut DeletionSession| {
+                    player.seek(at)?;
+                    player.truncate()?;
+                    player.seek(at)
+                };
+                let chosen = desk.play(rewind).map(|sought| {
                     let mut session = desk.0.session.borrow_mut();
                     let session = session.as_mut().ok_or(PlayerError::NoSuchStep)?;
                     sought.and_then(|()| session.choose(step))

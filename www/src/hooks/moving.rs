@@ -6,6 +6,26 @@ use std::rc::Rc;
 
 /// Ways through time that are more than a step or a jump.
 impl Desk {
+    /// Pauses and moves by key steps, or by single steps if all are shown. The first step starts the run.
+    pub fn step(&self, offset: isize) {
+        self.act(Act::Play(false));
+        match self.position_after(offset) {
+            Some(position) => self.seek(position),
+            None if offset > 0 => self.watch_from(1),
+            None => {}
+        }
+    }
+
+    fn position_after(&self, offset: isize) -> Option<usize> {
+        self.read_player(|player| {
+            if self.view().shows_all_steps() {
+                player.position().saturating_add_signed(offset)
+            } else {
+                player.key_position(offset)
+            }
+        })
+    }
+
     /// Lets the worker take its item and stop before its first call, where the next step is an attempt; goes on by one
     /// step where it is none.
     pub fn step_into(&self) {
@@ -85,12 +105,12 @@ impl Desk {
     /// Goes on by up to so many steps while playing. A breakpoint on the way ends it.
     pub fn play_on(&self, steps: usize) {
         let stops = self.view().breakpoints.stops();
+        let Some(end) = self.position_after(isize::try_from(steps).unwrap_or(isize::MAX)) else {
+            return;
+        };
         let target = self.with_player(|player| {
-            let hit = player.nearest_hit(&stops, true, steps);
-            (
-                hit.unwrap_or(player.position().saturating_add(steps)),
-                hit.is_some(),
-            )
+            let hit = player.nearest_hit(&stops, true, end.saturating_sub(player.position()));
+            (hit.unwrap_or(end), hit.is_some())
         });
         if let Some((position, hit)) = target {
             self.seek(position);

@@ -113,8 +113,9 @@ fn press_in_deletion(desk: &super::Desk, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
         " " if view.frame.is_some() => desk.act(Act::Play(!view.playing)),
         " " | "w" | "W" => desk.watch(),
-        "ArrowRight" => desk.step_by(1),
-        "ArrowLeft" => desk.step_by(-1),
+        "ArrowRight" => desk.step(1),
+        "ArrowLeft" => desk.step(-1),
+        "k" | "K" => desk.act(Act::AllSteps(!view.all_steps)),
         "Home" => desk.run(false),
         "End" => desk.run(true),
         "i" | "I" => desk.step_into(),

@@ -4,6 +4,7 @@ use super::recorder::{DeletionRecorder, relative};
 use crate::cluster::{Source, ThingId, ThingLog, Touch, code};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError, Schedule, World};
+use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::Scenario;
@@ -38,7 +39,7 @@ impl DerefMut for DeletionSession {
 impl DeletionSession {
     /// Starts with `actions`, in a world whose controllers are running.
     pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, PlayerError> {
-        let recorder = DeletionRecorder::new(source.clone(), world.now());
+        let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::without_background());
         Ok(DeletionSession(Session::new(
             Run::new(world, recorder).starting_with(actions)?,
         )))
@@ -46,7 +47,7 @@ impl DeletionSession {
 
     /// Plays a scenario in a world whose controllers took `startup` steps to fill their caches.
     pub fn from_scenario(world: World, source: &Rc<Source>, scenario: Arc<Scenario>, startup: u64) -> Self {
-        let recorder = DeletionRecorder::new(source.clone(), world.now());
+        let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::default());
         let mut run = Run::new(world, recorder).playing(scenario);
         run.max_steps = run.max_steps.saturating_sub(startup);
         DeletionSession(Session::new(run))
@@ -76,6 +77,32 @@ impl DeletionSession {
     /// The events of each object on the current branch.
     pub fn log(&self) -> &ThingLog {
         &self.recorder.branches[self.branch().0].log
+    }
+
+    /// The key steps of the current branch.
+    pub fn key_steps(&self) -> &KeySteps {
+        &self.recorder.branches[self.branch().0].key_steps
+    }
+
+    /// The number of key steps up to `position`. The last known step always counts as one.
+    pub fn key_count(&self, position: usize) -> usize {
+        match self.length().checked_sub(1) {
+            Some(last) if position > last => self.key_steps().count(last) + 1,
+            _ => self.key_steps().count(position),
+        }
+    }
+
+    /// The position that is `offset` key steps away, limited to the start and the end.
+    pub fn key_position(&self, offset: isize) -> usize {
+        let steps = self.key_steps();
+        let index = match offset {
+            0 => return self.position(),
+            1.. => Some(steps.count(self.position()).saturating_add_signed(offset - 1)),
+            _ => steps
+                .count(self.position().saturating_sub(1))
+                .checked_add_signed(offset),
+        };
+        index.map_or(0, |index| steps.position(index).unwrap_or(self.length()))
     }
 
     /// Whether a scenario is played.

@@ -1,3 +1,4 @@
+use super::caption::Captions;
 use super::deletion_session::DeletionSession;
 use super::workspace::Workspace;
 use super::{BranchView, Queues};
@@ -7,7 +8,9 @@ use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Verb};
 use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Call, DueReason, Effect};
+use kubeloupe_engine::events::EdgeStates;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// One step, ready to be shown. Made once for each step that is shown; components share it.
 #[derive(Clone, Debug)]
@@ -18,6 +21,12 @@ pub struct Frame {
     pub position: usize,
     /// How many are known.
     pub length: usize,
+    /// How many key steps were taken, and how many are known.
+    pub key_steps: (usize, usize),
+    /// The captions that need the world or the run.
+    pub(super) captions: Captions,
+    /// The classifications of owner references.
+    pub edges: Arc<EdgeStates>,
     /// The known steps lead to the end.
     pub complete: bool,
     /// Virtual time, counted from the question.
@@ -72,6 +81,11 @@ impl PartialEq for Frame {
 }
 
 impl Frame {
+    /// Whether this is the last step of a complete run.
+    pub fn is_end(&self) -> bool {
+        self.complete && self.position == self.length
+    }
+
     pub(super) fn new(session: &Workspace, revision: u64) -> Self {
         let world = session.world();
         let player = session.player();
@@ -89,13 +103,23 @@ impl Frame {
             revision,
             position: player.map_or(0, |player| player.position()),
             length: player.map_or(0, |player| player.length()),
+            key_steps: player.map_or((0, 0), |player| {
+                (
+                    player.key_count(player.position()),
+                    player.key_count(player.length()),
+                )
+            }),
+            captions: player.map(Captions::of).unwrap_or_default(),
+            edges: player
+                .map(|player| player.key_steps().edges().clone())
+                .unwrap_or_default(),
             complete: player.is_some_and(|player| player.is_complete()),
             time: player.map_or(Time::START, DeletionSession::now),
             reconciler: player
                 .and_then(|player| player.last_action())
                 .and_then(|action| reconciler_of(&cluster.names, action)),
             calls: Rc::new(calls.collect()),
-            queues: Rc::new(Queues::of(world, catalog, |time| {
+            queues: Rc::new(Queues::of(world, catalog, &effects, |time| {
                 player.map_or(time, |player| player.since_start(time))
             })),
             choices: Rc::new(player.map_or_else(Vec::new, |player| player.choices())),

@@ -59,6 +59,20 @@ impl Lesson {
         Self::ALL.into_iter().find(|lesson| lesson.slug == slug)
     }
 
+    /// The built-in scenario that a file is, with the language of its title.
+    pub fn of_script(script: &Script) -> Option<(Self, Lang)> {
+        let mut all = Self::ALL
+            .into_iter()
+            .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
+        all.find(|(lesson, lang)| {
+            *script
+                == Script {
+                    minor: script.minor,
+                    ..lesson.script(*lang)
+                }
+        })
+    }
+
     /// What it shows.
     pub fn title(self, language: Lang) -> &'static str {
         (self.title)(language)

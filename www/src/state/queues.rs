@@ -2,7 +2,7 @@ use crate::cluster::{Catalog, ThingId};
 use kubeloupe_core::gc::{GraphChangeKind, Identity, NodeId};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::queue::WorkQueue;
-use kubeloupe_core::sim::{Item, QueueName, World};
+use kubeloupe_core::sim::{Effect, Item, QueueName, World};
 
 /// How many items of one list are shown; the rest is counted.
 const SHOWN: usize = 24;
@@ -59,11 +59,13 @@ pub struct Queues {
     pub absent: ItemList,
     /// How many of them are remembered at most.
     pub absent_most: u32,
+    /// The item that the step took from a queue.
+    pub taken: Option<(QueueName, QueueItem)>,
 }
 
 impl Queues {
-    /// The queues of a world, with its times as `count` counts them.
-    pub fn of(world: &World, catalog: &Catalog, count: impl Fn(Time) -> Time) -> Self {
+    /// The queues of a world after a step with these effects, with its times as `count` counts them.
+    pub fn of(world: &World, catalog: &Catalog, effects: &[Effect], count: impl Fn(Time) -> Time) -> Self {
         let gc = world.gc();
         let reader = Reader {
             world,
@@ -82,11 +84,14 @@ impl Queues {
             change: Some(change.kind()),
             ..reader.identity(&change.identity(world.cluster()))
         });
-        let absent = gc
-            .absent_owners()
-            .owners()
-            .take(SHOWN)
-            .map(|owner| reader.identity(&owner));
+        let absent = gc.absent_owners().owners().take(SHOWN).map(|owner| {
+            let mut item = reader.identity(&owner);
+            // An owner is absent only in the namespace where the worker looked for it.
+            if owner.namespace != Name::EMPTY {
+                item.name = format!("{}/{}", world.cluster().names.text(owner.namespace), item.name);
+            }
+            item
+        });
         Queues {
             graph_changes: ItemList {
                 items: changes.collect(),
@@ -95,6 +100,10 @@ impl Queues {
             delete: nodes(QueueName::AttemptToDelete),
             orphan: nodes(QueueName::AttemptToOrphan),
             namespaces,
+            taken: effects.iter().find_map(|effect| match effect {
+                Effect::Dequeued { queue, item } => Some((*queue, reader.item(item))),
+                _ => None,
+            }),
             absent: ItemList {
                 items: absent.collect(),
                 count: gc.absent_owners().len(),

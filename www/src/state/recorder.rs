@@ -3,6 +3,7 @@ use crate::cluster::{Catalog, Rules, Source, ThingLog, Touches};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
+use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -25,16 +26,20 @@ pub struct DeletionRecorder {
 pub(super) struct BranchRecord {
     pub(super) log: ThingLog,
     pub(super) tags: Touches,
+    pub(super) key_steps: KeySteps,
     pub(super) label: Option<Label>,
 }
 
 impl DeletionRecorder {
-    pub(super) fn new(source: Rc<Source>, origin: Time) -> Self {
+    pub(super) fn new(source: Rc<Source>, origin: Time, key_steps: KeySteps) -> Self {
         DeletionRecorder {
             source,
             extended: None,
             origin,
-            branches: vec![BranchRecord::default()],
+            branches: vec![BranchRecord {
+                key_steps,
+                ..BranchRecord::default()
+            }],
             rules: Rules::default(),
             next_label: None,
         }
@@ -71,9 +76,11 @@ impl Recorder for DeletionRecorder {
             .log
             .record(catalog, step.position, time, &relative(self.origin, step.effects));
         branch.tags.record(catalog, &mut self.rules, step.effects);
+        branch.key_steps.record(step);
     }
 
     fn truncate(&mut self, branch: BranchId, length: usize) {
+        self.branches[branch.0].key_steps.truncate(branch, length);
         let branch = &mut self.branches[branch.0];
         branch.tags.truncate(length);
         branch.log = branch.log.up_to(length);
@@ -84,12 +91,15 @@ impl Recorder for DeletionRecorder {
     }
 
     fn branched(&mut self, parent: BranchId, length: usize) {
+        let mut key_steps = self.branches[parent.0].key_steps.clone();
+        key_steps.truncate(parent, length);
         let parent = &self.branches[parent.0];
         let mut tags = parent.tags.clone();
         tags.truncate(length);
         self.branches.push(BranchRecord {
             log: parent.log.up_to(length),
             tags,
+            key_steps,
             label: self.next_label.take(),
         });
     }

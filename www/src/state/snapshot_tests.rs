@@ -96,7 +96,7 @@ fn playback_creates_the_forecast_objects_and_links_replay_its_branches() {
     assert_eq!(created, uids(&forecast.impact, Fate::Created));
     assert!((0..session.player().unwrap().length()).any(|step| {
         session.play(|player| player.seek(step).unwrap());
-        narrate(&session.frame(1), Lang::En)
+        narrate(&session.frame(1), Lang::En, true)
             .text
             .starts_with("The podgc controller syncs")
     }));

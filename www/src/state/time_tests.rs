@@ -445,3 +445,44 @@ fn a_link_from_a_branch_leads_to_the_same_step_and_names_it_alike() {
         player(&session).branches()[1].label
     );
 }
+
+#[test]
+fn key_steps_skip_background_activity_in_both_directions() {
+    let (mut session, _) = watched();
+    let mut captions = Vec::new();
+    while !session.frame(1).is_end() {
+        let (from, to) = (player(&session).position(), player(&session).key_position(1));
+        seek(&mut session, to);
+        assert_eq!(player(&session).key_position(-1), from);
+        captions.push(narrate(&session.frame(1), Lang::En, false).text);
+        assert_eq!(session.frame(1).key_steps.0, captions.len());
+    }
+    assert!(captions.len() <= 20, "{captions:#?}");
+    assert!(
+        !captions.concat().to_lowercase().contains("ghost"),
+        "{captions:#?}"
+    );
+    assert!(
+        captions
+            .last()
+            .unwrap()
+            .starts_with("Finished: 6 objects were deleted."),
+        "{captions:#?}"
+    );
+}
+
+#[test]
+fn no_step_of_an_example_has_a_blank_caption() {
+    for example in Lesson::ALL {
+        let mut rehearsal = example.script(Lang::En).rehearse(Lang::En).unwrap();
+        while !rehearsal.advance(1000) {}
+        let mut session = prepared(rehearsal.finish().into_session());
+        assert!(session.play_script());
+        follow(&mut session, Schedule::Fair);
+        for position in 1..=player(&session).length() {
+            seek(&mut session, position);
+            let caption = narrate(&session.frame(1), Lang::En, true).text;
+            assert!(caption.len() > 5, "{} at {position}: {caption:?}", example.slug);
+        }
+    }
+}

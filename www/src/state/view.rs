@@ -79,6 +79,10 @@ pub struct View {
     pub playing: bool,
     /// How fast.
     pub speed: Speed,
+    /// Whether the user chose to stop at every step instead of only at key steps.
+    pub all_steps: bool,
+    /// Whether the controls for schedules, breakpoints, branches and metrics are shown.
+    pub advanced: bool,
     /// How the next step is chosen.
     pub schedule: Schedule,
     /// What is open can be changed.
@@ -283,6 +287,10 @@ pub enum Act {
     Play(bool),
     /// How fast.
     Speed(Speed),
+    /// Switches between all steps and key steps, and resets the speed to suit them.
+    AllSteps(bool),
+    /// Shows or hides the advanced controls.
+    Advanced(bool),
     /// How the next step is chosen.
     Schedule(Schedule),
     /// Something is done to the breakpoints.
@@ -356,7 +364,9 @@ impl Default for View {
             sheet: None,
             frame: None,
             playing: false,
-            speed: Speed::default(),
+            speed: Speed::READING,
+            all_steps: false,
+            advanced: false,
             schedule: Schedule::Fair,
             editing: false,
             traces: Rc::default(),
@@ -435,11 +445,28 @@ impl View {
             Act::Tell(told) => view.tell(told),
             Act::Play(playing) => view.playing = playing && view.frame.is_some(),
             Act::Speed(speed) => view.speed = speed,
-            Act::Schedule(schedule) => view.schedule = schedule,
-            Act::Breakpoint(act) => view.breakpoints = Rc::new(view.breakpoints.after(act)),
+            Act::AllSteps(all) => {
+                view.all_steps = all;
+                view.speed = if all { Speed::default() } else { Speed::READING };
+            }
+            Act::Advanced(advanced) => view.advanced = advanced,
+            // A shortcut or a link must not change playback while its control is hidden.
+            Act::Schedule(schedule) => {
+                view.schedule = schedule;
+                view.advanced |= schedule != Schedule::Fair;
+            }
+            Act::Breakpoint(act) => {
+                view.breakpoints = Rc::new(view.breakpoints.after(act));
+                view.advanced = true;
+            }
         }
         view.aftermath.take_if(|_| view.frame.is_none());
         view
+    }
+
+    /// Whether playback stops at every step. A manual schedule always does.
+    pub fn shows_all_steps(&self) -> bool {
+        self.all_steps || self.schedule == Schedule::Manual
     }
 
     /// The current findings.

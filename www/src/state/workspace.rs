@@ -601,7 +601,7 @@ impl Workspace {
     /// The queues of the world that is shown, while nothing is watched.
     pub fn queues(&self) -> Queues {
         let origin = self.world().now();
-        Queues::of(self.world(), &self.source.catalog, |time| {
+        Queues::of(self.world(), &self.source.catalog, &[], |time| {
             Time::START + (time - origin)
         })
     }

@@ -12,6 +12,9 @@ impl Speed {
     /// As fast as the slices of time allow, in which nothing else waits.
     pub const MAX: Speed = Speed(25);
 
+    /// Slow enough to read a caption at each step.
+    pub const READING: Speed = Speed(1);
+
     /// The speed at a notch of the slider.
     pub fn at(notch: u8) -> Self {
         Speed(notch.min(Self::MAX.0))
@@ -46,7 +49,7 @@ impl Speed {
 }
 
 impl Default for Speed {
-    /// About two steps a second, at which each can be read.
+    /// About two steps a second.
     fn default() -> Self {
         Speed(4)
     }

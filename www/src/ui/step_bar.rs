@@ -54,6 +54,9 @@ pub struct Props {
     /// Disables the play button.
     #[prop_or_default]
     pub disabled: bool,
+    /// Whether the next step starts a run that has no steps yet.
+    #[prop_or_default]
+    pub can_start: bool,
     /// The time in nanoseconds, as `data-time`.
     #[prop_or_default]
     pub time: Option<i64>,
@@ -140,7 +143,7 @@ pub fn StepBar(props: &Props) -> Html {
                 {button(tr!(lang, step_bar_start), Shape::Rewind, position == 0, StepCommand::Start)}
                 {button(tr!(lang, step_bar_back), Shape::Back, position == 0, StepCommand::Back)}
                 <button type="button" class="primary square" aria-label={play_label} title={play_label} disabled={props.disabled} onclick={on_play}><Icon shape={play_shape} /></button>
-                {button(tr!(lang, step_bar_next), Shape::Step, at_end, StepCommand::Next)}
+                {button(tr!(lang, step_bar_next), Shape::Step, at_end && !props.can_start, StepCommand::Next)}
                 {button(tr!(lang, step_bar_end), Shape::End, at_end, StepCommand::End)}
                 {props.buttons.clone()}
             </div>

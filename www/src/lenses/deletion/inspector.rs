@@ -92,7 +92,7 @@ pub fn Inspector(props: &Props) -> Html {
         <section {class} aria-label={tr!(lang, inspector_title)} tabindex="0">
             {close}
             <h2 class="title"><ThingName source={props.source.clone()} {thing} /><BreakpointButton on={Touch::Thing(thing)} name={desk.called(thing)} /></h2>
-            <VerdictBox source={props.source.clone()} {thing} answer={props.answer.clone()} stopped={props.stopped} />
+            <VerdictBox source={props.source.clone()} {thing} answer={props.answer.clone()} stopped={props.stopped} live={(props.frame.is_some() && !absent).then(|| desk.live(thing))} />
             if !absent {
                 <div class="deeds">
                     if !asked && !props.source.catalog.is_created(thing) {

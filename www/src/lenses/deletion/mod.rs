@@ -1,5 +1,6 @@
 //! The Deletion lens: the owner graph, forecasts, findings and playback.
 
+mod advanced_bar;
 mod board;
 mod branch_comparison;
 mod branch_name;

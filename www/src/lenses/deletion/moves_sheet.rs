@@ -62,7 +62,7 @@ pub fn MovesSheet(props: &Props) -> Html {
     html! {
         <SheetFrame title={tr!(lang, jump_title)} class="moves">
             <ul class="ways">
-                {row(tr!(lang, jump_next).into(), String::new(), "→", at_end, |desk| desk.step_by(1))}
+                {row(tr!(lang, jump_next).into(), String::new(), "→", at_end, |desk| desk.step(1))}
                 {row(tr!(lang, jump_into).into(), tr!(lang, jump_into_about).into(), "I", at_end || !frame.attempt_next, Desk::step_into)}
                 {row(tr!(lang, jump_over).into(), tr!(lang, jump_over_about).into(), "V", at_end, Desk::step_over)}
                 {row(tr!(lang, jump_timer).into(), due, "N", at_end, Desk::next_due)}
@@ -70,7 +70,7 @@ pub fn MovesSheet(props: &Props) -> Html {
                 {row(tr!(lang, jump_continue).into(), tr!(lang, jump_continue_about, count = stops), "End", at_end, |desk| desk.run(true))}
             </ul>
             <ul class="ways">
-                {row(tr!(lang, jump_previous).into(), String::new(), "←", at_start, |desk| desk.step_by(-1))}
+                {row(tr!(lang, jump_previous).into(), String::new(), "←", at_start, |desk| desk.step(-1))}
                 {row(decision(false), String::new(), "Shift J", at_start || none, |desk| desk.to_decision(false))}
                 {row(tr!(lang, jump_reverse).into(), tr!(lang, jump_reverse_about).into(), "Home", at_start, |desk| desk.run(false))}
             </ul>

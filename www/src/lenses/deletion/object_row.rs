@@ -34,7 +34,7 @@ pub struct Props {
     pub on_unfold: Callback<Row>,
 }
 
-/// A namespace, a kind, or an object with its fate and the time of it.
+/// A namespace, a kind, or an object with its forecast or, during playback, its current state.
 #[component]
 pub fn ObjectRow(props: &Props) -> Html {
     let lang = use_lang();
@@ -91,8 +91,12 @@ fn heading(lang: Lang, source: &Source, name: Name, below: u32) -> Html {
 
 fn thing_row(lang: Lang, props: &Props, thing: ThingId) -> Html {
     let catalog = &props.source.catalog;
-    let answer = props.answer.as_deref();
-    let mark = answer.map_or(Mark::Untouched, |answer| answer.mark(thing));
+    let answer = props.answer.as_deref().filter(|_| props.live.is_none());
+    let mark = props
+        .live
+        .map(Live::mark)
+        .or(answer.map(|answer| answer.mark(thing)))
+        .unwrap_or(Mark::Untouched);
     let verdict = answer.and_then(|answer| answer.verdict(thing));
     let note = match (verdict, props.row.below) {
         (Some(verdict), _) if verdict.fate == Fate::Stuck => tr!(lang, outcome_stuck).to_owned(),
@@ -102,6 +106,8 @@ fn thing_row(lang: Lang, props: &Props, thing: ThingId) -> Html {
             Some(at) if verdict.fate != Fate::Kept => moment(lang, at),
             _ => String::new(),
         },
+        (None, _) if mark != Mark::Untouched => mark.label(lang).to_owned(),
+        _ if props.live == Some(Live::NotYet) => Live::NotYet.label(lang).to_owned(),
         (_, 0) => String::new(),
         (_, below) => below.to_string(),
     };
@@ -110,7 +116,7 @@ fn thing_row(lang: Lang, props: &Props, thing: ThingId) -> Html {
             <FateMark {mark} />
             <em class="kind">{short_kind(catalog.kind_of(thing))}</em>
             <NameText name={catalog.name_of(thing).to_owned()} />
-            if mark != Mark::Untouched {
+            if verdict.is_some() {
                 <span class="unseen">{mark.label(lang)}</span>
             }
             <small>{note}</small>

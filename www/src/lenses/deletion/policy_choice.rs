@@ -1,4 +1,4 @@
-use crate::cluster::{Answer, Mark, Source};
+use crate::cluster::{Answer, Mark};
 use crate::components::FateMark;
 use crate::hooks::use_desk;
 use crate::state::Policies;
@@ -6,14 +6,11 @@ use crate::text::{moment, policy_description, policy_name};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::analyse::{Cascade, Fate, Reason};
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The policies.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// What is open.
-    pub source: Rc<Source>,
     /// The policy chosen.
     pub cascade: Cascade,
     /// What would happen under each.
@@ -28,7 +25,6 @@ pub struct Props {
 #[component]
 pub fn PolicyChoice(
     Props {
-        source,
         cascade,
         answers,
         asked,
@@ -45,7 +41,7 @@ pub fn PolicyChoice(
                 _ if !asked => String::new(),
                 None if *stopped => tr!(lang, progress_cancelled).to_owned(),
                 None => tr!(lang, progress_computing).to_owned(),
-                Some(answer) => in_a_few_words(lang, source, one, answer, answers),
+                Some(answer) => in_a_few_words(lang, one, answer, answers),
             };
             let content = html! {
                 <>
@@ -91,7 +87,7 @@ pub(super) fn counts(lang: Lang, answer: &Answer) -> Html {
 }
 
 /// What is most worth knowing about an answer in half a line.
-fn in_a_few_words(lang: Lang, source: &Source, cascade: Cascade, answer: &Answer, all: &Policies) -> String {
+fn in_a_few_words(lang: Lang, cascade: Cascade, answer: &Answer, all: &Policies) -> String {
     let destroyed = answer.impact.caused().filter(|one| one.destroys_data()).count();
     if destroyed > 0 {
         return tr!(lang, policy_volumes_destroyed, count = destroyed);
@@ -137,32 +133,18 @@ fn in_a_few_words(lang: Lang, source: &Source, cascade: Cascade, answer: &Answer
     if stuck > 0 {
         return tr!(lang, policy_stuck, count = stuck);
     }
-    let end = answer.impact.forecast.end;
-    let time = match answer.settled() {
-        Some(at) if at.0 > 0 => moment(lang, at),
-        // What goes on anyway may be what ends later.
-        _ if end.0 > 0 && answer.counts.anyway == 0 => moment(lang, end),
-        _ => tr!(lang, policy_immediate).to_owned(),
-    };
-    let pods = answer
-        .impact
-        .forecast
-        .verdicts
-        .iter()
-        .filter(|verdict| {
-            let kind = verdict.object.kind;
-            !verdict.anyway && verdict.fate == Fate::Deleted && source.catalog.is_graceful(kind)
-        })
-        .count();
-    let waits = cascade == Cascade::Foreground && pods > 0;
-    if waits {
-        format!(
-            "{time}{}{}",
-            lang.comma(),
-            tr!(lang, policy_waits_for_pods, count = pods)
-        )
-    } else {
-        time
+    let forecast = &answer.impact.forecast;
+    let targets = forecast.verdicts.iter().filter(|verdict| {
+        verdict.fate == Fate::Deleted && forecast.question.delete.contains(&verdict.object.key())
+    });
+    match targets.filter_map(|verdict| verdict.at).max() {
+        Some(at) => tr!(
+            lang,
+            policy_target_gone,
+            time = moment(lang, at),
+            count = forecast.question.delete.len()
+        ),
+        None => tr!(lang, policy_never_ends).to_owned(),
     }
 }
 

@@ -89,7 +89,7 @@ pub fn QuestionBar(props: &Props) -> Html {
                     <button type="button" class="add" aria-label={format!("+ {}", tr!(lang, deletion_another))} onclick={start_picking}>{"+ "}<span>{tr!(lang, deletion_another)}</span></button>
                 }
             </div>
-            <PolicyChoice source={source.clone()} cascade={props.cascade} answers={props.answers.clone()} asked={!props.question.is_empty()} stopped={props.stopped} />
+            <PolicyChoice cascade={props.cascade} answers={props.answers.clone()} asked={!props.question.is_empty()} stopped={props.stopped} />
             <div class="grow"></div>
             <div class="go">
                 if props.has_script {

@@ -14,6 +14,11 @@ use yew::prelude::*;
 pub struct Props {
     /// What the queue is called in Kubernetes.
     pub name: &'static str,
+    /// What the queue holds, in a few words.
+    pub purpose: &'static str,
+    /// The item that the current step took from it.
+    #[prop_or_default]
+    pub taken: Option<QueueItem>,
     /// What stands beside the name; the number of items where nothing is given.
     #[prop_or_default]
     pub about: Option<String>,
@@ -74,14 +79,19 @@ pub fn QueueCard(props: &Props) -> Html {
         .into_iter()
         .find(|&queue| queue_name(queue) == props.name);
     let stop = queue.map(|queue| html! { <BreakpointButton on={Touch::Queue(queue)} name={props.name} /> });
-    let empty = lists.listed.count + lists.at_work.count + lists.later.count == 0;
+    let taken = props
+        .taken
+        .clone()
+        .filter(|item| !lists.at_work.items.contains(item));
+    let empty = taken.is_none() && lists.listed.count + lists.at_work.count + lists.later.count == 0;
     html! {
         <div class="card" data-queue={props.name} tabindex="0" role="group" aria-label={format!("{} {about}", props.name)}>
             <h3><code>{props.name}</code><small>{about.clone()}</small>{stop}</h3>
+            <p class="purpose">{props.purpose}</p>
             if empty {
                 <span class="empty">{tr!(lang, queue_empty)}</span>
             }
-            <Items list={lists.listed.clone()} dim={lists.dim} now={props.now} selected={props.selected} />
+            <Items {taken} list={lists.listed.clone()} dim={lists.dim} now={props.now} selected={props.selected} />
             if lists.at_work.count > 0 {
                 <h4>{tr!(lang, queue_processing)}</h4>
                 <Items list={lists.at_work.clone()} dim=false now={props.now} selected={props.selected} />
@@ -97,6 +107,8 @@ pub fn QueueCard(props: &Props) -> Html {
 #[derive(Properties, Clone, PartialEq)]
 struct ItemsProps {
     list: ItemList,
+    #[prop_or_default]
+    taken: Option<QueueItem>,
     dim: bool,
     now: Time,
     selected: Option<ThingId>,
@@ -105,7 +117,16 @@ struct ItemsProps {
 #[component]
 fn Items(props: &ItemsProps) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
-    let item = |item: &QueueItem| {
+    let listed = &props.list.items;
+    // The keys keep waiting items in the DOM, so that only new ones are animated. `index` is `None` for the taken item.
+    let item = |item: &QueueItem, index: Option<usize>| {
+        let repeats = index.map(|index| {
+            listed[..index]
+                .iter()
+                .filter(|other| (&other.kind, &other.name) == (&item.kind, &item.name))
+                .count()
+        });
+        let key = format!("{:?}", (&item.kind, &item.name, repeats));
         let (desk, thing) = (desk.clone(), item.thing);
         let onclick = move |_: MouseEvent| {
             if let Some(thing) = thing {
@@ -114,21 +135,24 @@ fn Items(props: &ItemsProps) -> Html {
         };
         let class = classes!(
             "item",
+            index.is_none().then_some("taken"),
             props.dim.then_some("dim"),
             (thing.is_some() && thing == props.selected).then_some("chosen"),
         );
         html! {
-            <button type="button" {class} {onclick} title={format!("{} {}", item.kind, item.name)}>
+            <button {key} type="button" {class} {onclick} title={format!("{} {}", item.kind, item.name)}>
                 if let Some(change) = item.change { <em>{change_word(change)}</em> }
                 <em class="kind">{short_kind(&item.kind)}</em>{shorten(&item.name, NAME)}
                 if let Some(due) = item.due { <small>{later(lang, due, props.now, item.failures)}</small> }
+                if index.is_none() { <small>{tr!(lang, queue_taken)}</small> }
             </button>
         }
     };
     let left_out = props.list.count.saturating_sub(props.list.items.len());
     html! {
         <div class="items">
-            for one in &props.list.items { {item(one)} }
+            for one in props.taken.iter() { {item(one, None)} }
+            for (index, one) in listed.iter().enumerate() { {item(one, Some(index))} }
             if left_out > 0 { <span class="more">{tr!(lang, app_more, count = left_out)}</span> }
         </div>
     }

@@ -3,7 +3,9 @@ use super::queue_card::{Lists, QueueCard};
 use crate::cluster::{Source, ThingId};
 use crate::hooks::use_desk;
 use crate::state::Frame;
+use crate::text::queue_name;
 use crate::ui::use_lang;
+use kubeloupe_core::sim::QueueName;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -38,20 +40,27 @@ pub fn QueueCards(
         .as_ref()
         .map(|frame| frame.calls.clone())
         .unwrap_or_default();
-    let card =
-        |name: &'static str, lists: Lists| html! { <QueueCard {name} {lists} {now} selected={*selected} /> };
-    let namespaces = !queues.namespaces.is_empty();
+    let taken = |queue| {
+        queues
+            .taken
+            .clone()
+            .filter(|taken| taken.0 == queue)
+            .map(|taken| taken.1)
+    };
+    let card = |queue: QueueName, purpose: &'static str, lists: Lists| html! { <QueueCard name={queue_name(queue)} {purpose} {lists} taken={taken(queue)} {now} selected={*selected} /> };
+    let namespaces = !queues.namespaces.is_empty() || taken(QueueName::Namespace).is_some();
     html! {
         <div class={classes!("queues", namespaces.then_some("with-namespaces"))} role="group" aria-label={tr!(lang, queue_title)}>
-            {card("graphChanges", Lists::plain(&queues.graph_changes))}
-            {card("attemptToDelete", Lists::queue(&queues.delete))}
-            {card("attemptToOrphan", Lists::queue(&queues.orphan))}
+            {card(QueueName::GraphChanges, tr!(lang, queue_graph_changes_about), Lists::plain(&queues.graph_changes))}
+            {card(QueueName::AttemptToDelete, tr!(lang, queue_delete_about), Lists::queue(&queues.delete))}
+            {card(QueueName::AttemptToOrphan, tr!(lang, queue_orphan_about), Lists::queue(&queues.orphan))}
             if namespaces {
-                {card("namespaces", Lists::queue(&queues.namespaces))}
+                {card(QueueName::Namespace, tr!(lang, queue_namespaces_about), Lists::queue(&queues.namespaces))}
             }
             <CallTable {calls} />
             <QueueCard
                 name={tr!(lang, queue_absent)}
+                purpose={tr!(lang, queue_absent_about)}
                 about={tr!(lang, queue_absent_of, count = queues.absent.count, limit = queues.absent_most)}
                 lists={Lists { dim: true, ..Lists::plain(&queues.absent) }}
                 {now}

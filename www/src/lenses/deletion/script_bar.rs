@@ -1,7 +1,7 @@
 use super::policy_choice::counts;
 use crate::cluster::Source;
 use crate::hooks::use_desk;
-use crate::state::{Act, Frame, Sheet, Told, call_detail};
+use crate::state::{Act, Frame, Lesson, Sheet, Told, call_detail};
 use crate::text::{describe_action, moment};
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
@@ -98,6 +98,9 @@ pub fn ScriptBar(props: &Props) -> Html {
                 <button type="button" class="ghost" title={tr!(lang, scenario_try_deletion_about)} onclick={on_ask}>{tr!(lang, scenario_try_deletion)}</button>
                 <button type="button" class="primary watch" onclick={on_play}>{tr!(lang, scenario_play)}</button>
             </div>
+            if let Some((example, _)) = Lesson::of_script(&told.script) {
+                <p class="description">{example.about(lang)}</p>
+            }
         </section>
     }
 }

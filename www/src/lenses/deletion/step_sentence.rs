@@ -17,17 +17,19 @@ pub struct Props {
     pub source: Option<Rc<Source>>,
     /// Where playing and running stop.
     pub breakpoints: Rc<Breakpoints>,
-    /// The result of the user's changes, which replaces the caption of the last step.
+    /// The result of the user's changes, which follows the caption of the last step.
     pub summary: Option<AttrValue>,
     /// There is a question.
     pub asked: bool,
+    /// Whether key steps list their effects instead of a short caption.
+    pub detailed: bool,
     /// The present step, while something is watched.
     pub frame: Option<Rc<Frame>>,
     /// Steps follow each other, too fast to be read out.
     pub playing: bool,
 }
 
-/// One sentence that says what happens now, with the rules behind it. Its place is always as high as two lines.
+/// One sentence that says what happens now, with the rules behind it.
 #[component]
 pub fn StepSentence(
     Props {
@@ -35,6 +37,7 @@ pub fn StepSentence(
         breakpoints,
         summary,
         asked,
+        detailed,
         frame,
         playing,
     }: &Props,
@@ -51,19 +54,10 @@ pub fn StepSentence(
             };
             (None, Narration::plain(start))
         }
-        Some(frame)
-            if frame.complete
-                && frame.position == frame.length
-                && let Some(summary) = summary =>
-        {
-            let mut narration = Narration::plain(summary);
-            narration.add(tr!(lang, caption_finished));
-            (None, narration)
-        }
         Some(frame) => {
-            let mut narration = narrate(frame, lang);
-            if frame.complete && frame.position == frame.length {
-                narration.add(tr!(lang, caption_finished));
+            let mut narration = narrate(frame, lang, *detailed);
+            if let Some(summary) = summary.as_ref().filter(|_| frame.is_end()) {
+                narration.add(summary);
             }
             (Some(mark_of(frame)), narration)
         }

@@ -1,3 +1,4 @@
+use super::advanced_bar::AdvancedBar;
 use super::queue_cards::QueueCards;
 use super::step_sentence::StepSentence;
 use super::transport::Transport;
@@ -32,17 +33,11 @@ pub fn TimePanel(Props { view }: &Props) -> Html {
     let summary = view.aftermath.as_ref().map(|after| after.summary(lang));
     html! {
         <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={tr!(lang, playback_title)}>
-            <Transport
-                frame={view.frame.clone()}
-                asked={!view.question.is_empty() || view.frame.is_some()}
-                playing={view.playing}
-                speed={view.speed}
-                schedule={view.schedule}
-                {folded}
-                breakpoints={view.breakpoints.clone()}
-                sheet={view.sheet}
-            />
-            <StepSentence {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} />
+            <Transport view={view.clone()} />
+            if view.advanced {
+                <AdvancedBar view={view.clone()} />
+            }
+            <StepSentence detailed={view.shows_all_steps()} {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} />
             <QueueCards source={view.source.clone()} frame={view.frame.clone()} selected={view.selected} />
         </section>
     }

@@ -1,6 +1,6 @@
-use crate::cluster::{Answer, Mark, Source, ThingId, main_reason};
+use crate::cluster::{Answer, Live, Mark, Source, ThingId, main_reason};
 use crate::components::RuleLink;
-use crate::text::{call_in, explain, format_duration, moment, outcome_sentence};
+use crate::text::{call_in, explain, format_duration, moment, outcome_name, outcome_sentence};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::{Assumption, Fate, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
@@ -20,6 +20,8 @@ pub struct Props {
     pub answer: Option<Rc<Answer>>,
     /// There will be none: the forecasts were cancelled.
     pub stopped: bool,
+    /// The current state, during playback.
+    pub live: Option<Live>,
 }
 
 /// What becomes of a thing, the chain of reasons, what it waits for, and what all this takes for granted.
@@ -39,14 +41,19 @@ pub fn VerdictBox(props: &Props) -> Html {
     };
     html! {
         <div class="verdict-box">
+            if let Some(live) = props.live {
+                <p class={classes!("verdict", "current", live.mark().word())}>
+                    <b>{tr!(lang, inspector_now, state = live.label(lang), terminating = (live.mark() == Mark::Waiting))}</b>
+                </p>
+            }
             if let Some((answer, verdict)) = now {
-                {details(lang, &answer.impact.cluster, verdict)}
+                {details(lang, &answer.impact.cluster, verdict, props.live.is_some())}
             } else if later.is_none() {
                 <p class="verdict untouched">{no_verdict}</p>
             }
             if let Some((answer, verdict)) = later {
                 <h3>{tr!(lang, forecast_if_finalized)}</h3>
-                {details(lang, &answer.impact.cluster, verdict)}
+                {details(lang, &answer.impact.cluster, verdict, false)}
             }
             if catalog.is_implied(thing) {
                 <p class="note">{tr!(lang, inspector_implied_namespace)}</p>
@@ -55,8 +62,24 @@ pub fn VerdictBox(props: &Props) -> Html {
     }
 }
 
-fn details(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> Html {
+fn details(lang: Lang, cluster: &Cluster, verdict: &Verdict, in_playback: bool) -> Html {
     let links = &verdict.why;
+    // The links go from the object up to its owners. At equal times, the owner's reason comes first.
+    let mut timeline: Vec<_> = links
+        .chunk_by(|one, next| one.of == next.of)
+        .rev()
+        .flatten()
+        .collect();
+    timeline.sort_by_key(|link| link.at);
+    let outcome = if in_playback {
+        tr!(
+            lang,
+            inspector_outcome,
+            outcome = outcome_name(lang, verdict.fate)
+        )
+    } else {
+        outcome_sentence(lang, verdict.fate).to_owned()
+    };
     // An object that remains does so for its last reason.
     let own = match verdict.fate {
         Fate::Stuck | Fate::Uncollectable | Fate::Deleting | Fate::Kept => {
@@ -78,13 +101,13 @@ fn details(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> Html {
     html! {
         <>
             <p class={classes!("verdict", Mark::of(verdict.fate).word())}>
-                <b>{outcome_sentence(lang, verdict.fate)}</b>{" "}{sentence}
+                <b>{outcome}</b>{" "}{sentence}
                 if verdict.anyway { {" "}{tr!(lang, inspector_unrelated)} }
             </p>
             if links.len() > 1 || links.first().is_some_and(|link| link.at.0 > 0) {
                 <h3>{tr!(lang, inspector_reasons)}</h3>
                 <ol class="chain">
-                    for link in links {
+                    for link in timeline {
                         <li class={classes!(link.of.is_some().then_some("other"))}>
                             <span class="when">{moment(lang, link.at)}</span>
                             <span>

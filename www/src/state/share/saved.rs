@@ -33,7 +33,7 @@ impl SavedState {
     /// Whether it contains one of the user's files or pod templates, unfiltered.
     pub fn is_private(&self) -> bool {
         let script = self.cluster.as_ref().and_then(|cluster| cluster.script.as_ref());
-        script.is_some_and(|script| example(script).is_none())
+        script.is_some_and(|script| Lesson::of_script(script).is_none())
             || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
 
@@ -119,7 +119,7 @@ impl SavedState {
 impl LensSource {
     /// Whether it is one of the user's files.
     pub fn is_private(&self) -> bool {
-        matches!(self, LensSource::Scenario(script) if example(script).is_none())
+        matches!(self, LensSource::Scenario(script) if Lesson::of_script(script).is_none())
     }
 }
 
@@ -130,22 +130,8 @@ impl Shared {
     }
 }
 
-/// The built-in scenario that a file is, with the language of its title.
-fn example(script: &Script) -> Option<(Lesson, Lang)> {
-    let mut all = Lesson::ALL
-        .into_iter()
-        .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
-    all.find(|(lesson, lang)| {
-        *script
-            == Script {
-                minor: script.minor,
-                ..lesson.script(*lang)
-            }
-    })
-}
-
 fn write_script(script: &Script) -> Option<Value> {
-    example(script)
+    Lesson::of_script(script)
         .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), script.minor]))
         .or_else(|| script.to_json())
 }

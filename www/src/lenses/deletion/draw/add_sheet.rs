@@ -65,6 +65,11 @@ pub fn AddSheet(props: &Props) -> Html {
     } else {
         typed.kind.as_ref().is_some_and(|kind| kind.namespaced)
     };
+    let kind_name = match &typed.kind {
+        Some(kind) if !typed.own => &*kind.kind,
+        _ => typed.custom.kind.trim(),
+    };
+    let suggestion = suggest_name(&props.source, kind_name);
     let set = |change: fn(&mut Typed, String)| {
         let (typed, refusal) = (typed.clone(), refusal.setter());
         Callback::from(move |event: InputEvent| {
@@ -106,6 +111,10 @@ pub fn AddSheet(props: &Props) -> Html {
     let add = {
         let (typed, refusal, desk) = (typed.clone(), refusal.setter(), desk.clone());
         let (source, watching) = (props.source.clone(), props.watching);
+        let name = match typed.name.trim() {
+            "" => suggestion.clone(),
+            name => name.to_owned(),
+        };
         move |makes_namespace: bool| {
             let kind = match (&typed.kind, typed.own) {
                 (_, true) => KindDraft::Custom(typed.custom.clone()),
@@ -120,7 +129,7 @@ pub fn AddSheet(props: &Props) -> Html {
                 } else {
                     String::new()
                 },
-                name: typed.name.trim().to_owned(),
+                name: name.clone(),
                 node: if is_pod {
                     typed.node.trim().to_owned()
                 } else {
@@ -190,7 +199,7 @@ pub fn AddSheet(props: &Props) -> Html {
                 }
                 <div class="edit-field">
                     <label for="new-name">{tr!(lang, editor_name)}</label>
-                    <input id="new-name" type="text" spellcheck="false" value={typed.name.clone()} aria-invalid={described(Place::Name).map(|_| "true")} aria-describedby={described(Place::Name)} oninput={set(|typed, text| typed.name = text)} />
+                    <input id="new-name" type="text" spellcheck="false" placeholder={suggestion} value={typed.name.clone()} aria-invalid={described(Place::Name).map(|_| "true")} aria-describedby={described(Place::Name)} oninput={set(|typed, text| typed.name = text)} />
                     {wrong(Place::Name)}
                 </div>
                 <div class="edit-field">
@@ -279,4 +288,18 @@ fn focus(desk: &Desk, selector: &str) {
         // Focus is refused only by what is not on the page.
         let _ = element.focus();
     }
+}
+
+/// An unused name such as `pod-2`, for an object that the user does not name.
+fn suggest_name(source: &Source, kind: &str) -> String {
+    let prefix = format!("{}-", if kind.is_empty() { "object" } else { kind }).to_lowercase();
+    let numbers = source.catalog.objects().filter_map(|thing| {
+        source
+            .catalog
+            .name_of(thing)
+            .strip_prefix(&prefix)?
+            .parse::<u32>()
+            .ok()
+    });
+    format!("{prefix}{}", numbers.max().map_or(1, |last| u64::from(last) + 1))
 }
