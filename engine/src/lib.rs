@@ -29,9 +29,11 @@ extern crate kubeloupe_formats;
 
 pub mod events;
 pub mod examples;
+pub mod figure;
 pub mod glossary;
 pub mod kubectl;
 mod lens;
+pub mod picture;
 mod recorder;
 mod run;
 mod scenario_file;

@@ -12,6 +12,7 @@ pub struct ScenarioFile {
     /// YAML or JSON.
     pub text: String,
     /// The content of each entry of the scenario's `files`.
+    #[cfg_attr(test, ts(type = "Record<string, string>"))]
     pub files: BTreeMap<String, String>,
 }
 

@@ -54,7 +54,7 @@ async function drag(page, from, to) {
   await settled(page);
   const thing = await node(page, from).getAttribute("data-thing");
   const handle = await page.locator(`.handle[data-handle="${thing}"] .dot`).boundingBox();
-  const target = await node(page, to).locator(".box").boundingBox();
+  const target = await node(page, to).locator("rect").first().boundingBox();
   await page.mouse.move(handle.x + handle.width / 2, handle.y + handle.height / 2);
   await page.mouse.down();
   await page.mouse.move(target.x + 20, target.y + target.height / 2, { steps: 4 });
@@ -258,7 +258,7 @@ test("a reference is drawn by touch, and Escape lets go of one", async (t) => {
     const box = await locator.boundingBox();
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   };
-  const [from, to] = [await at(page.locator(`.handle[data-handle="${thing}"] .dot`)), await at(node(page, "one").locator(".box"))];
+  const [from, to] = [await at(page.locator(`.handle[data-handle="${thing}"] .dot`)), await at(node(page, "one").locator("rect").first())];
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 3 });

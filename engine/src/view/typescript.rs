@@ -24,3 +24,14 @@ fn view_types_are_up_to_date() {
     let text = module.render(&["CallResult", "EventResult", "KubernetesObject", "OwnerReference"]);
     expect_test::expect_file!["../../../web/npm/src/view-types.ts"].assert_eq(&text);
 }
+
+#[test]
+fn figure_types_are_up_to_date() {
+    let mut module = module::Module::default();
+    module.visit::<crate::figure::Drawing>();
+    module.visit::<crate::figure::FrameFile>();
+    let text = module
+        .render(&[])
+        .replace("import type {  } from \"./types.js\";\n", "");
+    expect_test::expect_file!["../../../web/npm/src/figure-types.ts"].assert_eq(&text);
+}

@@ -1,8 +1,9 @@
 use super::answer::Mark;
 use super::catalog::{Catalog, ThingId};
 use super::log::ThingLog;
-use kubeloupe_core::object::{Duration, Name, Object};
+use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::World;
+use kubeloupe_engine::picture::grace_percent;
 use kubeloupe_formats::text::Lang;
 
 /// What a thing is like at the present step.
@@ -96,13 +97,8 @@ pub fn live_on_branch(world: &World, catalog: &Catalog, log: &ThingLog, id: Thin
 
 fn of_stored(world: &World, read: &Object, stored: &Object) -> Live {
     let meta = &stored.meta;
-    if let Some(gone_at) = meta.deletion_timestamp {
-        if !meta.grace_is_over() {
-            let grace = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
-                .0
-                .max(1);
-            let left = (gone_at - world.now()).0.clamp(0, grace);
-            let percent = u8::try_from(100 - left.saturating_mul(100) / grace).unwrap_or(100);
+    if meta.is_deleting() {
+        if let Some(percent) = grace_percent(meta, world.now()) {
             return Live::Stopping { percent };
         }
         if meta.has_finalizer(Name::FOREGROUND_DELETION) {

@@ -1,18 +1,18 @@
-use super::pack::{good_width, in_grid, in_rows};
-use super::{Common, Layered, Layout, Node, Picture, Point, Rect, Size, Tidy, route};
+use super::{Common, Node, Picture, Point, Rect, Size};
+use kubeloupe_engine::picture::{Layered, Layout, Tidy, good_width, in_grid, in_rows, leader, route};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Above what an open group holds: its name, and what closes it.
-pub const HEAD: f64 = 34.0;
+pub const HEAD: f64 = 38.0;
 /// Between the border of an open group and what it holds.
-const PAD: f64 = 14.0;
+const PAD: f64 = 22.0;
 /// Between what stands side by side in a group.
 const GAP: f64 = 30.0;
 /// Between boxes in a grid.
 const GRID_GAP: f64 = 10.0;
 /// The least width of an open group.
-const NARROWEST: f64 = 190.0;
+const NARROWEST: f64 = 250.0;
 
 /// Pictures with more boxes are laid out as tidy trees, since layering takes time that grows faster than they do.
 pub const LAYERED_MOST: usize = 160;
@@ -217,7 +217,9 @@ impl Arranging {
             self.sizes[item].width = widest;
         }
         let sizes: Vec<Size> = items.iter().map(|&item| self.sizes[item]).collect();
-        let (points, size) = in_grid(&sizes, GRID_GAP);
+        // Badges extend above and below all boxes but the compact ones.
+        let has_badges = sizes.iter().any(|size| size.height > GAP);
+        let (points, size) = in_grid(&sizes, if has_badges { GAP } else { GRID_GAP });
         Block { items, points, size }
     }
 
@@ -348,8 +350,21 @@ impl Arranging {
 }
 
 /// From the owner's border to the dependent's, the shortest way.
-fn direct(owner: &Rect, dependent: &Rect) -> Vec<Point> {
+pub(super) fn direct(owner: &Rect, dependent: &Rect) -> Vec<Point> {
     let middle = |rect: &Rect| rect.x + rect.width / 2.0;
+    if owner.y == dependent.y {
+        let side = |rect: &Rect, other: &Rect| {
+            Point::new(
+                if rect.x < other.x {
+                    rect.x + rect.width
+                } else {
+                    rect.x
+                },
+                rect.y + HEAD / 2.0,
+            )
+        };
+        return vec![side(owner, dependent), side(dependent, owner)];
+    }
     let down = owner.y + owner.height <= dependent.y;
     let (start, end) = if down {
         (owner.y + owner.height, dependent.y)
@@ -366,12 +381,4 @@ fn direct(owner: &Rect, dependent: &Rect) -> Vec<Point> {
             y: end,
         },
     ]
-}
-
-fn leader(leaders: &mut [usize], mut at: usize) -> usize {
-    while leaders[at] != at {
-        leaders[at] = leaders[leaders[at]];
-        at = leaders[at];
-    }
-    at
 }

@@ -1,27 +1,11 @@
-use super::{Common, Group, Node, PART, Picture, Size};
+use super::{Common, Group, Label, Node, PART, Picture, Size};
 use crate::cluster::{Source, ThingId};
 use crate::text::{kind_count, shorten};
+use kubeloupe_engine::picture::text_width;
 use kubeloupe_formats::text::Lang;
-
-/// What is written on a box.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Label {
-    /// The kind, or what a group is of.
-    pub kind: String,
-    /// The name, cut where it is long.
-    pub name: String,
-    /// There is but the name: the group around it says the kind.
-    pub compact: bool,
-}
 
 /// The longest name that a box shows whole.
 const NAME: usize = 24;
-/// Names longer than this leave out what they have from their owner.
-const LONG_NAME: usize = 14;
-/// The height of a box.
-const HEIGHT: f64 = 46.0;
-/// The height of a box with a name alone.
-const LOW: f64 = 28.0;
 
 /// What is written on the box at `at`.
 pub fn label(lang: Lang, source: &Source, picture: &Picture, at: usize) -> Label {
@@ -93,36 +77,27 @@ fn node_name(source: &Source, thing: ThingId) -> String {
         .forest
         .parent(thing)
         .map(|parent| source.catalog.name_of(parent));
-    match parent.and_then(|parent| name.strip_prefix(parent)) {
-        Some(rest) if rest.starts_with('-') && name.len() > LONG_NAME => shorten(&format!("…{rest}"), NAME),
-        _ => shorten(name, NAME),
-    }
+    shorten(&Label::relative_name(name, parent), NAME)
 }
 
-impl Label {
-    /// How large the box is. The widths of letters are those of the style sheet's sizes, on the safe side.
-    pub fn size(&self) -> Size {
-        #[expect(clippy::cast_precision_loss, reason = "labels are short")]
-        let (kind, name) = (
-            width_of(&self.kind) as f64 * 7.0,
-            width_of(&self.name) as f64 * 8.9,
-        );
-        if self.compact {
-            return Size {
-                width: (name + 38.0).clamp(84.0, 280.0),
-                height: LOW,
-            };
+/// The size of a box, with room for its mark, its edit handle and the badges that it can get.
+pub fn box_size(source: &Source, node: Node, label: &Label) -> Size {
+    let size = label.size();
+    let least = match node {
+        _ if label.compact => size.width + 20.0,
+        Node::Group(_) => text_width(&label.kind, 12.0) + 70.0,
+        Node::Thing(thing) => {
+            let object = source.catalog.get(thing).object.iter();
+            let finalizers = object.flat_map(|object| &object.meta.finalizers);
+            let names = finalizers.map(|&name| source.catalog.text(name));
+            let texts = names
+                .chain(["foregroundDeletion"])
+                .map(|text| text_width(text, 12.0) + 17.0);
+            texts.fold(text_width(&label.kind, 12.0) + 34.0, f64::max)
         }
-        Size {
-            width: (kind + 46.0).max(name + 30.0).clamp(96.0, 280.0),
-            height: HEIGHT,
-        }
+    };
+    Size {
+        width: size.width.max(least).clamp(84.0, 280.0).ceil(),
+        ..size
     }
-}
-
-/// How many letters wide a text is: those of Chinese are two.
-fn width_of(text: &str) -> usize {
-    text.chars()
-        .map(|one| if one >= '\u{2e80}' { 2 } else { 1 })
-        .sum()
 }

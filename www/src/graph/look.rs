@@ -1,82 +1,40 @@
 use crate::cluster::{Live, Mark};
+use kubeloupe_engine::picture::{EdgeLook, NodeLook, Tone};
 
-/// How a box is painted.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub enum Tone {
-    /// As it is, and nothing will become of it.
-    #[default]
-    Plain,
-    /// It will go.
-    Doomed,
-    /// It waits for its dependents.
-    Waiting,
-    /// A pod in its grace period.
-    Stopping,
-    /// It will not go though it should, or is never collected.
-    Stuck,
-    /// It lost its owner.
-    Orphaned,
-    /// It is gone.
-    Gone,
-    /// Only references know of it.
-    Virtual,
-    /// Several things, counted.
-    Group,
+/// The tone for an object's state and its forecast. During playback, `mark` is [`Mark::Untouched`].
+pub fn tone(live: Live, mark: Mark) -> Tone {
+    match (live, mark) {
+        (Live::Absent | Live::NotYet, _) => Tone::Virtual,
+        (Live::Gone, _) => Tone::Gone,
+        (Live::Stopping { .. }, _) => Tone::Stopping,
+        (Live::WaitsForDependents | Live::Orphaning, Mark::Stuck) | (Live::Held, _) => Tone::Stuck,
+        (Live::WaitsForDependents | Live::Orphaning, _) => Tone::Waiting,
+        (Live::Freed, _) => Tone::Orphaned,
+        (Live::Here, Mark::Stuck) => Tone::Stuck,
+        (Live::Here, Mark::Deleted | Mark::Waiting) => Tone::Doomed,
+        (Live::Here, Mark::Orphaned) => Tone::Orphaned,
+        (Live::Here, Mark::Kept | Mark::Created | Mark::Changed | Mark::Untouched) => Tone::Plain,
+    }
 }
 
-impl Tone {
-    /// The word for style sheets.
-    pub fn word(self) -> &'static str {
-        match self {
-            Tone::Plain => "plain",
-            Tone::Doomed => "doomed",
-            Tone::Waiting => "waiting",
-            Tone::Stopping => "stopping",
-            Tone::Stuck => "stuck",
-            Tone::Orphaned => "orphaned",
-            Tone::Gone => "gone",
-            Tone::Virtual => "virtual",
-            Tone::Group => "group",
-        }
-    }
-
-    /// How a thing is painted: while something is watched by what is so now, before by what will become of it.
-    pub fn of(live: Live, mark: Mark, watching: bool) -> Self {
-        match (live, mark) {
-            (Live::Absent | Live::NotYet, _) => Tone::Virtual,
-            (Live::Gone, _) => Tone::Gone,
-            (Live::Stopping { .. }, _) => Tone::Stopping,
-            (Live::WaitsForDependents | Live::Orphaning, Mark::Stuck) | (Live::Held, _) => Tone::Stuck,
-            (Live::WaitsForDependents | Live::Orphaning, _) => Tone::Waiting,
-            (Live::Freed, _) => Tone::Orphaned,
-            (Live::Here, Mark::Stuck) => Tone::Stuck,
-            (Live::Here, _) if watching => Tone::Plain,
-            (Live::Here, Mark::Deleted | Mark::Waiting) => Tone::Doomed,
-            (Live::Here, Mark::Orphaned) => Tone::Orphaned,
-            (Live::Here, Mark::Kept | Mark::Created | Mark::Changed | Mark::Untouched) => Tone::Plain,
-        }
-    }
+/// The appearance of a picture's edges.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct EdgeLooks {
+    /// One for each edge of the picture.
+    pub known: Vec<EdgeLook>,
+    /// References that were added during playback, with the boxes of the owner and the dependent.
+    pub added: Vec<((usize, usize), EdgeLook)>,
 }
 
 /// What a box is like at the moment.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Look {
-    /// How it is painted.
-    pub tone: Tone,
+    /// The box itself.
+    pub node: NodeLook,
     /// What it is like now, where it is a thing.
     pub live: Option<Live>,
     /// What will become of it.
     pub mark: Option<Mark>,
-    /// What it does now, in a word.
-    pub tag: Option<&'static str>,
-    /// How much of its grace period is over.
-    pub percent: Option<u8>,
-    /// It is the chosen thing, or the group that the keyboard is at.
-    pub selected: bool,
-    /// It is asked about.
-    pub asked: bool,
-    /// The present step is about it.
-    pub current: bool,
     /// What is known of the things in a group.
     pub tally: Option<Tally>,
 }
@@ -120,14 +78,14 @@ impl Tally {
 
 #[cfg(test)]
 mod tests {
-    use super::{Live, Mark, Tally, Tone};
+    use super::{Live, Mark, Tally, Tone, tone};
 
     #[test]
     fn what_is_so_now_comes_before_what_will_be() {
-        assert_eq!(Tone::of(Live::Here, Mark::Deleted, false), Tone::Doomed);
-        assert_eq!(Tone::of(Live::Here, Mark::Deleted, true), Tone::Plain);
-        assert_eq!(Tone::of(Live::Gone, Mark::Deleted, true), Tone::Gone);
-        assert_eq!(Tone::of(Live::Here, Mark::Stuck, true), Tone::Stuck);
+        assert_eq!(tone(Live::Here, Mark::Deleted), Tone::Doomed);
+        assert_eq!(tone(Live::Here, Mark::Untouched), Tone::Plain);
+        assert_eq!(tone(Live::Gone, Mark::Deleted), Tone::Gone);
+        assert_eq!(tone(Live::Here, Mark::Stuck), Tone::Stuck);
     }
 
     #[test]

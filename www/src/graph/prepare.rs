@@ -1,5 +1,6 @@
 use super::{
-    Arrangement, Arranging, Common, Group, Label, Making, Node, Picture, Scene, Subject, label, settle,
+    Arrangement, Arranging, Common, Group, Label, Making, Node, Picture, Scene, Subject, box_size, label,
+    settle,
 };
 use crate::cluster::{Source, ThingId};
 use kubeloupe_formats::text::Lang;
@@ -98,7 +99,12 @@ impl Preparing {
                 let labels: Vec<Label> = (0..picture.nodes.len())
                     .map(|at| label(self.lang, &self.wish.source, &picture, at))
                     .collect();
-                let sizes = labels.iter().map(Label::size).collect();
+                let sizes = picture
+                    .nodes
+                    .iter()
+                    .zip(&labels)
+                    .map(|(&node, label)| box_size(&self.wish.source, node, label))
+                    .collect();
                 let known = self
                     .before
                     .as_ref()

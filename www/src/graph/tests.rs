@@ -383,7 +383,7 @@ fn names_are_painted_only_where_they_can_be_read_and_only_what_is_seen() {
             &Standing::still(&scene),
             Part { rect, scale },
             &look,
-            &|_| false,
+            &EdgeLooks::default(),
             &mut told,
         );
         told

@@ -30,7 +30,6 @@ pub use download::download;
 pub use drawing::Saving;
 pub use files::read_text;
 pub use picture::SavedPicture;
-pub use picture::picture_of;
 pub use reload::use_reload;
 pub use use_address::use_address;
 pub use use_drop::{gather_list, open_list, use_drop};

@@ -1,39 +1,9 @@
 use super::download::download_blob;
-use crate::host::Host;
 use js_sys::{Array, JsString, Promise};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement,
-    SvgGraphicsElement, Url, Window, XmlSerializer,
-};
-
-/// What the style sheets say of a picture's parts, and a file of its own has to say itself, in attributes that have the
-/// same names: the page's policy allows no styles in the document, not even in a copy.
-const STYLES: [&str; 16] = [
-    "fill",
-    "fill-opacity",
-    "stroke",
-    "stroke-width",
-    "stroke-dasharray",
-    "stroke-linecap",
-    "stroke-opacity",
-    "opacity",
-    "font-family",
-    "font-size",
-    "font-weight",
-    "letter-spacing",
-    "text-anchor",
-    "transform",
-    "visibility",
-    "display",
-];
-
-const SVG: &str = "http://www.w3.org/2000/svg";
-
-/// Room around the picture, in its own units.
-const MARGIN: f64 = 16.0;
+use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 
 /// How many pixels a unit of the picture gets in a PNG.
 const SCALE: f64 = 2.0;
@@ -49,79 +19,6 @@ pub struct SavedPicture {
     pub width: f64,
     /// Its height.
     pub height: f64,
-}
-
-/// The drawing that a selector finds, whole, wherever it is scrolled or zoomed to.
-pub fn picture_of(host: &Host, selector: &str) -> Option<SavedPicture> {
-    let window = web_sys::window()?;
-    let shown = host.find(selector)?;
-    // The outermost group moves and zooms; what is in it has the picture's own coordinates.
-    let moved: SvgGraphicsElement = shown
-        .query_selector(":scope > g")
-        .ok()
-        .flatten()?
-        .dyn_into()
-        .ok()?;
-    let bounds = moved.get_b_box().ok()?;
-    let (x, y) = (f64::from(bounds.x()) - MARGIN, f64::from(bounds.y()) - MARGIN);
-    let (width, height) = (
-        f64::from(bounds.width()) + 2.0 * MARGIN,
-        f64::from(bounds.height()) + 2.0 * MARGIN,
-    );
-    let copy: Element = shown.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
-    dress(&window, &shown, &copy).ok()?;
-    let background = window
-        .get_computed_style(&host.find(".app")?)
-        .ok()
-        .flatten()?
-        .get_property_value("background-color")
-        .ok()?;
-    copy.query_selector(":scope > g")
-        .ok()
-        .flatten()?
-        .remove_attribute("transform")
-        .ok()?;
-    let set = |name: &str, value: &str| copy.set_attribute(name, value).ok();
-    set("xmlns", SVG)?;
-    set("viewBox", &format!("{x:.1} {y:.1} {width:.1} {height:.1}"))?;
-    set("width", &format!("{width:.0}"))?;
-    set("height", &format!("{height:.0}"))?;
-    let document = window.document()?;
-    let paper = document.create_element_ns(Some(SVG), "rect").ok()?;
-    for (name, value) in [("x", x), ("y", y), ("width", width), ("height", height)] {
-        paper.set_attribute(name, &format!("{value:.1}")).ok()?;
-    }
-    paper.set_attribute("fill", &background).ok()?;
-    copy.prepend_with_node_1(&paper).ok()?;
-    let text = XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()?;
-    Some(SavedPicture { text, width, height })
-}
-
-/// Gives the copy of each element the styles that the original has.
-fn dress(window: &Window, original: &Element, copy: &Element) -> Result<(), JsValue> {
-    let (from, to) = (original.children(), copy.children());
-    for number in 0..from.length() {
-        let (Some(from), Some(to)) = (from.item(number), to.item(number)) else {
-            continue;
-        };
-        if let Some(style) = window.get_computed_style(&from)? {
-            for name in STYLES {
-                let value = style.get_property_value(name)?;
-                if !value.is_empty() && value != "none" || name == "fill" {
-                    to.set_attribute(name, &value)?;
-                }
-            }
-            let line = style.get_property_value("text-decoration-line")?;
-            if line == "line-through" {
-                to.set_attribute("text-decoration", &line)?;
-            }
-        }
-        for gone in ["class", "style", "data-thing", "data-live"] {
-            to.remove_attribute(gone)?;
-        }
-        dress(window, &from, &to)?;
-    }
-    Ok(())
 }
 
 impl SavedPicture {

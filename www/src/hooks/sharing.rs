@@ -1,5 +1,5 @@
 use super::settings::taken;
-use super::{Desk, download, picture_of};
+use super::{Desk, download};
 use crate::cluster::ThingId;
 use crate::graph::Picture;
 use crate::state::{Act, Lens, LinkError, SavedState, Shared, Sheet, Workspace, mermaid, scenario};
@@ -151,9 +151,7 @@ impl Desk {
         self.act(Act::Sheet(None));
         spawn_local(async move {
             crate::ui::paint().await;
-            let picture = desk
-                .painted()
-                .or_else(|| picture_of(desk.host(), "#picture .canvas svg"));
+            let picture = desk.painted();
             let saved = match picture {
                 None => false,
                 Some(picture) if png => picture.save_png("kubeloupe.png").await,

@@ -1,8 +1,11 @@
 use super::Frame;
 use crate::cluster::{Answer, Catalog, Live, Mark, ThingId};
-use crate::graph::{Look, Node, Picture, Tally, Tone};
-use kubeloupe_core::sim::{Effect, Item};
-use std::collections::BTreeSet;
+use crate::graph::{EdgeLooks, Look, Node, Picture, Scene, Tally, Tone, tone};
+use kubeloupe_core::object::Object;
+use kubeloupe_core::sim::{Effect, Item, World};
+use kubeloupe_engine::picture::{EdgeLook, NodeLook, ReferenceStatus};
+use kubeloupe_formats::text::Lang;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What the looks of a picture go by.
 pub struct Dress<'a> {
@@ -12,10 +15,14 @@ pub struct Dress<'a> {
     pub question: &'a [ThingId],
     /// What the present step is about.
     pub current: &'a BTreeSet<ThingId>,
-    /// Something is watched.
-    pub watching: bool,
-    /// What a box says that waits.
-    pub waiting_tag: &'static str,
+    /// The current step, during playback.
+    pub frame: Option<&'a Frame>,
+    /// The world that is shown, unless the picture belongs to an earlier catalog.
+    pub world: Option<&'a World>,
+    /// The objects of the picture.
+    pub catalog: &'a Catalog,
+    /// The language of badges and labels.
+    pub lang: Lang,
     /// What a thing is like now.
     pub live: &'a dyn Fn(ThingId) -> Live,
     /// Everything that something has happened to since the watching began.
@@ -24,15 +31,20 @@ pub struct Dress<'a> {
 
 impl Dress<'_> {
     /// What each box is like.
-    pub fn looks(&self, picture: &Picture) -> Vec<Look> {
+    pub fn looks(&self, scene: &Scene) -> Vec<Look> {
+        let picture = &scene.picture;
         let mut looks: Vec<Look> = picture
             .nodes
             .iter()
             .zip(&picture.weights)
-            .map(|(node, &count)| match node {
-                Node::Thing(thing) => self.look(*thing),
+            .zip(&scene.labels)
+            .map(|((node, &count), label)| match node {
+                Node::Thing(thing) => self.look(*thing, label.compact),
                 Node::Group(_) => Look {
-                    tone: Tone::Group,
+                    node: NodeLook {
+                        tone: Tone::Group,
+                        ..NodeLook::default()
+                    },
                     tally: Some(Tally {
                         all: count,
                         ..Tally::default()
@@ -45,21 +57,45 @@ impl Dress<'_> {
         looks
     }
 
-    fn look(&self, thing: ThingId) -> Look {
+    /// Playback shows only the current state.
+    fn forecast(&self) -> Option<&Answer> {
+        self.answer.filter(|_| self.frame.is_none())
+    }
+
+    fn stored(&self, thing: ThingId) -> Option<&Object> {
+        let world = self.world?;
+        let loaded = self.catalog.get(thing).object.as_ref()?;
+        let stored = world.api().get(&loaded.key())?;
+        (stored.meta.uid == loaded.meta.uid).then_some(stored)
+    }
+
+    fn look(&self, thing: ThingId, compact: bool) -> Look {
         let live = (self.live)(thing);
-        let mark = self.answer.map_or(Mark::Untouched, |answer| answer.mark(thing));
+        let mark = self
+            .forecast()
+            .map_or(Mark::Untouched, |answer| answer.mark(thing));
+        let stored = self.world.zip(self.stored(thing));
+        let mut node = NodeLook {
+            tone: tone(live, mark),
+            target: self.question.contains(&thing),
+            current: self.current.contains(&thing),
+            ..stored
+                .map(|(world, object)| NodeLook::of(world, object))
+                .unwrap_or_default()
+        };
+        node.tag = match (live, mark) {
+            _ if compact => None,
+            (Live::Here, Mark::Deleted) => Some(tr!(self.lang, graph_will_be_deleted)),
+            (Live::NotYet, _) => Some(tr!(self.lang, graph_not_created)),
+            _ => node.tag,
+        };
+        // The layout does not depend on the step, and leaves room for one row.
+        node.limit_rows(usize::from(!compact));
         Look {
-            tone: Tone::of(live, mark, self.watching),
+            node,
             live: Some(live),
             mark: (mark != Mark::Untouched).then_some(mark),
-            tag: matches!(live, Live::WaitsForDependents if self.watching).then_some(self.waiting_tag),
-            percent: match live {
-                Live::Stopping { percent } => Some(percent),
-                _ => None,
-            },
-            asked: self.question.contains(&thing),
-            current: self.current.contains(&thing),
-            ..Look::default()
+            tally: None,
         }
     }
 
@@ -74,47 +110,98 @@ impl Dress<'_> {
             act(&mut looks[at], &mut tally);
             looks[at].tally = Some(tally);
         };
-        for (thing, mark) in self.answer.into_iter().flat_map(Answer::marks) {
+        for (thing, mark) in self.forecast().into_iter().flat_map(Answer::marks) {
             at_group(thing, &mut |_, tally| tally.count(mark));
         }
-        for &thing in self.touched.iter().filter(|_| self.watching) {
+        for &thing in self.touched.iter().filter(|_| self.frame.is_some()) {
             if (self.live)(thing) == Live::Gone {
-                at_group(thing, &mut |_, tally| tally.gone += 1);
+                at_group(thing, &mut |_, tally| {
+                    tally.gone += 1;
+                    tally.count(Mark::Deleted);
+                });
             }
         }
         for &thing in self.current {
-            at_group(thing, &mut |look, _| look.current = true);
+            at_group(thing, &mut |look, _| look.node.current = true);
         }
         for &thing in self.question {
-            at_group(thing, &mut |look, _| look.asked = true);
+            at_group(thing, &mut |look, _| look.node.target = true);
         }
         for look in looks.iter_mut() {
             let Some(tally) = look.tally else { continue };
             look.mark = tally.largest().map(|(mark, _)| mark);
             if tally.gone > 0 && tally.gone >= tally.all {
-                look.tone = Tone::Gone;
+                look.node.tone = Tone::Gone;
             }
         }
     }
 
-    /// Which references are no more: an end is gone, or the dependent has lost it.
-    pub fn broken(&self, picture: &Picture, looks: &[Look]) -> Vec<bool> {
-        let gone = |at: usize| match (picture.nodes[at], looks[at].tone) {
-            (_, Tone::Gone) => true,
-            (Node::Thing(thing), _) => matches!((self.live)(thing), Live::Absent | Live::NotYet),
-            (Node::Group(_), _) => false,
-        };
-        picture
-            .edges
+    /// The current references of an object, and those that it has lost, each with its owner.
+    fn references(&self, thing: ThingId, frame: &Frame) -> impl Iterator<Item = (ThingId, EdgeLook)> {
+        let (entry, dependent) = (self.catalog.get(thing), self.stored(thing));
+        let current = dependent
+            .into_iter()
+            .flat_map(|object| &object.meta.owner_references);
+        let current = current.filter_map(|owner| self.catalog.owner(owner, entry.identity.namespace));
+        let owners: BTreeSet<ThingId> = entry
+            .owners
             .iter()
-            .map(|edge| {
-                let freed = match picture.nodes[edge.dependent] {
-                    Node::Thing(thing) => (self.live)(thing) == Live::Freed,
-                    Node::Group(_) => false,
+            .map(|link| link.owner)
+            .chain(current)
+            .collect();
+        owners.into_iter().map(move |owner| {
+            let uid = self.catalog.get(owner).identity.uid;
+            let at = |position| frame.edges.at(position, entry.identity.uid, uid);
+            let state = at(frame.position);
+            let status = ReferenceStatus {
+                dependent,
+                owner: uid,
+                owner_exists: self.stored(owner).is_some(),
+                state,
+                just_classified: state != at(frame.position.saturating_sub(1)),
+            };
+            (owner, status.look(self.lang))
+        })
+    }
+
+    /// The edges at the current step. An edge to a group is removed once all of its references are.
+    pub fn edges(&self, picture: &Picture) -> EdgeLooks {
+        let mut changed: BTreeMap<(usize, usize), Vec<EdgeLook>> = BTreeMap::new();
+        for &thing in self.touched.iter().filter(|_| self.world.is_some()) {
+            let Some((frame, holder)) = self.frame.zip(picture.holder(thing)) else {
+                continue;
+            };
+            for (owner, look) in self.references(thing, frame) {
+                let Some(from) = picture
+                    .holder(owner)
+                    .filter(|&from| from != holder || owner == thing)
+                else {
+                    continue;
                 };
-                gone(edge.owner) || gone(edge.dependent) || freed
-            })
-            .collect()
+                for to in std::iter::successors(Some(holder), |&inner| picture.inside[inner]) {
+                    changed.entry((from, to)).or_default().push(look);
+                }
+            }
+        }
+        let known = picture.edges.iter().map(|edge| {
+            let mut looks = changed.remove(&(edge.owner, edge.dependent)).unwrap_or_default();
+            if looks.len() < edge.count as usize {
+                looks.push(EdgeLook {
+                    blocks: edge.blocks,
+                    ..EdgeLook::default()
+                });
+            }
+            let remaining = looks
+                .into_iter()
+                .min_by_key(|look| (look.removed, look.label.is_none()));
+            remaining.unwrap_or_default()
+        });
+        let known = known.collect();
+        let added = changed.into_iter().filter(|((_, to), _)| !picture.open[*to]);
+        EdgeLooks {
+            known,
+            added: added.map(|(ends, looks)| (ends, looks[0])).collect(),
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 #[cfg(all(test, target_arch = "wasm32"))]
 mod browser_tests;
 pub mod chart;
+mod figure;
 mod icon;
 mod job;
 mod playback;
@@ -12,6 +13,7 @@ mod select;
 mod speed;
 mod step_bar;
 
+pub use figure::{Figure, svg_shapes};
 pub use icon::{Icon, Shape};
 pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
 pub use progress::Progress;

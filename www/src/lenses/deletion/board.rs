@@ -2,10 +2,11 @@ use super::canvas_pen::CanvasPen;
 use super::palette::Palette;
 use crate::cluster::Source;
 use crate::graph::{
-    Camera, Glide, Ink, Look, Node, Part, Point, Rect, Scene, Size, Standing, SvgPen, Tone, carried, draw,
+    Camera, EdgeLooks, Glide, Ink, Look, Node, Part, Point, Rect, Scene, Size, Standing, Tone, carried, draw,
 };
 use crate::hooks::SavedPicture;
 use crate::ui::now_ms;
+use kubeloupe_engine::picture::{Group, Pen, svg_file};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -63,7 +64,7 @@ struct State {
     /// What the scene is of, and which of the sources that were opened that is.
     source: Option<(Rc<Source>, u64)>,
     looks: Rc<Vec<Look>>,
-    broken: Rc<Vec<bool>>,
+    edges: Rc<EdgeLooks>,
     selected: Option<usize>,
     painter: Painter,
     screen: Option<Size>,
@@ -101,7 +102,7 @@ const MAP: Size = Size {
 /// Pictures with fewer boxes have no map.
 const MAP_FROM: usize = 40;
 /// Room around a picture that is saved.
-const MARGIN: f64 = 16.0;
+const MARGIN: f64 = 28.0;
 /// What is gone to is shown at this scale at least.
 const LEGIBLE: f64 = 0.7;
 
@@ -140,7 +141,7 @@ impl Board {
                 state.glide = glide.map(|glide| (glide, now));
                 state.source = Some((source, lineage));
                 state.looks = Rc::default();
-                state.broken = Rc::default();
+                state.edges = Rc::default();
                 state.selected = None;
             }
             state.scene = Some(scene);
@@ -150,12 +151,12 @@ impl Board {
         self.repaint();
     }
 
-    /// Shows what the boxes of the scene are like, and which references are no more.
-    pub fn dress(&self, looks: Rc<Vec<Look>>, broken: Rc<Vec<bool>>) {
+    /// Sets the appearance of the boxes and edges.
+    pub fn dress(&self, looks: Rc<Vec<Look>>, edges: Rc<EdgeLooks>) {
         {
             let mut state = self.0.state.borrow_mut();
             state.looks = looks;
-            state.broken = broken;
+            state.edges = edges;
             state.map_is_old = true;
         }
         self.repaint();
@@ -361,16 +362,19 @@ impl Board {
             rect: bounds,
             scale: 1.0,
         };
-        let mut pen = SvgPen::new(&state.palette.colours);
+        let mut pen = Group::default();
+        pen.rect(bounds, 0.0, Some(Ink::Bg), None);
         draw(
             &Standing::still(scene),
             part,
             &|at| state.look(at),
-            &|edge| state.is_broken(edge),
+            &state.edges,
             &mut pen,
         );
         Some(SavedPicture {
-            text: pen.finish(bounds),
+            text: svg_file(&[pen], bounds, "", &|ink| {
+                state.palette.colours.get(ink as usize).map_or("", String::as_str)
+            }),
             width: bounds.width,
             height: bounds.height,
         })
@@ -484,12 +488,8 @@ impl State {
 
     fn look(&self, at: usize) -> Look {
         let mut look = self.looks.get(at).cloned().unwrap_or_default();
-        look.selected = self.selected == Some(at);
+        look.node.selected = self.selected == Some(at);
         look
-    }
-
-    fn is_broken(&self, edge: usize) -> bool {
-        self.broken.get(edge).copied().unwrap_or(false)
     }
 
     fn paint_canvas(
@@ -522,7 +522,7 @@ impl State {
             &self.standing(scene, now_ms()),
             part,
             &|at| self.look(at),
-            &|edge| self.is_broken(edge),
+            &self.edges,
             &mut pen,
         );
     }
@@ -588,7 +588,7 @@ impl State {
 
 /// The colour of a box on the map.
 fn map_ink(look: Option<&Look>) -> Ink {
-    match look.map(|look| look.tone).unwrap_or_default() {
+    match look.map(|look| look.node.tone).unwrap_or_default() {
         Tone::Plain | Tone::Group | Tone::Virtual => Ink::Border,
         Tone::Doomed | Tone::Stopping | Tone::Gone => Ink::Deleted,
         Tone::Waiting => Ink::Waiting,

@@ -1,5 +1,6 @@
 use crate::graph::{Ink, Line, Pen, Piece, Rect, Stroke};
 use js_sys::Array;
+use kubeloupe_engine::picture::Anchor;
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 
@@ -119,7 +120,11 @@ impl Pen for CanvasPen<'_> {
             context.set_font(&format!("{weight} {:.1}px {}", line.size, self.font));
         }
         self.fill_with(line.ink);
-        context.set_text_align(if line.centred { "center" } else { "left" });
+        context.set_text_align(match line.anchor {
+            None => "left",
+            Some(Anchor::Middle) => "center",
+            Some(Anchor::End) => "right",
+        });
         // What cannot be painted is an infinite number, and there is none.
         let _ = context.fill_text(line.text, line.at.x, line.at.y);
         if line.struck {

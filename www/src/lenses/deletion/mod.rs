@@ -17,7 +17,6 @@ mod deck;
 mod draw;
 mod expected_sheet;
 mod findings_panel;
-mod graph_frame;
 mod graph_node;
 mod impact_summary;
 mod inspector;

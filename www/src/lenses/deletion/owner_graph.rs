@@ -1,18 +1,17 @@
 use super::board::{Board, Painter, Places};
 use super::draw::LinkLayer;
-use super::graph_frame::GraphFrame;
 use super::graph_node::GraphNode;
 use super::use_colours::use_colours;
 use super::use_scene::use_scene;
 use super::use_wheel::use_wheel;
 use crate::cluster::{Answer, Live, Source, ThingId};
 use crate::graph::{
-    Camera, Fingers, Group, Heading, LAYERED_MOST, Look, MOST_NODES, Node, Point, Prepared, Rect, Scene,
-    Size, Subject, Wish, carried, depth, edge_pieces, loop_pieces, path_data,
+    Camera, EdgeLooks, Fingers, Group, Heading, LAYERED_MOST, Look, MOST_NODES, Node, Part, Point, Prepared,
+    Rect, Scene, Size, Standing, Subject, Wish, carried, draw_frame, draw_heading, drawn_edges,
 };
 use crate::hooks::{Desk, use_desk, use_size};
 use crate::state::{Act, Dress, Frame, Scope, Theme, current};
-use crate::ui::{Icon, Shape, use_lang};
+use crate::ui::{Icon, Shape, svg_shapes, use_lang};
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -156,7 +155,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
     } else {
         Painter::Svg
     };
-    let (looks, broken) = use_looks(props, lang, &desk, &scene, &drawn_of);
+    let (looks, edges) = use_looks(props, lang, &desk, &scene, &drawn_of);
     let selected = cursor
         .as_ref()
         .and_then(|node| scene.index_of(node))
@@ -169,7 +168,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
             .map_or(props.lineage, |prepared| prepared.lineage),
         painter,
         looks: looks.clone(),
-        broken: broken.clone(),
+        edges: edges.clone(),
         selected,
     };
     use_board(&board, shown, screen, props.theme);
@@ -393,7 +392,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
                 if painter == Painter::Canvas {
                     <canvas ref={places.canvas.clone()} aria-hidden="true"></canvas>
                 } else {
-                    {svg(&drawn_of, lang, (&board, &scene), (&looks, &broken), selected)}
+                    {svg(&drawn_of, lang, (&board, &scene), (&looks, &edges), selected)}
                 }
             </div>
             <p class="unseen" aria-live="polite">{(*said).clone()}</p>
@@ -472,7 +471,7 @@ struct Shown {
     lineage: u64,
     painter: Painter,
     looks: Rc<Vec<Look>>,
-    broken: Rc<Vec<bool>>,
+    edges: Rc<EdgeLooks>,
     selected: Option<usize>,
 }
 
@@ -493,7 +492,7 @@ fn use_looks(
     desk: &Desk,
     scene: &Rc<Scene>,
     drawn_of: &Rc<Source>,
-) -> (Rc<Vec<Look>>, Rc<Vec<bool>>) {
+) -> (Rc<Vec<Look>>, Rc<EdgeLooks>) {
     let deps = (
         scene.clone(),
         props.answer.clone(),
@@ -502,7 +501,7 @@ fn use_looks(
         props.question.clone(),
     );
     let desk = desk.clone();
-    let (source, drawn_of, tag) = (props.source.clone(), drawn_of.clone(), tr!(lang, graph_waiting));
+    let (source, drawn_of) = (props.source.clone(), drawn_of.clone());
     let both = use_memo(deps, move |(scene, answer, _, frame, question)| {
         let now = frame
             .as_deref()
@@ -515,17 +514,24 @@ fn use_looks(
             answer: answer.as_deref(),
             question,
             current: &now,
-            watching: frame.is_some(),
-            waiting_tag: tag,
+            frame: frame.as_deref(),
+            world: None,
+            catalog: &drawn_of.catalog,
+            lang,
             live: &|thing| match carried(Node::Thing(thing), &drawn_of, &source) {
                 Node::Thing(now) if (now.0 as usize) < source.catalog.thing_count() => desk.live(now),
                 _ => Live::Absent,
             },
             touched: &touched,
         };
-        let looks = dress.looks(&scene.picture);
-        let broken = dress.broken(&scene.picture, &looks);
-        (Rc::new(looks), Rc::new(broken))
+        let apply = |dress: &Dress<'_>| (Rc::new(dress.looks(scene)), Rc::new(dress.edges(&scene.picture)));
+        desk.with_world(|world| {
+            apply(&Dress {
+                world: (drawn_of == source).then_some(world),
+                ..dress
+            })
+        })
+        .unwrap_or_else(|| apply(&dress))
     });
     (both.0.clone(), both.1.clone())
 }
@@ -540,15 +546,15 @@ fn use_board(board: &Rc<Board>, shown: Shown, screen: Size, theme: Theme) {
         lineage,
         painter,
         looks,
-        broken,
+        edges,
         selected,
     } = shown;
     let deps = (board.clone(), scene, painter);
     use_effect_with(deps.clone(), move |(board, scene, painter)| {
         board.show(scene.clone(), source, lineage, *painter)
     });
-    use_effect_with((deps.clone(), looks, broken), |((board, ..), looks, broken)| {
-        board.dress(looks.clone(), broken.clone());
+    use_effect_with((deps.clone(), looks, edges), |((board, ..), looks, edges)| {
+        board.dress(looks.clone(), edges.clone());
     });
     use_effect_with((deps, selected), |((board, ..), selected)| {
         board.select(*selected)
@@ -556,12 +562,9 @@ fn use_board(board: &Rc<Board>, shown: Shown, screen: Size, theme: Theme) {
     let refresh = (board.clone(), screen, theme);
     use_effect_with(refresh, |(board, screen, _)| board.refresh(*screen));
     use_colours(board.clone(), screen);
-    // What is painted on a canvas can only be saved by whoever paints it.
-    use_effect_with((board.clone(), painter), move |(board, painter)| {
+    use_effect_with(board.clone(), move |board| {
         let board = board.clone();
-        desk.paint_by(
-            (*painter == Painter::Canvas).then(|| -> Rc<dyn Fn() -> _> { Rc::new(move || board.save()) }),
-        );
+        desk.paint_by(Some(Rc::new(move || board.save())));
         move || desk.paint_by(None)
     });
 }
@@ -653,37 +656,49 @@ fn svg(
     source: &Source,
     lang: Lang,
     (board, scene): (&Board, &Scene),
-    (looks, broken): (&[Look], &[bool]),
+    (looks, edges): (&[Look], &EdgeLooks),
     selected: Option<usize>,
 ) -> Html {
     let (picture, places, camera) = (&scene.picture, board.places(), board.camera());
     let key = |at: usize| format!("{:?}", picture.nodes[at]);
-    let look = |at: usize| Look {
-        selected: selected == Some(at),
-        ..looks.get(at).cloned().unwrap_or_default()
+    let look = |at: usize| {
+        let mut look = looks.get(at).cloned().unwrap_or_default();
+        look.node.selected = selected == Some(at);
+        look
     };
+    let frame = |at: usize| {
+        let Rect { x, y, width, height } = scene.rects[at];
+        let part = Part {
+            rect: Rect::new(0.0, 0.0, width, height),
+            scale: 1.0,
+        };
+        let shapes = svg_shapes(|pen| {
+            draw_frame(scene, at, part.rect, selected == Some(at), part, pen);
+            draw_heading(scene, at, part.rect, part, pen);
+        });
+        html! { <g key={key(at)} class="frame" ~style={format!("transform:translate({x:.1}px,{y:.1}px)")}>{shapes}</g> }
+    };
+    let edges = drawn_edges(
+        &Standing::still(scene),
+        Part {
+            rect: scene.bounds,
+            scale: 1.0,
+        },
+        &look,
+        edges,
+    );
     html! {
         <svg aria-hidden="true" width="100%" height="100%">
-            <defs>
-                <marker id="arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0 8 4 0 8z" class="arrow" /></marker>
-                <marker id="arrow-blocking" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="11" markerHeight="11" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0 8 4 0 8z" class="arrow blocking" /></marker>
-            </defs>
             <g ref={places.layer.clone()} transform={camera.map(Camera::transform)}>
-                <g class="frames">
-                for at in (0..picture.nodes.len()).filter(|&at| picture.open[at]) {
-                    <GraphFrame key={key(at)} rect={scene.rects[at]} label={scene.labels[at].clone()} even={depth(scene, at).is_multiple_of(2)} selected={selected == Some(at)} />
-                }
-                </g>
+                <g class="frames">{for (0..picture.nodes.len()).filter(|&at| picture.open[at]).map(frame)}</g>
                 <g class="edges">
-                for (number, (edge, line)) in picture.edges.iter().zip(&scene.lines).enumerate().filter(|(_, (_, line))| !line.is_empty()) {
-                    <path
-                        key={format!("{}-{}", key(edge.owner), key(edge.dependent))}
-                        class={classes!("edge", edge.blocks.then_some("blocking"), broken.get(number).copied().unwrap_or(false).then_some("broken"))}
-                        d={path_data(&if edge.owner == edge.dependent { loop_pieces(line) } else { edge_pieces(line) })}
-                        marker-end={if edge.blocks { "url(#arrow-blocking)" } else { "url(#arrow)" }}
-                    />
+                for edge in &edges {
+                    <g class={classes!("edge", edge.look.blocks.then_some("blocking"), edge.look.removed.then_some("removed"))}>
+                        {svg_shapes(|pen| edge.draw(1.0, pen))}
+                    </g>
                 }
                 </g>
+                <g class="edge-labels">{svg_shapes(|pen| edges.iter().for_each(|edge| edge.draw_label(pen)))}</g>
                 <g class="nodes">
                 for at in (0..picture.nodes.len()).filter(|&at| !picture.open[at]) {
                     <GraphNode
@@ -733,9 +748,26 @@ fn describe(lang: Lang, scene: &Scene, at: usize, look: Option<&Look>) -> String
                         .shown()
                         .map(|(mark, count)| format!("{count} {}", mark.label(lang))),
                 );
-                said.extend((tally.gone > 0).then(|| tr!(lang, graph_removed, count = tally.gone)));
             }
-            None => said.extend(look.mark.map(|mark| mark.label(lang).to_owned())),
+            None => {
+                said.extend(look.node.tag.map(str::to_owned));
+                said.extend(
+                    look.node
+                        .rows
+                        .iter()
+                        .map(|row| format!("finalizer {}", row.text())),
+                );
+                let status = look
+                    .live
+                    .filter(|&live| live != Live::Here)
+                    .map(|live| live.label(lang));
+                said.extend(
+                    look.mark
+                        .map(|mark| mark.label(lang))
+                        .or(status)
+                        .map(str::to_owned),
+                );
+            }
         }
     }
     said.join(", ")

@@ -130,7 +130,7 @@ pub fn StagePanel(
                     lineage={view.lineage}
                     plans={(*plans).clone()}
                 />
-                <Legend />
+                <Legend playing={view.frame.is_some()} />
             </>
         },
         Stage::Tree => {

@@ -148,7 +148,7 @@ pub fn LinkLayer(props: &Props) -> Html {
                 }
                 for &(thing, rect) in props.things.iter().filter(|(thing, _)| !catalog.is_absent(*thing)).take(MOST_HANDLES) {
                     {{
-                        let start = Point { x: rect.x + rect.width / 2.0, y: rect.y };
+                        let start = Point { x: rect.x + 14.0, y: rect.y };
                         html! {
                             <g key={thing.0} class="handle" data-handle={thing.0.to_string()} transform={format!("translate({:.1} {:.1})", start.x, start.y)}
                                 onpointerdown={onpointerdown(thing, start)} onpointermove={onpointermove.clone()} onpointerup={onpointerup.clone()} onpointercancel={onpointercancel.clone()}>

@@ -102,6 +102,15 @@ pub fn in_grid(sizes: &[Size], gap: f64) -> (Vec<Point>, Size) {
     (points, whole)
 }
 
+/// The representative of a set in a union-find forest.
+pub fn leader(leaders: &mut [usize], mut at: usize) -> usize {
+    while leaders[at] != at {
+        leaders[at] = leaders[leaders[at]];
+        at = leaders[at];
+    }
+    at
+}
+
 #[cfg(test)]
 mod tests {
     use super::{Size, good_width, in_grid, in_rows};

@@ -6,16 +6,27 @@ use std::collections::BTreeMap;
 ///
 /// `bends` are the points that a layout found for each edge, from border to border; those between stay.
 pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -> Vec<Vec<Point>> {
-    let below = ports(nodes, edges, |&(owner, dependent)| (owner, dependent));
-    let above = ports(nodes, edges, |&(owner, dependent)| (dependent, owner));
+    // An edge that closes a cycle runs upwards. It is routed like the others, and then reversed.
+    let is_upward =
+        |&(owner, dependent): &(usize, usize)| nodes[dependent].y + nodes[dependent].height < nodes[owner].y;
+    let reverse_upward = |lines: &mut [Vec<Point>]| {
+        for (line, _) in lines.iter_mut().zip(edges).filter(|(_, edge)| is_upward(edge)) {
+            line.reverse();
+        }
+    };
+    let downward = |edge: &(usize, usize)| if is_upward(edge) { (edge.1, edge.0) } else { *edge };
+    let edges: Vec<_> = edges.iter().map(downward).collect();
     let mut routed = bends;
+    reverse_upward(&mut routed);
+    let below = ports(nodes, &edges, &routed, |&(owner, dependent)| (owner, dependent));
+    let above = ports(nodes, &edges, &routed, |&(owner, dependent)| (dependent, owner));
     for (number, &(owner, dependent)) in edges.iter().enumerate() {
         let (upper, lower) = (&nodes[owner], &nodes[dependent]);
         if owner == dependent {
             routed[number] = around(upper);
             continue;
         }
-        // An edge that runs upwards closes a circle; the layout knows best how to lead it round.
+        // Boxes side by side keep the given line.
         if upper.y + upper.height >= lower.y {
             continue;
         }
@@ -43,6 +54,7 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
         );
         path.push(end);
     }
+    reverse_upward(&mut routed);
     routed
 }
 
@@ -64,7 +76,7 @@ fn around(node: &Rect) -> Vec<Point> {
 /// How far such an edge goes out.
 const LOOP: f64 = 22.0;
 /// Most pixels between two ports of a node.
-const SPREAD: f64 = 26.0;
+const SPREAD: f64 = 60.0;
 /// Pixels that stay free at both ends of a border.
 const CORNER: f64 = 16.0;
 
@@ -72,6 +84,7 @@ const CORNER: f64 = 16.0;
 fn ports(
     nodes: &[Rect],
     edges: &[(usize, usize)],
+    bends: &[Vec<Point>],
     sides: impl Fn(&(usize, usize)) -> (usize, usize),
 ) -> Vec<f64> {
     let mut by_node: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
@@ -83,7 +96,10 @@ fn ports(
     for (node, mut numbers) in by_node {
         let middle = |number: &usize| {
             let other = &nodes[sides(&edges[*number]).1];
-            other.x + other.width / 2.0
+            match &bends[*number] {
+                line if line.len() > 3 => line[line.len() / 2].x,
+                _ => other.x + other.width / 2.0,
+            }
         };
         numbers.sort_by(|left, right| middle(left).total_cmp(&middle(right)).then(left.cmp(right)));
         let width = nodes[node].width;

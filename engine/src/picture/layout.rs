@@ -44,7 +44,30 @@ pub trait Layout {
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement;
 }
 
+impl Point {
+    /// A point with these coordinates.
+    pub const fn new(x: f64, y: f64) -> Self {
+        Point { x, y }
+    }
+}
+
 impl Rect {
+    /// A rectangle from its top left corner and its size.
+    pub const fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
+        Rect { x, y, width, height }
+    }
+
+    /// The rectangle with a margin on every side.
+    #[must_use]
+    pub fn expanded(&self, by: f64) -> Rect {
+        Rect::new(
+            self.x - by,
+            self.y - by,
+            self.width + 2.0 * by,
+            self.height + 2.0 * by,
+        )
+    }
+
     /// Whether a point is in it.
     pub fn contains(&self, point: Point) -> bool {
         (self.x..=self.x + self.width).contains(&point.x)

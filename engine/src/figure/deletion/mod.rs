@@ -1,0 +1,123 @@
+//! The deletion view: the ownership graph and the garbage collector's queues.
+
+mod graph;
+mod model;
+mod queues;
+
+use super::painter::{Painter, Played, clock};
+use super::{FigureError, Width};
+use crate::events::KeyEvent;
+use crate::lens::Lens;
+use crate::picture::{Drawing, EdgeLook, Ink, Line, Pen, Placement, Point, Row, badge, text_width};
+use graph::Graph;
+use kubeloupe_formats::text::Lang;
+use model::Model;
+use queues::Lanes;
+use std::cell::OnceCell;
+
+pub(super) const MAX_BOXES: usize = 24;
+const MAX_EDGES: usize = 60;
+/// Room for the highlight around a box.
+const MARGIN: f64 = 4.0;
+/// Room for the legend, the clock and the badges of the first row.
+const TOP: f64 = 34.0;
+/// The width of the queues when they are beside the graph.
+const COLUMN: f64 = 200.0;
+
+struct DeletionPainter {
+    model: Model,
+    lanes: Vec<usize>,
+    /// By [`Width`].
+    layouts: [OnceCell<(Placement, Lanes)>; 2],
+}
+
+pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, FigureError> {
+    let model = Model::new(&mut played)?;
+    if model.entities.is_empty() {
+        return Err(FigureError::NothingToShow(Lens::Deletion));
+    }
+    Ok(DeletionPainter {
+        lanes: Lanes::shown(&model, played.options),
+        model,
+        layouts: Default::default(),
+    })
+}
+
+impl DeletionPainter {
+    /// The queues are beside the graph if that does not make the graph wrap, and otherwise below it.
+    fn layout(&self, width: Width) -> (Placement, Lanes) {
+        let inner = width.pixels() - 2.0 * MARGIN;
+        let place = |width| {
+            let mut placement = graph::place(&self.model, width);
+            placement.shift(Point::new(MARGIN, TOP));
+            placement
+        };
+        let full = place(inner);
+        if width == Width::Wide && !self.lanes.is_empty() {
+            let beside = place(inner - COLUMN - 16.0);
+            if graph::bottom(&beside) <= graph::bottom(&full) {
+                let corner = Point::new(MARGIN + inner - COLUMN, TOP - 12.0);
+                return (beside, Lanes::new(&self.model, &self.lanes, corner, COLUMN, true));
+            }
+        }
+        let corner = Point::new(MARGIN, graph::bottom(&full) + 2.0);
+        (full, Lanes::new(&self.model, &self.lanes, corner, inner, false))
+    }
+
+    /// Explains the two marks that have no label of their own, if the story has them.
+    fn legend(&self, drawing: &mut Drawing, width: Width, lang: Lang) {
+        let objects = || {
+            self.model
+                .snapshots
+                .iter()
+                .flat_map(|snapshot| &snapshot.objects)
+                .flatten()
+        };
+        let pen = drawing.group("legend", MARGIN, 0.0);
+        let mut x = 0.0;
+        if objects().any(|(object, _)| object.meta.owner_references.iter().any(|owner| owner.blocks())) {
+            let text = if width == Width::Wide {
+                "blockOwnerDeletion"
+            } else {
+                tr!(lang, figure_blocking)
+            };
+            let look = EdgeLook {
+                blocks: true,
+                ..EdgeLook::default()
+            };
+            look.draw(&[Point::new(22.0, 9.0), Point::new(0.0, 9.0)], false, 1.0, pen);
+            pen.text(Line::new(text, 26.0, 13.0, Ink::Kind));
+            x = text_width(text, 12.0) + 38.0;
+        }
+        if objects().any(|(_, look)| matches!(look.rows.last(), Some(Row::Finalizer(_)))) {
+            badge(pen, Point::new(x, 0.5), "finalizer", Ink::OnAccent, Ink::Heading);
+        }
+    }
+}
+
+impl Painter for DeletionPainter {
+    fn draw(&self, index: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing {
+        let (placement, lanes) = self.layouts[width as usize].get_or_init(|| self.layout(width));
+        let mut drawing = Drawing::new(width.pixels(), graph::bottom(placement).max(lanes.bottom));
+        let model = &self.model;
+        let by_name = || {
+            model
+                .entities
+                .iter()
+                .position(|entity| entity.reference.to_string() == event.subject)
+        };
+        let graph = Graph {
+            model,
+            snapshot: &model.snapshots[index],
+            placement,
+            position: event.position,
+            current: event.uid.map_or_else(by_name, |uid| model.find(uid)),
+            lang,
+        };
+        self.legend(&mut drawing, width, lang);
+        clock(&mut drawing, event.time, lang);
+        graph.draw(&mut drawing);
+        lanes.draw(&graph, &mut drawing);
+        drawing
+    }
+}

@@ -1,0 +1,68 @@
+use crate::lens::Lens;
+use kubeloupe_core::sim::HistoryError;
+use kubeloupe_formats::LoadError;
+use kubeloupe_formats::result::ExpectationResult;
+use kubeloupe_formats::text::{Lang, describe_error};
+
+/// Why a scenario cannot become a figure.
+#[derive(Debug)]
+pub enum FigureError {
+    /// The file is invalid.
+    Load(LoadError),
+    /// The scenario has nothing that this view draws.
+    NothingToShow(Lens),
+    /// There are more objects than this limit.
+    TooManyObjects(usize),
+    /// There are more edges than this limit.
+    TooManyEdges(usize),
+    /// The run has more steps than this limit.
+    TooManySteps(u32),
+    /// There are more key frames than this limit.
+    TooManyFrames(usize),
+    /// The simulation rejected an action.
+    Run(HistoryError),
+    /// These checks failed. Each has its index in `expect.objects`.
+    Expectations(Vec<(usize, ExpectationResult)>),
+}
+
+impl FigureError {
+    /// The cause and the remedy.
+    pub fn describe(&self, lang: Lang) -> String {
+        match self {
+            Self::Load(error) => describe_error(error, lang),
+            Self::NothingToShow(lens) => tr!(lang, figure_nothing_to_show, lens = lens.slug()),
+            Self::TooManyObjects(limit) => tr!(lang, figure_too_many_objects, limit = *limit),
+            Self::TooManyEdges(limit) => tr!(lang, figure_too_many_edges, limit = *limit),
+            Self::TooManySteps(limit) => tr!(lang, figure_too_many_steps, limit = *limit),
+            Self::TooManyFrames(limit) => tr!(lang, figure_too_many_frames, limit = *limit),
+            Self::Run(error) => tr!(lang, figure_rejected, cause = format!("{error:?}")),
+            Self::Expectations(failed) => {
+                let lines = failed.iter().map(|(index, result)| {
+                    tr!(
+                        lang,
+                        figure_expectation_failed,
+                        index = *index,
+                        object = result.reference,
+                        expected = result.expected,
+                        actual = result.actual
+                    )
+                });
+                lines.collect::<Vec<_>>().join("\n")
+            }
+        }
+    }
+}
+
+impl From<HistoryError> for FigureError {
+    fn from(error: HistoryError) -> Self {
+        Self::Run(error)
+    }
+}
+
+impl std::fmt::Display for FigureError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.describe(Lang::En))
+    }
+}
+
+impl std::error::Error for FigureError {}

@@ -1,0 +1,19 @@
+//! Figures: small pictures of a scenario, one for each key event.
+//!
+//! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the key frames, so that a page can show them
+//! without the simulator.
+
+mod deletion;
+mod error;
+mod frame_file;
+mod options;
+mod painter;
+mod still;
+mod story;
+
+pub use crate::picture::Drawing;
+pub use error::FigureError;
+pub use frame_file::{Frame, FrameFile, Sheet};
+pub use options::{StoryOptions, Width};
+pub use still::Theme;
+pub use story::Story;

@@ -1,0 +1,47 @@
+use crate::lens::Lens;
+
+/// The two widths of a figure.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Width {
+    /// For phones, and for figures side by side.
+    Narrow,
+    /// For the column of an article.
+    Wide,
+}
+
+impl Width {
+    /// The width in CSS pixels.
+    pub fn pixels(self) -> f64 {
+        match self {
+            Width::Narrow => 288.0,
+            Width::Wide => 640.0,
+        }
+    }
+}
+
+/// What a story draws.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct StoryOptions {
+    /// The view.
+    pub lens: Lens,
+    /// Whether the deletion view shows the garbage collector's queues.
+    pub queues: bool,
+    /// Whether the deletion view shows the absent-owner cache, if the run uses it.
+    pub cache: bool,
+}
+
+impl From<Lens> for StoryOptions {
+    fn from(lens: Lens) -> Self {
+        StoryOptions {
+            lens,
+            queues: true,
+            cache: true,
+        }
+    }
+}
+
+impl Default for StoryOptions {
+    fn default() -> Self {
+        Lens::Deletion.into()
+    }
+}

@@ -1,0 +1,61 @@
+//! The interface between a story and a view.
+
+use super::{FigureError, StoryOptions, Width};
+use crate::events::{EventLog, KeyEvent};
+use crate::picture::{Drawing, Ink, Line, Pen};
+use crate::run::Run;
+use crate::scenario_file::ScenarioFile;
+use crate::text::moment;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::text::Lang;
+
+/// Draws the events of one story.
+pub(super) trait Painter {
+    /// The size must not depend on the event.
+    fn draw(&self, index: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing;
+
+    /// The indexes of the events that a figure shows.
+    fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
+        (0..events.len())
+            .filter(|&index| events[index].important)
+            .collect()
+    }
+}
+
+/// A finished run, from which a view builds its painter.
+pub(super) struct Played<'a> {
+    pub file: &'a ScenarioFile,
+    pub scenario: &'a Scenario,
+    pub options: StoryOptions,
+    pub run: &'a mut Run<EventLog>,
+    /// The view can change the list, but must not leave it empty.
+    pub events: &'a mut Vec<KeyEvent>,
+}
+
+impl Played<'_> {
+    /// Replays the run, and calls `read` with the world at each event.
+    pub(super) fn sample<T>(
+        &mut self,
+        mut read: impl FnMut(&KeyEvent, &World, &EventLog) -> T,
+    ) -> Result<Vec<T>, FigureError> {
+        let mut samples = Vec::new();
+        for event in self.events.iter() {
+            if samples.is_empty() || self.run.position() != event.position {
+                self.run.seek(event.position)?;
+            }
+            samples.push(read(event, self.run.world(), &self.run.recorder));
+        }
+        Ok(samples)
+    }
+}
+
+/// Draws the virtual time in the top right corner.
+pub(super) fn clock(drawing: &mut Drawing, time: Time, lang: Lang) {
+    let time = moment(lang, time);
+    drawing
+        .group("clock", drawing.width - 4.0, 13.0)
+        .describe("", tr!(lang, figure_time, time = time))
+        .text(Line::new(&time, 0.0, 0.0, Ink::Heading).bold().right());
+}

@@ -1,0 +1,173 @@
+use super::painter::{Painter, Played};
+use super::{FigureError, StoryOptions, Width, deletion};
+use crate::events::{EventLog, KeyEvent};
+use crate::lens::Lens;
+use crate::picture::Drawing;
+use crate::run::Run;
+use crate::scenario_file::ScenarioFile;
+use kubeloupe_core::sim::{Action, Effect, World};
+use kubeloupe_formats::result::ExpectationResult;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, run_scenario};
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use std::sync::Arc;
+
+const MAX_OBJECTS: usize = 5_000;
+/// The deletion view draws fewer. This limit ends a run early, and allows for hidden Leases and Namespaces.
+const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
+const MAX_STEPS: u32 = 100_000;
+/// The number of steps between checks of the limits.
+const SLICE: u32 = 50;
+
+/// A scenario that was played to its end in one view.
+#[derive(Clone)]
+pub struct Story {
+    file: Rc<ScenarioFile>,
+    scenario: Arc<Scenario>,
+    options: StoryOptions,
+    /// Its position is always the end.
+    run: Run<EventLog>,
+    events: Vec<KeyEvent>,
+    painter: Rc<dyn Painter>,
+}
+
+impl Story {
+    /// Parses and plays a file.
+    pub fn open(file: ScenarioFile, options: StoryOptions) -> Result<Self, FigureError> {
+        let scenario = file.read().map_err(FigureError::Load)?;
+        Self::new(file, scenario.into(), options)
+    }
+
+    /// Plays a scenario that was read from `file`.
+    pub fn new(
+        file: ScenarioFile,
+        scenario: Arc<Scenario>,
+        options: StoryOptions,
+    ) -> Result<Self, FigureError> {
+        if !options.lens.plays(&scenario) {
+            return Err(FigureError::NothingToShow(options.lens));
+        }
+        check_size(scenario.objects.len(), options.lens)?;
+        let run = Run::from_scenario(scenario.clone(), EventLog::default());
+        Self::play(file.into(), scenario, options, run)
+    }
+
+    fn play(
+        file: Rc<ScenarioFile>,
+        scenario: Arc<Scenario>,
+        options: StoryOptions,
+        mut run: Run<EventLog>,
+    ) -> Result<Self, FigureError> {
+        while !run.advance(SLICE)? {
+            check_size(run.world().api().objects().count(), options.lens)?;
+            if run.length() > MAX_STEPS as usize {
+                return Err(FigureError::TooManySteps(MAX_STEPS));
+            }
+        }
+        let mut events = run.recorder.events().to_vec();
+        events.push(run.recorder.closing(run.world(), run.length()));
+        let played = Played {
+            file: &file,
+            scenario: &scenario,
+            options,
+            run: &mut run,
+            events: &mut events,
+        };
+        let painter: Rc<dyn Painter> = match options.lens {
+            Lens::Deletion => Rc::new(deletion::painter(played)?),
+            lens => return Err(FigureError::NothingToShow(lens)),
+        };
+        run.seek(run.length())?;
+        Ok(Story {
+            file,
+            scenario,
+            options,
+            run,
+            events,
+            painter,
+        })
+    }
+
+    /// Performs `actions` at the end and plays until the cluster is quiescent. Returns the effects of the actions.
+    ///
+    /// The new events replace the closing event. After an error, the story is unchanged.
+    pub fn act(&mut self, actions: &[Action]) -> Result<Vec<Effect>, FigureError> {
+        let mut run = self.run.clone();
+        let mut effects = Vec::new();
+        for action in actions {
+            run.act(action)?;
+            effects.extend_from_slice(run.effects());
+        }
+        *self = Self::play(self.file.clone(), self.scenario.clone(), self.options, run)?;
+        Ok(effects)
+    }
+
+    /// All key events, from `start` to `end`.
+    pub fn events(&self) -> &[KeyEvent] {
+        &self.events
+    }
+
+    /// The indexes of the events that a figure shows.
+    pub fn key_frames(&self) -> Vec<usize> {
+        self.painter.key_frames(&self.events)
+    }
+
+    /// Draws the event with this index, or the last one. All drawings of one width have the same height.
+    pub fn draw(&self, event: usize, width: Width, lang: Lang) -> Drawing {
+        let index = event.min(self.events.len() - 1);
+        self.painter.draw(index, &self.events[index], width, lang)
+    }
+
+    /// The world at the end.
+    pub fn world(&self) -> &World {
+        self.run.world()
+    }
+
+    /// The world at the end, only to intern the names of a request.
+    pub fn world_mut(&mut self) -> &mut World {
+        self.run.world_mut().expect("the run is already at its position")
+    }
+
+    /// The run, positioned at its end.
+    pub fn run(&self) -> &Run<EventLog> {
+        &self.run
+    }
+
+    /// The parsed scenario.
+    pub fn scenario(&self) -> &Arc<Scenario> {
+        &self.scenario
+    }
+
+    /// The scenario's source.
+    pub fn file(&self) -> &ScenarioFile {
+        &self.file
+    }
+
+    /// The view.
+    pub fn lens(&self) -> Lens {
+        self.options.lens
+    }
+
+    /// The checks of the scenario that fail, each with its index in `expect.objects`.
+    pub(super) fn failed_expectations(&self) -> Vec<(usize, ExpectationResult)> {
+        if self.scenario.expectations.is_empty() {
+            return Vec::new();
+        }
+        let results = run_scenario(&self.scenario, RunOptions::default()).expectations;
+        results
+            .into_iter()
+            .enumerate()
+            .filter(|(_, result)| !result.ok)
+            .collect()
+    }
+}
+
+fn check_size(objects: usize, lens: Lens) -> Result<(), FigureError> {
+    match lens {
+        Lens::Deletion if objects > MAX_DELETION_OBJECTS => {
+            Err(FigureError::TooManyObjects(deletion::MAX_BOXES))
+        }
+        _ if objects > MAX_OBJECTS => Err(FigureError::TooManyObjects(MAX_OBJECTS)),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,208 @@
+use super::{Layered, Layout, Placement, Point, Rect, Size, leader, route};
+
+/// The [`Layered`] layout within a fixed width, for small graphs. Layers that are too wide wrap.
+///
+/// Each returned rectangle is as high as its row.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Fitted {
+    /// The available width.
+    pub width: f64,
+}
+
+const COLUMN_GAP: f64 = 10.0;
+/// Room for an edge with its label.
+const ROW_GAP: f64 = 38.0;
+/// Room for the badge on a box's top border.
+const COMPONENT_GAP: f64 = 12.0;
+/// Room for a self-reference with its label.
+const LOOP_WIDTH: f64 = 60.0;
+/// The preferred distance between a box and an edge that passes it.
+const CLEARANCE: f64 = 12.0;
+
+impl Layout for Fitted {
+    fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
+        let mut leaders: Vec<usize> = (0..sizes.len()).collect();
+        for &(owner, dependent) in edges {
+            let (a, b) = (leader(&mut leaders, owner), leader(&mut leaders, dependent));
+            leaders[a.max(b)] = a.min(b);
+        }
+        let mut components = vec![Vec::new(); sizes.len()];
+        for node in 0..sizes.len() {
+            components[leader(&mut leaders, node)].push(node);
+        }
+        components.retain(|nodes| !nodes.is_empty());
+        components.sort_by_key(|nodes| nodes.len() == 1);
+
+        let mut whole = Placement {
+            nodes: vec![Rect::default(); sizes.len()],
+            edges: vec![Vec::new(); edges.len()],
+        };
+        let mut occupied = Vec::new();
+        for nodes in components {
+            let local = |node| nodes.binary_search(node).ok();
+            let (indexes, edges): (Vec<_>, Vec<_>) = (edges.iter().enumerate())
+                .filter_map(|(index, edge)| Some((index, (local(&edge.0)?, local(&edge.1)?))))
+                .unzip();
+            let (mut part, bounds) = self.component(nodes.iter().map(|&node| sizes[node]).collect(), &edges);
+            let place = self.free_place(bounds, &occupied);
+            part.shift(Point::new(place.x - bounds.x, place.y - bounds.y));
+            occupied.push(place);
+            for (&node, rect) in nodes.iter().zip(part.nodes) {
+                whole.nodes[node] = rect;
+            }
+            for (index, line) in indexes.into_iter().zip(part.edges) {
+                whole.edges[index] = line;
+            }
+        }
+        let used = occupied
+            .iter()
+            .map(|rect| rect.x + rect.width)
+            .fold(0.0, f64::max);
+        whole.shift(Point::new(((self.width - used) / 2.0).floor(), 0.0));
+        whole
+    }
+}
+
+impl Fitted {
+    /// The topmost, then leftmost, free place for a rectangle of this size.
+    fn free_place(&self, rect: Rect, occupied: &[Rect]) -> Rect {
+        let xs = occupied.iter().map(|other| other.x + other.width + COLUMN_GAP);
+        let xs = xs.filter(|x| x + rect.width <= self.width).chain([0.0]);
+        let ys = occupied
+            .iter()
+            .map(|other| other.y + other.height + COMPONENT_GAP);
+        ys.chain([0.0])
+            .flat_map(|y| xs.clone().map(move |x| Rect { x, y, ..rect }))
+            .filter(|place| {
+                !occupied
+                    .iter()
+                    .any(|other| other.expanded(COLUMN_GAP - 1.0).meets(place))
+            })
+            .min_by(|a, b| a.y.total_cmp(&b.y).then(a.x.total_cmp(&b.x)))
+            .unwrap_or(rect)
+    }
+
+    /// Places a connected graph, and returns the area that it needs.
+    fn component(&self, mut sizes: Vec<Size>, edges: &[(usize, usize)]) -> (Placement, Rect) {
+        let (loops, proper): (Vec<_>, Vec<_>) =
+            edges.iter().partition(|(owner, dependent)| owner == dependent);
+        for &(node, _) in &loops {
+            sizes[node].width += LOOP_WIDTH;
+        }
+        let mut nodes = Layered.place(&sizes, &proper).nodes;
+        self.fit_rows(&mut nodes);
+        let bends = edges.iter().map(|&edge| self.detour(&nodes, edge)).collect();
+        let mut placement = Placement { nodes, edges: bends };
+        let mut bounds = placement.bounds();
+        for &(node, _) in &loops {
+            let rect = &mut placement.nodes[node];
+            rect.width -= LOOP_WIDTH;
+            bounds = bounds.with(&Rect {
+                y: rect.y - COMPONENT_GAP,
+                ..*rect
+            });
+        }
+        placement.edges = route(&placement.nodes, edges, placement.edges);
+        (placement, bounds)
+    }
+
+    /// Moves the nodes of each layer into one or more rows, keeping their order.
+    fn fit_rows(&self, nodes: &mut [Rect]) {
+        let bounds = nodes
+            .iter()
+            .copied()
+            .reduce(|a, b| a.with(&b))
+            .unwrap_or_default();
+        let squeeze = (self.width / bounds.width).min(1.0);
+        let layer_of = |rect: &Rect| (rect.y + rect.height / 2.0).round() as i64;
+        let mut nodes: Vec<&mut Rect> = nodes.iter_mut().collect();
+        nodes.sort_by_key(|rect| (layer_of(rect), rect.x as i64));
+        let span =
+            |row: &[&mut Rect]| row.iter().map(|rect| rect.width + COLUMN_GAP).sum::<f64>() - COLUMN_GAP;
+        let mut y = 0.0;
+        for mut rest in nodes.chunk_by_mut(|a, b| layer_of(a) == layer_of(b)) {
+            let wraps = span(rest) > self.width;
+            while !rest.is_empty() {
+                let count = (1..=rest.len()).rfind(|&count| span(&rest[..count]) <= self.width);
+                let row;
+                (row, rest) = rest.split_at_mut(count.unwrap_or(1));
+                let height = row.iter().map(|rect| rect.height).fold(0.0, f64::max);
+                let mut remaining = span(row);
+                let spare = (self.width - remaining) / (row.len() + 1) as f64;
+                let mut left = 0.0;
+                for rect in row {
+                    let offset = rect.x + rect.width / 2.0 - bounds.x - bounds.width / 2.0;
+                    let wanted = if wraps {
+                        left + spare
+                    } else {
+                        (self.width - rect.width) / 2.0 + offset * squeeze
+                    };
+                    let x = wanted.min(self.width - remaining).max(left).floor();
+                    **rect = Rect::new(x, y, rect.width, height);
+                    left = x + rect.width + COLUMN_GAP;
+                    remaining -= rect.width + COLUMN_GAP;
+                }
+                y += height + ROW_GAP;
+            }
+        }
+    }
+
+    /// A line that passes each row between its ends through the nearest gap.
+    fn detour(&self, nodes: &[Rect], (owner, dependent): (usize, usize)) -> Vec<Point> {
+        let [from, to] =
+            [nodes[owner], nodes[dependent]].map(|rect| Point::new(rect.x + rect.width / 2.0, rect.y));
+        let is_between = |rect: &&Rect| from.y.min(to.y) < rect.y && rect.y < from.y.max(to.y);
+        let mut between: Vec<&Rect> = nodes.iter().filter(is_between).collect();
+        between.sort_by_key(|rect| (rect.y as i64, rect.x as i64));
+        let wanted = f64::midpoint(from.x, to.x);
+        let mut bends = Vec::new();
+        for row in between.chunk_by(|a, b| a.y == b.y) {
+            let starts = [-COLUMN_GAP / 2.0]
+                .into_iter()
+                .chain(row.iter().map(|rect| rect.x + rect.width));
+            let ends = row
+                .iter()
+                .map(|rect| rect.x)
+                .chain([self.width + COLUMN_GAP / 2.0]);
+            let gaps = starts.zip(ends).map(|(start, end)| {
+                let margin = CLEARANCE.min((end - start) / 2.0);
+                wanted.max(start + margin).min(end - margin)
+            });
+            let x = gaps.min_by_key(|x| (x - wanted).abs() as i64).unwrap_or(wanted);
+            bends.extend([
+                Point::new(x, row[0].y - 8.0),
+                Point::new(x, row[0].y + row[0].height),
+            ]);
+        }
+        if to.y < from.y {
+            bends.reverse();
+        }
+        [vec![from], bends, vec![to]].concat()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn wide_layers_cycles_and_components_fit_without_overlaps() {
+        let mut edges: Vec<_> = (1..8).map(|dependent| (0, dependent)).collect();
+        edges.extend([(8, 9), (9, 10), (10, 8), (11, 11)]);
+        let placed = Fitted { width: 280.0 }.place(
+            &[Size {
+                width: 110.0,
+                height: 44.0,
+            }; 14],
+            &edges,
+        );
+        for (index, node) in placed.nodes.iter().enumerate() {
+            assert!(node.x >= 0.0 && node.x + node.width <= 280.0, "{node:?}");
+            assert!(!placed.nodes[..index].iter().any(|other| other.meets(node)));
+            for pair in placed.edges[..10].iter().flat_map(|line| line.windows(2)) {
+                let middle = Point::new(pair[0].x.midpoint(pair[1].x), pair[0].y.midpoint(pair[1].y));
+                assert!(!node.contains(middle), "an edge crosses box {index}");
+            }
+        }
+    }
+}

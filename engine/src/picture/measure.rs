@@ -1,0 +1,70 @@
+//! Text measurement without a font. A figure uses the font of its page, so the estimates suit a wide sans-serif font.
+
+use crate::text::shorten;
+use unicode_width::UnicodeWidthChar;
+
+fn is_wide(character: char) -> bool {
+    character.width() == Some(2)
+}
+
+/// The estimated width of regular text. Bold text is about 14% wider.
+pub fn text_width(text: &str, size: f64) -> f64 {
+    let ems = text.chars().map(|character| match character {
+        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | ' ' | '/' | '·' => 0.31,
+        'f' | 'r' | 't' | '-' | '(' | ')' => 0.39,
+        'c' | 's' | 'z' => 0.54,
+        'w' | 'M' | '+' | '−' | '×' | '=' => 0.84,
+        'm' | 'W' | '…' | '%' => 0.98,
+        'A'..='Z' => 0.7,
+        _ if is_wide(character) => 1.0,
+        _ => 0.62,
+    });
+    ems.sum::<f64>() * size
+}
+
+/// Shortens text in the middle until it fits, but not below four characters.
+pub fn fit(text: &str, size: f64, max_width: f64) -> String {
+    let longest = text.chars().count().min((max_width / (0.3 * size)) as usize);
+    (4..=longest)
+        .rev()
+        .map(|length| shorten(text, length))
+        .find(|text| text_width(text, size) <= max_width + 0.01)
+        .unwrap_or_else(|| shorten(text, 4))
+}
+
+/// Breaks text into lines at spaces and between Chinese characters. Words longer than a line are shortened.
+pub fn wrap(text: &str, size: f64, max_width: f64) -> Vec<String> {
+    let mut words: Vec<String> = Vec::new();
+    for word in text.split_inclusive(|character| character == ' ' || is_wide(character)) {
+        match words.last_mut() {
+            Some(last) if " ，。、；：）".contains(word) => *last += word,
+            _ => words.push(word.to_owned()),
+        }
+    }
+    let mut lines: Vec<String> = Vec::new();
+    for word in words {
+        match lines.last_mut() {
+            Some(line) if text_width(line, size) + text_width(word.trim_end(), size) <= max_width => {
+                *line += &word
+            }
+            _ => lines.push(word),
+        }
+    }
+    lines
+        .iter()
+        .map(|line| fit(line.trim_end(), size, max_width))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_is_shortened_or_wrapped_to_fit() {
+        assert_eq!(fit("web", 12.0, 60.0), "web");
+        assert_eq!(fit("web-58c44d967-mrlgp", 12.0, 80.0), "web-…mrlgp");
+        assert_eq!(wrap("The owner is gone.", 12.0, 70.0), ["The owner", "is gone."]);
+        assert_eq!(wrap("属主已删除。", 12.0, 60.0), ["属主已删", "除。"]);
+    }
+}

@@ -1,0 +1,42 @@
+//! Geometry, graph layouts and drawing, shared by the workbench and by figures.
+//!
+//! Drawing code writes to a [`Pen`]. A [`Group`] is a pen that records [`Shape`]s, which become SVG elements, an SVG
+//! file or JSON. The app also has a pen for a canvas.
+
+mod drawing;
+mod edge;
+mod fitted;
+mod ink;
+mod layered;
+mod layout;
+mod measure;
+mod node;
+mod pack;
+mod pen;
+mod route;
+mod status;
+mod svg;
+mod tidy;
+mod tone;
+
+pub use drawing::{Drawing, Group, Shape};
+pub use edge::{EdgeLook, label_point};
+pub use fitted::Fitted;
+pub use ink::Ink;
+pub use layered::Layered;
+pub use layout::{Layout, Placement, Point, Rect, Size};
+pub use measure::{fit, text_width, wrap};
+pub use node::{Label, NodeLook, Row, badge};
+pub use pack::{good_width, in_grid, in_rows, leader};
+pub use pen::{Anchor, Line, Pen, Piece, Stroke};
+pub use route::route;
+pub use status::{ReferenceStatus, grace_percent};
+pub(crate) use svg::escaped;
+pub use svg::svg_file;
+pub use tidy::Tidy;
+pub use tone::Tone;
+
+/// The smallest zoom factor at which text is drawn.
+pub const READABLE: f64 = 0.5;
+/// Below this zoom factor, boxes are plain rectangles and edges are straight.
+pub const SPOT: f64 = 0.16;

@@ -1,0 +1,213 @@
+//! Draws the box of an object.
+
+use super::{Ink, Line, Pen, Point, READABLE, Rect, Size, Stroke, Tone, fit, text_width};
+use crate::text::short_kind;
+
+const HEIGHT: f64 = 44.0;
+const COMPACT_HEIGHT: f64 = 28.0;
+const ROW_HEIGHT: f64 = 19.0;
+const PADDING: f64 = 8.0;
+/// The size at which regular text is as wide as a bold name.
+const NAME_SIZE: f64 = 13.0 * 1.14;
+
+/// The text of a box.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Label {
+    /// The first line.
+    pub kind: String,
+    /// The second line.
+    pub name: String,
+    /// Only the name is drawn, because the enclosing group shows the kind.
+    pub compact: bool,
+}
+
+impl Label {
+    /// Abbreviates a long name that starts with its owner's name.
+    pub fn relative_name(name: &str, owner: Option<&str>) -> String {
+        match owner.and_then(|owner| name.strip_prefix(owner)) {
+            Some(rest) if rest.starts_with('-') && name.len() > 14 => format!("…{rest}"),
+            _ => name.to_owned(),
+        }
+    }
+
+    /// The smallest box that shows the whole label.
+    pub fn size(&self) -> Size {
+        let (width, height) = if self.compact {
+            (text_width(&self.name, 12.0), COMPACT_HEIGHT)
+        } else {
+            (
+                text_width(&self.kind, 12.0).max(text_width(&self.name, NAME_SIZE)),
+                HEIGHT,
+            )
+        };
+        Size {
+            width: (width + 2.0 * PADDING).ceil(),
+            height,
+        }
+    }
+}
+
+/// A line below the name.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Row {
+    /// Plain text.
+    Note(String),
+    /// A badge.
+    Finalizer(String),
+}
+
+impl Row {
+    /// The text.
+    pub fn text(&self) -> &str {
+        let (Row::Note(text) | Row::Finalizer(text)) = self;
+        text
+    }
+
+    /// The width of a box that shows the whole text.
+    pub fn width(&self) -> f64 {
+        (text_width(self.text(), 12.0) + 2.0 * PADDING).ceil()
+    }
+}
+
+/// The appearance of a box.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct NodeLook {
+    /// The colours.
+    pub tone: Tone,
+    /// The badge on the top border.
+    pub tag: Option<&'static str>,
+    /// Each row extends the box downwards.
+    pub rows: Vec<Row>,
+    /// The elapsed part of the grace period.
+    pub percent: Option<u8>,
+    /// The user selected it.
+    pub selected: bool,
+    /// It is a target of the deletion.
+    pub target: bool,
+    /// It is the subject of the current step.
+    pub current: bool,
+}
+
+impl NodeLook {
+    /// The height that the rows add.
+    pub fn extra_height(&self) -> f64 {
+        self.rows.len() as f64 * ROW_HEIGHT
+    }
+
+    /// How far the tag extends above the box.
+    pub fn tag_height(&self) -> f64 {
+        if self.tag.is_some() { 11.0 } else { 0.0 }
+    }
+
+    /// Keeps at most `limit` rows. The last one then shows how many were dropped.
+    pub fn limit_rows(&mut self, limit: usize) {
+        let dropped = self.rows.len().saturating_sub(limit);
+        self.rows.truncate(limit);
+        if let Some(Row::Note(text) | Row::Finalizer(text)) = self.rows.last_mut().filter(|_| dropped > 0) {
+            *text += &format!(" +{dropped}");
+        }
+    }
+
+    /// Draws the box. `rect` excludes the rows, and `scale` is the zoom factor.
+    pub fn draw(&self, label: &Label, rect: Rect, scale: f64, pen: &mut dyn Pen) {
+        let (fill, ink) = self.tone.colours();
+        let whole = Rect {
+            height: rect.height + self.extra_height(),
+            ..rect
+        };
+        pen.rect(whole, 8.0, fill, Some(self.border(scale)));
+        if self.current {
+            pen.rect(
+                whole.expanded(3.0),
+                11.0,
+                None,
+                Some(Stroke::new(Ink::Accent, 2.0 / scale.min(1.0))),
+            );
+        }
+        if let Some(percent) = self.percent {
+            let bar = Rect::new(
+                rect.x + PADDING,
+                rect.y + whole.height - 4.0,
+                rect.width - 2.0 * PADDING,
+                2.5,
+            );
+            for (opacity, percent) in [(0.22, 100), (1.0, percent.max(2))] {
+                pen.opacity(opacity);
+                let width = bar.width * f64::from(percent) / 100.0;
+                pen.rect(Rect { width, ..bar }, 0.0, Some(Ink::Deleted), None);
+            }
+        }
+        if scale < READABLE {
+            return;
+        }
+        self.draw_text(label, rect, pen);
+        if let Some(tag) = self.tag {
+            let corner = Point::new(
+                rect.x + rect.width - text_width(tag, 12.0) - 12.0,
+                rect.y - self.tag_height(),
+            );
+            let (text, background) = match self.tone {
+                Tone::Doomed => (ink, Ink::DeletedBg),
+                Tone::Plain | Tone::Gone => (Ink::OnAccent, Ink::Virtual),
+                _ => (Ink::OnAccent, ink),
+            };
+            badge(pen, corner, tag, text, background);
+        }
+    }
+
+    fn border(&self, scale: f64) -> Stroke {
+        let (ink, width) = match self {
+            NodeLook { selected: true, .. } => (Ink::Accent, 2.4 / scale.min(1.0)),
+            NodeLook { target: true, .. } => (self.tone.colours().1, 2.0),
+            _ => (self.tone.colours().1, 1.0),
+        };
+        let is_absent = matches!(self.tone, Tone::Gone | Tone::Virtual);
+        Stroke::new(ink, f64::max(width, 1.0 / scale)).dashed(if is_absent { 3.0 } else { 0.0 })
+    }
+
+    fn draw_text(&self, label: &Label, rect: Rect, pen: &mut dyn Pen) {
+        let (x, room) = (rect.x + PADDING, rect.width - 2.0 * PADDING);
+        let fits = |text: &str| text_width(text, 12.0) <= room;
+        let struck = self.tone == Tone::Gone;
+        let ink = if struck { Ink::Kind } else { Ink::Text };
+        if label.compact {
+            return pen.text(Line {
+                struck,
+                ..Line::new(&label.name, x, rect.y + 18.5, ink)
+            });
+        }
+        let kind = if fits(&label.kind) {
+            &label.kind
+        } else {
+            &fit(&short_kind(&label.kind), 12.0, room)
+        };
+        pen.text(Line::new(kind, x, rect.y + 18.0, Ink::Kind));
+        let name = fit(&label.name, NAME_SIZE, room);
+        pen.text(Line {
+            struck,
+            bold: !struck,
+            ..Line::new(&name, x, rect.y + 34.0, ink).size(13.0)
+        });
+        for (index, row) in self.rows.iter().enumerate() {
+            let y = rect.y + HEIGHT - 4.0 + index as f64 * ROW_HEIGHT;
+            let text = match row.text().split_once('/') {
+                Some((_, name)) if !fits(row.text()) => fit(&format!("…/{name}"), 12.0, room),
+                _ => fit(row.text(), 12.0, room),
+            };
+            match row {
+                Row::Note(_) => pen.text(Line::new(&text, x, y + 12.0, Ink::Heading)),
+                Row::Finalizer(_) => {
+                    badge(pen, Point::new(x - 4.0, y), &text, Ink::OnAccent, Ink::Heading);
+                }
+            }
+        }
+    }
+}
+
+/// Draws text on a rounded background, 17 px high, with its top left corner at `at`. Returns its width.
+pub fn badge(pen: &mut dyn Pen, at: Point, text: &str, ink: Ink, background: Ink) -> f64 {
+    let width = text_width(text, 12.0) + 8.0;
+    pen.rect(Rect::new(at.x, at.y, width, 17.0), 5.0, Some(background), None);
+    pen.text(Line::new(text, at.x + width / 2.0, at.y + 12.5, ink).centred());
+    width
+}

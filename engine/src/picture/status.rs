@@ -1,0 +1,88 @@
+//! Maps the state of objects and references to their appearance.
+
+use super::{EdgeLook, Ink, NodeLook, Row, Tone};
+use crate::events::EdgeState;
+use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectMeta, Time};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::text::Lang;
+
+/// The elapsed part of a terminating pod's grace period.
+pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
+    let end = meta.deletion_timestamp.filter(|_| !meta.grace_is_over())?;
+    let grace = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
+        .0
+        .max(1);
+    let left = (end - now).0.clamp(0, grace);
+    Some(u8::try_from(100 - left.saturating_mul(100) / grace).unwrap_or(100))
+}
+
+impl NodeLook {
+    /// The current state of a stored object.
+    pub fn of(world: &World, object: &Object) -> Self {
+        let meta = &object.meta;
+        let percent = grace_percent(meta, world.now());
+        let mut finalizers: Vec<Name> = meta.finalizers.iter().copied().collect();
+        if let Facts::Namespace(facts) = &object.facts {
+            finalizers.extend(facts.spec_finalizers.iter());
+        }
+        let tone = if !meta.is_deleting() {
+            Tone::Plain
+        } else if percent.is_some() {
+            Tone::Stopping
+        } else if meta.has_finalizer(Name::FOREGROUND_DELETION) || meta.has_finalizer(Name::ORPHAN) {
+            Tone::Waiting
+        } else {
+            Tone::Stuck
+        };
+        let row = |name| Row::Finalizer(world.cluster().names.text(name).to_owned());
+        NodeLook {
+            tone,
+            tag: meta.is_deleting().then_some("Terminating"),
+            rows: finalizers.into_iter().map(row).collect(),
+            percent,
+            ..NodeLook::default()
+        }
+    }
+}
+
+/// An owner reference at one step.
+#[derive(Clone, Copy, Debug)]
+pub struct ReferenceStatus<'a> {
+    /// The dependent, unless it was deleted.
+    pub dependent: Option<&'a Object>,
+    /// The UID in the reference.
+    pub owner: Name,
+    /// Whether an object has that UID.
+    pub owner_exists: bool,
+    /// The latest classification by a worker.
+    pub state: EdgeState,
+    /// Whether this step changed the classification.
+    pub just_classified: bool,
+}
+
+impl ReferenceStatus<'_> {
+    /// The appearance of the edge.
+    pub fn look(&self, lang: Lang) -> EdgeLook {
+        let mut references = self
+            .dependent
+            .into_iter()
+            .flat_map(|object| &object.meta.owner_references);
+        let reference = references.find(|reference| reference.uid == self.owner);
+        let label = match self.state {
+            // A worker can classify a reference and remove it in one step. That step shows the reason.
+            _ if reference.is_none() && !self.just_classified => self
+                .dependent
+                .map(|_| (tr!(lang, picture_removed), Ink::Orphaned)),
+            EdgeState::Solid if self.owner_exists => Some((tr!(lang, picture_solid), Ink::Kept)),
+            EdgeState::Waiting if self.owner_exists => Some((tr!(lang, picture_waiting), Ink::Waiting)),
+            EdgeState::Dangling => Some((tr!(lang, picture_dangling), Ink::Deleted)),
+            _ => None,
+        };
+        EdgeLook {
+            blocks: reference.is_some_and(|reference| reference.blocks()),
+            removed: reference.is_none(),
+            dotted: false,
+            label,
+        }
+    }
+}

@@ -1,0 +1,232 @@
+//! Stories, the deletion view, frame files and stills.
+
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::figure::{Drawing, FigureError, FrameFile, Story, StoryOptions, Theme, Width};
+use kubeloupe_engine::picture::{Rect, Shape};
+use kubeloupe_engine::{Lens, ScenarioFile};
+use kubeloupe_formats::text::Lang;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+fn example(name: &str) -> Story {
+    Story::open(Example::find(name).unwrap().file(), StoryOptions::default()).unwrap()
+}
+
+fn open(mut scenario: Value) -> Result<Story, FigureError> {
+    scenario["kubeloupe"] = "v1".into();
+    Story::open(
+        ScenarioFile::new("test.json", scenario.to_string()),
+        StoryOptions::default(),
+    )
+}
+
+fn config_map(name: &str, owners: &[&str]) -> Value {
+    let owner = |name| json!({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name, "blockOwnerDeletion": true});
+    let owners: Vec<_> = owners.iter().map(owner).collect();
+    json!({"apiVersion": "v1", "kind": "ConfigMap",
+        "metadata": {"namespace": "x", "name": name, "uid": name, "ownerReferences": owners}})
+}
+
+fn drawings(story: &Story) -> impl Iterator<Item = Drawing> {
+    (0..story.events().len()).map(|event| story.draw(event, Width::Narrow, Lang::En))
+}
+
+/// The successive states of the box or edge whose description starts with `name`; `-` while it has none.
+fn states(story: &Story, name: &str) -> Vec<String> {
+    let state = |drawing: Drawing| {
+        let mut labels = drawing.groups.into_iter().filter_map(|group| group.label);
+        labels.find_map(|label| match label.strip_prefix(name)? {
+            "" => Some(String::new()),
+            rest => rest.strip_prefix(", ").map(str::to_owned),
+        })
+    };
+    let mut states: Vec<_> = drawings(story)
+        .map(|drawing| state(drawing).unwrap_or("-".into()))
+        .collect();
+    states.dedup();
+    states
+}
+
+fn assert_legible(drawing: &Drawing) {
+    let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
+    assert_eq!(keys.len(), drawing.groups.len());
+    for group in &drawing.groups {
+        let page = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
+        assert!(
+            group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+            "{group:?}"
+        );
+        assert!(
+            !group
+                .shapes
+                .iter()
+                .any(|shape| matches!(shape, Shape::Text { size, .. } if *size < 12.0))
+        );
+    }
+}
+
+#[test]
+fn precomputed_frames_equal_a_live_run_and_are_legible() {
+    for Example { name, .. } in Example::of(Lens::Deletion) {
+        let (built, live) = (example(name), example(name));
+        for lang in Lang::ALL {
+            let file = FrameFile::new(&built, lang).unwrap();
+            assert!(
+                (5..=24).contains(&file.frames.len()),
+                "{name}: {}",
+                file.frames.len()
+            );
+            assert!(file.narrow.height <= 440.0, "{name}: {}", file.narrow.height);
+            for (frame, event) in live.key_frames().into_iter().enumerate() {
+                assert_eq!(file.frames[frame].caption, live.events()[event].caption(lang));
+                for width in [Width::Narrow, Width::Wide] {
+                    let drawing = live.draw(event, width, lang);
+                    assert_legible(&drawing);
+                    assert_eq!(file.drawing(frame, width), Some(drawing));
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn boxes_and_edges_show_the_current_state() {
+    let story = example("foreground");
+    assert_eq!(
+        states(&story, "Deployment shop/web"),
+        ["", "Terminating, finalizer foregroundDeletion", "deleted"]
+    );
+    assert_eq!(
+        states(&story, "Deployment shop/web owns ReplicaSet shop/web-6d5f"),
+        ["blockOwnerDeletion", "blockOwnerDeletion, waiting", "-"]
+    );
+    assert_eq!(
+        states(
+            &example("namespace"),
+            "Namespace team contains Secret team/locked"
+        ),
+        ["", "-"]
+    );
+}
+
+#[test]
+fn a_recreated_owner_is_a_second_box() {
+    let story = example("recreated");
+    assert_eq!(states(&story, "ConfigMap shop/parent, uid: u-new"), ["-", ""]);
+    assert!(states(&story, "ConfigMap shop/parent").contains(&"deleted, virtual, uid: u-old".into()));
+    assert_eq!(
+        states(&story, "ConfigMap shop/parent owns Secret shop/child"),
+        ["", "removed"]
+    );
+    assert_eq!(
+        states(&story, "ConfigMap shop/parent owns Secret shop/restored"),
+        ["-", "", "dangling", "-"]
+    );
+}
+
+#[test]
+fn edges_follow_patches_in_a_cycle() {
+    let owners = &config_map("a", &["b"])["metadata"]["ownerReferences"];
+    let story = open(json!({
+        "objects": [config_map("a", &[]), config_map("b", &["a"])],
+        "actions": [
+            {"patch": {"kind": "ConfigMap", "namespace": "x", "name": "a", "metadata": {"ownerReferences": owners}}},
+            {"at": 1, "delete": {"kind": "ConfigMap", "namespace": "x", "name": "a", "propagationPolicy": "Foreground"}},
+        ],
+    })).unwrap();
+    assert_eq!(
+        states(&story, "ConfigMap x/b owns ConfigMap x/a")[..2],
+        ["-", "blockOwnerDeletion"]
+    );
+    assert_eq!(
+        states(&story, "ConfigMap x/a owns ConfigMap x/b")[..2],
+        ["blockOwnerDeletion", "waiting"]
+    );
+}
+
+#[test]
+fn a_queue_item_keeps_its_key_and_queues_are_optional() {
+    let story = example("foreground");
+    let mut lanes = BTreeSet::new();
+    for Drawing { groups, .. } in drawings(&story) {
+        let item = groups.iter().find(|group| group.key == "item:0:0").unwrap();
+        let spot = Rect::new(item.x, item.y, 1.0, 1.0);
+        let under = groups
+            .iter()
+            .filter(|group| group.x == 0.0 && group.bounds().is_some_and(|track| track.covers(&spot)));
+        lanes.extend(under.map(|group| group.key.clone()));
+    }
+    assert!(
+        lanes.contains("graphChanges") && lanes.contains("attemptToDelete"),
+        "{lanes:?}"
+    );
+
+    let options = StoryOptions {
+        queues: false,
+        cache: false,
+        ..StoryOptions::default()
+    };
+    let plain = Story::open(story.file().clone(), options)
+        .unwrap()
+        .draw(0, Width::Narrow, Lang::En);
+    assert!(plain.height <= 320.0);
+    assert!(!plain.groups.iter().any(|group| group.key == "graphChanges"));
+}
+
+#[test]
+fn limits_and_failed_expectations_are_reported() {
+    let error = |scenario| {
+        open(scenario)
+            .and_then(|story| FrameFile::new(&story, Lang::En))
+            .unwrap_err()
+            .to_string()
+    };
+    let names: Vec<_> = (0..25).map(|number| format!("c{number}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let objects = |count, owners| {
+        names[..count]
+            .iter()
+            .map(|name| config_map(name, &names[..owners]))
+            .collect::<Value>()
+    };
+    assert_legible(
+        &open(json!({"objects": objects(24, 1)}))
+            .unwrap()
+            .draw(0, Width::Narrow, Lang::En),
+    );
+    assert!(error(json!({"objects": objects(25, 0)})).contains("at most 24 objects"));
+    assert!(error(json!({"objects": objects(8, 8)})).contains("at most 60 references"));
+    assert!(error(json!({"generate": {"nodesPerZone": 500}})).contains("at most 24 objects"));
+    assert!(error(json!({"objects": []})).contains("no objects"));
+
+    let patch = |at: u32| {
+        json!({"at": at, "patch": {"kind": "ConfigMap", "namespace": "x", "name": "c0",
+        "metadata": {"labels": {"a": at.to_string()}}}})
+    };
+    let actions: Value = (0..130).map(patch).collect();
+    assert!(error(json!({"objects": objects(1, 0), "actions": actions})).contains("at most 120 frames"));
+    let endless = json!({"generate": {"nodesPerZone": 3}, "controllers": ["nodelifecycle", "kubelet"], "until": "999h"});
+    assert!(error(endless).contains("did not end within"));
+
+    let expect = json!({"objects": [{"ref": "ConfigMap x/c0", "fate": "deleted"}]});
+    let message = error(json!({"objects": objects(1, 0), "expect": expect}));
+    assert!(
+        message.starts_with("expect.objects[0] failed for ConfigMap x/c0."),
+        "{message}"
+    );
+}
+
+#[test]
+fn stills_have_both_themes_and_names_stay_text() {
+    let file = FrameFile::new(
+        &open(json!({"objects": [config_map("a", &["<b>"])]})).unwrap(),
+        Lang::En,
+    )
+    .unwrap();
+    assert!(!file.to_json().contains('<'));
+    let [auto, light, dark] =
+        [Theme::Auto, Theme::Light, Theme::Dark].map(|theme| file.still(0, Width::Wide, theme).unwrap());
+    assert!(auto.contains(">&lt;b&gt;</text>") && auto.contains("prefers-color-scheme"));
+    assert!(light.contains("#ffffff") && !dark.contains("#ffffff"));
+    assert_eq!(file.still(file.frames.len(), Width::Wide, Theme::Auto), None);
+}

@@ -1,0 +1,30 @@
+picture_solid = solid
+picture_dangling = dangling
+picture_waiting = waiting
+picture_removed = removed
+figure_absent = absent
+figure_virtual = virtual
+figure_deleted = deleted
+figure_blocking = blocking
+figure_owns = owns
+figure_contains = contains
+figure_runs = runs
+figure_uses = uses
+figure_bound_to = bound to
+figure_time = Time: { $time }
+figure_queue = { $count ->
+    [0] { $queue } is empty
+   *[other] { $queue }: { $items }
+  }
+figure_nothing_to_show = { $lens ->
+    [nodes] The nodes view needs Nodes, and `nodelifecycle` in `controllers`.
+    [expectations] The expectations view needs a ReplicaSet or Deployment, and `replicaset` in `controllers`.
+    [hash] The hash view needs a Deployment with a pod template.
+   *[other] The scenario has no objects to draw. Add some to `objects`.
+  }
+figure_too_many_objects = A figure in this view can show at most { $limit } objects, including those created during the run. Remove objects, or open the scenario in the full player.
+figure_too_many_edges = A figure can show at most { $limit } references between objects. Remove some, or open the scenario in the full player.
+figure_too_many_steps = The run did not end within { $limit } steps, the limit for a figure. Set `until` to an earlier time, or remove objects.
+figure_too_many_frames = A figure can have at most { $limit } frames. Set `until` to an earlier time, or remove objects or actions.
+figure_rejected = The simulation rejected an action ({ $cause }). Check the scenario with `kubeloupe run`.
+figure_expectation_failed = expect.objects[{ $index }] failed for { $object }. Expected: { $expected }. Actual: { $actual }.

@@ -1,0 +1,30 @@
+picture_solid = 有效
+picture_dangling = 悬空
+picture_waiting = 等待中
+picture_removed = 已移除
+figure_absent = 不存在
+figure_virtual = 虚拟节点
+figure_deleted = 已删除
+figure_blocking = 阻塞删除
+figure_owns = 拥有
+figure_contains = 包含
+figure_runs = 运行
+figure_uses = 使用
+figure_bound_to = 绑定到
+figure_time = 时间：{ $time }
+figure_queue = { $count ->
+    [0] { $queue } 为空
+   *[other] { $queue }：{ $items }
+  }
+figure_nothing_to_show = { $lens ->
+    [nodes] 节点视图需要 Node，且 `controllers` 须包含 `nodelifecycle`。
+    [expectations] 预期视图需要 ReplicaSet 或 Deployment，且 `controllers` 须包含 `replicaset`。
+    [hash] 哈希视图需要带有 Pod 模板的 Deployment。
+   *[other] 此场景没有可绘制的对象。请在 `objects` 中添加对象。
+  }
+figure_too_many_objects = 此视图的插图最多显示 { $limit } 个对象（包括运行期间创建的对象）。请减少对象，或在完整播放器中打开此场景。
+figure_too_many_edges = 插图最多显示 { $limit } 条对象间的引用。请减少引用，或在完整播放器中打开此场景。
+figure_too_many_steps = 运行未在 { $limit } 步（插图的上限）内结束。请将 `until` 设为更早的时间，或减少对象。
+figure_too_many_frames = 插图最多包含 { $limit } 帧。请将 `until` 设为更早的时间，或减少对象或操作。
+figure_rejected = 模拟拒绝了一个操作（{ $cause }）。请用 `kubeloupe run` 检查此场景。
+figure_expectation_failed = { $object } 未通过 expect.objects[{ $index }]。预期：{ $expected }。实际：{ $actual }。
