@@ -72,7 +72,11 @@ pub fn annotate(text: &str, lang: Lang) -> Vec<(&str, Option<Term>)> {
     let phrases = terms(lang)
         .into_iter()
         .flat_map(|term| term.phrases.split('|').map(move |phrase| (phrase, term)));
-    let phrases: Vec<_> = phrases.collect();
+    // "Waiting" is also an ordinary word. It is the term when it stands alone, or beside another class of reference.
+    let classifies = lang != Lang::En || text == "waiting" || text.contains("dangling");
+    let phrases: Vec<_> = phrases
+        .filter(|(phrase, _)| classifies || *phrase != "waiting")
+        .collect();
     let (mut pieces, mut emitted, mut matched) = (Vec::new(), 0, 0);
     for (start, first) in text.char_indices() {
         if start < matched || first.is_ascii() && continues_name(text[..start].chars().rev()) {

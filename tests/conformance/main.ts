@@ -9,6 +9,7 @@ import { findBinaries } from "./binaries.ts";
 import { withCluster, withControlPlane } from "./cluster.ts";
 import { compare } from "./compare.ts";
 import { checkDiagnosis } from "./diagnosis.ts";
+import { recordKubectl } from "./kubectl.ts";
 import { prepareLive, runChecks } from "./live.ts";
 import { pluginChecks } from "./plugin.ts";
 import { record } from "./record.ts";
@@ -23,6 +24,7 @@ Runs all suites unless some are named.
   --deletions N      deletions in each cluster (default and maximum: ${ROUND.length})
   --recordings DIR   where dumps and outcomes are saved (default: target/conformance/recordings)
   --compare-only     compare saved recordings; start no control plane
+  --record-kubectl   record tests/kubectl again; run no suite
   --built DIR        use web/npm/dist and dist/app of this checkout instead of building them
 
 The Kubernetes binaries are taken from KUBE_BIN, or from the PATH.`;
@@ -35,6 +37,7 @@ function parseOptions() {
       deletions: { type: "string", default: String(ROUND.length) },
       recordings: { type: "string", default: join(__dirname, "recordings") },
       "compare-only": { type: "boolean" },
+      "record-kubectl": { type: "boolean" },
       built: { type: "string" },
       help: { type: "boolean", short: "h" },
     },
@@ -70,12 +73,17 @@ async function main(): Promise<boolean> {
     console.log(USAGE);
     return true;
   }
+  const scratch = (name: string) => join(__dirname, "control-planes", name);
+  if (options["record-kubectl"]) {
+    const folder = resolve(process.env.KUBELOUPE_ROOT ?? ".", "tests/kubectl");
+    await withControlPlane(findBinaries(), scratch("kubectl"), (plane) => recordKubectl(plane, folder));
+    return true;
+  }
   const binaries = options["compare-only"] ? undefined : findBinaries();
   // Report a missing browser before the long steps.
   if (suites.includes("app")) await (await launch()).close();
   const { npmPackage, app } = locateProduct(options.built, suites);
   const recordings = (seed: string) => resolve(options.recordings, `seed-${seed}`);
-  const scratch = (name: string) => join(__dirname, "control-planes", name);
   const results: boolean[] = [];
 
   if (suites.includes("deletions")) {

@@ -1,7 +1,7 @@
 //! Sends a command's requests to a copy of the world, and collects its output.
 
 use super::{Context, Error, Outcome, Result};
-use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status};
+use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_formats::forecast::harmless;
@@ -20,7 +20,7 @@ pub(super) struct Client<'a> {
     outcome: Outcome,
     output: Vec<String>,
     /// kubectl prints these last.
-    errors: Vec<String>,
+    pub(super) errors: Vec<String>,
 }
 
 impl<'a> Client<'a> {
@@ -105,7 +105,12 @@ impl<'a> Client<'a> {
             if let Effect::Call(call) = effect
                 && let Some(status) = call.response.as_status().filter(|_| !call.response.is_success())
             {
-                return Err(Error::Kubectl(refusal(world.cluster(), &call.request, status)));
+                return Err(Error::Kubectl(refusal(
+                    world.cluster(),
+                    object,
+                    &call.request,
+                    status,
+                )));
             }
         }
         self.outcome.actions.push(entry);
@@ -131,8 +136,16 @@ fn printable(text: &str) -> String {
     text.lines().map(harmless).collect::<Vec<_>>().join("\n")
 }
 
-fn refusal(cluster: &Cluster, request: &Request, status: &Status) -> String {
-    let message = status_message(cluster, request, status);
+fn refusal(cluster: &Cluster, object: &Object, request: &Request, status: &Status) -> String {
+    let mut message = status_message(cluster, request, status);
+    if let Verb::Patch(patch) = &request.verb
+        && let Some(sent) = &patch.finalizers
+        && message.ends_with("if the object is being deleted")
+    {
+        let new = sent.iter().filter(|name| !object.meta.has_finalizer(**name));
+        let new = Vec::from_iter(new.map(|name| format!("{:?}", cluster.names.text(*name))));
+        message += &format!(", found new finalizers []string{{{}}}", new.join(", "));
+    }
     let kind = cluster.names.text(cluster.kinds.get(request.target.kind).kind);
     let name = cluster.names.text(request.target.name);
     match (status.reason, message.split_once(" is invalid: ")) {

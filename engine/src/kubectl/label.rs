@@ -3,7 +3,7 @@
 use super::args::Args;
 use super::client::Client;
 use super::select::{label, select};
-use super::{Result, invalid};
+use super::{Error, Result, invalid};
 use kubeloupe_core::object::Object;
 use serde_json::{Map, json};
 
@@ -69,7 +69,9 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
     let operation = if labels.is_empty() {
         "not labeled"
     } else {
-        client.send("patch", object, json!({ "metadata": { "labels": labels } }))?;
+        client
+            .send("patch", object, json!({ "metadata": { "labels": labels } }))
+            .map_err(|error| as_client_error(error, changes))?;
         // kubectl chooses the word by comparing the lengths of the object's JSON.
         if growth < 0 && !overwrite {
             "unlabeled"
@@ -79,4 +81,20 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
     };
     client.print(format!("{} {operation}", client.name(object)));
     Ok(())
+}
+
+/// Real kubectl checks label values itself, by the API server's rule.
+fn as_client_error(error: Error, changes: &[Change<'_>]) -> Error {
+    let Error::Kubectl(message) = &error else {
+        return error;
+    };
+    let reworded = changes.iter().find_map(|&(key, value)| {
+        let (_, rule) = message.split_once(&format!("Invalid value: {:?}: ", value?))?;
+        Some(format!(
+            "error: invalid label value: \"{key}={}\": {}",
+            value?,
+            rule.lines().next()?
+        ))
+    });
+    reworded.map_or(error, Error::Kubectl)
 }

@@ -102,15 +102,17 @@ fn check_shape(client: &Client<'_>, form: &str, patch: &Value) -> Result {
             count = MAX_COPIES
         )));
     }
-    let found = match patch {
+    let message = match patch {
         Value::Array(_) if form == "json" => return Ok(()),
         Value::Object(_) if form != "json" => return Ok(()),
-        Value::Array(_) => "array into Go value of type map[string]interface {}",
-        Value::Object(_) => "object into Go value of type jsonpatch.Patch",
+        Value::Array(_) => "json: cannot unmarshal array into Go value of type map[string]interface {}",
+        Value::Object(_) => {
+            "error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp"
+        }
         _ => return Err(wrong_type(client, "--patch")),
     };
     Err(Error::Kubectl(format!(
-        "Error from server (BadRequest): json: cannot unmarshal {found}"
+        "Error from server (BadRequest): {message}"
     )))
 }
 

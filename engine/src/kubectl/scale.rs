@@ -21,8 +21,12 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         Some(replicas) => replicas,
     };
     let objects = select(client, args, &args.words)?.objects;
-    if objects.is_empty() && !client.has_failed() {
-        return invalid("no objects passed to scale");
+    if objects.is_empty() {
+        let missing = client.errors.pop().unwrap_or_default();
+        return invalid(&format!(
+            "no objects passed to scale{}",
+            missing.trim_start_matches("Error from server (NotFound):")
+        ));
     }
     for object in objects {
         let cluster = client.cluster();

@@ -39,7 +39,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
         selector.map_err(|column| Error::Simulator(tr!(lang, kubectl_selector, column = column)))?;
     let is_list = selector.is_some() || args.is_on("all");
     if selector.is_some() && args.is_on("all") {
-        return invalid("cannot set --all and --selector at the same time");
+        return invalid("setting 'all' parameter but found a non empty selector. ");
     }
     let mut selection = Selection {
         objects: Vec::new(),

@@ -1,0 +1,365 @@
+//! Compares the simulated kubectl with a recording of the real one. `tests/kubectl/README.md` describes the method.
+
+use expect_test::expect;
+use kubeloupe_core::sim::{Action, Schedule, World};
+use kubeloupe_engine::kubectl::{Context, Outcome, complete, default_namespace, equivalent, run};
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, read_action, read_scenario, run_scenario};
+use kubeloupe_formats::{Source, text::Lang};
+use serde_json::{Value, json};
+
+const CLUSTER: &[u8] = include_bytes!("../../tests/kubectl/cluster.json");
+const TRANSCRIPT: &str = include_str!("../../tests/kubectl/transcript.txt");
+
+fn source(text: &str) -> Source<'_> {
+    Source {
+        name: "test",
+        bytes: text.as_bytes(),
+    }
+}
+
+fn scenario(actions: &[Value]) -> Scenario {
+    let file = json!({
+        "kubeloupe": "v1", "kubernetes": TRANSCRIPT.lines().next(), "snapshot": true, "controllers": ["*"],
+        "files": ["cluster.json"], "actions": actions,
+    });
+    read_scenario(
+        source(&file.to_string()),
+        &mut |_| Ok(CLUSTER.to_vec()),
+        Limits::default(),
+    )
+    .unwrap()
+}
+
+struct Shell {
+    world: World,
+    epoch: Epoch,
+}
+
+impl Shell {
+    fn new() -> Self {
+        let scenario = scenario(&[]);
+        let mut shell = Shell {
+            world: scenario.world(1),
+            epoch: scenario.epoch,
+        };
+        shell.settle();
+        shell
+    }
+
+    fn context(&self) -> Context<'_> {
+        Context {
+            world: &self.world,
+            epoch: self.epoch,
+            namespace: "shop",
+            lang: Lang::En,
+        }
+    }
+
+    fn settle(&mut self) {
+        while let Some(action) = self.world.next(Schedule::Fair) {
+            self.world.apply(&action).unwrap();
+        }
+    }
+
+    fn read(&mut self, entry: &Value) -> Action {
+        read_action(
+            source(&entry.to_string()),
+            &mut self.world,
+            self.epoch,
+            Limits::default(),
+        )
+        .unwrap()
+    }
+
+    fn run(&mut self, line: &str) -> Outcome {
+        let outcome = run(self.context(), line);
+        for entry in &outcome.actions {
+            let action = self.read(entry);
+            self.world.apply(&action).unwrap();
+        }
+        self.settle();
+        outcome
+    }
+}
+
+/// Each command with its output.
+fn recorded() -> impl Iterator<Item = (&'static str, &'static str)> {
+    TRANSCRIPT
+        .trim_end()
+        .split("\n$ ")
+        .skip(1)
+        .map(|entry| entry.split_once('\n').unwrap_or((entry, "")))
+}
+
+fn headings(table: &str) -> Vec<&str> {
+    let cells = table
+        .lines()
+        .next()
+        .unwrap_or_default()
+        .split("  ")
+        .map(str::trim);
+    cells.filter(|cell| !cell.is_empty()).collect()
+}
+
+/// Cuts all but the `wanted` columns out of a table, and keeps their padding. Ages depend on the time of recording.
+fn project(table: &str, wanted: &[&str]) -> Vec<String> {
+    let (mut kept, mut rest) = (Vec::new(), table.lines().next().unwrap());
+    for heading in headings(table) {
+        let next = rest[heading.len()..].trim_start();
+        kept.resize(
+            kept.len() + rest.len() - next.len(),
+            heading != "AGE" && wanted.contains(&heading),
+        );
+        rest = next;
+    }
+    let cut = |line: &str| {
+        let letters = line
+            .char_indices()
+            .filter(|(index, _)| line.starts_with("Error") || kept[(kept.len() - 1).min(*index)]);
+        String::from_iter(letters.map(|(_, letter)| letter))
+            .trim_end()
+            .to_owned()
+    };
+    table.lines().map(cut).collect()
+}
+
+fn is_subset(ours: &Value, real: &Value) -> bool {
+    match (ours, real) {
+        (Value::Object(fields), _) => {
+            ["name", "finalizers", "ownerReferences", "labels"]
+                .iter()
+                .all(|key| ours["metadata"][key] == real["metadata"][key])
+                && fields
+                    .iter()
+                    .all(|(key, value)| key == "resourceVersion" || is_subset(value, &real[key]))
+        }
+        (Value::Array(ours), Value::Array(real)) => ours
+            .iter()
+            .all(|item| real.iter().any(|other| is_subset(item, other))),
+        _ => ours == real,
+    }
+}
+
+fn agrees(command: &str, ours: &str, real: &str) -> bool {
+    if ours.starts_with("NAME") {
+        let [ours, real] = [ours, real].map(|text| Vec::from_iter(text.split("\n\n")));
+        ours.len() == real.len()
+            && ours
+                .iter()
+                .zip(real)
+                .all(|(ours, real)| project(ours, &headings(ours)) == project(real, &headings(ours)))
+    } else if ours.starts_with('{') && !command.contains("jobs") {
+        is_subset(&ours.parse().unwrap(), &real.parse().unwrap())
+    } else {
+        ours == real
+    }
+}
+
+#[test]
+fn output_and_exit_codes_match_real_kubectl() {
+    let mut shell = Shell::new();
+    assert_eq!(default_namespace(&shell.world), "shop");
+    let mut differences = Vec::new();
+    for (command, real) in recorded() {
+        let error = real.strip_suffix("\n[exit code 1]");
+        let Outcome {
+            output,
+            notes,
+            failed,
+            ..
+        } = shell.run(command);
+        if failed != error.is_some() || !agrees(command, &output, error.unwrap_or(real)) {
+            differences.push(format!(
+                "$ {command}\n{real}\n-- simulated (failed: {failed}, {notes:?}):\n{output}"
+            ));
+        }
+    }
+    assert!(differences.is_empty(), "{}", differences.join("\n\n"));
+}
+
+#[test]
+fn tables_have_the_known_columns() {
+    let output = Shell::new().run("get all,ns,no,pv,pvc -o wide").output;
+    let tables: String = output
+        .split("\n\n")
+        .map(|table| headings(table).join(", ") + "\n")
+        .collect();
+    expect![[r#""#]].assert_eq(&tables);
+}
+
+#[test]
+fn what_is_not_simulated_is_reported_and_changes_nothing() {
+    let mut shell = Shell::new();
+    let copies = json!(vec![
+        json!({ "op": "copy", "from": "", "path": "/metadata/labels/a" });
+        9
+    ]);
+    for (line, note) in [
+        ("apply -f a.yaml", "kubectl scale TYPE NAME"),
+        ("delete cm a --dry-run=client", "--dry-run is not supported"),
+        ("get cm --force", "get --force is not supported"),
+        ("get cm -o jsonpath={.items}", "-o jsonpath"),
+        ("delete cm a && delete cm b", "not a shell"),
+        ("delete cm 'a", "unclosed quote"),
+        ("delete cm -l a=(", "column 3"),
+        (
+            "scale sts db --replicas=2",
+            "statefulset.apps/db is not simulated",
+        ),
+        ("scale deploy web --replicas=1001", "at most 1,000"),
+        (r#"patch cm a -p {"metadata":{}}"#, "single quotes"),
+        (
+            r#"patch cm a -p '{"data":{"key":null}}'"#,
+            "data.key is not simulated",
+        ),
+        (r#"patch cm a -p '{"metadata":{"finalizers":"a"}}'"#, "wrong type"),
+        (
+            r#"patch deploy web -p '{"spec":{"replicas":1,"template":{}}}'"#,
+            "spec.template is not simulated",
+        ),
+        (
+            r#"patch po held --type=json -p '[{"op":"remove","path":"/spec/tolerations/0"}]'"#,
+            "spec.tolerations",
+        ),
+        (&format!("patch cm a --type=json -p '{copies}'"), "at most 8"),
+        (&format!("delete cm{}", " a".repeat(201)), "at most 200"),
+        (&"a".repeat(10_001), "at most 10,000"),
+    ] {
+        let outcome = shell.run(line);
+        assert!(
+            outcome.failed && outcome.actions.is_empty() && outcome.notes.concat().contains(note),
+            "{line}: {outcome:?}"
+        );
+    }
+}
+
+#[test]
+fn a_retained_volume_outlives_its_claim() {
+    for (policy, survives) in [("Retain", true), ("Delete", false)] {
+        let mut shell = Shell::new();
+        let volumes = shell.run("get pv -o name").output;
+        let volume = volumes.lines().next().unwrap();
+        shell.run(&format!(
+            r#"patch {volume} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"{policy}"}}}}'"#
+        ));
+        shell.run("delete pod/writer pvc/data");
+        let output = shell.run(&format!("get {volume}")).output;
+        assert!(
+            output.contains(if survives { "Released" } else { "NotFound" }),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn a_scenario_notes_the_spec_fields_that_a_patch_does_not_apply() {
+    let is_noted = |actions: &[Value]| {
+        run_scenario(&scenario(actions), RunOptions::default())
+            .notes
+            .concat()
+            .contains("use the scale action")
+    };
+    let target =
+        json!({ "kind": "Deployment", "namespace": "shop", "name": "web", "spec": { "replicas": 1 } });
+    assert!(is_noted(&[json!({ "patch": target })]));
+    assert!(!is_noted(
+        &Shell::new()
+            .run(r#"patch no spare -p '{"spec":{"unschedulable":true}}'"#)
+            .actions
+    ));
+}
+
+#[test]
+fn a_request_gives_back_its_command() {
+    let mut shell = Shell::new();
+    for command in [
+        "kubectl delete deployment web -n shop --cascade=foreground",
+        "kubectl delete pod held -n shop --cascade=background --force --grace-period=0",
+        "kubectl delete pod held -n shop --cascade=orphan --grace-period=5",
+        r#"kubectl patch pod held -n shop --type=merge -p '{"metadata":{"finalizers":null}}'"#,
+        r#"kubectl patch node spare --type=merge -p '{"spec":{"taints":[{"effect":"NoExecute","key":"k"}]}}'"#,
+        r#"kubectl patch persistentvolume static-1 --type=merge -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'"#,
+    ] {
+        let outcome = run(shell.context(), command);
+        let action = shell.read(&outcome.actions[0]);
+        assert_eq!(equivalent(&shell.world, &action).as_deref(), Some(command));
+    }
+}
+
+#[test]
+fn completes_the_last_word() {
+    let shell = Shell::new();
+    for (line, expected) in [
+        ("", "get delete patch scale label"),
+        ("ku", "kubectl"),
+        ("k -n shop d", "delete"),
+        ("kubectl -n sh", "shop"),
+        ("get dep", "deployment"),
+        ("get deploy ", "api web"),
+        ("get -n default deploy ", ""),
+        ("delete deploy/w", "deploy/web"),
+        ("delete deploy web --c", "--cascade="),
+        ("delete deploy web --cascade=f", "--cascade=foreground"),
+        ("get pods -o y", "yaml"),
+        (
+            r#"patch cm a -p '{"metadata":{"f"#,
+            r#"'{"metadata":{"finalizers":null}}'"#,
+        ),
+        ("apply ", ""),
+    ] {
+        let words = Vec::from_iter(complete(shell.context(), line).into_iter().map(|one| one.word));
+        assert_eq!(words.join(" "), expected, "{line}");
+    }
+}
+
+#[test]
+fn mutated_commands_never_panic_or_fail_silently() {
+    let shell = Shell::new();
+    let commands = Vec::from_iter(
+        recorded().map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
+    );
+    let odd = [
+        "",
+        "-",
+        "-- ",
+        "-é ",
+        "删 ",
+        "\0",
+        "\u{202e}",
+        "\\",
+        "null}}'",
+        "[1]}}'",
+        "{}}}'",
+        "7}'",
+        "9223372036854775807 ",
+    ];
+    let (pieces, mut state) = (commands.concat(), 1_u64);
+    let mut below = |bound: usize| {
+        state = state * 48_271 % 0x7fff_ffff;
+        state as usize % bound
+    };
+    for _ in 0..3_000 {
+        let mut words = commands[below(commands.len())].clone();
+        for _ in 0..=below(2) {
+            let pool = [&odd[..], &pieces][below(2)];
+            let index = below(words.len()).max(below(words.len()));
+            words[index] = pool[below(pool.len())];
+        }
+        let line = words.concat();
+        let outcome = run(shell.context(), &line);
+        let text = outcome.output + &outcome.notes.concat();
+        assert!(
+            !(outcome.failed && text.is_empty() || text.contains(['\0', '\u{202e}'])),
+            "{line}"
+        );
+        let start = &line[..line.floor_char_boundary(below(line.len() + 1))];
+        assert!(
+            complete(shell.context(), start)
+                .iter()
+                .all(|one| one.line.starts_with(start)),
+            "{start}"
+        );
+    }
+}

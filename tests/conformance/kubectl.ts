@@ -1,0 +1,49 @@
+// Runs the commands of tests/kubectl/transcript.txt with real kubectl, and rewrites their output.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { createInfrastructure, registerNodes } from "./cluster.ts";
+import type { ControlPlane } from "./control-plane.ts";
+import { HOLD, node } from "./manifests.ts";
+import { listJson, referenceTo } from "./objects.ts";
+import { GROUP, INDEX_CRD, Sandbox } from "./sandbox.ts";
+
+const KINDS = "ns,nodes,crd,pv,pvc,pods,deploy,rs,sts,controllerrevisions,cm,indices";
+/** Longer than the 2 s that a pod takes to stop. */
+const QUIET_SECONDS = 3;
+
+async function populate(plane: ControlPlane): Promise<void> {
+  await createInfrastructure(plane, [INDEX_CRD], ["shop"]);
+  const version = await plane.version();
+  await registerNodes(plane, [
+    node("shop", version, {}, []),
+    node("spare", version, { "node-role.kubernetes.io/edge": "" }, []),
+  ]);
+  const shop = new Sandbox(plane, "shop");
+  for (const name of ["api", "web"]) await shop.createWorkload("Deployment", { name, labels: { app: name } });
+  await shop.createWorkload("StatefulSet", { name: "db" }, { replicas: 1 });
+  await shop.createPodWithClaim();
+  await shop.create("v1", "Pod", { name: "held", finalizers: [HOLD] }, { spec: shop.podSpec() });
+  const owner = await shop.create(`${GROUP}/v1`, "Index", { name: "books" });
+  for (const name of ["a", "b", "c", "d"]) {
+    await shop.create("v1", "ConfigMap", { name, labels: { tier: name }, ownerReferences: [referenceTo(owner, true)] });
+  }
+  await plane.kubectl(["config", "set-context", "--current", "--namespace=shop"]);
+  await plane.kubectl(["wait", "--for=condition=Available", "deploy", "--all", "--timeout=2m"]);
+  await plane.kubectl(["wait", "--for=condition=Ready", "pods", "--all", "--timeout=2m"]);
+  await plane.settle(QUIET_SECONDS);
+}
+
+export async function recordKubectl(plane: ControlPlane, folder: string): Promise<void> {
+  await populate(plane);
+  const { items } = JSON.parse(await plane.kubectl(["get", KINDS, "-A", "-o", "json"]));
+  for (const item of items) delete item.data;
+  writeFileSync(join(folder, "cluster.json"), listJson(items));
+  const path = join(folder, "transcript.txt");
+  let transcript = `${await plane.version()}\n`;
+  for (const [, command = ""] of readFileSync(path, "utf8").matchAll(/^\$ (.*)/gm)) {
+    if (command.startsWith("kubectl get")) await plane.settle(QUIET_SECONDS, 0);
+    const line = command.replace("kubectl", 'kubectl --kubeconfig="$KUBECONFIG"');
+    transcript += `$ ${command}\n${await plane.shell(`${line} 2>&1 || echo "[exit code $?]"`, "admin")}`;
+  }
+  writeFileSync(path, transcript);
+}
