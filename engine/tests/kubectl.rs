@@ -186,7 +186,17 @@ fn tables_have_the_known_columns() {
         .split("\n\n")
         .map(|table| headings(table).join(", ") + "\n")
         .collect();
-    expect![[r#""#]].assert_eq(&tables);
+    expect![[r#"
+        NAME, STATUS, AGE, NODE
+        NAME, READY, UP-TO-DATE, AVAILABLE, AGE
+        NAME, DESIRED, CURRENT, READY, AGE
+        NAME, AGE
+        NAME, STATUS, AGE
+        NAME, STATUS, ROLES, AGE, VERSION
+        NAME, CAPACITY, RECLAIM POLICY, STATUS, CLAIM, AGE
+        NAME, STATUS, VOLUME, STORAGECLASS, AGE
+    "#]]
+    .assert_eq(&tables);
 }
 
 #[test]

@@ -456,7 +456,7 @@ test("keys go through the history and choose the policy", async (t) => {
   await page.keyboard.press("End");
   await page.locator(".say p", { hasText: "Finished: 1 object was deleted. 3 objects lost an owner and remain." }).waitFor();
   await page.keyboard.press("?");
-  await page.getByRole("dialog", { name: "Keyboard shortcuts and symbols" }).waitFor();
+  await page.getByRole("dialog", { name: "Glossary and keyboard shortcuts" }).waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
 });

@@ -1,4 +1,4 @@
-help_title = Keyboard shortcuts and symbols
+help_title = Glossary and keyboard shortcuts
 help_symbols = Symbols
 help_views = Previous or next view
 help_open = Open a cluster

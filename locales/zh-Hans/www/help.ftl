@@ -1,4 +1,4 @@
-help_title = 键盘快捷键和符号
+help_title = 术语表和键盘快捷键
 help_symbols = 符号
 help_views = 上一个或下一个视图
 help_open = 打开集群

@@ -1,7 +1,7 @@
 use crate::cluster::Mark;
 use crate::components::{FateMark, SheetFrame};
 use crate::state::Lens;
-use crate::ui::use_lang;
+use crate::ui::{Glossary, use_lang};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -28,6 +28,7 @@ pub fn HelpSheet(Props { lens }: &Props) -> Html {
     ];
     html! {
         <SheetFrame title={tr!(lang, help_title)} class="help">
+            <Glossary {lang} />
             <dl class="keys">
                 for (keys, about) in shortcuts(lang, *lens) {
                     <dt>{keys.split(' ').map(|key| html! { <kbd>{key}</kbd> }).collect::<Html>()}</dt>

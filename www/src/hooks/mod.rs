@@ -8,6 +8,7 @@ mod drawing;
 mod files;
 mod fixes;
 mod gather;
+mod kubectl;
 mod lens_state;
 mod moving;
 mod picture;

@@ -12,6 +12,7 @@ mod draw;
 mod dress;
 mod ending;
 mod frame;
+mod kubectl;
 mod lesson;
 mod plain;
 mod queues;

@@ -392,7 +392,7 @@ impl Workspace {
         self.diagnosed.as_ref()
     }
 
-    fn question(&self, delete: &[ThingId], cascade: Cascade) -> Question {
+    pub(super) fn question(&self, delete: &[ThingId], cascade: Cascade) -> Question {
         let catalog = &self.source.catalog;
         let keys = delete
             .iter()
@@ -581,6 +581,11 @@ impl Workspace {
         if let Some(opened) = self.opened.take() {
             self.source = opened;
         }
+    }
+
+    /// The world before any deletion or playback.
+    pub fn initial_world(&self) -> &World {
+        self.start.world()
     }
 
     /// The world that is shown: that of the history, or the one before any question.

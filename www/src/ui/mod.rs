@@ -8,19 +8,23 @@ mod icon;
 mod job;
 mod playback;
 mod progress;
+mod prompt;
 mod segments;
 mod select;
 mod speed;
 mod step_bar;
+mod terms;
 
 pub use figure::{Figure, svg_shapes};
 pub use icon::{Icon, Shape};
 pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
 pub use progress::Progress;
+pub use prompt::{Prompt, PromptEntry};
 pub use segments::{Segment, Segments};
 pub use select::Select;
 pub use speed::Speed;
 pub use step_bar::{StepBar, StepCommand};
+pub use terms::{Glossary, Terms};
 
 /// The language of the page.
 #[yew::hook]

@@ -20,6 +20,7 @@ mod findings_panel;
 mod graph_node;
 mod impact_summary;
 mod inspector;
+mod kubectl_bar;
 mod legend;
 mod lens;
 mod metadata;

@@ -1,6 +1,7 @@
 use super::choice_list::ChoiceList;
 use super::draw::{DrawBar, EditToggle, Invite};
 use super::findings_panel::FindingsPanel;
+use super::kubectl_bar::KubectlBar;
 use super::legend::Legend;
 use super::owner_graph::{OwnerGraph, Plans};
 use super::stage_tree::StageTree;
@@ -175,6 +176,7 @@ pub fn StagePanel(
             if let Some(frame) = view.frame.clone().filter(|_| view.schedule == Schedule::Manual) {
                 <ChoiceList {frame} />
             }
+            <KubectlBar view={view.clone()} hidden=false />
         </section>
     }
 }

@@ -1,6 +1,7 @@
 use kubeloupe_core::apiserver::{PatchForm, Request, Verb};
-use kubeloupe_core::object::{DiscoveryFailure, Name};
+use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, merge_fields};
 use kubeloupe_core::sim::{Action, Fault, World};
+use kubeloupe_engine::kubectl::patch_body;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
@@ -83,11 +84,20 @@ fn worded(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {
             Some(json!({ "delete": said }))
         }
         Verb::Patch(patch) => {
-            said["metadata"] = body(&cluster.names, &request.verb)?["metadata"].clone();
+            merge_fields(&mut said, &patch_body(&cluster.names, request)?);
             if patch.form == PatchForm::Strategic {
                 said["type"] = "strategic".into();
             }
             Some(json!({ "patch": said }))
+        }
+        // Scaling is the only update that a user can make.
+        Verb::Update(object) => {
+            said["replicas"] = match &object.facts {
+                Facts::Deployment(facts) => facts.spec.replicas.into(),
+                Facts::ReplicaSet(facts) => facts.spec.replicas.into(),
+                _ => return None,
+            };
+            Some(json!({ "scale": said }))
         }
         Verb::Finalize(finalize) => {
             let finalizers: Vec<&str> = finalize.spec_finalizers.iter().map(|one| text(*one)).collect();

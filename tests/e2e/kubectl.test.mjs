@@ -1,0 +1,99 @@
+// The kubectl prompt and the glossary in the workbench. engine/tests/kubectl.rs tests the commands.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { appState, idle, openFile } from "../compat/helpers/app-state.mjs";
+import { copied, openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+
+const browser = await startBrowser(after);
+
+test("the workbench's prompt and glossary", async (t) => {
+  const viewport = { width: 1280, height: 720 };
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const page = await openApp(browser, t, { hash: "#/deletion", viewport, permissions });
+  await idle(page);
+  const input = page.getByRole("textbox", { name: "Simulated kubectl command" });
+  const button = (name) => page.getByRole("button", { name, exact: true }).first();
+  const run = async (command) => {
+    await input.fill(command);
+    await input.press("Enter");
+    const entry = page.getByRole("log").locator(".prompt-entry", { hasText: `$ ${command}` });
+    const output = await entry.locator("pre").last().textContent();
+    await idle(page);
+    return output;
+  };
+  const finish = async () => {
+    await input.press("Escape");
+    await page.keyboard.press("End");
+    await idle(page);
+  };
+
+  await t.test("a policy card shows its command", async () => {
+    await page.locator('[data-policy="orphan" i]').click();
+    await input.press("ArrowUp");
+    assert.equal(await input.inputValue(), "kubectl delete deployment web -n shop --cascade=orphan");
+  });
+
+  await t.test("Tab completes a word, and then leaves the input", async () => {
+    await input.fill("kubectl get depl");
+    await input.press("Tab");
+    assert.equal(await input.inputValue(), "kubectl get deployment ");
+    await input.press("Tab");
+    await page.keyboard.press("Enter");
+    assert.equal(await input.inputValue(), "kubectl get deployment api ");
+  });
+
+  await t.test("commands survive export, a link and a reload", async () => {
+    await openFile(page, fileURLToPath(new URL("../kubectl/cluster.json", import.meta.url)));
+    await page.locator("button.source", { hasText: "cluster.json" }).waitFor();
+    await idle(page);
+    const [volume] = (await run("kubectl get pv -o name")).split("\n");
+    const patch = `kubectl patch ${volume} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`;
+    assert.equal(await run(patch), `${volume} patched`);
+    assert.equal(await run("kubectl scale deploy web --replicas=5"), "deployment.apps/web scaled");
+    await run(`kubectl patch deploy api -p '{"metadata":{"finalizers":["example.com/hold"]}}'`);
+    await run("kubectl delete deploy api");
+    await finish();
+    await button("Remove finalizer: example.com/hold").click();
+    await eventuallyEqual(
+      () => input.getAttribute("placeholder"),
+      `kubectl patch deployment api -n shop --type=merge -p '{"metadata":{"finalizers":null}}'`,
+    );
+    await finish();
+    const { position } = await appState(page);
+
+    await button("Share").click();
+    await button("Copy link").click();
+    const { hash } = new URL(await copied(page, /#v3\//));
+    const download = page.waitForEvent("download");
+    await button("JSON").click();
+    const { actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
+    const verbs = actions.flatMap(({ at, ...action }) => Object.keys(action));
+    assert.deepEqual(verbs, ["patch", "scale", "patch", "delete", "patch"]);
+    const linked = await openApp(browser, t, { hash, viewport });
+    await page.reload();
+    for (const one of [linked, page]) await eventuallyEqual(async () => (await appState(one)).position, position);
+    assert.match(await run(`kubectl get deploy/web ${volume}`), /5\/5.*Retain/s);
+    await assertAccessible(page);
+  });
+
+  await t.test("a term in a caption opens its definition", async () => {
+    await input.press("Escape");
+    const term = page.locator("button.term").first();
+    for (let steps = 0; steps < 20 && (await term.count()) === 0; steps++) await page.keyboard.press("ArrowLeft");
+    await term.press("Enter");
+    const definition = page.locator(".term-definition");
+    const { y, height } = await definition.boundingBox();
+    assert.ok(y >= 0 && y + height <= viewport.height);
+    const heading = await definition.locator("b").textContent();
+    await term.press("Escape");
+    await definition.waitFor({ state: "detached" });
+    await page.keyboard.press("?");
+    await page.locator(".glossary summary").click();
+    await page.locator(".glossary").getByText(heading, { exact: true }).waitFor();
+  });
+});
