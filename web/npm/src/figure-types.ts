@@ -1,0 +1,102 @@
+// Generated from the Rust types by `cargo xtask bless typescript`. Do not edit.
+
+/** The part of a text that its position refers to, if not its start. */
+export type Anchor = "middle" | "end";
+
+/** A picture in CSS pixels. */
+export interface Drawing {
+  /** The width. */
+  readonly width: number,
+  /** The height. */
+  readonly height: number,
+  /** The content, from back to front. */
+  readonly groups: ReadonlyArray<Group>,
+}
+
+/** A key frame. */
+export interface Frame {
+  /** The name of its key event. */
+  readonly event: string,
+  /** Plain text. */
+  readonly caption: string,
+  /** The number of simulation steps up to this frame. */
+  readonly position: number,
+  /** The virtual time. */
+  readonly seconds: number,
+}
+
+/** The key frames of a scenario in one language. */
+export interface FrameFile {
+  /** The format version. */
+  readonly kubeloupeFigure: 1,
+  /** The scenario's title. It can be empty. */
+  readonly title: string,
+  /** The language of captions and labels. */
+  readonly lang: "en" | "zh-Hans",
+  /** The view. */
+  readonly lens: "deletion" | "nodes" | "expectations" | "hash",
+  /** The scenario, for the full player. */
+  readonly source: ScenarioFile,
+  /** The frames, in order. */
+  readonly frames: ReadonlyArray<Frame>,
+  /** The drawings at 288 px. */
+  readonly narrow: Sheet,
+  /** The drawings at 640 px. */
+  readonly wide: Sheet,
+}
+
+/** Shapes that move together. */
+export interface Group {
+  /** Identifies the group across frames. It is unique within a drawing. */
+  readonly key: string,
+  /** The horizontal offset of the shapes. */
+  readonly x: number,
+  /** The vertical offset of the shapes. */
+  readonly y: number,
+  /** What a click selects, such as `Pod shop/web-1`. */
+  readonly subject?: string,
+  /** A description for screen readers. */
+  readonly label?: string,
+  /** The shapes, from back to front. */
+  readonly shapes: ReadonlyArray<Shape>,
+}
+
+/** A colour, named after its CSS custom property. */
+export type Ink = "bg" | "panel" | "sunk" | "line" | "line-strong" | "ink" | "ink-soft" | "ink-faint" | "accent" | "accent-bg" | "on-accent" | "deleted" | "deleted-bg" | "stuck" | "stuck-bg" | "waiting" | "waiting-bg" | "orphaned" | "orphaned-bg" | "kept" | "kept-bg" | "virtual";
+
+/** The text of a scenario and of the files that it names. */
+export interface ScenarioFile {
+  /** The file name, for error messages. */
+  readonly name: string,
+  /** YAML or JSON. */
+  readonly text: string,
+  /** The content of each entry of the scenario's `files`. */
+  readonly files: Record<string, string>,
+}
+
+/** An SVG element. The `y` of a text is its baseline. */
+export type Shape = { readonly type: "rect", readonly x: number, readonly y: number, readonly width: number, readonly height: number, readonly radius: number, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
+  | { readonly type: "path", readonly d: string, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
+  | { readonly type: "text", readonly x: number, readonly y: number, readonly size: number, readonly text: string, readonly fill: Ink, readonly anchor?: Anchor, readonly bold?: boolean, readonly mono?: boolean, readonly struck?: boolean, readonly opacity?: number, };
+
+/** The drawings of all frames at one width. */
+export interface Sheet {
+  /** The width of every drawing. */
+  readonly width: number,
+  /** The height of every drawing. */
+  readonly height: number,
+  /** Each distinct group, once. */
+  readonly groups: ReadonlyArray<Group>,
+  /** For each frame, indexes into `groups`, from back to front. */
+  readonly frames: ReadonlyArray<ReadonlyArray<number>>,
+}
+
+/** The style of a line or border. */
+export interface Stroke {
+  /** The colour. */
+  readonly ink: Ink,
+  /** The width. */
+  readonly width: number,
+  /** The length of dashes and gaps; 0 for a continuous line. */
+  readonly dash?: number,
+}
