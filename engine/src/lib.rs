@@ -33,6 +33,7 @@ pub mod figure;
 pub mod glossary;
 pub mod kubectl;
 mod lens;
+pub mod lesson;
 pub mod picture;
 mod recorder;
 mod run;

@@ -1,0 +1,121 @@
+//! Errors in lesson files.
+
+use kubeloupe_formats::scenario::locate;
+use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::{LoadError, Source};
+use std::collections::BTreeSet;
+use std::fmt;
+use std::ops::RangeInclusive;
+
+/// Why a lesson cannot be played.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LessonError {
+    /// The file's name, if it is known.
+    pub file: String,
+    /// The line, or 0 if it is unknown.
+    pub line: u64,
+    /// The path of the field, such as `lesson.steps[2].at`. It is empty for the whole file.
+    pub field: String,
+    messages: [String; 2],
+}
+
+impl LessonError {
+    pub(super) fn new(field: impl Into<String>, message: impl Fn(Lang) -> String) -> Self {
+        LessonError {
+            file: String::new(),
+            line: 0,
+            field: field.into(),
+            messages: Lang::ALL.map(message),
+        }
+    }
+
+    /// Adds the file and the field's line.
+    pub(super) fn locate(mut self, source: Source<'_>) -> Self {
+        self.file = source.name.to_owned();
+        if self.line == 0 && !self.field.is_empty() {
+            self.line = locate(source, &self.field).line;
+        }
+        self
+    }
+
+    /// Formats the error as `file:line: field: cause`. The cause can have several lines.
+    pub fn describe(&self, lang: Lang) -> String {
+        let place = match self.line {
+            0 => self.file.clone(),
+            line => format!("{}:{line}", self.file),
+        };
+        let mut parts = vec![place.as_str(), &self.field, &self.messages[lang as usize]];
+        parts.retain(|part| !part.is_empty());
+        parts.join(": ")
+    }
+}
+
+impl From<LoadError> for LessonError {
+    fn from(mut error: LoadError) -> Self {
+        let (place, field) = (
+            std::mem::take(&mut *error.place),
+            std::mem::take(&mut error.field),
+        );
+        LessonError {
+            line: place.line,
+            ..Self::new(field, |lang| describe_error(&error, lang))
+        }
+    }
+}
+
+impl fmt::Display for LessonError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.describe(Lang::En))
+    }
+}
+
+impl std::error::Error for LessonError {}
+
+pub(super) fn check_length(
+    field: &str,
+    count: usize,
+    range: RangeInclusive<usize>,
+) -> Result<(), LessonError> {
+    if range.contains(&count) {
+        return Ok(());
+    }
+    let (min, max) = range.into_inner();
+    Err(LessonError::new(field, |lang| {
+        tr!(lang, lesson_list_length, min = min, max = max, count = count)
+    }))
+}
+
+pub(super) fn check_unique<'n>(
+    field: &str,
+    mut names: impl Iterator<Item = &'n String>,
+) -> Result<(), LessonError> {
+    let mut seen = BTreeSet::new();
+    match names.find(|&name| !seen.insert(name)) {
+        Some(name) => Err(LessonError::new(field, |lang| {
+            tr!(lang, lesson_duplicate, name = name)
+        })),
+        None => Ok(()),
+    }
+}
+
+pub(super) fn one_of(field: &str, fields: &str) -> LessonError {
+    LessonError::new(field, |lang| tr!(lang, lesson_one_of, fields = fields))
+}
+
+/// `field` is set, but has no meaning without `other`.
+pub(super) fn requires(field: String, other: &str) -> LessonError {
+    LessonError::new(field, |lang| tr!(lang, lesson_requires, other = other))
+}
+
+pub(super) fn unknown_name<'n>(field: &str, name: &str, known: impl Iterator<Item = &'n str>) -> LessonError {
+    let known = Vec::from_iter(BTreeSet::from_iter(known)).join(", ");
+    LessonError::new(field, |lang| {
+        tr!(lang, lesson_unknown_name, name = name, known = &known)
+    })
+}
+
+pub(super) fn invalid_value(field: String, value: &str, examples: &str) -> LessonError {
+    LessonError::new(field, |lang| {
+        tr!(lang, lesson_invalid_value, value = value, examples = examples)
+    })
+}

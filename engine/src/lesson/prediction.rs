@@ -1,0 +1,307 @@
+//! Derives the answer to a question from the events that follow it.
+
+use super::error::{check_length, check_unique, invalid_value, one_of, requires, unknown_name};
+use super::format::StepSpec;
+use super::pattern::Pattern;
+use super::{LessonError, Text};
+use crate::Lens;
+use crate::events::KeyEvent;
+use crate::figure::{Story, Width};
+use crate::text::format_duration;
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::text::Lang;
+use std::collections::BTreeSet;
+
+const MAX_CHOICES: usize = 30;
+
+/// A multiple-choice question that the run answers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Prediction {
+    /// Whether the reader selects any number of choices instead of one.
+    pub multiple: bool,
+    /// The possible answers.
+    pub choices: Vec<Choice>,
+    /// The author's explanation.
+    pub why: Text,
+}
+
+/// A possible answer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Choice {
+    /// What the reader sees.
+    pub label: Text,
+    /// The subject that selects this choice in the picture.
+    pub subject: Option<String>,
+    /// Whether the run confirms it.
+    pub correct: bool,
+    /// What happens in the run, for a reader who gets this choice wrong.
+    pub(super) reason: Option<Text>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    All,
+    Next,
+    Time,
+    Count,
+    Detail,
+}
+
+struct Question<'a> {
+    /// The paths of the pattern and of `choices`.
+    field: String,
+    choices_field: String,
+    pattern: &'a Pattern,
+    earlier: &'a [KeyEvent],
+    later: &'a [KeyEvent],
+    /// The subjects in the picture.
+    drawn: Vec<String>,
+}
+
+impl Prediction {
+    /// The prediction of a step that shows event `shown`, or `None` for a caption.
+    pub(super) fn of_step(
+        field: &str,
+        spec: &StepSpec,
+        story: &Story,
+        shown: usize,
+    ) -> Result<Option<Self>, LessonError> {
+        let kinds = [
+            ("all", Kind::All, &spec.all),
+            ("next", Kind::Next, &spec.next),
+            ("time", Kind::Time, &spec.time),
+            ("count", Kind::Count, &spec.count),
+            ("detail", Kind::Detail, &spec.detail),
+        ];
+        let mut given = kinds
+            .iter()
+            .filter_map(|&(key, kind, pattern)| Some((key, kind, pattern.as_ref()?)));
+        if spec.ask.is_none() {
+            let stray = (given.next().map(|(key, ..)| key))
+                .or(spec.before.as_ref().map(|_| "before"))
+                .or(spec.choices.as_ref().map(|_| "choices"))
+                .or(spec.why.as_ref().map(|_| "why"));
+            return stray.map_or(Ok(None), |key| Err(requires(format!("{field}.{key}"), "ask")));
+        }
+        let (Some((key, kind, pattern)), None) = (given.next(), given.next()) else {
+            return Err(one_of(field, &kinds.map(|(key, ..)| key).join(", ")));
+        };
+        let why = spec
+            .why
+            .clone()
+            .ok_or_else(|| requires(format!("{field}.ask"), "why"))?;
+        let (earlier, mut later) = split_events(story, shown);
+        if let Some(before) = &spec.before {
+            let end = later.iter().position(|event| before.matches(event));
+            later =
+                &later[..end.ok_or_else(|| before.not_found(format!("{field}.before"), earlier, later))?];
+        }
+        let question = Question {
+            field: format!("{field}.{key}"),
+            choices_field: format!("{field}.choices"),
+            pattern,
+            earlier,
+            later,
+            drawn: story
+                .draw(shown, Width::Wide, Lang::En)
+                .groups
+                .into_iter()
+                .filter_map(|group| group.subject)
+                .collect(),
+        };
+        let written = spec
+            .choices
+            .as_ref()
+            .map(|choices| choices.iter().map(ToString::to_string).collect());
+        let is_about_subjects = matches!(kind, Kind::All | Kind::Next);
+        let values = written
+            .or_else(|| is_about_subjects.then(|| question.default_subjects()))
+            .ok_or_else(|| requires(question.field.clone(), "choices"))?;
+        question.check_subjects(if is_about_subjects { &values } else { &[] })?;
+        check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES)?;
+        check_unique(&question.choices_field, values.iter())?;
+        let choices = match kind {
+            Kind::All => values.iter().map(|subject| question.any_match(subject)).collect(),
+            Kind::Next => question.next(&values)?,
+            Kind::Time => question.time(&values)?,
+            Kind::Count => question.exactly(&values, &question.matches().count().to_string(), None)?,
+            Kind::Detail => {
+                let event = question.matches().next().ok_or_else(|| question.not_found())?;
+                question.exactly(&values, &event.detail, Some(event))?
+            }
+        };
+        Ok(Some(Prediction {
+            multiple: kind == Kind::All,
+            choices,
+            why,
+        }))
+    }
+}
+
+/// The events that the reader has seen, and the rest. The deletion view shows all events of a step at once.
+fn split_events(story: &Story, shown: usize) -> (&[KeyEvent], &[KeyEvent]) {
+    let events = story.events();
+    let simultaneous = events[shown + 1..].iter().take_while(|event| {
+        story.lens() == Lens::Deletion && event.position == events[shown].position && event.name != "end"
+    });
+    events.split_at(shown + 1 + simultaneous.count())
+}
+
+impl Question<'_> {
+    fn matches(&self) -> impl Iterator<Item = &KeyEvent> {
+        self.later.iter().filter(|event| self.pattern.matches(event))
+    }
+
+    fn not_found(&self) -> LessonError {
+        self.pattern
+            .not_found(self.field.clone(), self.earlier, self.later)
+    }
+
+    /// Rejects a misspelled subject, which would otherwise turn into the answer "never" or "none".
+    fn check_subjects(&self, choices: &[String]) -> Result<(), LessonError> {
+        let mentioned = self.earlier.iter().chain(self.later).map(|event| &event.subject);
+        let known = mentioned.chain(&self.drawn).map(String::as_str);
+        let unknown = |field, name| {
+            Err(unknown_name(
+                field,
+                name,
+                known.clone().filter(|known| !known.is_empty()),
+            ))
+        };
+        if !known.clone().any(|subject| self.pattern.matches_subject(subject)) {
+            return unknown(&self.field, &self.pattern.subject);
+        }
+        match choices
+            .iter()
+            .find(|&choice| !known.clone().any(|known| known == choice))
+        {
+            Some(choice) => unknown(&self.choices_field, choice),
+            None => Ok(()),
+        }
+    }
+
+    /// The subjects in the picture that still exist, and those of the answer.
+    fn default_subjects(&self) -> Vec<String> {
+        let exists = |subject: &&str| {
+            let mut own = self.earlier.iter().filter(|event| event.subject == *subject);
+            own.rfind(|event| matches!(event.name, "created" | "removed"))
+                .is_none_or(|event| event.name == "created")
+        };
+        let subjects = self
+            .drawn
+            .iter()
+            .map(String::as_str)
+            .filter(exists)
+            .chain(self.matches().map(|event| event.subject.as_str()));
+        let subjects =
+            subjects.filter(|subject| !subject.is_empty() && self.pattern.matches_subject(subject));
+        BTreeSet::from_iter(subjects)
+            .into_iter()
+            .map(str::to_owned)
+            .collect()
+    }
+
+    fn any_match(&self, subject: &str) -> Choice {
+        let event = self.matches().find(|event| event.subject == subject);
+        let instead = || {
+            self.later
+                .iter()
+                .rfind(|event| event.subject == subject && event.important)
+        };
+        let reason = match event.or_else(instead) {
+            Some(event) => evidence(event),
+            None => Text::literal(|lang| tr!(lang, lesson_reason_unaffected, subject = subject)),
+        };
+        Choice {
+            label: Text::literal(|_| subject.to_owned()),
+            subject: Some(subject.to_owned()),
+            correct: event.is_some(),
+            reason: Some(reason),
+        }
+    }
+
+    fn next(&self, subjects: &[String]) -> Result<Vec<Choice>, LessonError> {
+        let event = self.matches().find(|event| subjects.contains(&event.subject));
+        let event = event
+            .or_else(|| self.matches().next())
+            .ok_or_else(|| self.not_found())?;
+        let mut choices = self.exactly(subjects, &event.subject, Some(event))?;
+        for (choice, subject) in choices.iter_mut().zip(subjects) {
+            choice.subject = Some(subject.clone());
+        }
+        Ok(choices)
+    }
+
+    fn time(&self, values: &[String]) -> Result<Vec<Choice>, LessonError> {
+        let parse = |value: &String| match parse_duration(value) {
+            Some(duration) if duration.0 >= 0 => Ok(Some(duration)),
+            _ if value == "never" => Ok(None),
+            _ => Err(invalid_value(
+                self.choices_field.clone(),
+                value,
+                "30s, 1m30s, never",
+            )),
+        };
+        let times = values.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
+        let event = self.matches().next();
+        let nearest = event.and_then(|event| {
+            times
+                .iter()
+                .flatten()
+                .copied()
+                .min_by_key(|time| time.0.abs_diff((event.time - Time::START).0))
+        });
+        if !times.contains(&nearest) {
+            return Err(self.not_found());
+        }
+        let choices = times.iter().map(|&time| {
+            let label = Text::literal(|lang| match time {
+                Some(time) => format_duration(lang, time),
+                None => tr!(lang, lesson_choice_never).to_owned(),
+            });
+            single_choice(label, time == nearest, event)
+        });
+        Ok(choices.collect())
+    }
+
+    fn exactly(
+        &self,
+        values: &[String],
+        answer: &str,
+        event: Option<&KeyEvent>,
+    ) -> Result<Vec<Choice>, LessonError> {
+        if !values.iter().any(|value| value == answer) {
+            return Err(LessonError::new(&self.choices_field, |lang| {
+                tr!(lang, lesson_answer_missing, answer = answer)
+            }));
+        }
+        let choice = |value: &String| single_choice(Text::literal(|_| value.clone()), value == answer, event);
+        Ok(values.iter().map(choice).collect())
+    }
+}
+
+fn single_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice {
+    let reason = correct.then(|| match event {
+        Some(event) => evidence(event),
+        None => Text::literal(|lang| tr!(lang, lesson_reason_answer, answer = label.plain(lang))),
+    });
+    Choice {
+        label,
+        subject: None,
+        correct,
+        reason,
+    }
+}
+
+fn evidence(event: &KeyEvent) -> Text {
+    Text::literal(|lang| {
+        let time = format_duration(lang, event.time - Time::START);
+        tr!(
+            lang,
+            lesson_reason_event,
+            time = time,
+            caption = event.caption(lang)
+        )
+    })
+}

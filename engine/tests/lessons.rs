@@ -1,0 +1,333 @@
+//! The built-in lessons, and the lesson format as variations on the guide's example.
+
+use expect_test::expect;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::scenario::{RunOptions, run_scenario};
+use kubeloupe_formats::text::Lang::{En, Zh};
+use std::{env, fs};
+
+fn source(text: &str) -> Source<'_> {
+    Source {
+        name: "a.yaml",
+        bytes: text.as_bytes(),
+    }
+}
+
+fn read(text: &str) -> Lesson {
+    Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// A YAML block of the guide.
+fn guide(block: usize) -> &'static str {
+    let rest = include_str!("../../docs/lessons.md")
+        .split("```yaml\n")
+        .nth(block + 1)
+        .unwrap();
+    rest.split_once("```").unwrap().0
+}
+
+fn edited(from: &str, to: &str) -> String {
+    assert!(guide(0).contains(from), "{from}");
+    guide(0).replacen(from, to, 1)
+}
+
+fn failures(text: &str) -> Vec<String> {
+    match check(source(text), En) {
+        Ok(report) => (report.checks.iter().filter(|check| !check.ok))
+            .map(|check| format!("{}: {}: {}", check.line, check.field, check.message))
+            .collect(),
+        Err(error) => vec![error.to_string()],
+    }
+}
+
+/// `LESSON=03` selects files by name, and prints their events and answers.
+#[test]
+fn built_in_lessons_agree_with_the_simulation() {
+    let selected = env::var("LESSON").ok();
+    let (mut problems, mut count) = (Vec::new(), 0);
+    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/lessons")).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_name().unwrap().to_str().unwrap();
+        if !name.ends_with(".yaml") || !name.contains(selected.as_deref().unwrap_or("")) {
+            continue;
+        }
+        let text = fs::read_to_string(&path).unwrap();
+        if selected.is_some() {
+            println!("{name}\n{}", list_events(source(&text), En).unwrap_or_default());
+            for check in check(source(&text), En).iter().flat_map(|report| &report.checks) {
+                println!("{}: {}", check.field, check.message);
+            }
+        }
+        let found = failures(&text);
+        if found.is_empty() {
+            assert_complete(name, &text);
+        }
+        problems.extend(found.iter().map(|problem| format!("{name}: {problem}")));
+        count += 1;
+    }
+    assert!(count > 0 && problems.is_empty(), "{}", problems.join("\n"));
+}
+
+/// What a built-in lesson needs beyond being valid.
+fn assert_complete(name: &str, text: &str) {
+    let scenario = ScenarioFile::new(name, text).read().unwrap();
+    for result in run_scenario(&scenario, RunOptions::default()).expectations {
+        assert!(result.ok, "{name}: {result:?}");
+    }
+    let lesson = read(text);
+    let predictions: Vec<_> = lesson.steps.iter().flat_map(|step| &step.prediction).collect();
+    assert!(predictions.len() >= 2, "{name} needs two predictions");
+    let challenge = lesson.challenge.as_ref().expect(name);
+    assert!(!challenge.wrong.is_empty(), "{name} needs a wrong solution");
+    let attempt = challenge.start().unwrap();
+    let texts = [&lesson.title, &lesson.question, &challenge.task, &challenge.hint]
+        .into_iter()
+        .chain(&challenge.why)
+        .chain(lesson.steps.iter().map(|step| &step.text))
+        .chain(predictions.iter().map(|prediction| &prediction.why))
+        .chain(attempt.goals().iter().map(|goal| &goal.text));
+    for text in texts {
+        assert_ne!(text.plain(En), text.plain(Zh), "{name} needs a translation");
+        for span in text.spans(En).iter().chain(text.spans(Zh)) {
+            assert!(
+                span.code || !span.text.contains(['*', '`']),
+                "{name} has broken Markdown: {}",
+                span.text
+            );
+        }
+    }
+}
+
+#[test]
+fn variants_follow_the_same_steps() {
+    let text = format!("{}{}", guide(0), guide(1));
+    assert_eq!(failures(&text), [""; 0]);
+    let lesson = read(&text);
+    for (variant, &event) in lesson.variants.iter().zip(&lesson.steps[1].events) {
+        let event = &variant.story.events()[event];
+        assert_eq!((event.name, &*event.subject), ("removed", "Job shop/report"));
+    }
+    assert_eq!(answers(&text), ["Pod shop/report-a"]);
+    assert_eq!(
+        answers(&text.replace("all: removed", "all: removed\n      in: orphan")),
+        [""; 0]
+    );
+}
+
+fn answers(text: &str) -> Vec<String> {
+    let choices = read(text).steps.remove(1).prediction.unwrap().choices;
+    choices
+        .iter()
+        .filter(|choice| choice.correct)
+        .map(|choice| choice.label.plain(En))
+        .collect()
+}
+
+#[test]
+fn answers_come_from_the_run() {
+    for (question, answer) in [
+        ("next: removed", "Pod shop/report-a"),
+        ("count: removed * shop/*-a; choices: [0, 1, 2]", "1"),
+        ("count: removed; before: classified; choices: [0, 1]", "0"),
+        ("detail: classified; choices: [solid, dangling]", "dangling"),
+        ("time: removed Pod *; choices: [30s, 1s, never]", "1 s"),
+        ("time: removed Secret *; choices: [1s, never]", "Never"),
+    ] {
+        assert_eq!(
+            answers(&edited("all: removed", &question.replace("; ", "\n      "))),
+            [answer]
+        );
+    }
+}
+
+#[test]
+fn the_player_checks_each_prediction_once() {
+    let mut player = Player::new(read(guide(0)).into());
+    player.back();
+    player.forward();
+    assert!(player.is_asking() && player.feedback(En).is_none());
+    let answered = |subjects: &[&str]| {
+        let mut player = player.clone();
+        subjects.iter().for_each(|subject| player.toggle_subject(subject));
+        player.forward();
+        player
+    };
+    assert!(!answered(&[]).feedback(En).unwrap().answered);
+    let wrong = answered(&["Secret shop/token"]);
+    assert_eq!(wrong.score(), (0, 1));
+    let reasons = wrong.feedback(En).unwrap().reasons;
+    assert!(
+        reasons[0].starts_with("At ") && reasons[0].contains("report-a"),
+        "{reasons:?}"
+    );
+    assert_eq!(reasons[1], "This does not happen to Secret shop/token.");
+
+    let mut right = answered(&["Secret shop/token", "Pod shop/report-a", "Secret shop/token"]);
+    right.toggle(1);
+    assert!(right.feedback(En).unwrap().correct);
+    (0..5).for_each(|_| right.forward());
+    assert_eq!((right.page(), right.step(), right.score()), (3, None, (1, 1)));
+}
+
+#[test]
+fn only_code_and_emphasis_are_markup() {
+    let question = |text: &str| read(&edited("Where did my logs go?", &format!("{text:?}"))).question;
+    for text in [
+        "<script>alert(1)</script>",
+        "![*a*](b.png) [c](d) <b>e</b>",
+        "# a",
+        "1. a",
+        "[a]: b",
+        "x x",
+    ] {
+        assert_eq!(question(text).plain(En), text);
+    }
+    let styled = question("`<a>`*b* **c**");
+    let spans = styled
+        .spans(Zh)
+        .iter()
+        .map(|span| (&*span.text, [span.code, span.emphasis, span.strong].map(u8::from)));
+    assert_eq!(
+        Vec::from_iter(spans),
+        [
+            ("<a>", [1, 0, 0]),
+            ("b", [0, 1, 0]),
+            (" ", [0, 0, 0]),
+            ("c", [0, 0, 1])
+        ]
+    );
+}
+
+#[test]
+fn an_attempt_exports_the_run_that_was_judged() {
+    let mut attempt = read(guide(0)).challenge.unwrap().start().unwrap();
+    let before = attempt.scenario();
+    assert!(attempt.run("kubectl delete job missing", En).failed);
+    assert_eq!(attempt.scenario(), before);
+    let commands = attempt.commands("Job shop/report");
+    attempt.run(
+        commands
+            .iter()
+            .find(|command| command.contains("orphan"))
+            .unwrap(),
+        En,
+    );
+    assert!(attempt.is_solved());
+    let exported = ScenarioFile::new("a.json", attempt.scenario()).read().unwrap();
+    assert_eq!(exported.actions.len(), 1);
+    assert!(!is_lesson(source(&attempt.scenario())));
+    attempt.run("kubectl delete pod report-a", En);
+    assert!(!attempt.is_solved());
+}
+
+#[test]
+fn commands_can_run_before_scripted_actions() {
+    let later = "    set: { actions: [{ at: 9s, delete: { kind: Job, namespace: shop, name: report, propagationPolicy: Background } }] }";
+    assert!(failures(&format!("{}{later}", guide(0)))[0].contains("NotFound"));
+    assert_eq!(
+        failures(&format!("{}{later}\n    commandsAt: 1s", guide(0))),
+        [""; 0]
+    );
+}
+
+#[test]
+fn a_missing_event_lists_those_that_happen() {
+    let text = edited("at: removed Pod shop/report-a", "at: removed Pod shop/other");
+    let error = failures(&text).remove(0);
+    assert!(
+        error.starts_with("a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/other` never happens."),
+        "{error}"
+    );
+    assert!(error.contains("\n  removed Pod shop/report-a\n"), "{error}");
+    let plain = guide(0).split_once("lesson:").unwrap().0;
+    for text in [&text, plain] {
+        assert!(
+            list_events(source(text), En)
+                .unwrap()
+                .contains("  removed Pod shop/report-a  ")
+        );
+    }
+}
+
+#[test]
+fn mistakes_are_reported_with_line_and_field() {
+    let (long, huge) = ("a".repeat(1001), "a".repeat(300_000));
+    let edits = [
+        ("actions:", "files: [dump.json]\nactions:"),
+        ("hint:", "set: { files: [dump.json] }\n    hint:"),
+        (
+            "hint:",
+            "set: { actions: [{ delete: { kind: Jab, name: a } }] }\n    hint:",
+        ),
+        (
+            "steps:",
+            "variants: [{ name: a, set: { flags: { concurrent-gc-syncs: many } } }]\n  steps:",
+        ),
+        ("steps:", "variants: [{ name: a }, { name: a }]\n  steps:"),
+        ("steps:", "view: zones\n  steps:"),
+        ("zh:", "fr:"),
+        ("Where did my logs go?", "12"),
+        ("Where did my logs go?", &long),
+        ("Where did my logs go?", &huge),
+        ("why:", "answer:"),
+        ("why:", "# why:"),
+        ("ask:", "say:"),
+        ("ask:", "nth: 2\n      ask:"),
+        ("ask:", "in: other\n      ask:"),
+        ("all: removed", "time: removed"),
+        (
+            "all: removed",
+            "all: removed Pod report-a\n      choices: [Pod shop/report-a, Secret shop/token]",
+        ),
+        ("all: removed", "all: removed\n      choices: [Pod a, Pod b]"),
+        ("all: removed", "count: removed\n      choices: [5, 6]"),
+        ("at: removed Pod shop/report-a", "at: request"),
+        ("fate: deleted", "fate: delted"),
+        ("keeps: [Pod shop/report-a]", "keeps: [Pod report-a]"),
+        ("keeps: [Pod shop/report-a]", "happens: removed, times: often"),
+        ("keeps: [Pod shop/report-a]", "happens: removed, times: '<= 2'"),
+        ("fate: deleted", "fate: untouched"),
+        ("[[kubectl delete job report]]", "[kubectl delete job report]"),
+        ("[[kubectl delete job report]]", "[[kubectl delete job typo]]"),
+        (" --cascade=orphan", ""),
+    ];
+    let first_lines = edits.map(|(from, to)| {
+        failures(&edited(from, to))
+            .join("\n")
+            .lines()
+            .next()
+            .expect(to)
+            .to_owned()
+    });
+    expect![[r#"
+        a.yaml:12: files: A lesson cannot load other files. Put their content under `objects`.
+        a.yaml:30: lesson.challenge.set.files: A lesson cannot load other files. Put their content under `objects`.
+        a.yaml:30: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
+        a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
+        a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.
+        a.yaml:17: lesson.view: unknown variant `zones`, expected one of `deletion`, `nodes`, `expectations`, `hash`.
+        a.yaml:15: lesson.title: unknown field `fr`, expected `en` or `zh`.
+        a.yaml:16: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
+        a.yaml:16: lesson.question: invalid length 1001, expected 1 to 1000 characters.
+        a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
+        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`.
+        a.yaml:20: lesson.steps[1].ask: This field requires `why`.
+        a.yaml:21: lesson.steps[1].all: This field requires `ask`.
+        a.yaml:19: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.
+        a.yaml:20: lesson.steps[1].in: This field requires `variants`.
+        a.yaml:21: lesson.steps[1].time: This field requires `choices`.
+        a.yaml:21: lesson.steps[1].all: Unknown name `Pod report-a`. Use one of: Job shop/report, Pod shop/report-a, Secret shop/token.
+        a.yaml:22: lesson.steps[1].choices: Unknown name `Pod a`. Use one of: Job shop/report, Pod shop/report-a, Secret shop/token.
+        a.yaml:22: lesson.steps[1].choices: The simulation's answer is `1`. Add it to the choices.
+        a.yaml:23: lesson.steps[2].at: The event `request` has already happened. Move this step up, or omit `at` to keep the picture.
+        a.yaml:28: lesson.challenge.goals[0].expect[0].fate: unknown fate `delted`. Did you mean `deleted`?
+        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod report-a` is not among the challenge's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped.
+        a.yaml:29: lesson.challenge.goals[1].times: Invalid value `often`. Examples: 3, "<= 3", ">= 3".
+        32: lesson.challenge.wrong[0]: Meets every goal.
+        28: lesson.challenge.goals: Every goal is met before the reader does anything. Add a goal that requires a change.
+        a.yaml:32: lesson.challenge.wrong[0]: invalid type: string "kubectl delete job report", expected a list.
+        32: lesson.challenge.wrong[0]: `kubectl delete job typo` failed: Error from server (NotFound): jobs.batch "typo" not found
+        31: lesson.challenge.right[0]: Does not meet: The Pod still exists"#]].assert_eq(&first_lines.join("\n"));
+}

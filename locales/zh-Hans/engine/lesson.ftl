@@ -1,0 +1,47 @@
+## Errors in lesson files
+
+lesson_file_too_large = 文件超过 { $max } KiB。请减少对象，或使用 `generate`。
+lesson_no_files = 课程不能加载其他文件。请将其内容写在 `objects` 下。
+lesson_invalid_field = 字段无效：{ $detail }。
+lesson_unquoted = 字段无效：{ $detail }。请给该值加上引号。
+lesson_invalid_value = 值 `{ $value }` 无效。示例：{ $examples }。
+lesson_list_length = 应有 { $min } 到 { $max } 项，实际为 { $count } 项。
+lesson_duplicate = `{ $name }` 出现了两次。请重命名或删除其中一个。
+lesson_one_of = 必须且只能设置以下字段之一：{ $fields }。
+lesson_requires = 此字段需要与 `{ $other }` 一起使用。
+lesson_unknown_name = 未知名称 `{ $name }`。可用的名称：{ $known }。
+lesson_no_such_object = 挑战的对象中没有 `{ $name }`。请写成 `Kind namespace/name`，集群作用域的对象写成 `Kind name`。
+lesson_event_missing = 事件 `{ $event }` 不会发生。
+lesson_event_passed = 事件 `{ $event }` 已经发生过。请将此步骤前移，或省略 `at` 以保持画面不变。
+lesson_event_too_rare = 事件 `{ $event }` 不会发生这么多次。`nth` 最大为 { $count }。
+lesson_later_events =
+    { $count ->
+        [0] 之后没有事件。`kubeloupe run --events FILE` 可列出全部事件。
+       *[other] 之后会发生以下事件（`kubeloupe run --events FILE` 可列出全部）：
+    }
+lesson_answer_missing = 模拟得到的答案是 `{ $answer }`。请将其加入选项。
+
+## Predictions and challenges
+
+lesson_choice_never = 永远不会
+lesson_reason_event = { $time }时：{ $caption }
+lesson_reason_answer = 模拟得到的答案：{ $answer }。
+lesson_reason_unaffected = { $subject } 不会发生这种情况。
+lesson_setting_value = { $setting }：{ $option }
+lesson_command_undone = 命令未生效。{ $cause }
+
+## kubeloupe run
+
+lesson_check_captions = { $count } 条讲解已关联到模拟过程。
+lesson_check_answer =
+    { $count ->
+        [0] { $question }答案：都不选
+       *[other] { $question }答案：{ $answer }
+    }
+lesson_check_goals =
+    { $count ->
+        [0] 达成全部目标。
+       *[other] 未达成：{ $goals }
+    }
+lesson_check_already_solved = 读者尚未操作，所有目标就已达成。请添加一个需要操作才能达成的目标。
+lesson_check_command_failed = `{ $command }` 执行失败：{ $output }
