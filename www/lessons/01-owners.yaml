@@ -9,7 +9,7 @@ objects:
     metadata:
       name: web-1
       namespace: shop
-      uid: b27c;
+      uid: b27c
       ownerReferences:
         - { apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3, controller: true, blockOwnerDeletion: true }
   - apiVersion: v1
@@ -17,7 +17,6 @@ objects:
     metadata:
       name: web-1-a
       namespace: shop
-      uid: -;
       labels: { app: web }
       ownerReferences:
         - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c, controller: true, blockOwnerDeletion: true }
@@ -43,7 +42,6 @@ actions:
       metadata:
         name: tls
         namespace: shop
-        uid: -;
         ownerReferences:
           - { apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }
 expect:
@@ -132,7 +130,7 @@ lesson:
           metadata:
             name: web-1
             namespace: shop
-            uid: d60a;
+            uid: d60a
             ownerReferences:
               - { apiVersion: apps/v1, kind: Deployment, name: web, uid: f58b, controller: true, blockOwnerDeletion: true }
         - apiVersion: v1

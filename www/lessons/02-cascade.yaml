@@ -15,7 +15,7 @@ objects:
     metadata:
       name: web-1
       namespace: shop
-      uid: b27c;
+      uid: b27c
       labels: { app: web }
       ownerReferences:
         - { apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3, controller: true, blockOwnerDeletion: true }
@@ -25,7 +25,6 @@ objects:
     metadata:
       name: web-1-a
       namespace: shop
-      uid: -;
       labels: { app: web }
       ownerReferences:
         - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c, controller: true, blockOwnerDeletion: true }

@@ -10,14 +10,13 @@ objects:
     metadata:
       name: orders
       namespace: shop
-      uid: a1f3;
+      uid: a1f3
       finalizers: [example.com/backup, example.com/dns]
   - apiVersion: v1
     kind: Secret
     metadata:
       name: password
       namespace: shop
-      uid: -;
       ownerReferences:
         - { apiVersion: example.com/v1, kind: Database, name: orders, uid: a1f3 }
 actions:

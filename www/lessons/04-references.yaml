@@ -9,13 +9,12 @@ objects:
     metadata: { name: blue, namespace: shop, uid: b1f3 }
   - apiVersion: example.com/v1
     kind: App
-    metadata: { name: green, namespace: shop, uid: c27c;, finalizers: [example.com/hold] }
+    metadata: { name: green, namespace: shop, uid: c27c, finalizers: [example.com/hold] }
   - apiVersion: v1
     kind: ConfigMap
     metadata:
       name: shared
       namespace: shop
-      uid: -;
       ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: green, uid: c27c, blockOwnerDeletion: true }
         - { apiVersion: example.com/v1, kind: App, name: blue, uid: b1f3, blockOwnerDeletion: true }
@@ -24,7 +23,6 @@ objects:
     metadata:
       name: token
       namespace: shop
-      uid: -;
       ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: blue, uid: b1f3, blockOwnerDeletion: true }
 actions:
@@ -125,7 +123,6 @@ lesson:
           metadata:
             name: shared
             namespace: shop
-            uid: -;
             ownerReferences:
               - { apiVersion: example.com/v1, kind: App, name: green, uid: c27c }
               - { apiVersion: example.com/v1, kind: App, name: blue, uid: b1f3 }
@@ -134,7 +131,6 @@ lesson:
           metadata:
             name: token
             namespace: shop
-            uid: -;
             ownerReferences:
               - { apiVersion: example.com/v1, kind: App, name: blue, uid: b1f3 }
     goals:

@@ -11,7 +11,7 @@ objects:
     metadata:
       name: page
       namespace: shop
-      uid: d60a;
+      uid: d60a
       ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: blue, uid: b1f3 }
   - apiVersion: v1
@@ -19,7 +19,6 @@ objects:
     metadata:
       name: token
       namespace: shop
-      uid: -;
       ownerReferences:
         - { apiVersion: v1, kind: ConfigMap, name: page, uid: d60a }
   - apiVersion: example.com/v1
@@ -30,7 +29,6 @@ objects:
     metadata:
       name: theme
       namespace: shop
-      uid: -;
       ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: green, uid: c27c }
 actions:
@@ -43,7 +41,6 @@ actions:
       metadata:
         name: stray
         namespace: shop
-        uid: -;
         ownerReferences:
           - { apiVersion: example.com/v1, kind: App, name: red, uid: f58b }
 expect:

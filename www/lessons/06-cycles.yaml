@@ -7,7 +7,7 @@ objects:
     metadata:
       name: hen
       namespace: shop
-      uid: a1f3;
+      uid: a1f3
       ownerReferences:
         - { apiVersion: v1, kind: ConfigMap, name: egg, uid: b27c, blockOwnerDeletion: true }
   - apiVersion: v1
@@ -15,7 +15,7 @@ objects:
     metadata:
       name: egg
       namespace: shop
-      uid: b27c;
+      uid: b27c
       ownerReferences:
         - { apiVersion: v1, kind: ConfigMap, name: hen, uid: a1f3, blockOwnerDeletion: true }
   - apiVersion: example.com/v1
@@ -30,7 +30,6 @@ actions:
       metadata:
         name: copy
         namespace: blog
-        uid: -;
         ownerReferences:
           - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }
   - at: 10s
@@ -39,7 +38,6 @@ actions:
       kind: ClusterRole
       metadata:
         name: reader
-        uid: -;
         ownerReferences:
           - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }
   - { at: 20s, delete: { kind: App, namespace: shop, name: web, propagationPolicy: Background } }
@@ -131,14 +129,12 @@ lesson:
           metadata:
             name: settings
             namespace: shop
-            uid: -;
             ownerReferences:
               - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4, blockOwnerDeletion: true }
         - apiVersion: rbac.authorization.k8s.io/v1
           kind: ClusterRole
           metadata:
             name: reader
-            uid: -;
             ownerReferences:
               - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4, blockOwnerDeletion: true }
       actions:

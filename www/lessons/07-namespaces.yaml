@@ -15,15 +15,15 @@ objects:
       volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
   - apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: { name: data, namespace: team, uid: a1f3;, finalizers: [kubernetes.io/pvc-protection] }
+    metadata: { name: data, namespace: team, uid: a1f3, finalizers: [kubernetes.io/pvc-protection] }
     spec: { volumeName: disk }
     status: { phase: Bound }
   - apiVersion: v1
     kind: Secret
-    metadata: { name: token, namespace: team, uid: -;, finalizers: [example.com/vault] }
+    metadata: { name: token, namespace: team, finalizers: [example.com/vault] }
   - apiVersion: v1
     kind: PersistentVolume
-    metadata: { name: disk, uid: -;, finalizers: [kubernetes.io/pv-protection] }
+    metadata: { name: disk, finalizers: [kubernetes.io/pv-protection] }
     spec:
       capacity: { storage: 100Gi }
       claimRef: { namespace: team, name: data, uid: a1f3 }
