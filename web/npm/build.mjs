@@ -49,7 +49,7 @@ const options = {
 
 // What is loaded when it is needed is a file of its own: the bindings of the parser of YAML, and the player, which the
 // element loads when it comes into view.
-const lazy = { ...options, external: ["./player.js", "./yaml.js"] };
+const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./yaml.js"] };
 
 const [english, chinese] = ["en", "zh-Hans"].map(readMessages);
 writeMessages();

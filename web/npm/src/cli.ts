@@ -2,6 +2,7 @@
 import { diagnose } from "./cli/diagnose.js";
 import { DUMP_FILES } from "./cli/dump.js";
 import { explain } from "./cli/explain.js";
+import { figure } from "./cli/figure.js";
 import { forecast } from "./cli/forecast.js";
 import { graph } from "./cli/graph.js";
 import { hash } from "./cli/hash.js";
@@ -12,7 +13,7 @@ import { versions } from "./cli/versions.js";
 
 const program = {
   name: "kubeloupe",
-  commands: [run, forecast(DUMP_FILES), diagnose(DUMP_FILES), graph, hash, versions, explain],
+  commands: [run, forecast(DUMP_FILES), diagnose(DUMP_FILES), graph, hash, figure, versions, explain],
   input: tr("help_file_input"),
 };
 

@@ -22,10 +22,13 @@ test("what is published is what is needed", () => {
       "README.md",
       "dist/cli.js",
       "dist/define.js",
+      "dist/figure.js",
       "dist/index.js",
       "dist/inline.js",
       "dist/kubectl-loupe.js",
+      "dist/markdown-it.js",
       "dist/player.js",
+      "dist/remark.js",
       "dist/wasm/engine_bg.wasm",
       "dist/wasm/player_bg.wasm",
       "dist/wasm/yaml_bg.wasm",
@@ -56,7 +59,7 @@ test("the types are right however they are resolved", async () => {
   const args = ["--profile", "esm-only", "--format", "json", "--exclude-entrypoints", "./engine.wasm", "./yaml.wasm", "./player.wasm"];
   const { analysis } = JSON.parse(await node([tool("@arethetypeswrong/cli/dist/index.js"), shipped.tarball, ...args]));
   assert.deepEqual(analysis.problems.filter(({ kind, resolutionKind }) => kind !== "CJSResolvesToESM" && resolutionKind !== "node10"), []);
-  assert.deepEqual(Object.keys(analysis.entrypoints).filter((entry) => analysis.entrypoints[entry].hasTypes), [".", "./define", "./inline", "./worker"]);
+  assert.deepEqual(Object.keys(analysis.entrypoints).filter((entry) => analysis.entrypoints[entry].hasTypes), [".", "./define", "./figure", "./remark", "./markdown-it", "./inline", "./worker"]);
 });
 
 test("an empty project in JavaScript uses every entry", async () => {

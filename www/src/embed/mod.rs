@@ -2,4 +2,5 @@
 //! that page may do. The custom element itself is in `web/npm/src`.
 
 mod exports;
+mod figure;
 mod slot;

@@ -1,7 +1,7 @@
-import { realpath } from "node:fs/promises";
-import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
+import { dirname, resolve } from "node:path";
 import { runToEnd } from "../api.js";
 import { host } from "../engines.js";
+import { isInside } from "../folder.js";
 import type { ScenarioResult } from "../types.js";
 import { advised } from "./advice.js";
 import type { Command } from "./command.js";
@@ -115,7 +115,7 @@ async function runScenario(terminal: Terminal, scenario: Source, settings: Setti
   });
   const files = await Promise.all(
     wanted.map(async (name) => {
-      const file = await readSource(settings.anyFiles ? resolve(folder, name) : await within(folder, name));
+      const file = await readSource(settings.anyFiles ? resolve(folder, name) : within(folder, name));
       return { ...file, name };
     }),
   );
@@ -127,18 +127,14 @@ async function runScenario(terminal: Terminal, scenario: Source, settings: Setti
 }
 
 /** The path of a file that a scenario names. A scenario may come from anybody, so it only gets at what lies beside it. */
-async function within(folder: string, name: string): Promise<string> {
+function within(folder: string, name: string): string {
   const path = resolve(folder, name);
-  const outside = (from: string, to: string) => {
-    const way = relative(from, to);
-    return way === ".." || way.startsWith(`..${sep}`) || isAbsolute(way);
-  };
-  const real = async (one: string) =>
-    realpath(one).catch((error: unknown) => {
-      throw unreadable(one, error);
-    });
-  if (isAbsolute(name) || outside(resolve(folder), path) || outside(await real(folder), await real(path))) {
-    throw new Failure(tr("file_outside_folder", { name }), tr("file_allow_outside"));
+  try {
+    if (isInside(folder, name)) {
+      return path;
+    }
+  } catch (error) {
+    throw unreadable(path, error);
   }
-  return path;
+  throw new Failure(tr("file_outside_folder", { name }), tr("file_allow_outside"));
 }

@@ -1,0 +1,25 @@
+figure_summary = Runs a scenario and writes a figure for a web page, or a still image.
+figure_details =
+    NAME.json holds the key frames that <kube-loupe> shows, and the complete scenario. NAME.svg is a still of one frame.
+    With both, the still is the figure's fallback for readers without JavaScript.
+
+    Prints the HTML to paste into a page. On a terminal, also lists the frames.
+
+    Exit code 1 means that a check under `expect` failed. Nothing is written in that case.
+figure_option_output = the .json or .svg file to write; repeat it for both
+figure_option_lens = the view (default: deletion)
+figure_option_step = the frame that the still shows (default: 0, the first)
+figure_option_theme = the colours of the still (default: auto)
+figure_needs_scenario = figure needs exactly one scenario file.
+figure_needs_output = figure needs -o NAME.json, -o NAME.svg, or one of each.
+figure_needs_still = --step and --theme apply to a still, so they need -o NAME.svg.
+figure_output_exists = { $path } exists and is not a frame file, so it was not overwritten.
+figure_write_failed = cannot write { $path }: { $cause }
+figure_choose_output = Choose another path with -o.
+figure_contains_files = Warning: { $path } contains the complete text of { $files }. Check it for secrets before you publish it.
+figure_needs_text = the scenario must be a string of YAML or JSON
+figure_invalid_lang = invalid lang "{ $value }"; valid values: en, zh
+figure_invalid_step = invalid step; this figure has frames 0 to { $last }
+figure_unknown_option = invalid option "{ $option }"; write NAME=VALUE, where NAME is one of { $names }
+figure_no_folder = set the `folder` option to read files
+figure_file_outside = it is outside the scenario's folder; move it there

@@ -1,0 +1,106 @@
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { basename, dirname, extname } from "node:path";
+import { figure as draw, type Figure, FigureError, type FigureOptions } from "../figure.js";
+import type { FrameFile } from "../figure-types.js";
+import { startTag } from "../markup.js";
+import type { Arguments } from "./arguments.js";
+import type { Command } from "./command.js";
+import { Failure } from "./failure.js";
+import { lang, tr } from "./language.js";
+import { readSource } from "./sources.js";
+
+/** `kubeloupe figure` */
+export const figure: Command = {
+  name: "figure",
+  synopsis: "SCENARIO -o NAME.json|NAME.svg [--lens NAME] [--step N] [--theme NAME]",
+  summary: tr("figure_summary"),
+  details: tr("figure_details"),
+  options: {
+    output: { value: "FILE", short: "o", help: tr("figure_option_output") },
+    lens: { value: "NAME", choices: ["deletion", "nodes", "expectations", "hash"], help: tr("figure_option_lens") },
+    step: { value: "N", help: tr("figure_option_step") },
+    theme: { value: "NAME", choices: ["auto", "light", "dark"], help: tr("figure_option_theme") },
+  },
+  async run(given, terminal) {
+    const { input, json, svg } = paths(given);
+    const { name, bytes } = await readSource(input);
+    let result: Figure;
+    try {
+      result = draw(new TextDecoder().decode(bytes), {
+        // The name is published in the frame file, so it omits the author's folders.
+        name: basename(name),
+        folder: dirname(input),
+        lang,
+        lens: given.value("lens") as FigureOptions["lens"],
+        theme: given.value("theme") as FigureOptions["theme"],
+        step: Number(given.integer("step", 32n) ?? 0),
+      });
+    } catch (error) {
+      if (!(error instanceof FigureError)) {
+        throw error;
+      }
+      terminal.remark(`kubeloupe: ${new FigureError(error.code, name, error.problems).message}`.split("\n"));
+      return error.code === "expectation" ? 1 : 2;
+    }
+    let snippet: string[] = [];
+    if (json !== undefined) {
+      await checkReplaceable(json);
+    }
+    if (svg !== undefined) {
+      await write(svg, result.svg);
+      snippet = [startTag("img", { src: address(svg), alt: result.alt })];
+    }
+    if (json !== undefined) {
+      await write(json, result.frames);
+      snippet = [startTag("kube-loupe", { src: address(json), ...result.attributes }), ...snippet, "</kube-loupe>"];
+      const files = Object.keys((JSON.parse(result.frames) as FrameFile).source.files);
+      if (files.length > 0) {
+        terminal.remark([tr("figure_contains_files", { path: json, files: files.join(", ") })]);
+      }
+    }
+    if (terminal.isTerminal) {
+      terminal.remark([...result.captions.map((caption, step) => `${`${step}`.padStart(3)}  ${caption}`), ""]);
+    }
+    terminal.print(snippet);
+    return 0;
+  },
+};
+
+function paths(given: Arguments) {
+  const example = tr("cli_example", { command: "kubeloupe figure scenario.yaml -o figure.json -o figure.svg" });
+  const [input, extra] = given.positionals();
+  if (input === undefined || extra !== undefined) {
+    throw new Failure(tr("figure_needs_scenario"), example);
+  }
+  const outputs = given.values("output");
+  const [json, svg] = [".json", ".svg"].map((type) => outputs.find((path) => extname(path).toLowerCase() === type));
+  if (outputs.length === 0 || outputs.some((path) => path !== json && path !== svg)) {
+    throw new Failure(tr("figure_needs_output"), example);
+  }
+  if (svg === undefined && (given.has("step") || given.has("theme"))) {
+    throw new Failure(tr("figure_needs_still"), example);
+  }
+  return { input, json, svg };
+}
+
+/** The URL of a file from a page in the same folder. */
+function address(path: string): string {
+  return encodeURIComponent(basename(path));
+}
+
+/** Scenarios and dumps can be JSON too, and must not be overwritten. */
+async function checkReplaceable(path: string): Promise<void> {
+  const existing = await readFile(path, "utf8").catch(() => "");
+  if (existing !== "" && !existing.includes('"kubeloupeFigure"')) {
+    throw new Failure(tr("figure_output_exists", { path }), tr("figure_choose_output"));
+  }
+}
+
+async function write(path: string, text: string): Promise<void> {
+  try {
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, text);
+  } catch (error) {
+    throw new Failure(tr("figure_write_failed", { path, cause: (error as Error).message }), tr("figure_choose_output"));
+  }
+}

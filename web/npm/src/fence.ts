@@ -1,0 +1,57 @@
+// Turns a fenced `kubeloupe` block into the attributes of a figure, for both Markdown plugins.
+import { existsSync, readFileSync } from "node:fs";
+import { dirname } from "node:path";
+import * as messages from "../dist/locales/messages.js";
+import { FigureError, type FigureOptions, figure } from "./figure.js";
+
+const OPTIONS = ["lens", "lang", "step", "theme"];
+
+export interface Fence {
+  readonly text: string;
+  /** What follows `kubeloupe` on the opening line, such as `lens=nodes step=3`. */
+  readonly meta: string;
+  /** The path of the Markdown file. */
+  readonly path: string | undefined;
+  /** The number of the opening line according to the parser, from 1. */
+  readonly line: number;
+}
+
+/** The attributes of `<kube-loupe>` and its fallback `<img>`. Vue and MDX do not evaluate attribute values. */
+export function renderFence(fence: Fence, defaults: FigureOptions) {
+  try {
+    const folder = fence.path === undefined ? undefined : dirname(fence.path);
+    const options = { folder, ...defaults, ...parseMeta(fence.meta, defaults.lang ?? "en") };
+    const { attributes, frames, svg, alt } = figure(fence.text, options);
+    // Unlike base64, percent-encoded text compresses well.
+    const src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+    return { element: { ...attributes, frames }, image: { src, alt } };
+  } catch (error) {
+    if (!(error instanceof FigureError)) {
+      throw error;
+    }
+    const start = openingLine(fence);
+    const problems = error.problems.map(({ message, line = 0 }) => ({ message, line: start + line }));
+    throw new FigureError(error.code, fence.path ?? "<markdown>", problems);
+  }
+}
+
+/** Checks the names of the options. `figure` checks their values. */
+function parseMeta(meta: string, lang: string): FigureOptions {
+  const entries = (meta.match(/\S+/g) ?? []).map((option) => {
+    const [, name = "", , value] = /^(\w+)=(["']?)(.+)\2$/.exec(option) ?? [];
+    if (!OPTIONS.includes(name)) {
+      const message = messages.figure_unknown_option(lang, { option, names: OPTIONS.join(", ") });
+      throw new FigureError("option", "", [{ message }]);
+    }
+    return [name, name === "step" ? Number(value) : value];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Finds the block in the file, because generators remove front matter and expand includes before they parse it. */
+function openingLine({ text, meta, path, line }: Fence): number {
+  const lines = path !== undefined && existsSync(path) ? readFileSync(path, "utf8").split("\n") : [];
+  const block = `${meta.trim() || "kubeloupe"}\n${text}`.split("\n");
+  const startsAt = (start: number) => block.every((row, index) => lines[start + index]?.trimEnd().endsWith(row.trim()));
+  return startsAt(line - 1) ? line : lines.findIndex((_, start) => startsAt(start)) + 1 || line;
+}

@@ -1,0 +1,20 @@
+/** One reason why a figure cannot be built. */
+export interface FigureProblem {
+  readonly message: string;
+  /** The line in the file, from 1, if it is known. */
+  readonly line?: number;
+}
+
+/** A figure cannot be built. The message lists each problem as `file:line: message`. */
+export class FigureError extends Error {
+  override readonly name = "FigureError";
+
+  constructor(
+    /** An invalid scenario, an invalid option, or a failed entry of `expect`. */
+    readonly code: "input" | "option" | "expectation",
+    readonly file: string,
+    readonly problems: readonly FigureProblem[],
+  ) {
+    super(problems.map(({ line, message }) => `${file}${line === undefined ? "" : `:${line}`}: ${message}`).join("\n"));
+  }
+}

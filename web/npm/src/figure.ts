@@ -1,0 +1,81 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import * as messages from "../dist/locales/messages.js";
+import { FigureError, type FigureProblem } from "./figure-error.js";
+import type { FrameFile } from "./figure-types.js";
+import { isInside } from "./folder.js";
+import { loadPlayer } from "./node-player.js";
+
+export { FigureError, type FigureProblem };
+
+/** The options of `figure`. */
+export interface FigureOptions {
+  /** The scenario's file name. It appears in errors and in the frame file. */
+  readonly name?: string | undefined;
+  /** The view. The default is `deletion`. */
+  readonly lens?: "deletion" | "nodes" | "expectations" | "hash" | undefined;
+  /** The language of captions and errors. The default is `en`. */
+  readonly lang?: "en" | "zh" | undefined;
+  /** The frame that the still shows, from 0. The default is the first. */
+  readonly step?: number | undefined;
+  /** The colours of the still. The default, `auto`, follows the reader's colour scheme. */
+  readonly theme?: "auto" | "light" | "dark" | undefined;
+  /** The folder that contains the scenario's `files`. Without it, no file is read. */
+  readonly folder?: string | undefined;
+}
+
+/** A simulated and drawn scenario. */
+export interface Figure {
+  /** The frame file, as JSON. It contains the complete text of the scenario and its files. */
+  readonly frames: string;
+  /** The attributes for `<kube-loupe>`, other than `src` or `frames`. They reserve the figure's space. */
+  readonly attributes: Readonly<Record<string, string>>;
+  /** The still: one frame and its caption, as an SVG document. */
+  readonly svg: string;
+  /** Alternative text for the still. */
+  readonly alt: string;
+  /** The caption of each frame. */
+  readonly captions: readonly string[];
+}
+
+/**
+ * Runs a scenario, given as YAML or JSON text, and draws its key frames. It is synchronous and needs Node.
+ *
+ * @throws {FigureError} if the scenario or an option is invalid, or an expectation fails.
+ */
+export function figure(scenario: string, options: FigureOptions = {}): Figure {
+  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, theme = "auto", folder } = options;
+  const invalid = (message: string) => new FigureError("option", name, [{ message }]);
+  if (typeof scenario !== "string") {
+    throw invalid(messages.figure_needs_text(lang));
+  }
+  if (!/^(en|zh)(-|$)/.test(lang)) {
+    throw invalid(messages.figure_invalid_lang(lang, { value: lang }));
+  }
+  const readFile = (file: string) => {
+    if (folder === undefined || !isInside(folder, file)) {
+      throw new Error(folder === undefined ? messages.figure_no_folder(lang) : messages.figure_file_outside(lang));
+    }
+    return new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(resolve(folder, file)));
+  };
+  const { FigureHandle } = loadPlayer();
+  let handle: InstanceType<typeof FigureHandle> | undefined;
+  try {
+    handle = new FigureHandle(name, scenario, lens, lang, readFile);
+    const frames = handle.frames();
+    const file: FrameFile = JSON.parse(frames);
+    const captions = file.frames.map(({ caption }) => caption);
+    const svg = captions[step] === undefined ? undefined : handle.still(step, theme);
+    if (svg === undefined) {
+      throw invalid(messages.figure_invalid_step(lang, { last: captions.length - 1 }));
+    }
+    const style = `--picture-height:${file.wide.height}px;--picture-height-narrow:${file.narrow.height}px`;
+    const alt = [file.title, captions[step]].filter(Boolean).join(": ");
+    return { frames, attributes: { controls: "figure", style }, svg, alt, captions };
+  } catch (error) {
+    const cause = (error as { cause?: Pick<FigureError, "code" | "problems"> }).cause;
+    throw cause?.problems === undefined ? error : new FigureError(cause.code, name, cause.problems);
+  } finally {
+    handle?.free();
+  }
+}

@@ -1,0 +1,31 @@
+import { renderFence } from "./fence.js";
+import type { FigureOptions } from "./figure.js";
+
+/** The fields of an mdast node that the plugin uses. */
+interface MarkdownNode {
+  type: string;
+  lang?: string | null | undefined;
+  meta?: string | null | undefined;
+  value?: string;
+  position?: { start: { line: number } } | undefined;
+  children?: MarkdownNode[];
+  data?: unknown;
+}
+
+/** A remark and MDX plugin that turns each fenced `kubeloupe` block into a figure. Blocks can override `defaults`. */
+export default function remarkKubeloupe(defaults: FigureOptions = {}) {
+  return function transform({ children = [] }: MarkdownNode, file: { readonly path?: string | undefined }): void {
+    for (const [index, node] of children.entries()) {
+      if (node.type !== "code" || node.lang !== "kubeloupe") {
+        transform(node, file);
+        continue;
+      }
+      const { value = "", meta, position } = node;
+      const fence = { text: `${value}\n`, meta: meta ?? "", path: file.path, line: position?.start.line ?? 1 };
+      const { element, image } = renderFence(fence, defaults);
+      // remark-rehype and MDX both build elements from these fields, so raw HTML need not be enabled.
+      const hChildren = [{ type: "element", tagName: "img", properties: image, children: [] }];
+      children[index] = { type: "kubeloupe", position, data: { hName: "kube-loupe", hProperties: element, hChildren } };
+    }
+  };
+}

@@ -1,0 +1,148 @@
+// `kubeloupe/figure`, `kubeloupe figure` and the Markdown plugins.
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { evaluate } from "@mdx-js/mdx";
+import { FigureError, figure } from "kubeloupe/figure";
+import markdownItPlugin from "kubeloupe/markdown-it";
+import remarkPlugin from "kubeloupe/remark";
+import MarkdownIt from "markdown-it";
+import { parseFragment } from "parse5";
+import * as runtime from "react/jsx-runtime";
+import { renderToStaticMarkup } from "react-dom/server";
+import rehypeStringify from "rehype-stringify";
+import { remark } from "remark";
+import remarkRehype from "remark-rehype";
+import { kubeloupe } from "./helpers/cli.mjs";
+
+const OWNER = await readFile(new URL("../examples/owner.yaml", import.meta.url), "utf8");
+const FAILING = OWNER.replace("fate: deleted", "fate: stuck");
+const OBJECT = "{ apiVersion: v1, kind: ConfigMap, metadata: { name: extra, namespace: shop, uid: c } }";
+
+const folder = await mkdtemp(join(tmpdir(), "kubeloupe-figure-"));
+after(() => rm(folder, { recursive: true }));
+await writeFile(join(folder, "owner.yaml"), OWNER);
+await writeFile(join(folder, "extra.yaml"), `# One more object\n${OBJECT}`);
+
+const cli = (args, input) => kubeloupe(["figure", ...args.split(" ")], { cwd: folder, input });
+const read = (name) => readFile(join(folder, name), "utf8");
+const attributes = (node) => Object.fromEntries(node.attrs.map(({ name, value }) => [name, value]));
+const elements = (node) =>
+  (node.childNodes ?? []).flatMap((child) => (child.tagName ? [child, ...elements(child)] : []));
+
+test("options select the view, the language and the still", async () => {
+  const first = figure(OWNER);
+  const later = figure(OWNER, { step: 1 });
+  assert.equal(later.frames, first.frames);
+  assert.notEqual(later.svg, first.svg);
+  assert.equal(later.alt, `A dependent is deleted with its owner: ${first.captions[1]}`);
+  assert.match(first.svg, /prefers-color-scheme/);
+  assert.doesNotMatch(figure(OWNER, { theme: "dark" }).svg, /prefers-color-scheme/);
+  assert.match(figure(OWNER, { lang: "zh" }).captions[1], /删除/);
+  const outage = await readFile(new URL("../../../www/samples/nodes/one-node.json", import.meta.url), "utf8");
+  assert.equal(JSON.parse(figure(outage, { lens: "nodes" }).frames).lens, "nodes");
+});
+
+test("invalid options are rejected", () => {
+  for (const options of [
+    { step: 99 },
+    { step: -1 },
+    { step: 0.5 },
+    { lens: "zones" },
+    { lang: "fr" },
+    { theme: "red" },
+  ]) {
+    assert.throws(() => figure(OWNER, options), { code: "option", message: new RegExp(Object.keys(options)[0]) });
+  }
+  assert.throws(() => figure({ kubeloupe: "v1" }), FigureError);
+});
+
+test("a scenario reads files only from its folder", async () => {
+  const withFile = (name, folder) => () => figure(`${OWNER}files: [${name}]\n`, { folder });
+  assert.deepEqual(Object.keys(JSON.parse(withFile("extra.yaml", folder)().frames).source.files), ["extra.yaml"]);
+  const inner = join(folder, "inner");
+  await mkdir(inner);
+  await symlink(join(folder, "extra.yaml"), join(inner, "link.yaml"));
+  await writeFile(join(inner, "broken.yaml"), "kind: Pod\nmetadata: [");
+  assert.throws(withFile("../extra.yaml", inner), /scenario.yaml:17: .*outside/);
+  assert.throws(withFile("link.yaml", inner), /outside/);
+  assert.throws(withFile("missing.yaml", inner), /scenario.yaml:17: .*missing.yaml/);
+  assert.throws(withFile("broken.yaml", inner), /scenario.yaml: broken.yaml.*line 2/);
+  assert.throws(withFile("extra.yaml"), /`folder` option/);
+});
+
+test("the CLI writes frames and a still, and prints their snippet", async () => {
+  const expected = figure(OWNER, { name: "owner.yaml", step: 1 });
+  const { code, stdout, stderr } = await cli("./owner.yaml -o out/a.json -o out/a.svg --step 1");
+  assert.deepEqual([code, stderr], [0, ""]);
+  assert.deepEqual([await read("out/a.json"), await read("out/a.svg")], [expected.frames, expected.svg]);
+  assert.deepEqual(elements(parseFragment(stdout)).map(attributes), [
+    { src: "a.json", ...expected.attributes },
+    { src: "a.svg", alt: expected.alt },
+  ]);
+  const again = await cli("- -o out/a.json", `${OWNER}files: [extra.yaml]\n`);
+  assert.equal(again.code, 0);
+  assert.match(again.stderr, /complete text of extra.yaml/);
+});
+
+test("the CLI writes nothing after an error", async () => {
+  await writeFile(join(folder, "dump.json"), "{}");
+  for (const [args, input, code, message] of [
+    ["- -o b.svg", FAILING, 1, /standard input:16: .*Secret shop\/dependent.*stuck.*deleted/],
+    ["- -o b.svg", `${OWNER}titel: x\n`, 2, /standard input:17: .*titel/],
+    ["owner.yaml -o b.svg -o dump.json", "", 2, /not overwritten/],
+    ["owner.yaml -o b.svg -o b.png", "", 2, /needs -o NAME.json/],
+    ["owner.yaml -o b.json --step 1", "", 2, /need -o NAME.svg/],
+  ]) {
+    const result = await cli(args, input);
+    assert.match(result.stderr, message);
+    assert.deepEqual([result.code, result.stdout], [code, ""]);
+  }
+  assert.equal(existsSync(join(folder, "b.svg")), false);
+  assert.equal(await read("dump.json"), "{}");
+});
+
+const path = join(folder, "page.md");
+const RENDERERS = {
+  "markdown-it": async (value, options) => new MarkdownIt().use(markdownItPlugin, options).render(value, { path }),
+  remark: async (value, options) =>
+    String(await remark().use(remarkPlugin, options).use(remarkRehype).use(rehypeStringify).process({ path, value })),
+  async MDX(value, options) {
+    const page = await evaluate(
+      { path, value },
+      { ...runtime, format: "mdx", remarkPlugins: [[remarkPlugin, options]] },
+    );
+    return renderToStaticMarkup(page.default());
+  },
+};
+
+const fenced = (text, meta = "") => `# Title\n\n\`\`\`kubeloupe ${meta}\n${text}\`\`\`\n`;
+
+for (const [name, render] of Object.entries(RENDERERS)) {
+  test(`${name}: a block becomes a figure with a still, and its text stays text`, async () => {
+    const title = `{6 * 7} '"><b>bold</b> &amp; *stars*`;
+    const scenario = `${OWNER.replace(/title: .*/, `title: ${JSON.stringify(title)}`)}files: [extra.yaml]\n`;
+    const quoted = fenced(scenario, 'step="1"').replace(/^/gm, "> ");
+    const found = elements(parseFragment(await render(`${quoted}\n\n~~~yaml\na: b\n~~~`, { lang: "zh", step: 2 })));
+    assert.equal(found.map(({ tagName }) => tagName).join(" "), "blockquote h1 kube-loupe img pre code");
+    const expected = figure(scenario, { folder, lang: "zh", step: 1 });
+    assert.deepEqual(attributes(found[2]), { ...expected.attributes, frames: expected.frames });
+    const { alt, src } = attributes(found[3]);
+    assert.ok(alt.startsWith(title));
+    assert.equal(await (await fetch(src)).text(), expected.svg);
+  });
+
+  test(`${name}: errors name the Markdown file and line`, async () => {
+    await assert.rejects(render(fenced(FAILING)), /page.md:19: .*Secret shop\/dependent/);
+    await assert.rejects(render(fenced(OWNER.replace("title:", "titel:"))), /page.md:5: .*titel/);
+    await assert.rejects(
+      render(fenced(OWNER.replace("delete: { kind: ConfigMap", "delete: { kind: Map"))),
+      /page.md:16: /,
+    );
+    await assert.rejects(render(fenced(OWNER, "view=nodes")), /page.md:3: .*view=nodes.*lens/);
+    await assert.rejects(render(fenced("")), /page.md:\d+: /);
+  });
+}
