@@ -33,7 +33,7 @@ for (const [file, state] of Object.entries(release.scenarios)) {
 
 for (const [name, { storage, state }] of Object.entries(release.storage)) {
   test(`session storage is restored: ${name}`, async (t) => {
-    const page = await open(t);
+    const page = await open(t, "");
     await restoreStorage(page, storage);
     await eventuallyEqual(() => appState(page), state);
   });

@@ -31,7 +31,7 @@ export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: str
       assert.ok(host, `kubectl proxy printed no address: ${banner}`);
       const page = await browser.newPage({ locale: "en-US", viewport: { width: 1440, height: 900 } });
       page.setDefaultTimeout(TIMEOUT_MS);
-      await page.goto(`http://${host}/loupe/`);
+      await page.goto(`http://${host}/loupe/#/deletion`);
       await page.locator(".source b").waitFor();
       await page.locator(".source").click();
       await page.getByRole("button", { name: "Read this cluster" }).click();

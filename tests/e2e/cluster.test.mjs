@@ -44,7 +44,7 @@ async function forecast(page, name) {
 
 test("the cluster behind the page is read when asked for, page by page, and metadata alone", async (t) => {
   const cluster = await startCluster(t, { ...SHOP, page: 5 });
-  const page = await openApp(browser, t, { url: cluster.url, ...WIDE });
+  const page = await openApp(browser, t, { url: cluster.url, hash: "", ...WIDE });
   await page.getByText("This page appears to be served by kubectl proxy.").waitFor();
   await atRest(page);
   assert.deepEqual(cluster.requests, [], "nothing is asked of the cluster before the button is pressed");

@@ -80,7 +80,7 @@ for (const [name, text] of files) {
   const path = join(folder, name);
   writeFileSync(path, text);
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
-  await page.goto(`${APP_URL}/`, { waitUntil: "load" });
+  await page.goto(`${APP_URL}/#/deletion`, { waitUntil: "load" });
   await page.waitForFunction(() => document.querySelector('.busy[data-busy="false"]') !== null && document.querySelector(".source b") !== null);
   const cdp = await page.context().newCDPSession(page);
   await cdp.send("Profiler.enable");

@@ -17,7 +17,7 @@ const browser = await launch();
 /** Opens a cluster whose picture has about so many boxes when everything is open. */
 async function picture(boxes, limits) {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
-  await page.goto(`${APP_URL}/`, { waitUntil: "load" });
+  await page.goto(`${APP_URL}/#/deletion`, { waitUntil: "load" });
   await opened(page, "shop-cluster");
   await page.evaluate((limits) => Object.assign(document.documentElement.dataset, limits), limits);
   await dropCluster(page, { objects: Math.round(boxes * 0.97) });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
-import { APP_URL, openApp } from "./helpers/app.mjs";
+import { APP_URL, openApp, WORKBENCH } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
@@ -138,7 +138,7 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
     const page = await context.newPage();
     const errors = [];
     page.on("pageerror", ({ message }) => errors.push(message));
-    await page.goto(`${APP_URL}/`);
+    await page.goto(APP_URL + WORKBENCH);
     await atRest(page);
     await page.getByRole("radio", { name: /^Orphan/ }).click();
     await page.evaluate((lens) => {
@@ -194,7 +194,7 @@ test("pages in several tabs keep what is theirs, and do not set each other's set
   const context = await browser.newContext({ ...WIDE, serviceWorkers: "block", locale: "en-GB" });
   t.after(() => context.close());
   const [one, two] = [await context.newPage(), await context.newPage()];
-  await Promise.all([one.goto(APP_URL), two.goto(APP_URL)]);
+  await Promise.all([one.goto(APP_URL + WORKBENCH), two.goto(APP_URL + WORKBENCH)]);
   await Promise.all([atRest(one), atRest(two)]);
   await one.getByRole("button", { name: "中文" }).click();
   await one.locator("html[lang='zh-Hans']").waitFor();
@@ -209,7 +209,7 @@ test("pages in several tabs keep what is theirs, and do not set each other's set
   await atRest(one);
   assert.equal(await two.locator(".source b").innerText(), "two.json");
   const three = await context.newPage();
-  await three.goto(APP_URL);
+  await three.goto(APP_URL + WORKBENCH);
   await three.locator("html[lang='zh-Hans'][data-theme='light']").waitFor();
 });
 
@@ -236,7 +236,7 @@ test("after the first visit the app works without a network, below any path, and
   const context = await browser.newContext({ ...WIDE, serviceWorkers: "allow" });
   t.after(() => context.close());
   const page = await context.newPage();
-  await page.goto(url);
+  await page.goto(url + WORKBENCH);
   await atRest(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
   const kept = await keptBy(page);
@@ -278,7 +278,7 @@ test("a newer version is shown at the next visit and takes nothing from a page t
   const context = await browser.newContext({ ...WIDE, serviceWorkers: "allow" });
   t.after(() => context.close());
   const page = await context.newPage();
-  await page.goto(url);
+  await page.goto(url + WORKBENCH);
   await atRest(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
   const [old] = Object.keys(await keptBy(page));
@@ -289,7 +289,7 @@ test("a newer version is shown at the next visit and takes nothing from a page t
     return path === "offline.js" ? text.replace(/const VERSION = "[^"]*/, 'const VERSION = "newer') : text;
   };
   const other = await context.newPage();
-  await other.goto(url);
+  await other.goto(url + WORKBENCH);
   await atRest(other);
   assert.equal(await other.title(), "newer");
   // The newer worker is there and waits, since a page of the old one runs.
@@ -314,7 +314,7 @@ test("a newer version is shown at the next visit and takes nothing from a page t
   await last.goto(outside);
   await eventuallyEqual(() => last.evaluate((old) => caches.has(old), old), false);
   await last.unroute(outside);
-  await last.goto(url);
+  await last.goto(url + WORKBENCH);
   state.down = true;
   await context.setOffline(true);
   await last.reload();
@@ -329,7 +329,7 @@ test("a developer's server rids a browser of what it kept from the same address"
   const context = await browser.newContext({ ...WIDE, serviceWorkers: "allow" });
   t.after(() => context.close());
   const page = await context.newPage();
-  await page.goto(url);
+  await page.goto(url + WORKBENCH);
   await page.evaluate(async () => {
     await navigator.serviceWorker.register("./offline.js");
     await navigator.serviceWorker.ready;
@@ -340,7 +340,7 @@ test("a developer's server rids a browser of what it kept from the same address"
     const html = text_.replace(/<script[^>]*register[^>]*><\/script>/, "");
     return path === "offline.js" ? text("none.js") : html;
   };
-  await page.goto(url);
+  await page.reload();
   const leftovers = async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length;
   // The worker reloads the page when it is done, which can interrupt a read.
   await eventuallyEqual(() => page.evaluate(leftovers).catch(String), 0);
@@ -360,7 +360,7 @@ test("the app in one page runs from a disk", async (t) => {
   const faults = [];
   opened.on("pageerror", ({ message }) => faults.push(message));
   opened.on("console", (message) => message.type() === "error" && faults.push(message.text()));
-  await opened.goto(pathToFileURL(page).href);
+  await opened.goto(pathToFileURL(page).href + WORKBENCH);
   await atRest(opened);
   await watch(opened);
   await opened.keyboard.press("End");

@@ -5,11 +5,14 @@ import { eventuallyEqual } from "./eventually.mjs";
 /** The address of the app: what `cargo xtask test` serves, or `cargo xtask serve` by default. */
 export const APP_URL = process.env.KUBELOUPE_URL ?? "http://127.0.0.1:8080";
 
+/** The route of the workbench. The bare address shows the home screen. */
+export const WORKBENCH = "#/deletion";
+
 /**
- * Opens the app and returns its page. When the test ends, the page is closed, and the test fails if the page has thrown,
+ * Opens the app, by default at the workbench, and returns its page. When the test ends, the page is closed, and the test fails if the page has thrown,
  * logged an error other than an `expected` one, or asked any other server for anything.
  */
-export async function openApp(browser, t, { hash = "", url = `${APP_URL}/`, expected, ...context } = {}) {
+export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/`, expected, ...context } = {}) {
   // Keeping the app for visits without a network would cost each page time; robust.test.mjs is about that.
   const page = await (await browser.newContext({ serviceWorkers: "block", ...context })).newPage();
   const faults = [];

@@ -30,6 +30,7 @@ pub fn ClusterForm() -> Html {
                 (Ok(base), Ok(namespace)) => {
                     keep_cluster(&text, within.trim());
                     desk.act(Act::Sheet(None));
+                    desk.enter_workbench();
                     desk.read_cluster(base, namespace, !metadata_only);
                 }
                 (Err(_), _) => desk.act(Act::Problem(Some(tr!(lang, cluster_bad_base).into()))),

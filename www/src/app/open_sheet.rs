@@ -39,7 +39,10 @@ pub fn OpenSheet() -> Html {
     };
     let sample = |sample: Sample, about: &'static str| {
         let desk = desk.clone();
-        let onclick = move |_: MouseEvent| desk.open_sample(sample);
+        let onclick = move |_: MouseEvent| {
+            desk.enter_workbench();
+            desk.open_sample(sample);
+        };
         html! { <li><button type="button" class="ghost" {onclick}><b>{sample.name}</b><small>{about}</small></button></li> }
     };
     let lesson = |lesson: Lesson| {

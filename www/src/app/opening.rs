@@ -1,6 +1,6 @@
 use crate::cluster::Sample;
-use crate::hooks::Desk;
-use crate::state::{Inputs, Lesson, Shared};
+use crate::hooks::{Desk, address};
+use crate::state::{Inputs, Lesson, Screen, Shared};
 use std::rc::Rc;
 
 /// What is opened at first.
@@ -26,11 +26,23 @@ impl Opening {
     /// Opens it.
     pub fn open(&self, desk: &Desk) {
         match self {
-            Opening::Address => desk.open_page(),
+            Opening::Address => {
+                desk.open_page();
+                if desk.view().screen == Screen::Lesson {
+                    desk.open_route(&address());
+                }
+            }
             Opening::Nothing => {}
-            Opening::Sample(sample) => desk.open_sample(*sample),
+            Opening::Sample(sample) => {
+                desk.enter_workbench();
+                desk.open_sample(*sample);
+            }
             Opening::Lesson(lesson) => desk.open_lesson(*lesson),
-            Opening::Link(link) => drop(desk.open_link(link)),
+            Opening::Link(link) => {
+                if !desk.open_route(link) {
+                    desk.open_link(link);
+                }
+            }
             Opening::Rescued(content) => {
                 if let Some(shared) = Shared::of_content(content) {
                     desk.open_shared(shared);

@@ -1,7 +1,7 @@
 use super::find_box::FindBox;
 use crate::cluster::Source;
 use crate::hooks::use_desk;
-use crate::state::{Act, Lens, Sheet, Theme};
+use crate::state::{Act, LEARN_ROUTE, Lens, Screen, Sheet, Theme};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -10,6 +10,8 @@ use yew::prelude::*;
 /// What the top shows.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
+    /// The screen below the bar.
+    pub screen: Screen,
     /// What is open.
     pub source: Option<Rc<Source>>,
     /// What the cluster is looked at through.
@@ -30,6 +32,7 @@ pub struct Props {
 #[component]
 pub fn TopBar(
     Props {
+        screen,
         source,
         lens,
         theme,
@@ -61,9 +64,12 @@ pub fn TopBar(
         tr!(lang, present_start)
     };
     let theme_title = tr!(lang, app_theme, theme = theme_word);
-    html! {
-        <header class="top">
-            <h1 class="brand" title={tr!(lang, app_tagline)}><BrandMark />{"kubeloupe"}</h1>
+    let (is_page, is_workbench) = (desk.host().is_page(), *screen == Screen::Workbench);
+    if !is_page && !is_workbench {
+        return Html::default();
+    }
+    let workbench_controls = html! {
+        <>
             <button type="button" class="source" title={tr!(lang, app_open_other)} aria-expanded={is_open(Sheet::Open)} onclick={toggle(Sheet::Open)}>
                 if let Some(source) = source {
                     <b>{source.name.clone()}</b>
@@ -99,17 +105,37 @@ pub fn TopBar(
             if source.is_some() || *lens != Lens::Deletion {
                 <button type="button" class="ghost share-button" aria-expanded={is_open(Sheet::Share)} onclick={toggle(Sheet::Share)}>{tr!(lang, share_title)}</button>
             }
+        </>
+    };
+    html! {
+        <header class="top">
+            <@{if is_workbench { "h1" } else { "p" }} class="brand" title={tr!(lang, app_tagline)}>
+                <a href={is_page.then_some("#/")}><BrandMark />{"kubeloupe"}</a>
+            </@>
+            if is_page && *screen != Screen::Home {
+                <a class="top-link" href={LEARN_ROUTE}>{tr!(lang, learn_title)}</a>
+            }
+            if !is_workbench {
+                <a class="top-link" href={format!("#/{}", lens.slug())}>{tr!(lang, learn_workbench)}</a>
+            }
+            if is_workbench {
+                {workbench_controls}
+            } else {
+                <div class="grow"></div>
+            }
             if *presenting {
                 <button type="button" class="ghost reveal-button" aria-pressed={revealed.to_string()} onclick={act(Act::RevealOutcomes(!revealed))}>{tr!(lang, present_reveal)}</button>
             }
-            if desk.host().is_page() {
+            if is_page && (*presenting || is_workbench || *screen == Screen::Lesson) {
                 <button type="button" class="ghost square present-button" title={present} aria-label={present} onclick={act(Act::Present(!presenting))}>
                     if *presenting { {present} } else { <Icon shape={Shape::Present} /> }
                 </button>
             }
             <button type="button" class="ghost language" lang={other.tag()} onclick={act(Act::Speak(other))}>{tr!(lang, app_other_language)}</button>
             <button type="button" class="ghost square" title={theme_title.clone()} aria-label={theme_title} onclick={act(Act::Paint(next_theme))}><Icon shape={Shape::Theme} /></button>
-            <button type="button" class="ghost square" title={tr!(lang, help_title)} aria-label={tr!(lang, help_title)} onclick={toggle(Sheet::Help)}>{"?"}</button>
+            if is_workbench {
+                <button type="button" class="ghost square" title={tr!(lang, help_title)} aria-label={tr!(lang, help_title)} onclick={toggle(Sheet::Help)}>{"?"}</button>
+            }
         </header>
     }
 }

@@ -12,12 +12,13 @@ use super::version_sheet::VersionSheet;
 use crate::crash::{self, Kept};
 use crate::hooks::{use_address, use_desk, use_drop, use_keys, use_reload};
 use crate::host::Controls;
+use crate::learn::{Home, LessonList, LessonPlayer};
 use crate::lenses::deletion::{
     AddSheet, BranchesSheet, BreakpointsSheet, CollectorSheet, DeletionLens, ExpectedSheet, MovesSheet,
     SharedBreakpoints, use_draw_keys,
 };
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
-use crate::state::{Lens, Sheet, Stage, View};
+use crate::state::{Act, Lens, Screen, Sheet, Stage, View};
 use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,11 +44,13 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
     use_keys();
     use_draw_keys(view.traces.at_risk);
-    use_address(view.lens);
+    use_address(view);
     use_reload();
     let over = use_drop(tr!(lang, open_pasted_name));
     let host = desk.host().clone();
-    use_effect_with(opening.clone(), move |opening| opening.open(&desk));
+    use_effect_with((opening.clone(), desk.clone()), |(opening, desk)| {
+        opening.open(desk)
+    });
     {
         // What can be saved if the program failed from here on.
         let kept = view.source.clone().map(|source| Kept {
@@ -117,16 +120,33 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
         .host()
         .wishes()
         .map_or(Controls::Full, |wishes| wishes.controls);
-    let hidden = |lens: Lens| view.lens != lens;
+    let hidden = |lens: Lens| !view.shows(lens);
+    let is_workbench = view.screen == Screen::Workbench;
+    // Deletion is mounted when the workbench first appears, so that it can measure its panels.
+    let was_workbench = use_mut_ref(|| false);
+    *was_workbench.borrow_mut() |= is_workbench;
     let visited = |lens: Lens| view.visited[lens as usize];
     html! {
         <ContextProvider<SharedBreakpoints> context={view.breakpoints.clone()}>
-        <div class="app" data-controls={controls.word()} data-presenting={view.presenting.then_some("")} data-revealed={view.revealed.then_some("")}>
-            if view.lens == Lens::Deletion {
+        <div class="app" data-controls={controls.word()} data-screen={view.screen.name()} data-presenting={view.presenting.then_some("")} data-revealed={view.revealed.then_some("")}>
+            if view.shows(Lens::Deletion) {
                 <a class="skip" href="#picture">{tr!(lang, app_skip)}</a>
             }
-            <TopBar source={view.source.clone()} lens={view.lens} theme={view.theme} minor={view.minor} sheet={view.sheet} presenting={view.presenting} revealed={view.revealed} />
-            <DeletionLens view={view.clone()} hidden={hidden(Lens::Deletion)} />
+            if is_workbench && view.lesson.is_some() && !desk.host().is_page() {
+                <button type="button" class="lesson-return" onclick={move |_| desk.act(Act::Show(Screen::Lesson))}>{tr!(lang, learn_return)}</button>
+            }
+            <TopBar screen={view.screen} source={view.source.clone()} lens={view.lens} theme={view.theme} minor={view.minor} sheet={view.sheet} presenting={view.presenting} revealed={view.revealed} />
+            if view.screen == Screen::Home {
+                <Home />
+            } else if view.screen == Screen::LessonList {
+                <LessonList />
+            }
+            if let Some(open) = &view.lesson {
+                <LessonPlayer key={open.id.as_str()} open={open.clone()} hidden={view.screen != Screen::Lesson} presenting={view.presenting} />
+            }
+            if *was_workbench.borrow() {
+                <DeletionLens view={view.clone()} hidden={hidden(Lens::Deletion)} />
+            }
             if visited(Lens::Nodes) {
                 <NodesLens view={view.clone()} hidden={hidden(Lens::Nodes)} />
             }
@@ -136,7 +156,7 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
             if visited(Lens::Hash) {
                 <HashLens view={view.clone()} hidden={hidden(Lens::Hash)} />
             }
-            <BusyStrip busy={view.busy} />
+            <BusyStrip busy={view.busy.filter(|_| is_workbench)} />
             <ProblemNotice problem={view.problem.clone()} />
             {sheet}
             if over {

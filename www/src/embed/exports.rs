@@ -3,7 +3,8 @@ use crate::app::{App, AppProps, Listener, Opening};
 use crate::cluster::Sample;
 use crate::hooks::Desk;
 use crate::host::{Controls, Host, Wishes};
-use crate::state::{Act, Lens, Lesson, Theme};
+use crate::lessons;
+use crate::state::{Act, LEARN_ROUTE, Lens, Lesson, Theme};
 use js_sys::Function;
 use kubeloupe_formats::text::Lang;
 use std::cell::Cell;
@@ -28,6 +29,15 @@ pub fn sample_names() -> Vec<String> {
     let clusters = Sample::ALL.iter().map(|sample| sample.slug);
     let scenarios = Lesson::ALL.iter().map(|lesson| lesson.slug);
     clusters.chain(scenarios).map(str::to_owned).collect()
+}
+
+/// The ids of the built-in lessons.
+#[wasm_bindgen(js_name = lessonNames)]
+pub fn lesson_names() -> Vec<String> {
+    lessons::BUILT_IN
+        .iter()
+        .map(|lesson| lesson.id.to_owned())
+        .collect()
 }
 
 /// How an author wants a player to be: words as they stand in the element's attributes. What is empty or not understood
@@ -121,6 +131,16 @@ impl Player {
         let is_known = opening.is_some();
         opening.into_iter().for_each(|opening| self.open(opening));
         is_known
+    }
+
+    /// Opens one of `lessonNames`. Returns whether it exists.
+    #[wasm_bindgen(js_name = openLesson)]
+    pub fn open_lesson(&mut self, id: &str) -> bool {
+        let exists = lessons::find(id).is_some();
+        if exists {
+            self.open_link(&format!("{LEARN_ROUTE}/{id}"));
+        }
+        exists
     }
 
     /// Opens a text: objects as kubectl prints them, or a scenario.

@@ -329,13 +329,19 @@ impl Desk {
         if let Some(scenario) = inputs.scenario() {
             return self.open_scenario(scenario);
         }
+        self.enter_workbench();
         self.open(inputs, Next::Asks(None), Origin::Nowhere);
     }
 
     fn open_scenario(&self, scenario: Written) {
         match scenario {
             Written::Question(shared) => self.open_shared(*shared),
-            Written::Script(script) => self.open_script(script, Next::Plays(None)),
+            Written::Script(script) => {
+                if !self.open_lesson_file(&script) {
+                    self.enter_workbench();
+                    self.open_script(script, Next::Plays(None));
+                }
+            }
         }
     }
 
@@ -359,6 +365,7 @@ impl Desk {
             } else {
                 Origin::Files(files)
             };
+            self.enter_workbench();
             self.open(inputs, Next::Asks(None), origin);
         }
     }

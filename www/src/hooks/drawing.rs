@@ -12,7 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Storage;
 
 /// Where a tab keeps its drawing.
-const KEPT: &str = "kubeloupe.drawing";
+pub(super) const KEPT: &str = "kubeloupe.drawing";
 
 /// How a drawing is saved.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,6 +70,7 @@ impl Desk {
 
     /// Begins a drawing of its own. What was drawn before can be come back to.
     pub fn draw_blank(&self) {
+        self.enter_workbench();
         let blank = Document::blank("drawn-cluster".to_owned(), self.view().minor);
         self.leave_drawing(&blank.title);
         self.act(Act::Sheet(None));

@@ -197,13 +197,14 @@ fn take_record() -> Option<String> {
     tab.remove_item(KEY).ok().and(text)
 }
 
-fn address() -> String {
+/// The fragment of the page's URL.
+pub fn address() -> String {
     web_sys::window()
         .and_then(|window| window.location().hash().ok())
         .unwrap_or_default()
 }
 
-fn checksum(text: &str) -> u32 {
+pub(super) fn checksum(text: &str) -> u32 {
     let mut crc = flate2::Crc::new();
     crc.update(text.as_bytes());
     crc.sum()

@@ -22,6 +22,7 @@ pub(super) struct Begun {
 impl Desk {
     /// Opens a scenario that comes with the page.
     pub fn open_lesson(&self, lesson: Lesson) {
+        self.enter_workbench();
         self.open_script(lesson.script(self.view().language), Next::Plays(None));
     }
 

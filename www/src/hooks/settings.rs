@@ -12,12 +12,12 @@ const LANGUAGE: &str = "kubeloupe.language";
 const VERSION: &str = "kubeloupe.version";
 
 /// What was kept under this name.
-pub(super) fn kept(key: &str) -> Option<String> {
+pub fn kept(key: &str) -> Option<String> {
     storage().and_then(|storage| storage.get_item(key).ok().flatten())
 }
 
 /// Keeps a text for the next visit. Where nothing may be kept, nothing is.
-pub(super) fn keep(key: &str, text: &str) {
+pub fn keep(key: &str, text: &str) {
     if let Some(storage) = storage() {
         let _ = storage.set_item(key, text);
     }
@@ -64,6 +64,7 @@ pub(super) fn remembered(host: &Host) -> View {
         sheet,
         ..View::default()
     };
+    view.screen = super::use_address::first_screen();
     view.lens = super::use_address::addressed_lens().unwrap_or_default();
     view.visited[view.lens as usize] = true;
     view

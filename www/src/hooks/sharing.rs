@@ -2,7 +2,7 @@ use super::settings::taken;
 use super::{Desk, download};
 use crate::cluster::ThingId;
 use crate::graph::Picture;
-use crate::state::{Act, Lens, LinkError, SavedState, Shared, Sheet, Workspace, mermaid, scenario};
+use crate::state::{Act, Lens, LinkError, SavedState, Screen, Shared, Sheet, Workspace, mermaid, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_formats::forecast::impact_markdown;
 use serde_json::json;
@@ -14,21 +14,19 @@ const MOST_IN_GRAPH: usize = 200;
 /// The longest trace that is written, in steps.
 pub const MOST_TRACED: usize = 20_000;
 
+/// The page's URL without its fragment.
+pub fn page_url() -> String {
+    // Pages from a file have no origin that could be written.
+    let url = web_sys::window()
+        .and_then(|window| window.location().href().ok())
+        .unwrap_or_default();
+    url.split('#').next().unwrap_or_default().to_owned()
+}
+
 impl Desk {
     /// The address of what is shown: whoever opens it sees the same step.
     pub fn link(&self) -> Result<String, LinkError> {
-        let location = web_sys::window().map(|window| window.location());
-        let part = |part: fn(&web_sys::Location) -> Result<String, wasm_bindgen::JsValue>| {
-            location
-                .as_ref()
-                .and_then(|location| part(location).ok())
-                .unwrap_or_default()
-        };
-        let end = self.saved_state(self.view().lens)?.to_link()?;
-        // Pages from a file have no origin that could be written.
-        let page = part(web_sys::Location::href);
-        let page = page.split('#').next().unwrap_or_default();
-        Ok(format!("{page}{end}"))
+        Ok(page_url() + &self.saved_state(self.view().lens)?.to_link()?)
     }
 
     /// Opens what the page's address carries. Returns whether it is a link.
@@ -62,7 +60,7 @@ impl Desk {
         let document = web_sys::window().and_then(|window| window.document());
         let is_place = || document.is_some_and(|document| document.get_element_by_id(named).is_some());
         if self.host().is_page()
-            && !named.is_empty()
+            && Screen::from_fragment(fragment) == Screen::Workbench
             && Lens::from_fragment(fragment).is_none()
             && !is_place()
         {

@@ -1,6 +1,6 @@
 use super::use_desk;
 use crate::cluster::Touch;
-use crate::state::{Act, Lens, Panel, Sheet, Stage};
+use crate::state::{Act, Lens, Panel, Screen, Sheet, Stage};
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::analyse::Cascade;
 use wasm_bindgen::JsCast;
@@ -95,14 +95,15 @@ fn press(desk: &super::Desk, event: &KeyboardEvent) -> bool {
     let view = desk.view();
     match event.key().as_str() {
         "o" | "O" => desk.toggle_sheet(Sheet::Open),
-        "s" | "S" => desk.toggle_sheet(Sheet::Share),
-        "?" => desk.toggle_sheet(Sheet::Help),
-        "[" => desk.act(Act::Look(view.lens.beside(false))),
-        "]" => desk.act(Act::Look(view.lens.beside(true))),
         "Escape" if view.sheet.is_some() => desk.act(Act::Sheet(None)),
         "Escape" if view.problem.is_some() => desk.act(Act::Problem(None)),
         "Escape" if view.presenting => desk.act(Act::Present(false)),
         "p" | "P" if desk.host().is_page() => desk.act(Act::Present(!view.presenting)),
+        _ if view.screen != Screen::Workbench => return false,
+        "s" | "S" => desk.toggle_sheet(Sheet::Share),
+        "?" => desk.toggle_sheet(Sheet::Help),
+        "[" => desk.act(Act::Look(view.lens.beside(false))),
+        "]" => desk.act(Act::Look(view.lens.beside(true))),
         _ => return view.lens == Lens::Deletion && press_in_deletion(desk, event),
     }
     true

@@ -18,6 +18,7 @@ mod plain;
 mod queues;
 mod reading;
 mod recorder;
+mod screen;
 mod script;
 #[cfg(test)]
 mod script_tests;
@@ -51,12 +52,13 @@ pub use kubeloupe_engine::Lens;
 pub use lesson::Lesson;
 pub use queues::{ItemList, QueueItem, QueueView, Queues};
 pub use reading::{Input, Inputs, Read, Reading, Written, is_scenario};
+pub use screen::{LEARN_ROUTE, LESSON_FILE_ROUTE, OpenLesson, Screen};
 pub use script::{Script, Told};
 #[cfg(test)]
 pub use share::Chosen;
 pub use share::{
     LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, Shared, SharedPlace, mermaid,
-    scenario,
+    pack_link, scenario, unpack_text,
 };
 #[cfg(test)]
 pub use share::{link, read_link};

@@ -1,4 +1,5 @@
 use super::draw::Traces;
+use super::screen::{OpenLesson, Screen};
 use super::{BreakpointAct, Breakpoints, Diagnosed, Frame, Lens, Told};
 use crate::cluster::{Answer, Grouping, Opened, RowId, Source, ThingId};
 use crate::graph::{Subject, Way};
@@ -29,6 +30,10 @@ pub struct View {
     pub minor: u32,
     /// The one that was simulated before it.
     pub came_from: u32,
+    /// What fills the page.
+    pub screen: Screen,
+    /// The last lesson that was opened. It stays open behind other screens.
+    pub lesson: Option<Rc<OpenLesson>>,
     /// Whether presentation mode is on.
     pub presenting: bool,
     /// Whether the presenter has revealed the outcomes.
@@ -213,6 +218,10 @@ pub enum Act {
     Speak(Lang),
     /// Light or dark.
     Paint(Theme),
+    /// Shows another screen.
+    Show(Screen),
+    /// Shows a newly opened lesson.
+    StartLesson(Rc<OpenLesson>),
     /// Turns presentation mode on or off.
     Present(bool),
     /// Shows or hides the outcomes in presentation mode.
@@ -340,6 +349,8 @@ impl Default for View {
             source: None,
             minor: *COMPARED.end(),
             came_from: *COMPARED.end(),
+            screen: Screen::Workbench,
+            lesson: None,
             presenting: false,
             revealed: false,
             busy: None,
@@ -386,6 +397,11 @@ impl View {
         match act {
             Act::Speak(language) => view.language = language,
             Act::Paint(theme) => view.theme = theme,
+            Act::Show(screen) => view.show(screen),
+            Act::StartLesson(lesson) => {
+                view.show(Screen::Lesson);
+                view.lesson = Some(lesson);
+            }
             Act::Present(presenting) => (view.presenting, view.revealed) = (presenting, false),
             Act::RevealOutcomes(revealed) => view.revealed = revealed,
             Act::Look(lens) => view.look_through(lens),
@@ -490,8 +506,21 @@ impl View {
         self.lens = lens;
         self.revealed = false;
         self.visited[lens as usize] = true;
+        self.show(Screen::Workbench);
+    }
+
+    fn show(&mut self, screen: Screen) {
+        if screen != self.screen {
+            self.problem = None;
+        }
+        self.screen = screen;
         self.playing = false;
         self.sheet = None;
+    }
+
+    /// Whether a lens is visible.
+    pub fn shows(&self, lens: Lens) -> bool {
+        self.screen == Screen::Workbench && self.lens == lens
     }
 
     fn tell(&mut self, told: Rc<Told>) {

@@ -18,6 +18,7 @@ mod terms;
 pub use figure::{Figure, svg_shapes};
 pub use icon::{Icon, Shape};
 pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
+pub use playback::prefers_reduced_motion;
 pub use progress::Progress;
 pub use prompt::{Prompt, PromptEntry};
 pub use segments::{Segment, Segments};

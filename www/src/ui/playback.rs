@@ -48,7 +48,8 @@ pub(super) fn use_playback(running: bool, speed: Speed, per_second: Option<u32>,
     });
 }
 
-fn prefers_reduced_motion() -> bool {
+/// Whether the user has turned animations off.
+pub fn prefers_reduced_motion() -> bool {
     let query =
         web_sys::window().and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
     query.is_some_and(|query| query.matches())

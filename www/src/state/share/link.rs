@@ -133,15 +133,7 @@ impl SavedState {
     /// The URL fragment of a link: the prefix, then the deflated JSON in base64url.
     pub fn to_link(&self) -> Result<String, LinkError> {
         let content = self.to_json().ok_or(LinkError::Untold)?;
-        let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
-        // Writing into memory cannot fail.
-        let _ = packed.write_all(content.to_string().as_bytes());
-        let packed = packed.finish().unwrap_or_default();
-        let link = format!("{PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(packed));
-        if link.len() > MOST_LINK {
-            return Err(LinkError::TooLong);
-        }
-        Ok(link)
+        pack_link(PREFIX, &content.to_string())
     }
 
     /// Parses a URL fragment. Returns `None` if it is not a link.
@@ -157,12 +149,30 @@ impl SavedState {
     }
 }
 
+/// A URL fragment: the prefix, then the deflated text in base64url.
+pub fn pack_link(prefix: &str, text: &str) -> Result<String, LinkError> {
+    let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
+    // Writing into memory cannot fail.
+    let _ = packed.write_all(text.as_bytes());
+    let packed = packed.finish().unwrap_or_default();
+    let link = format!("{prefix}{}", BASE64_URL_SAFE_NO_PAD.encode(packed));
+    if link.len() > MOST_LINK {
+        return Err(LinkError::TooLong);
+    }
+    Ok(link)
+}
+
 fn unpack(packed: &str) -> Option<SavedState> {
+    SavedState::from_json(&serde_json::from_str(&unpack_text(packed)?).ok()?)
+}
+
+/// The text that [`pack_link`] wrote after the prefix.
+pub fn unpack_text(packed: &str) -> Option<String> {
     let packed = BASE64_URL_SAFE_NO_PAD.decode(packed).ok()?;
     let mut text = String::new();
     let mut unpacked = DeflateDecoder::new(packed.as_slice()).take(MOST_CONTENT);
     unpacked.read_to_string(&mut text).ok()?;
-    SavedState::from_json(&serde_json::from_str(&text).ok()?)
+    Some(text)
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ mod scenario;
 
 pub use deed::{as_replayed, deed, read_deed, worded_action};
 pub use lens_state::{LensExports, LensRequest, LensSource, LensState};
-pub use link::{LinkError, Shared};
+pub use link::{LinkError, Shared, pack_link, unpack_text};
 #[cfg(test)]
 pub use link::{link, read_link};
 pub use mermaid::mermaid;

@@ -56,7 +56,7 @@ fn is_text(event: &KeyboardEvent) -> bool {
 
 fn press(desk: &Desk, event: &KeyboardEvent) -> bool {
     // Nothing is changed unseen.
-    if desk.view().lens != Lens::Deletion {
+    if !desk.view().shows(Lens::Deletion) {
         return false;
     }
     let command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();

@@ -1,0 +1,80 @@
+//! The first screen.
+
+use super::stage::{Picture, Stage};
+use crate::hooks::use_desk;
+use crate::lessons::BUILT_IN;
+use crate::state::{LEARN_ROUTE, Sheet};
+use crate::ui::use_lang;
+use gloo_timers::callback::Timeout;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::figure::{Story, StoryOptions};
+use yew::prelude::*;
+
+/// How long the demo shows each caption.
+const FRAME_MS: u32 = 2_400;
+
+/// One sentence, a live deletion, and three ways to continue.
+#[component]
+pub fn Home() -> Html {
+    let (lang, desk) = (use_lang(), use_desk());
+    let on_open = use_callback(desk.clone(), |_, desk| desk.toggle_sheet(Sheet::Open));
+    let on_draw = use_callback(desk, |_, desk| desk.draw_blank());
+    html! {
+        <main class="home">
+            <h1>{tr!(lang, home_title)}</h1>
+            <Demo />
+            <nav class="home-ways" aria-label={tr!(lang, home_ways)}>
+                <a href={LEARN_ROUTE}><b>{tr!(lang, learn_title)}</b><span>{tr!(lang, home_learn_about, count = BUILT_IN.len())}</span></a>
+                <button type="button" onclick={on_open}><b>{tr!(lang, home_open)}</b><span>{tr!(lang, home_open_about)}</span></button>
+                <button type="button" onclick={on_draw}><b>{tr!(lang, home_draw)}</b><span>{tr!(lang, home_draw_about)}</span></button>
+            </nav>
+        </main>
+    }
+}
+
+#[component]
+fn Demo() -> Html {
+    let lang = use_lang();
+    let story = use_memo((), |()| {
+        // JSON, so that the first screen does not load the YAML module.
+        let file = ScenarioFile::new("home.json", include_str!("../../samples/home.json"));
+        let options = StoryOptions {
+            queues: false,
+            cache: false,
+            ..StoryOptions::default()
+        };
+        Story::open(file, options).expect("the built-in scenario is valid")
+    });
+    let mut frames = story.key_frames();
+    frames.retain(|&event| story.events()[event].name != "queued");
+    let (frame, playing) = (use_state_eq(|| 0), use_state_eq(|| false));
+    let has_ended = *frame + 1 == frames.len();
+    use_effect_with((frame.clone(), *playing && !has_ended), |(frame, advances)| {
+        let frame = frame.clone();
+        let timer = advances.then(|| Timeout::new(FRAME_MS, move || frame.set(*frame + 1)));
+        move || drop(timer)
+    });
+    let (action, next_frame, plays) = match (*frame, *playing) {
+        (0, _) => (tr!(lang, home_delete), 1, true),
+        _ if has_ended => (tr!(lang, learn_reset), 0, false),
+        (frame, true) => (tr!(lang, home_pause), frame, false),
+        (frame, false) => (tr!(lang, learn_continue), frame + 1, true),
+    };
+    let event = frames[*frame];
+    let caption = if event == 0 {
+        tr!(lang, home_question)
+    } else {
+        story.events()[event].caption(lang)
+    };
+    let onclick = move |_| {
+        frame.set(next_frame);
+        playing.set(plays);
+    };
+    html! {
+        <div class="home-demo">
+            <Stage pictures={vec![Picture::new(&story, event, tr!(lang, learn_picture).to_owned(), lang)]} />
+            <p aria-live="polite">{caption}</p>
+            <button type="button" class={if event == 0 { "primary" } else { "ghost" }} {onclick}>{action}</button>
+        </div>
+    }
+}
