@@ -3,10 +3,10 @@
 use js_sys::{Error, Function, JSON};
 use kubeloupe_engine::figure::{FigureError, FrameFile, Story, Theme, Width};
 use kubeloupe_engine::{Lens, ScenarioFile};
-use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{locate, read_scenario};
 use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::{Problem, Source};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
@@ -111,9 +111,13 @@ fn scenario_error(error: FigureError, source: Source<'_>, lang: Lang) -> Error {
             js_error(&message, "expectation", &problems.collect::<Vec<_>>())
         }
         FigureError::Load(mut error) if error.place.source == source.name => {
-            let line = match std::mem::take(&mut error.place).line {
-                0 if !error.field.is_empty() => locate(source, &error.field).line,
-                line => line,
+            let line = match (std::mem::take(&mut error.place).line, &error.problem) {
+                // The reader reports the start of the enclosing map.
+                (_, Problem::UnknownField { name, .. }) => {
+                    locate(source, format!("{}.{name}", error.field).trim_start_matches('.')).line
+                }
+                (0, _) if !error.field.is_empty() => locate(source, &error.field).line,
+                (line, _) => line,
             };
             js_error(&message, "input", &[problem(&describe_error(&error, lang), line)])
         }
