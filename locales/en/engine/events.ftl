@@ -127,8 +127,10 @@ event_fault =
 
 ## Second sentences
 
+event_dependent = dependent
 event_then_unchanged = Nothing changes.
 event_then_gone = The { $kind } is gone.
+event_then_owner_gone = The owner then loses its orphan finalizer and is gone.
 event_then_held = It is Terminating, held by the finalizer { $finalizer }.
 event_then_grace_period = It is Terminating, with a grace period of { $seconds } s.
 event_then_collected =

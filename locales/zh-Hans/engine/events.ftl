@@ -111,8 +111,10 @@ event_fault =
        *[other] 节点或工作负载的故障开始或结束。
     }
 
+event_dependent = 依赖对象
 event_then_unchanged = 没有任何变化。
 event_then_gone = 该 { $kind } 已被移除。
+event_then_owner_gone = 随后属主的 orphan finalizer 被移除，属主随之消失。
 event_then_held = 它处于 Terminating 状态，被 finalizer { $finalizer } 阻塞。
 event_then_grace_period = 它处于 Terminating 状态，宽限期为 { $seconds } 秒。
 event_then_collected =

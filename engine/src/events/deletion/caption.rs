@@ -6,11 +6,15 @@ use kubeloupe_formats::text::Lang;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 
-/// What happened and, for a single object, what follows for it.
+/// What happened, and what follows from it.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
     let first = sentence(event, names, lang);
-    let kind = names.text(event.subject.kind);
+    let kind = match event.subject.kind {
+        kind if kind == event.other.kind => tr!(lang, event_dependent),
+        kind => names.text(kind),
+    };
     let second = match event.consequence {
+        Consequence::OwnerGone => tr!(lang, event_then_owner_gone).to_owned(),
         _ if event.more > 0 => return first,
         Consequence::None => return first,
         Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),

@@ -80,6 +80,7 @@ pub(super) enum Consequence {
     Collected(Policy),
     Kept,
     Stripped,
+    OwnerGone,
 }
 
 impl Event {

@@ -63,6 +63,18 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
             _ => events.extend(of_queue(step, effect).or_else(|| of_graph(effect))),
         }
     }
+    // A worker orphans the dependents and releases their owner in one step.
+    if events.iter().any(|event| {
+        event.kind == Kind::FinalizerRemoved(Name::ORPHAN, Actor::GarbageCollector)
+            && event.consequence == Consequence::Gone
+    }) {
+        for event in events
+            .iter_mut()
+            .filter(|event| event.kind == Kind::ReferenceRemoved)
+        {
+            event.consequence = Consequence::OwnerGone;
+        }
+    }
     events
 }
 

@@ -1,4 +1,4 @@
-use super::event::{Event, Kind, full_name};
+use super::event::{Consequence, Event, Kind, full_name};
 use super::{caption, closing, extract};
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
 use crate::recorder::{RecordedStep, Recorder};
@@ -105,7 +105,8 @@ impl KeySteps {
                 }
                 _ => repeat_key(event).is_none_or(|key| !self.shown.contains_key(&key)),
             };
-            if !is_related {
+            // The initial list can queue an object whose owners are all solid.
+            if !is_related || event.consequence == Consequence::Kept && !self.involved.contains_key(&uid) {
                 continue;
             }
             if uid != Name::EMPTY {
@@ -169,6 +170,7 @@ impl KeySteps {
 
     /// The event with the lowest rank describes its step. An event without a rank is never important.
     fn rank(&self, event: &Event, step: &RecordedStep<'_>) -> Option<u8> {
+        let graph = step.world.gc().graph();
         match event.kind {
             Kind::Delete(_) | Kind::Refused(_) | Kind::Fault(_) | Kind::Cycle | Kind::Volume(_) => Some(0),
             Kind::InvalidReference(_) | Kind::Classified(EdgeState::Solid, _) => Some(1),
@@ -178,14 +180,16 @@ impl KeySteps {
             Kind::Request(_) | Kind::Blocked(_) | Kind::VirtualNode(_) | Kind::Namespace(_) => Some(5),
             Kind::Queued(QueueName::GraphChanges, Why::Observed) => {
                 let (_, last) = self.steps.last()?;
-                (matches!(last.kind, Kind::Delete(_)) && last.subject.uid == event.subject.uid).then_some(6)
+                let has_dependents = graph.dependents_len(graph.find(event.subject.uid)?) > 0;
+                (has_dependents
+                    && matches!(last.kind, Kind::Delete(_))
+                    && last.subject.uid == event.subject.uid)
+                    .then_some(6)
             }
-            Kind::Queued(QueueName::GraphChanges, _) => step
-                .world
-                .gc()
-                .graph()
-                .find(event.subject.uid)
-                .and_then(|node| step.world.gc().graph().get(node)?.is_virtual().then_some(6)),
+            Kind::Queued(QueueName::GraphChanges, _) => graph
+                .get(graph.find(event.subject.uid)?)?
+                .is_virtual()
+                .then_some(6),
             Kind::Queued(_, Why::DependentRemoved | Why::Unblocked) => {
                 is_unblocked(step.world, event.subject.uid).then_some(6)
             }
