@@ -141,6 +141,14 @@ test("Step starts a paused run, which goes by key steps and shows the current st
   await page.getByRole("button", { name: "All steps" }).click();
   await page.keyboard.press("ArrowLeft");
   await page.locator(`.transport[data-step="${(await step(page)).steps - 1}"]`).waitFor();
+
+  // A presentation hides the forecast until the last step.
+  await page.keyboard.press("p");
+  const forecast = page.locator('[data-policy="foreground"]');
+  await forecast.waitFor({ state: "hidden" });
+  assert.equal(await page.locator(".inspector").isVisible(), false);
+  await page.keyboard.press("PageDown");
+  await forecast.waitFor();
 });
 
 test("a random order ends in the same fates, and branches the history", async (t) => {

@@ -14,7 +14,7 @@ pub fn DeletionLens(LensProps { view, hidden }: &LensProps) -> Html {
     let main = use_main_tag();
     // The key resets the panels for a new source, in which object ids have another meaning.
     html! {
-        <@{main} class="deletion-lens" data-main="" data-advanced={view.advanced.then_some("")} hidden={*hidden}>
+        <@{main} class="deletion-lens" data-main="" data-played={view.frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} data-advanced={view.advanced.then_some("")} hidden={*hidden}>
             if let (Some(told), Some(source)) = (view.played().cloned(), view.source.clone()) {
                 <ScriptBar {source} {told} frame={view.frame.clone()} sheet={view.sheet} />
             } else {

@@ -46,12 +46,12 @@ pub fn PolicyChoice(
             let content = html! {
                 <>
                     <b>{policy_name(lang, one)}</b>
-                    <span class="counts" data-policy={plain(one)}>
+                    <span class="counts spoiler" data-policy={plain(one)}>
                         if let Some(answer) = answer.filter(|_| *asked) {
                             {counts(lang, answer)}
                         }
                     </span>
-                    <small>{about}</small>
+                    <small class="spoiler">{about}</small>
                 </>
             };
             Segment {

@@ -75,7 +75,7 @@ pub fn ScriptBar(props: &Props) -> Html {
         <section class="question script" aria-label={tr!(lang, scenario_title)}>
             <div class="plot">
                 <h2 class="lead">{source.name.clone()}</h2>
-                <span class="counts" data-steps={told.answer.impact.forecast.steps.to_string()}>{counts(lang, &told.answer)}</span>
+                <span class="counts spoiler" data-steps={told.answer.impact.forecast.steps.to_string()}>{counts(lang, &told.answer)}</span>
                 if all > 0 {
                     <button type="button" class={classes!("ghost", "outcome", if holds == all { "ok" } else { "bad" })} aria-expanded={(props.sheet == Some(Sheet::Expected)).to_string()} onclick={on_expected}>
                         {tr!(lang, scenario_checks_passed, passed = holds, count = all)}
@@ -99,7 +99,7 @@ pub fn ScriptBar(props: &Props) -> Html {
                 <button type="button" class="primary watch" onclick={on_play}>{tr!(lang, scenario_play)}</button>
             </div>
             if let Some((example, _)) = Lesson::of_script(&told.script) {
-                <p class="description">{example.about(lang)}</p>
+                <p class="description spoiler">{example.about(lang)}</p>
             }
         </section>
     }

@@ -121,7 +121,7 @@ pub fn StagePanel(
                 <OwnerGraph
                     source={source.clone()}
                     {subject}
-                    answer={view.outcomes().cloned()}
+                    answer={view.outcomes().filter(|_| !view.presenting || view.revealed).cloned()}
                     selected={view.selected}
                     question={view.question.clone()}
                     frame={view.frame.clone()}
@@ -170,7 +170,7 @@ pub fn StagePanel(
                 <Invite />
             }
             if let Some(aftermath) = &view.aftermath {
-                <p class="aftermath" role="status">{aftermath.summary(lang)}</p>
+                <p class="aftermath spoiler" role="status">{aftermath.summary(lang)}</p>
             }
             {picture}
             if let Some(frame) = view.frame.clone().filter(|_| view.schedule == Schedule::Manual) {

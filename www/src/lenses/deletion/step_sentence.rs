@@ -5,7 +5,7 @@ use crate::components::{FateMark, RuleLink};
 use crate::hooks::use_desk;
 use crate::state::{Act, Breakpoints, Frame, Sheet, narrate};
 use crate::text::Narration;
-use crate::ui::use_lang;
+use crate::ui::{Terms, use_lang};
 use kubeloupe_core::sim::{Decision, Effect};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -80,7 +80,7 @@ pub fn StepSentence(
         <>
         <div class="say">
             <FateMark mark={mark.unwrap_or(Mark::Untouched)} />
-            <p>{narration.text}</p>
+            <p><Terms {lang} text={narration.text} /></p>
             <span class="rules">
                 if let Some(stopped) = &stopped {
                     <button type="button" class="stopped" title={stopped.clone()} onclick={on_stopped}>{stopped}</button>
