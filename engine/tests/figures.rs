@@ -112,7 +112,8 @@ fn boxes_and_edges_show_the_current_state() {
 #[test]
 fn a_recreated_owner_is_a_second_box() {
     let story = example("recreated");
-    assert_eq!(states(&story, "ConfigMap shop/parent, uid: u-new"), ["-", ""]);
+    // The API server assigns the UID of a created object.
+    assert_eq!(states(&story, "ConfigMap shop/parent, uid: 5eed…0006"), ["-", ""]);
     assert!(states(&story, "ConfigMap shop/parent").contains(&"deleted, virtual, uid: u-old".into()));
     assert_eq!(
         states(&story, "ConfigMap shop/parent owns Secret shop/child"),
@@ -199,13 +200,18 @@ fn limits_and_failed_expectations_are_reported() {
     assert!(error(json!({"generate": {"nodesPerZone": 500}})).contains("at most 24 objects"));
     assert!(error(json!({"objects": []})).contains("no objects"));
 
+    let mut twins = objects(2, 0);
+    twins[1]["metadata"]["uid"] = "c0".into();
+    assert!(error(json!({"objects": twins})).starts_with("ConfigMap x/c0 and ConfigMap x/c1 have the same"));
+
     let patch = |at: u32| {
         json!({"at": at, "patch": {"kind": "ConfigMap", "namespace": "x", "name": "c0",
         "metadata": {"labels": {"a": at.to_string()}}}})
     };
     let actions: Value = (0..130).map(patch).collect();
     assert!(error(json!({"objects": objects(1, 0), "actions": actions})).contains("at most 120 frames"));
-    let endless = json!({"generate": {"nodesPerZone": 3}, "controllers": ["nodelifecycle", "kubelet"], "until": "999h"});
+    let endless = json!({"generate": {"nodesPerZone": 3}, "controllers": ["nodelifecycle", "kubelet"], "until": "999h",
+        "actions": [{"fault": {"leaseStops": {"node": "zone-a-01"}}}]});
     assert!(error(endless).contains("did not end within"));
 
     let expect = json!({"objects": [{"ref": "ConfigMap x/c0", "fate": "deleted"}]});

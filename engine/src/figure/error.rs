@@ -19,6 +19,8 @@ pub enum FigureError {
     TooManySteps(u32),
     /// There are more key frames than this limit.
     TooManyFrames(usize),
+    /// These two objects have the same UID.
+    SharedUid(String, String),
     /// The simulation rejected an action.
     Run(HistoryError),
     /// These checks failed. Each has its index in `expect.objects`.
@@ -35,6 +37,7 @@ impl FigureError {
             Self::TooManyEdges(limit) => tr!(lang, figure_too_many_edges, limit = *limit),
             Self::TooManySteps(limit) => tr!(lang, figure_too_many_steps, limit = *limit),
             Self::TooManyFrames(limit) => tr!(lang, figure_too_many_frames, limit = *limit),
+            Self::SharedUid(first, second) => tr!(lang, figure_shared_uid, first = first, second = second),
             Self::Run(error) => tr!(lang, figure_rejected, cause = format!("{error:?}")),
             Self::Expectations(failed) => {
                 let lines = failed.iter().map(|(index, result)| {

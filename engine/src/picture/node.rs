@@ -127,7 +127,7 @@ impl NodeLook {
         if let Some(percent) = self.percent {
             let bar = Rect::new(
                 rect.x + PADDING,
-                rect.y + whole.height - 4.0,
+                rect.y + whole.height - if self.rows.is_empty() { 6.0 } else { 4.5 },
                 rect.width - 2.0 * PADDING,
                 2.5,
             );

@@ -26,5 +26,6 @@ figure_too_many_objects = A figure in this view can show at most { $limit } obje
 figure_too_many_edges = A figure can show at most { $limit } references between objects. Remove some, or open the scenario in the full player.
 figure_too_many_steps = The run did not end within { $limit } steps, the limit for a figure. Set `until` to an earlier time, or remove objects.
 figure_too_many_frames = A figure can have at most { $limit } frames. Set `until` to an earlier time, or remove objects or actions.
+figure_shared_uid = { $first } and { $second } have the same `metadata.uid`. A figure needs a different UID for each object.
 figure_rejected = The simulation rejected an action ({ $cause }). Check the scenario with `kubeloupe run`.
 figure_expectation_failed = expect.objects[{ $index }] failed for { $object }. Expected: { $expected }. Actual: { $actual }.

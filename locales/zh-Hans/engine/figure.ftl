@@ -26,5 +26,6 @@ figure_too_many_objects = 此视图的插图最多显示 { $limit } 个对象（
 figure_too_many_edges = 插图最多显示 { $limit } 条对象间的引用。请减少引用，或在完整播放器中打开此场景。
 figure_too_many_steps = 运行未在 { $limit } 步（插图的上限）内结束。请将 `until` 设为更早的时间，或减少对象。
 figure_too_many_frames = 插图最多包含 { $limit } 帧。请将 `until` 设为更早的时间，或减少对象或操作。
+figure_shared_uid = { $first } 和 { $second } 的 `metadata.uid` 相同。插图要求每个对象的 UID 各不相同。
 figure_rejected = 模拟拒绝了一个操作（{ $cause }）。请用 `kubeloupe run` 检查此场景。
 figure_expectation_failed = { $object } 未通过 expect.objects[{ $index }]。预期：{ $expected }。实际：{ $actual }。

@@ -177,6 +177,43 @@ impl Graph<'_> {
         ))
     }
 
+    /// A label is beside its edge if no other edge is near, and otherwise on it.
+    fn place_label(
+        &self,
+        look: &EdgeLook,
+        route: &[Point],
+        is_loop: bool,
+        is_free: impl Fn(&Rect) -> bool,
+    ) -> Point {
+        let place = |t, shift: f64| {
+            let at = label_point(route, is_loop, t);
+            Point::new(at.x + shift, at.y)
+        };
+        let is_clear = |at: &Point| {
+            self.placement.edges.iter().all(|line| {
+                let area = look
+                    .label_rect(*at)
+                    .expanded(if line == route { 1.0 } else { 10.0 });
+                let crosses = |part| {
+                    (0..=12).any(|step| area.contains(label_point(part, false, f64::from(step) / 12.0)))
+                };
+                !line.windows(2).any(crosses)
+            })
+        };
+        let half = look.label_rect(Point::default()).width / 2.0;
+        let beside = [half + 5.0, -half - 5.0, half + 12.0, -half - 12.0].into_iter();
+        let beside = beside
+            .map(|shift| place(0.65, shift))
+            .filter(|at| !is_loop && is_clear(at));
+        let on = [0.0, 14.0, -14.0, 28.0, -28.0]
+            .into_iter()
+            .flat_map(|shift| [0.55, 0.7, 0.85, 0.3].map(|t| place(t, shift)));
+        beside
+            .chain(on)
+            .find(|&at| is_free(&look.label_rect(at)))
+            .unwrap_or(place(0.5, 0.0))
+    }
+
     fn draw_edges(&self, boxes: &[Rect], drawing: &mut Drawing) {
         let mut labels = Vec::new();
         // Labels avoid each other, the boxes and the badges on top of them.
@@ -201,11 +238,14 @@ impl Graph<'_> {
                 line.insert(0, Point::new(route[0].x, from.y + from.height));
             } else if to.y < from.y {
                 line.push(Point::new(route[route.len() - 1].x, to.y + to.height));
-                // The arrowhead stays clear of the badge.
-                line[0].y -= self.node_look(edge.from).map_or(0.0, |look| look.tag_height());
             }
             if look.dotted {
                 line.reverse();
+            }
+            // An arrowhead on top of a box stays clear of its badge.
+            let target = if look.dotted { edge.to } else { edge.from };
+            if line[0].y <= boxes[target].y {
+                line[0].y -= self.node_look(target).map_or(0.0, |look| look.tag_height());
             }
             look.draw(
                 &line,
@@ -216,16 +256,9 @@ impl Graph<'_> {
                     .describe("", description),
             );
             if look.label.is_some() {
-                let mut places = [0.0, 14.0, -14.0, 28.0, -28.0].into_iter().flat_map(|shift| {
-                    [0.55, 0.7, 0.85, 0.3]
-                        .map(|t| label_point(route, is_loop, t))
-                        .map(|at| Point::new(at.x + shift, at.y))
-                });
                 let is_free =
-                    |rect: Rect| page.covers(&rect) && !occupied.iter().any(|other| other.meets(&rect));
-                let at = places
-                    .find(|&at| is_free(look.label_rect(at)))
-                    .unwrap_or(label_point(route, is_loop, 0.5));
+                    |rect: &Rect| page.covers(rect) && !occupied.iter().any(|other| other.meets(rect));
+                let at = self.place_label(&look, route, is_loop, is_free);
                 occupied.push(look.label_rect(at));
                 labels.push((index, look, at));
             }

@@ -8,7 +8,7 @@ use super::painter::{Painter, Played, clock};
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
 use crate::lens::Lens;
-use crate::picture::{Drawing, EdgeLook, Ink, Line, Pen, Placement, Point, Row, badge, text_width};
+use crate::picture::{Drawing, EdgeLook, Ink, Line, Pen, Placement, Point, Rect, Row, text_width};
 use graph::Graph;
 use kubeloupe_formats::text::Lang;
 use model::Model;
@@ -90,12 +90,20 @@ impl DeletionPainter {
             x = text_width(text, 12.0) + 38.0;
         }
         if objects().any(|(_, look)| matches!(look.rows.last(), Some(Row::Finalizer(_)))) {
-            badge(pen, Point::new(x, 0.5), "finalizer", Ink::OnAccent, Ink::Heading);
+            pen.rect(Rect::new(x, 4.0, 16.0, 10.0), 3.0, Some(Ink::Heading), None);
+            pen.text(Line::new("finalizer", x + 20.0, 13.0, Ink::Kind));
         }
     }
 }
 
 impl Painter for DeletionPainter {
+    fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
+        let is_visible = |event: &KeyEvent| event.name != "queued" || self.lanes.contains(&0);
+        (0..events.len())
+            .filter(|&index| events[index].important && is_visible(&events[index]))
+            .collect()
+    }
+
     fn draw(&self, index: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing {
         let (placement, lanes) = self.layouts[width as usize].get_or_init(|| self.layout(width));
         let mut drawing = Drawing::new(width.pixels(), graph::bottom(placement).max(lanes.bottom));

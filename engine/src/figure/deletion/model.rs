@@ -67,6 +67,15 @@ impl Model {
             return Err(FigureError::TooManyObjects(MAX_BOXES));
         }
         let listed = &played.scenario.objects;
+        for (index, object) in listed.iter().enumerate() {
+            if let Some(twin) = listed[..index]
+                .iter()
+                .find(|other| other.meta.uid == object.meta.uid)
+            {
+                let name = |object| ObjectRef::of(&played.scenario.cluster, object).to_string();
+                return Err(FigureError::SharedUid(name(twin), name(object)));
+            }
+        }
         model.entities.sort_by_key(|entity| {
             listed
                 .iter()

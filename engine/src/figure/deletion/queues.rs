@@ -14,7 +14,7 @@ const NAMES: [&str; 4] = [
     "absentOwnerCache",
 ];
 const CACHE: usize = 3;
-const NAME_WIDTH: f64 = 120.0;
+const NAME_WIDTH: f64 = 122.0;
 const ROW_HEIGHT: f64 = 20.0;
 /// Room for the number of items that do not fit.
 const COUNT_WIDTH: f64 = 24.0;
@@ -178,7 +178,7 @@ impl Lanes {
             );
             let pen = drawing.group(NAMES[index], 0.0, 0.0).describe("", label);
             pen.text(Line::new(NAMES[index], name_at.x, name_at.y, Ink::Kind));
-            pen.rect(track, 5.0, Some(Ink::Sunk), None);
+            pen.rect(track, 5.0, Some(Ink::Sunk), Some(Stroke::new(Ink::Line, 1.0)));
             if places.len() < items.len() {
                 let more = format!("+{}", items.len() - places.len());
                 pen.text(
