@@ -32,7 +32,7 @@ impl Example {
             "stale-no-breaker";
         Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
             "same-name" "two-sets" "label-away" "restart" "burst";
-        Hash "hash" ".yaml": "template-hash";
+        Hash "hash" ".yaml": "template-hash" "collision";
     };
 
     /// The example with this name.

@@ -34,6 +34,7 @@ pub mod glossary;
 pub mod kubectl;
 mod lens;
 pub mod lesson;
+pub mod nodes;
 pub mod picture;
 mod recorder;
 mod run;
@@ -41,6 +42,7 @@ mod scenario_file;
 mod session;
 pub mod text;
 pub mod view;
+pub mod workloads;
 pub mod yaml;
 
 /// The ids and variables of this crate's messages in `locales`.

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 fn example(name: &str) -> Story {
-    Story::open(Example::find(name).unwrap().file(), StoryOptions::default()).unwrap()
+    let example = Example::find(name).unwrap();
+    Story::open(example.file(), example.lens.into()).unwrap()
 }
 
 fn open(mut scenario: Value) -> Result<Story, FigureError> {
@@ -67,7 +68,9 @@ fn assert_legible(drawing: &Drawing) {
 
 #[test]
 fn precomputed_frames_equal_a_live_run_and_are_legible() {
-    for Example { name, .. } in Example::of(Lens::Deletion) {
+    for &Example { name, lens, .. } in Example::ALL {
+        // A narrow figure stacks its zones.
+        let max_height = if lens == Lens::Nodes { 560.0 } else { 440.0 };
         let (built, live) = (example(name), example(name));
         for lang in Lang::ALL {
             let file = FrameFile::new(&built, lang).unwrap();
@@ -76,7 +79,7 @@ fn precomputed_frames_equal_a_live_run_and_are_legible() {
                 "{name}: {}",
                 file.frames.len()
             );
-            assert!(file.narrow.height <= 440.0, "{name}: {}", file.narrow.height);
+            assert!(file.narrow.height <= max_height, "{name}: {}", file.narrow.height);
             for (frame, event) in live.key_frames().into_iter().enumerate() {
                 assert_eq!(file.frames[frame].caption, live.events()[event].caption(lang));
                 for width in [Width::Narrow, Width::Wide] {

@@ -40,6 +40,7 @@ test("a template's name is answered for one version and for all", async (t) => {
   assert.match(await row.innerText(), /1\.19 – 1\.22/);
   await row.click();
   assert.match(await answer(page).innerText(), /Kubernetes 1\.22 names .* nginx-6799fc88d8/);
+  assert.match(await page.locator(".hash-overview").textContent(), /^A Deployment has one ReplicaSet.*image: nginx.*2355974484.*nginx-6799fc88d8/);
   assert.equal(await row.getAttribute("aria-current"), "true");
   await page.locator(".hash-lens h2").first().click();
   await page.keyboard.press("ArrowRight");
@@ -51,6 +52,7 @@ test("a template's name is answered for one version and for all", async (t) => {
 
 test("what is pointed at or chosen in the list is marked in the text, and the other way round", async (t) => {
   const page = await openLens(t);
+  await page.keyboard.press("1");
   const image = page.locator(".hash-fields li", { hasText: "spec.containers[0].image" }).first();
   await image.hover();
   const pointed = page.locator(".dump .pointed");
@@ -67,6 +69,7 @@ test("what is pointed at or chosen in the list is marked in the text, and the ot
 
 test("an edit is compared with what it was; what cannot be read changes nothing", async (t) => {
   const page = await openLens(t);
+  await page.keyboard.press("1");
   const text = page.locator("#hash-text");
   const before = await text.inputValue();
   // While the hashes of all versions are computed anew, the answer is said to be busy, and dim.
@@ -229,6 +232,7 @@ test("sums are written as hashes and read back", async (t) => {
 
 test("templates are pasted, dropped, and read of the open cluster", async (t) => {
   const page = await openLens(t);
+  await page.keyboard.press("1");
   const pasted = JSON.stringify({
     apiVersion: "apps/v1",
     kind: "DaemonSet",
@@ -258,6 +262,7 @@ test("templates are pasted, dropped, and read of the open cluster", async (t) =>
 
 test("a StatefulSet is named by the data of its revision", async (t) => {
   const page = await openLens(t);
+  await page.keyboard.press("1");
   await choose(page, "data/orders");
   assert.match(await answer(page).innerText(), /names the ControllerRevision of StatefulSet data\/orders orders-\w+/);
   await page.locator(".dump", { hasText: '"$patch":"replace"' }).waitFor();
@@ -270,7 +275,7 @@ for (const [what, options] of [
 ]) {
   test(`the lens is accessible and fits: ${what}`, async (t) => {
     const page = await openLens(t, options);
-    for (let number = 0; number < 5; number += 1) {
+    for (let number = 0; number < 6; number += 1) {
       await page.locator(".hash-stage-tools [role=radio]").nth(number).click();
       await assertAccessible(page);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);

@@ -60,13 +60,21 @@ test("the lens starts with a preset, its answer and a reason", async (t) => {
 });
 
 test("each preset comes to what it is about", async (t) => {
-  const page = await openLens(t);
+  const page = await openLens(t, { viewport: { width: 1280, height: 720 } });
   const found = {};
   for (const preset of PRESETS) {
     await choosePreset(page, preset);
     found[preset] = await outcome(page);
     assert.notEqual((await sentence(page).innerText()).trim(), "", preset);
+    const stage = await lens(page).locator(".nodes-stage").boundingBox();
+    for (const part of [".node-legend", '[data-plot="evicted"] .plot']) {
+      const { y, height } = await lens(page).locator(part).boundingBox();
+      assert.ok(y + height <= stage.y + stage.height, `${preset}: ${part} is below the fold`);
+    }
   }
+  await complete(page, "B");
+  const unknown = await lens(page).locator(".zones").evaluateAll((runs) => runs.map((run) => run.querySelector(".unknown") !== null));
+  assert.deepEqual(unknown, [true, false], "the breaker is shown off and on");
   assert.deepEqual(found["one-node"], { unready: 1, tainted: 1, evicted: 10, worst: "Normal" });
   assert.equal(found["half-zone"].worst, "Partial disruption");
   assert.equal(found["one-zone"].worst, "Full disruption");

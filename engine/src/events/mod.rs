@@ -3,20 +3,32 @@
 mod deletion;
 mod edges;
 mod log;
+mod timeline;
+mod view_names;
 
 pub use deletion::KeySteps;
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
+pub(crate) use timeline::Show;
+pub use timeline::Timeline;
 
-use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{Name, Object, Time};
 use kubeloupe_formats::text::Lang;
 
 /// The names of all events.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    [&["start", "end"], deletion::NAMES]
+    [&["start", "end"], deletion::NAMES, view_names::NAMES]
         .into_iter()
         .flatten()
         .copied()
+}
+
+/// An object as the subject of an event.
+pub(crate) fn subject_of(cluster: &Cluster, object: &Object) -> String {
+    let kind = cluster.kinds.get(object.kind).kind;
+    deletion::full_name(&cluster.names, Identity::of(object, Name::EMPTY, kind))
 }
 
 /// Something that happened in one step.

@@ -6,14 +6,19 @@
 mod deletion;
 mod error;
 mod frame_file;
+mod hash;
+mod nodes;
 mod options;
 mod painter;
+mod parts;
 mod still;
 mod story;
+mod workloads;
 
 pub use crate::picture::Drawing;
 pub use error::FigureError;
 pub use frame_file::{Frame, FrameFile, Sheet};
+pub use hash::{HashPipeline, scenario_objects};
 pub use options::{StoryOptions, Width};
 pub use still::Theme;
 pub use story::Story;

@@ -3,6 +3,7 @@
 use super::{FigureError, StoryOptions, Width};
 use crate::events::{EventLog, KeyEvent};
 use crate::picture::{Drawing, Ink, Line, Pen};
+use crate::recorder::RecordedStep;
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
 use crate::text::moment;
@@ -10,6 +11,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
+use std::collections::BTreeMap;
 
 /// Draws the events of one story.
 pub(super) trait Painter {
@@ -35,6 +37,49 @@ pub(super) struct Played<'a> {
 }
 
 impl Played<'_> {
+    /// Passes every step of the run to `record`.
+    pub(super) fn replay(&mut self, mut record: impl FnMut(&RecordedStep<'_>)) -> Result<(), FigureError> {
+        for position in 1..=self.run.length() {
+            self.run.seek(position)?;
+            if let Some(action) = self.run.last_action() {
+                let (branch, world, effects) = (self.run.branch(), self.run.world(), self.run.effects());
+                record(&RecordedStep {
+                    branch,
+                    position,
+                    world,
+                    action,
+                    effects,
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Sets a view's own events, and the captions of `start` and `end`.
+    pub(super) fn replace_events(
+        &mut self,
+        start: impl Fn(Lang) -> String,
+        events: impl Iterator<Item = KeyEvent>,
+        end: impl Fn(Lang) -> String,
+    ) {
+        let (length, time) = (self.run.length(), self.run.horizon());
+        let start = KeyEvent::new(0, Time::START, "start", String::new(), String::new(), start);
+        let end = KeyEvent::new(length, time, "end", String::new(), String::new(), end);
+        *self.events = [start].into_iter().chain(events).chain([end]).collect();
+    }
+
+    /// Like [`Self::sample`], but once for each position that has events.
+    pub(super) fn sample_positions<T>(
+        &mut self,
+        read: impl Fn(usize, &World) -> T,
+    ) -> Result<BTreeMap<usize, T>, FigureError> {
+        let mut samples = BTreeMap::new();
+        self.sample(|&KeyEvent { position, .. }, world, _| {
+            samples.entry(position).or_insert_with(|| read(position, world));
+        })?;
+        Ok(samples)
+    }
+
     /// Replays the run, and calls `read` with the world at each event.
     pub(super) fn sample<T>(
         &mut self,

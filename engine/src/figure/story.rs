@@ -1,5 +1,5 @@
 use super::painter::{Painter, Played};
-use super::{FigureError, StoryOptions, Width, deletion};
+use super::{FigureError, StoryOptions, Width, deletion, hash, nodes, workloads};
 use crate::events::{EventLog, KeyEvent};
 use crate::lens::Lens;
 use crate::picture::Drawing;
@@ -75,7 +75,9 @@ impl Story {
         };
         let painter: Rc<dyn Painter> = match options.lens {
             Lens::Deletion => Rc::new(deletion::painter(played)?),
-            lens => return Err(FigureError::NothingToShow(lens)),
+            Lens::Nodes => Rc::new(nodes::painter(played)?),
+            Lens::Expectations => Rc::new(workloads::painter(played)?),
+            Lens::Hash => Rc::new(hash::painter(played)?),
         };
         run.seek(run.length())?;
         Ok(Story {

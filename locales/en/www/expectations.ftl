@@ -105,32 +105,17 @@ ex_surplus = { $count ->
    *[other] { $count } extra Pods
     }
 ex_lanes = Pods in the API server, pending watch events and the informer cache
-ex_lane_api = API server
-ex_lane_watch = Watch events
-ex_lane_cache = Informer cache
 ex_active = { $count } active
 ex_active_terminating = { $count } active, { $terminating } terminating
 ex_events = { $count } pending, next in { $delay }
 ex_no_pods = No Pods
 ex_legend = Legend
-ex_state = { $state ->
-    [pending] Not ready
-    [ready] Ready
-    [terminating] Terminating
-    [finished] Succeeded or failed
-    [added] ADDED event
-    [modified] MODIFIED event
-    [removed] DELETED event
-   *[absent] Not present
-    }
 ex_tracked = Deletion expected
 ex_no_owner = No owner
 
 ## Counters and batches
 
 ex_counters = Expectations
-ex_counter_add = unobserved creations
-ex_counter_del = unobserved deletions
 ex_change_set = Set before sending requests
 ex_change_reset_add = Reset when deletions were expected
 ex_change_reset_del = Reset when creations were expected
@@ -147,13 +132,6 @@ ex_earlier = { $count ->
 ex_tracked_pods = Expected deletions:
 ex_expires = Expectations expire in { $delay }, at { $time }
 ex_expired = Expectations expired at { $time }
-ex_verdict = { $verdict ->
-    [fulfilled] Satisfied
-    [expired] Expired
-    [waiting] Not satisfied
-    [ignored] Ignored
-   *[unset] Not set
-    }
 ex_verdict_help = { $verdict ->
     [fulfilled] The controller has observed all its creations and deletions, so a sync can create or delete Pods.
     [expired] The expectations are more than 5 minutes old, so a sync no longer waits for them.
@@ -210,6 +188,8 @@ ex_start = Start of the scenario. Step forward to run the controller.
 ex_absent = The ReplicaSet does not exist at this step.
 ex_failed = The simulation stopped because of an internal error. Select Reset to start again.
 ex_performed = Action: { $action }.
+ex_every_step = Every step
+ex_other_event = In the run without expectations: { $event }
 ex_syncing = A sync is in progress.
 ex_waiting = { $count ->
     [one] The controller will not scale until it observes { $count } more Pod change. The next watch event arrives in { $delay }.

@@ -83,6 +83,15 @@ hash_field_added = added
 hash_field_removed = removed
 hash_field_changed = changed
 hash_tabs = Hash tools
+hash_tab_overview = Overview
+hash_tab_overview_about = How the template becomes a name
+hash_purpose = { $kind ->
+    [StatefulSet] A StatefulSet stores each version of its pod template in a ControllerRevision. A hash of the template gives each revision its own name.
+    [DaemonSet] A DaemonSet stores each version of its pod template in a ControllerRevision. A hash of the template gives each revision its own name.
+   *[other] A Deployment has one ReplicaSet for each version of its pod template. A hash of the template gives each ReplicaSet its own name and a pod-template-hash label, so that it selects only its own pods.
+    }
+hash_pipeline = The pod template is written as text, whose sum { $sum } is encoded in { $name }.
+hash_overview_hint = Change the image in the manifest, and the hash changes. Fields outside the template, such as replicas, have no effect.
 hash_tab_input = Hash input
 hash_tab_input_about = The serialized pod template that the controller hashes, field by field
 hash_tab_compare = Compare

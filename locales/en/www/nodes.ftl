@@ -75,6 +75,14 @@ nodes_selected_zone = Select this zone as the target of new faults
 nodes_settings = Simulation settings
 nodes_reset = Reset
 nodes_breaker_about = This feature gate pauses node health checks while the Lease cache is stale, so that healthy nodes are not marked Unknown.
+nodes_breaker_run = { $enabled ->
+    [yes] { $side }: circuit breaker on.
+   *[no] { $side }: circuit breaker off.
+    }
+nodes_breaker_effect = { $enabled ->
+    [yes] A stale Lease cache pauses health checks, so healthy nodes stay Ready.
+   *[no] A stale Lease cache makes healthy nodes look dead, so they are marked Unknown.
+    }
 nodes_cluster = Cluster
 nodes_zones = Zones
 nodes_per_zone = Nodes per zone
@@ -105,17 +113,6 @@ nodes_assumes_tolerations = Assumption: pods have the default 300-second tolerat
 
 nodes_legend = Legend
 nodes_no_zone = (no zone label)
-nodes_mark_excluded = Excluded from zone health
-nodes_mark_silent = No heartbeats
-nodes_mark_skipped = Health check skipped
-nodes_mark_tainted = NoExecute taint
-nodes_mark_absent = Node does not exist
-nodes_mark_degraded = Some heartbeats are missing or have the wrong time
-nodes_state_none = Not evaluated
-nodes_state_initial = Initial
-nodes_state_normal = Normal
-nodes_state_partial = Partial disruption
-nodes_state_full = Full disruption
 nodes_state_all_down = All zones down
 nodes_state_paused = Health checks paused
 nodes_limiter = Eviction rate limit

@@ -102,32 +102,17 @@ ex_cached = 缓存中
 ex_desired_cached = （缓存值：{ $count }）
 ex_surplus = 多出 { $count } 个 Pod
 ex_lanes = API 服务器、待送达的监视事件和 Informer 缓存中的 Pod
-ex_lane_api = API 服务器
-ex_lane_watch = 监视事件
-ex_lane_cache = Informer 缓存
 ex_active = { $count } 个活跃
 ex_active_terminating = { $count } 个活跃，{ $terminating } 个终止中
 ex_events = { $count } 个待送达，下一个在 { $delay }后
 ex_no_pods = 没有 Pod
 ex_legend = 图例
-ex_state = { $state ->
-    [pending] 未就绪
-    [ready] 就绪
-    [terminating] 终止中
-    [finished] 已成功或失败
-    [added] ADDED 事件
-    [modified] MODIFIED 事件
-    [removed] DELETED 事件
-   *[absent] 不存在
-    }
 ex_tracked = 预期将被删除
 ex_no_owner = 没有属主
 
 ## Counters and batches
 
 ex_counters = 预期
-ex_counter_add = 未观察到的创建
-ex_counter_del = 未观察到的删除
 ex_change_set = 发送请求前设置
 ex_change_reset_add = 设置删除预期时清零
 ex_change_reset_del = 设置创建预期时清零
@@ -141,13 +126,6 @@ ex_earlier = 更早的 { $count } 条记录
 ex_tracked_pods = 预期删除的 Pod：
 ex_expires = 预期将在 { $delay }后（{ $time }）过期
 ex_expired = 预期已于 { $time }过期
-ex_verdict = { $verdict ->
-    [fulfilled] 已满足
-    [expired] 已过期
-    [waiting] 未满足
-    [ignored] 已忽略
-   *[unset] 未设置
-    }
 ex_verdict_help = { $verdict ->
     [fulfilled] 控制器已观察到自己发起的所有创建和删除，同步可以创建或删除 Pod。
     [expired] 预期已设置超过 5 分钟，同步不再等待。
@@ -189,6 +167,8 @@ ex_start = 场景开始。前进一步以运行控制器。
 ex_absent = 在这一步，该 ReplicaSet 不存在。
 ex_failed = 模拟因内部错误而停止。请点击“重置”重新开始。
 ex_performed = 操作：{ $action }。
+ex_every_step = 逐步显示
+ex_other_event = 在停用预期的模拟中：{ $event }
 ex_syncing = 同步正在进行。
 ex_waiting = 控制器还需观察到 { $count } 次 Pod 变更才会扩缩容。下一个监视事件将在 { $delay }后到达。
 ex_stalled = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。

@@ -59,6 +59,15 @@ hash_field_added = 新增
 hash_field_removed = 移除
 hash_field_changed = 变更
 hash_tabs = 哈希工具
+hash_tab_overview = 概览
+hash_tab_overview_about = 模板如何变成名称
+hash_purpose = { $kind ->
+    [StatefulSet] StatefulSet 把 Pod 模板的每个版本存为一个 ControllerRevision。模板的哈希让每个修订版本拥有自己的名称。
+    [DaemonSet] DaemonSet 把 Pod 模板的每个版本存为一个 ControllerRevision。模板的哈希让每个修订版本拥有自己的名称。
+   *[other] Deployment 的每个 Pod 模板版本对应一个 ReplicaSet。模板的哈希让每个 ReplicaSet 拥有自己的名称和 pod-template-hash 标签，从而只选中自己的 Pod。
+    }
+hash_pipeline = Pod 模板被写成文本，其校验和 { $sum } 编码后得到 { $name }。
+hash_overview_hint = 修改清单中的镜像，哈希就会改变。replicas 等模板之外的字段不影响哈希。
 hash_tab_input = 哈希输入
 hash_tab_input_about = 逐字段查看控制器用于计算哈希的序列化 Pod 模板
 hash_tab_compare = 对比

@@ -63,6 +63,14 @@ nodes_selected_zone = 将此可用区选为新故障的目标
 nodes_settings = 模拟设置
 nodes_reset = 重置
 nodes_breaker_about = 此特性门控会在 Lease 缓存过期时暂停节点健康检查，避免将健康节点标记为 Unknown。
+nodes_breaker_run = { $enabled ->
+    [yes] { $side }：启用断路器。
+   *[no] { $side }：禁用断路器。
+    }
+nodes_breaker_effect = { $enabled ->
+    [yes] Lease 缓存过期时暂停健康检查，健康节点保持 Ready。
+   *[no] Lease 缓存过期时健康节点看似宕机，被标记为 Unknown。
+    }
 nodes_cluster = 集群
 nodes_zones = 可用区
 nodes_per_zone = 每个可用区的节点数
@@ -83,17 +91,6 @@ nodes_assumes_tolerations = 假设：Pod 使用默认的 300 秒容忍度，因�
 
 nodes_legend = 图例
 nodes_no_zone = （无可用区标签）
-nodes_mark_excluded = 不计入可用区健康状况
-nodes_mark_silent = 没有心跳
-nodes_mark_skipped = 已跳过健康检查
-nodes_mark_tainted = NoExecute 污点
-nodes_mark_absent = 节点不存在
-nodes_mark_degraded = 部分心跳缺失或时间有误
-nodes_state_none = 未评估
-nodes_state_initial = 初始
-nodes_state_normal = 正常
-nodes_state_partial = 部分中断
-nodes_state_full = 完全中断
 nodes_state_all_down = 所有可用区中断
 nodes_state_paused = 健康检查已暂停
 nodes_limiter = 驱逐速率限制

@@ -81,7 +81,7 @@ fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
         ],
         Lens::Hash => vec![
             ("← →", tr!(lang, help_version)),
-            ("1 2 3 4 5", tr!(lang, help_hash_tabs)),
+            ("0 1 2 3 4 5", tr!(lang, help_hash_tabs)),
             ("↑ ↓", tr!(lang, help_field)),
         ],
         Lens::Expectations => vec![

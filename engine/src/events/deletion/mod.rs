@@ -7,5 +7,5 @@ mod event;
 mod extract;
 mod key_steps;
 
-pub(super) use event::NAMES;
+pub(super) use event::{NAMES, full_name};
 pub use key_steps::KeySteps;

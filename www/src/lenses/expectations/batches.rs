@@ -1,7 +1,8 @@
 //! The slow start batches of the last sync that created Pods.
 
-use super::state::{RequestKind, RunView, SyncRecord};
+use super::state::{RunView, SyncRecord};
 use crate::text::format_clock;
+use kubeloupe_engine::workloads::Batch;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -10,32 +11,18 @@ const MAX_SQUARES: usize = 16;
 
 pub fn batches(syncs: &[SyncRecord], view: &RunView, lang: Lang) -> Html {
     let (title, position) = (tr!(lang, ex_batches), view.position);
-    let last = syncs
-        .iter()
-        .rfind(|sync| sync.start <= position && sync.creations > 0 && view.shows(sync.key));
-    let Some(sync) = last else {
+    let Some(sync) = view.last_creating_sync(syncs) else {
         return html! { <div class="ex-card ex-batches"><h4>{title}</h4><p class="none">{tr!(lang, ex_no_batches)}</p></div> };
     };
-    let sizes: Vec<usize> = sync
-        .batches
+    let started = sync.batches_at(position);
+    let skipped = sync
+        .creations
+        .saturating_sub(started.iter().map(|batch| batch.size).sum());
+    let rejected: usize = started.iter().map(|batch| batch.rejected).sum();
+    let items = started
         .iter()
-        .filter(|batch| batch.0 <= position)
-        .map(|batch| batch.1)
-        .collect();
-    let skipped = sync.creations.saturating_sub(sizes.iter().sum());
-    let rejected = sync
-        .results(RequestKind::Create, position)
-        .filter(|ok| !ok)
-        .count();
-    let mut results = sync.results(RequestKind::Create, position);
-    let items = sizes.iter().zip(1..).map(|(&size, number)| {
-        batch(
-            number,
-            size,
-            &results.by_ref().take(size).collect::<Vec<_>>(),
-            lang,
-        )
-    });
+        .zip(1..)
+        .map(|(one, number)| batch(number, *one, lang));
     html! {
         <div class="ex-card ex-batches">
             <h4>{title}<small>{tr!(lang, ex_batches_of, count = sync.creations, time = format_clock(lang, sync.time))}</small></h4>
@@ -45,17 +32,24 @@ pub fn batches(syncs: &[SyncRecord], view: &RunView, lang: Lang) -> Html {
                     <small class="ex-untried">{tr!(lang, ex_skipped, count = skipped)}</small>
                 }
             </div>
-            <p class="note">{tr!(lang, ex_batch_count, started = sizes.len(), planned = sync.creations.ilog2() + 1)}</p>
-            if let Some(size) = sizes.last().filter(|_| sync.has_ended(position) && rejected > 0) {
+            <p class="note">{tr!(lang, ex_batch_count, started = started.len(), planned = sync.creations.ilog2() + 1)}</p>
+            if let Some(Batch { size, .. }) = started.last().filter(|_| sync.has_ended(position) && rejected > 0) {
                 <p class="note ex-rejected">{tr!(lang, ex_rejected, count = rejected, size = size, all = rejected + skipped)}</p>
             }
         </div>
     }
 }
 
-fn batch(number: usize, size: usize, results: &[bool], lang: Lang) -> Html {
-    let created = results.iter().filter(|ok| **ok).count();
-    let (rejected, unsent) = (results.len() - created, size - results.len());
+fn batch(
+    number: usize,
+    Batch {
+        size,
+        created,
+        rejected,
+    }: Batch,
+    lang: Lang,
+) -> Html {
+    let unsent = size - created - rejected;
     let label = tr!(
         lang,
         ex_batch,

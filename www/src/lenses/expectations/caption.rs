@@ -40,6 +40,11 @@ pub fn caption(comparison: &Comparison, lang: Lang) -> Narration {
             ex_performed,
             action = action_label(run.world(), performed.unwrap_or(scheduled), lang)
         ));
+    } else if let Some(text) = key_caption(comparison, 0, lang) {
+        caption.add(&text);
+    } else if let Some(text) = key_caption(comparison, 1, lang) {
+        caption.add(&tr!(lang, ex_other_event, event = text));
+        return caption;
     } else if view.position > previous {
         let mut ranked: Vec<_> = view
             .effects
@@ -71,9 +76,18 @@ pub fn caption(comparison: &Comparison, lang: Lang) -> Narration {
                 desired = other.desired
             ));
         }
+    } else {
+        caption.add(tr!(lang, ex_absent));
     }
     caption.rules.dedup();
     caption
+}
+
+/// The caption of a key event that this run has just reached.
+fn key_caption(Comparison { session, views, .. }: &Comparison, run: usize, lang: Lang) -> Option<String> {
+    let position = views.get(run)?.position;
+    let has_moved = position > session.run_position(run, session.position().saturating_sub(1));
+    has_moved.then(|| session.runs()[run].recorder.timeline.caption(position, lang))?
 }
 
 /// A short imperative label for one of a scenario's actions.

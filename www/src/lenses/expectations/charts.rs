@@ -4,6 +4,7 @@ use super::state::{Comparison, Sample};
 use crate::text::moment;
 use crate::ui::chart::{ChartData, Plot, Series, Unit};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::workloads::counter_labels;
 use kubeloupe_formats::text::Lang;
 
 /// The `x` and time of each position. Every step has a width, and idle time adds its logarithm.
@@ -41,8 +42,8 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
         Series::steps(label, colour, points)
     };
     let counters = vec![
-        series(tr!(lang, ex_counter_add), "waiting", 0, |sample| sample.add),
-        series(tr!(lang, ex_counter_del), "deleted", 0, |sample| sample.del).dashed(true),
+        series(counter_labels(lang)[0], "waiting", 0, |sample| sample.add),
+        series(counter_labels(lang)[1], "deleted", 0, |sample| sample.del).dashed(true),
     ];
     let mut pods = vec![
         series(tr!(lang, ex_desired), "ink-faint", 0, |sample| sample.desired).dashed(true),

@@ -4,6 +4,7 @@ use super::state::Comparison;
 use crate::text::{format_clock, format_duration};
 use kubeloupe_core::object::{Names, Time};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Expected, Verdict, WorkloadWhat};
+use kubeloupe_engine::workloads::{counter_labels, verdict_label};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -39,8 +40,8 @@ pub fn counters(comparison: &Comparison, run: usize, index: usize, lang: Lang) -
             }
             <p class="ex-status">{tr!(lang, ex_counters)}{verdict_badge(set.verdict, lang)}</p>
             <div class="ex-two">
-                {column(true, tr!(lang, ex_counter_add), set.counts.add)}
-                {column(false, tr!(lang, ex_counter_del), set.counts.del)}
+                {column(true, counter_labels(lang)[0], set.counts.add)}
+                {column(false, counter_labels(lang)[1], set.counts.del)}
             </div>
             <p class="ex-tracked">
                 if let Some(expected) = set.expected.filter(|expected| !expected.is_fulfilled()) {
@@ -61,14 +62,8 @@ pub fn counters(comparison: &Comparison, run: usize, index: usize, lang: Lang) -
 }
 
 pub fn verdict_badge(verdict: Option<Verdict>, lang: Lang) -> Html {
-    let id = match verdict {
-        None => "ignored",
-        Some(Verdict::NothingExpected) => "unset",
-        Some(Verdict::Fulfilled) => "fulfilled",
-        Some(Verdict::Expired) => "expired",
-        Some(Verdict::Waiting) => "waiting",
-    };
-    html! { <b class={classes!("ex-verdict", id)} title={tr!(lang, ex_verdict_help, verdict = id)}>{tr!(lang, ex_verdict, verdict = id)}</b> }
+    let (id, label) = verdict_label(lang, verdict);
+    html! { <b class={classes!("ex-verdict", id)} title={tr!(lang, ex_verdict_help, verdict = id)}>{label}</b> }
 }
 
 fn expiry(expected: Expected, now: Time, lang: Lang) -> Html {

@@ -4,6 +4,7 @@
 use super::state::{PodState, PodView, RunView};
 use crate::text::format_duration;
 use kubeloupe_core::object::{Name, Time};
+use kubeloupe_engine::workloads::lane_titles;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -30,13 +31,13 @@ pub fn lanes(view: &RunView, selected: Selection<'_>, lang: Lang) -> Html {
     };
     let pending = events(&view.events().collect::<Vec<_>>(), view.time, lang);
     let lanes = [
-        ("api", tr!(lang, ex_lane_api), summary(0)),
+        ("api", lane_titles(lang)[0], summary(0)),
         (
             "watch",
-            tr!(lang, ex_lane_watch),
+            lane_titles(lang)[1],
             pending.unwrap_or_else(|| tr!(lang, ex_none).into()),
         ),
-        ("cache", tr!(lang, ex_lane_cache), summary(2)),
+        ("cache", lane_titles(lang)[2], summary(2)),
     ];
     html! {
         <div class="ex-lanes" role="group" aria-label={tr!(lang, ex_lanes)}>
@@ -61,7 +62,7 @@ pub fn lanes(view: &RunView, selected: Selection<'_>, lang: Lang) -> Html {
 }
 
 pub fn legend(lang: Lang) -> Html {
-    let states = PodState::IDS.map(|state| (state, tr!(lang, ex_state, state = state)));
+    let states = PodState::ALL.map(|state| (state.id(), state.label(lang)));
     html! {
         <>
             <h3>{tr!(lang, ex_legend)}</h3>
@@ -93,7 +94,7 @@ fn events(arrivals: &[Time], now: Time, lang: Lang) -> Option<String> {
 fn cell(view: &RunView, pod: &PodView, lane: usize, selected: Selection<'_>, lang: Lang) -> Html {
     let (state, present) = (pod.lanes[lane].id(), pod.lanes[lane] != PodState::Absent);
     let tracked = view.sets.iter().any(|set| set.tracked.contains(&pod.name));
-    let mut lines = vec![pod.name.clone(), tr!(lang, ex_state, state = state)];
+    let mut lines = vec![pod.name.clone(), pod.lanes[lane].label(lang)];
     lines.extend(events(&pod.events, view.time, lang).filter(|_| lane == 1));
     lines.extend(pod.set.is_none().then(|| tr!(lang, ex_no_owner).into()));
     lines.extend(tracked.then(|| tr!(lang, ex_tracked).into()));
@@ -124,7 +125,7 @@ fn cell(view: &RunView, pod: &PodView, lane: usize, selected: Selection<'_>, lan
 }
 
 fn squares(pods: &[PodView], lane: usize, lang: Lang) -> Html {
-    let mut paths = PodState::IDS.map(|state| (state, Vec::new()));
+    let mut paths = PodState::ALL.map(|state| (state, Vec::new()));
     for (index, pod) in pods.iter().enumerate() {
         let (x, y) = (index % SQUARES_PER_ROW * 10 + 1, index / SQUARES_PER_ROW * 10 + 1);
         paths[pod.lanes[lane] as usize]
@@ -133,7 +134,7 @@ fn squares(pods: &[PodView], lane: usize, lang: Lang) -> Html {
     }
     let used = || paths.iter().filter(|(_, squares)| !squares.is_empty());
     let label: String = used()
-        .map(|(state, squares)| format!("{}: {}\n", tr!(lang, ex_state, state = state), squares.len()))
+        .map(|(state, squares)| format!("{}: {}\n", state.label(lang), squares.len()))
         .collect();
     let size = format!(
         "0 0 {} {}",
@@ -143,7 +144,7 @@ fn squares(pods: &[PodView], lane: usize, lang: Lang) -> Html {
     html! {
         <svg class="ex-dense" viewBox={size} role="img" aria-label={label}>
             for (state, squares) in used() {
-                <path class={*state} d={squares.concat()} />
+                <path class={state.id()} d={squares.concat()} />
             }
         </svg>
     }

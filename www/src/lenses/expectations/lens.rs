@@ -11,7 +11,7 @@ use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Act, Lens, LensSource, LensState, View};
 use crate::text::format_clock;
 use crate::ui::chart::Charts;
-use crate::ui::{Speed, StepBar, StepCommand, use_job, use_lang};
+use crate::ui::{Speed, StepBar, StepCommand, Terms, use_job, use_lang};
 use kubeloupe_core::object::Name;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -166,6 +166,7 @@ fn use_handle(view: &Rc<View>) -> Handle {
 pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
     let (lang, main, handle) = (use_lang(), use_main_tag(), use_handle(view));
     let speed = use_state_eq(Speed::default);
+    let every_step = use_state_eq(|| false);
     let selected = use_state_eq(|| None::<Name>);
     let playing = *handle.playing && !hidden;
     let send = {
@@ -173,16 +174,25 @@ pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
         Callback::from(move |command| handle.send(command))
     };
     let on_command = {
-        let (handle, speed) = (handle.clone(), speed.setter());
+        let (handle, speed, every_step) = (handle.clone(), speed.setter(), *every_step);
         Callback::from(move |command| {
             let position = handle.comparison.borrow().session.position();
+            let keys = || handle.comparison.borrow().key_positions();
+            let forward = |steps: usize| match steps.checked_sub(1) {
+                Some(skipped) if !every_step => keys()
+                    .range(position + 1..)
+                    .nth(skipped)
+                    .map_or(usize::MAX, |key| *key),
+                _ => position.saturating_add(steps),
+            };
             handle.send(Command::Seek(match command {
                 StepCommand::Play(on) => return handle.playing.set(on),
                 StepCommand::Speed(new) => return speed.set(new),
                 StepCommand::Start => 0,
-                StepCommand::Back => position.saturating_sub(1),
-                StepCommand::Next => position + 1,
-                StepCommand::Tick(steps) => position.saturating_add(steps),
+                StepCommand::Back if every_step => position.saturating_sub(1),
+                StepCommand::Back => keys().range(..position).next_back().map_or(0, |key| *key),
+                StepCommand::Next => forward(1),
+                StepCommand::Tick(steps) => forward(steps),
                 StepCommand::Seek(position) => position,
                 StepCommand::End => usize::MAX,
             }));
@@ -230,9 +240,11 @@ pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
                 </div>
             </div>
             <section class="time ex-time" aria-label={tr!(lang, ex_timeline)}>
-                <StepBar {position} {length} {complete} {playing} speed={*speed} clock={format_clock(lang, time)} time={time.0} {on_command} />
+                <StepBar {position} {length} {complete} {playing} speed={*speed} clock={format_clock(lang, time)} time={time.0} {on_command}>
+                    <label class="ex-switch"><input type="checkbox" checked={*every_step} onchange={let every_step = every_step.clone(); move |_| every_step.set(!*every_step)} />{tr!(lang, ex_every_step)}</label>
+                </StepBar>
                 <div class="say ex-say">
-                    <p aria-live={if playing { "off" } else { "polite" }} title={caption.text.clone()}>{caption.text.clone()}</p>
+                    <p aria-live={if playing { "off" } else { "polite" }}><Terms {lang} text={caption.text.clone()} /></p>
                     <span class="rules">
                         for rule in caption.rules {
                             <RuleLink key={rule} {rule} />

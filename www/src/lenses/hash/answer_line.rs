@@ -54,12 +54,8 @@ pub fn AnswerLine(
     let (workload, minor) = (subject.entry.title(), version(subject.minor));
     let mut notes: Vec<String> = Vec::new();
     let (text, rules): (Html, &[&'static str]) = match view.stage {
-        Stage::Dump => {
-            let kind = if subject.entry.object.kind == "Deployment" {
-                "ReplicaSet"
-            } else {
-                "ControllerRevision"
-            };
+        Stage::Overview | Stage::Dump => {
+            let kind = subject.named_kind();
             let text = emphasized(match &row.name {
                 Some(name) => tr_parts!(
                     lang,
@@ -146,7 +142,7 @@ pub fn AnswerLine(
     let space = if lang == Lang::En { " " } else { "" };
     let notes: String = notes.iter().flat_map(|note| [space, note]).collect();
     let is_partial = match view.stage {
-        Stage::Dump => *stale,
+        Stage::Overview | Stage::Dump => *stale,
         Stage::Makers => matches!(view.busy, Some(Busy::Tracing(..))),
         Stage::Compare | Stage::Collide | Stage::Code => false,
     };

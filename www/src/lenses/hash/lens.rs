@@ -178,8 +178,7 @@ fn press(view: &HashView, send: &Callback<HashAct>, event: &KeyboardEvent) -> bo
         "ArrowRight" if view.minor < NEWEST_MINOR => send.emit(HashAct::Minor(view.minor + 1)),
         "Escape" if view.part.is_some() => send.emit(HashAct::Part(None)),
         key => {
-            let number = key.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-            let Some(&stage) = number.and_then(|number| Stage::ALL.get(number)) else {
+            let Some(stage) = key.parse().ok().and_then(Stage::of_tab) else {
                 return false;
             };
             send.emit(HashAct::Stage(stage));

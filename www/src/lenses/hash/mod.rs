@@ -10,6 +10,7 @@ mod field_list;
 mod jobs;
 mod lens;
 mod makers_stage;
+mod overview_stage;
 mod picker;
 mod reveal;
 mod revision_stage;

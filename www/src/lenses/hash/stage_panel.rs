@@ -4,6 +4,7 @@ use super::compare_stage::CompareStage;
 use super::dump_stage::DumpStage;
 use super::jobs::use_send;
 use super::makers_stage::MakersStage;
+use super::overview_stage::overview_stage;
 use super::revision_stage::RevisionStage;
 use super::state::{Comparison, HashAct, HashView, Stage, Subject};
 use crate::ui::{Segment, Segments, use_lang};
@@ -45,6 +46,7 @@ pub fn StagePanel(
 ) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let tabs = [
+        (tr!(lang, hash_tab_overview), tr!(lang, hash_tab_overview_about)),
         (tr!(lang, hash_tab_input), tr!(lang, hash_tab_input_about)),
         (tr!(lang, hash_tab_compare), tr!(lang, hash_tab_compare_about)),
         (tr!(lang, hash_tab_versions), tr!(lang, hash_tab_versions_about)),
@@ -54,8 +56,11 @@ pub fn StagePanel(
     let choices = tabs
         .map(|(title, about)| Segment::explained(title, about))
         .to_vec();
-    let on_choose = Callback::from(move |number: usize| send.emit(HashAct::Stage(Stage::ALL[number])));
+    let on_choose = Callback::from(move |number: usize| {
+        send.emit(HashAct::Stage(Stage::of_tab(number).unwrap_or_default()))
+    });
     let content = match view.stage {
+        Stage::Overview => overview_stage(subject, view.collision_count(), lang),
         Stage::Dump => html! {
             <DumpStage
                 subject={subject.clone()}
@@ -76,9 +81,9 @@ pub fn StagePanel(
         Stage::Code => html! { <CodeStage sum={subject.row.sum} /> },
     };
     html! {
-        <section class="hash-stage" aria-label={tabs[view.stage as usize].0}>
+        <section class="hash-stage" aria-label={tabs[view.stage.tab()].0}>
             <div class="hash-stage-tools">
-                <Segments label={tr!(lang, hash_tabs)} {choices} chosen={view.stage as usize} {on_choose} />
+                <Segments label={tr!(lang, hash_tabs)} {choices} chosen={view.stage.tab()} {on_choose} />
             </div>
             {content}
         </section>

@@ -3,15 +3,15 @@ use super::charts::ZoneCharts;
 use super::event_list::EventList;
 use super::fault_bar::FaultBar;
 use super::settings_panel::SettingsPanel;
-use super::state::{Msg, NodesState, Options, Preset, load, scenario_file, simulate, zone_note};
+use super::state::{Msg, NodesState, Options, Preset, load, scenario_file, simulate};
 use super::summary::Summary;
 use super::time_panel::TimePanel;
 use super::values::Values;
-use super::zone_card::ZoneCard;
+use super::zones::Zones;
 use crate::hooks::{use_lens_keys, use_main_tag};
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Lens, LensSource, LensState};
-use crate::ui::{StepCommand, use_job, use_lang};
+use crate::ui::{StepCommand, use_job};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -101,41 +101,6 @@ pub fn NodesLens(LensProps { view, hidden }: &LensProps) -> Html {
             </div>
             <TimePanel ..panel />
         </@>
-    }
-}
-
-#[component]
-fn Zones(PanelProps { state, act }: &PanelProps) -> Html {
-    let lang = use_lang();
-    let series = state.series(state.options.side);
-    let sample = series.and_then(|series| Some((series.clone(), series.index(state.cursor())?)));
-    let sample = use_memo(sample, |sample| {
-        sample
-            .as_ref()
-            .map(|(series, index)| (series.rows[*index].clone(), series.bits(*index)))
-    });
-    html! {
-        <section class="zones" aria-label={tr!(lang, nodes_zones)}>
-            if let (Some(fleet), Some((row, bits))) = (&state.fleet, &*sample) {
-                for (number, zone) in row.zones.iter().enumerate() {
-                    <ZoneCard
-                        key={number}
-                        fleet={fleet.clone()}
-                        {number}
-                        zone={zone.clone()}
-                        bits={bits.clone()}
-                        at={row.at}
-                        cursor={state.cursor()}
-                        note={zone_note(zone, row, &state.settings())}
-                        chosen={state.chosen.clone()}
-                        target={state.zone == Some(number)}
-                        {act}
-                    />
-                }
-            } else {
-                <p class="none">{state.error.as_deref().unwrap_or(tr!(lang, nodes_loading))}</p>
-            }
-        </section>
     }
 }
 

@@ -14,6 +14,7 @@ mod text;
 mod time_panel;
 mod values;
 mod zone_card;
+mod zones;
 
 pub use lens::NodesLens;
 

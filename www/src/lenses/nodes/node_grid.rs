@@ -93,7 +93,7 @@ fn button(
 ) -> Html {
     let bits = props.bits.get(node).copied().unwrap_or_default();
     let mark = bits.mark();
-    let told = text::node(lang, props.fleet.node_name(node), bits);
+    let told = bits.describe(lang, props.fleet.node_name(node));
     let lamed = bits.has(Bits::LAMED) && !bits.has(Bits::SILENT);
     html! {
         <button

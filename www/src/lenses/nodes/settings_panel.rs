@@ -1,6 +1,6 @@
 use super::cluster_form::ClusterForm;
 use super::fault_form::zone_select;
-use super::state::{FaultPlan, Flag, Mark, Msg, Place, SIDES, Settings, What};
+use super::state::{FaultPlan, Flag, Msg, Place, SIDES, Settings, What};
 use super::{PanelProps, text};
 use crate::text::{format_duration, moment};
 use crate::ui::{Segment, Segments, Select, use_lang};
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// The durations that are offered, in seconds.
 const DURATIONS: [i64; 7] = [300, 600, 900, 1800, 3600, 7200, 14_400];
 
-/// The flags, the fault buttons, the cluster and the legend.
+/// The flags, the fault buttons and the cluster.
 #[component]
 pub fn SettingsPanel(props: &PanelProps) -> Html {
     let lang = use_lang();
@@ -95,12 +95,6 @@ pub fn SettingsPanel(props: &PanelProps) -> Html {
                     if duration.is_none() { <option value="0">{moment(lang, state.until())}</option> }
                 </Select>
             </label>
-            <h3>{tr!(lang, nodes_legend)}</h3>
-            <ul class="node-legend">
-                for mark in Mark::ALL {
-                    <li><i class={classes!("nd", mark.class())} aria-hidden="true">{mark.sign()}</i>{text::mark(lang, mark)}</li>
-                }
-            </ul>
         </aside>
     }
 }

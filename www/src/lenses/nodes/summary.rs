@@ -10,7 +10,7 @@ pub fn Summary(PanelProps { state, act }: &PanelProps) -> Html {
     let options = &state.options;
     let unchanged = state
         .preset()
-        .filter(|_| *options == Options::default())
+        .filter(|preset| [Options::default(), preset.options()].contains(options))
         .map(|preset| preset.slug);
     let outcomes = use_memo([0, 1].map(|side| state.series(side).cloned()), |runs| {
         runs.clone()
@@ -30,7 +30,7 @@ pub fn Summary(PanelProps { state, act }: &PanelProps) -> Html {
                         if options.compares {
                             <button type="button" class="ghost side" aria-pressed={(options.side == side).to_string()} title={tr!(lang, nodes_side_label)} onclick={act.reform(move |_| Msg::Show(side))}>{SIDES[side]}</button>
                         }
-                        <dl>
+                        <dl class="spoiler">
                             for (label, value, first) in text::outcome(lang, &outcomes[side]) {
                                 <div key={label}><dt>{label}</dt><dd><b>{value}</b>if let Some(first) = first { <small>{first}</small> }</dd></div>
                             }

@@ -1,44 +1,20 @@
 //! Chooses the messages for the values of the lens. The messages are in `locales/*/www/nodes.ftl`.
 
 use super::state::{
-    Bits, Course, EventKind, Fleet, Mark, NodesState, Outcome, Place, Situation, Swap, SwapCause, What,
-    ZoneNote,
+    Course, EventKind, Fleet, Mark, NodesState, Outcome, Place, Situation, Swap, SwapCause, What, ZoneNote,
 };
 use crate::text::{format_duration, moment};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
+pub use kubeloupe_engine::nodes::zone_state as state;
 use kubeloupe_formats::text::Lang;
 
 pub fn zone_name(lang: Lang, fleet: &Fleet, zone: usize) -> &str {
     match fleet.text(fleet.zones[zone].key.zone) {
         "" => tr!(lang, nodes_no_zone),
         name => name,
-    }
-}
-
-pub fn mark(lang: Lang, mark: Mark) -> &'static str {
-    match mark {
-        Mark::Ready => "Ready",
-        Mark::Excluded => tr!(lang, nodes_mark_excluded),
-        Mark::Silent => tr!(lang, nodes_mark_silent),
-        Mark::Skipped => tr!(lang, nodes_mark_skipped),
-        Mark::NotReady => "NotReady",
-        Mark::Unknown => "Unknown",
-        Mark::Tainted => tr!(lang, nodes_mark_tainted),
-        Mark::Draining => tr!(lang, nodes_evicted),
-        Mark::Absent => tr!(lang, nodes_mark_absent),
-    }
-}
-
-pub fn state(lang: Lang, state: Option<ZoneState>) -> &'static str {
-    match state {
-        None | Some(ZoneState::Empty) => tr!(lang, nodes_state_none),
-        Some(ZoneState::Initial) => tr!(lang, nodes_state_initial),
-        Some(ZoneState::Normal) => tr!(lang, nodes_state_normal),
-        Some(ZoneState::PartialDisruption) => tr!(lang, nodes_state_partial),
-        Some(ZoneState::FullDisruption) => tr!(lang, nodes_state_full),
     }
 }
 
@@ -98,7 +74,7 @@ pub fn event(lang: Lang, fleet: &Fleet, event: &EventKind) -> String {
             first,
             mark: to,
             ..
-        } => labelled(Place::Node(first as usize), mark(lang, to)),
+        } => labelled(Place::Node(first as usize), to.label(lang)),
         EventKind::Nodes {
             zone,
             count,
@@ -109,7 +85,7 @@ pub fn event(lang: Lang, fleet: &Fleet, event: &EventKind) -> String {
                 zone: zone as usize,
                 count: count as usize,
             },
-            mark(lang, to),
+            to.label(lang),
         ),
         EventKind::Evicted { zone, count } => tr!(
             lang,
@@ -390,27 +366,11 @@ pub fn progress(lang: Lang, state: &NodesState, side: usize) -> String {
     }
 }
 
-/// The accessible name of a node.
-pub fn node(lang: Lang, name: &str, bits: Bits) -> String {
-    let hidden = [
-        (Bits::SILENT, Mark::Silent),
-        (Bits::EXCLUDED, Mark::Excluded),
-        (Bits::SKIPPED, Mark::Skipped),
-    ];
-    let hidden = hidden
-        .into_iter()
-        .filter(|&(bit, other)| bits.has(bit) && other != bits.mark());
-    let mut labels = vec![mark(lang, bits.mark())];
-    labels.extend(hidden.map(|(_, other)| mark(lang, other)));
-    labels.extend((bits.has(Bits::LAMED) && !bits.has(Bits::SILENT)).then(|| tr!(lang, nodes_mark_degraded)));
-    tr!(lang, nodes_labelled, label = name, value = labels.join(", "))
-}
-
 /// The accessible name of the nodes of a zone.
 pub fn nodes_by_mark(lang: Lang, zone: &str, counts: &[u32]) -> String {
     let present = Mark::ALL.into_iter().zip(counts).filter(|(_, count)| **count > 0);
     let labels: Vec<_> = present
-        .map(|(one, count)| format!("{} ({count})", mark(lang, one)))
+        .map(|(one, count)| format!("{} ({count})", one.label(lang)))
         .collect();
     tr!(lang, nodes_labelled, label = zone, value = labels.join(", "))
 }

@@ -2,7 +2,7 @@ use super::state::{Msg, TICK, situation};
 use super::{PanelProps, text};
 use crate::components::RuleLink;
 use crate::text::{format_clock, moment};
-use crate::ui::{StepBar, use_lang};
+use crate::ui::{StepBar, Terms, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use yew::prelude::*;
 
@@ -52,7 +52,7 @@ pub fn TimePanel(PanelProps { state, act }: &PanelProps) -> Html {
             <div class="say nodes-say">
                 if let Some(((lead, rest), found)) = caption {
                     <i class={classes!("mark", found.mark())} aria-hidden="true"></i>
-                    <p aria-live={if state.playing { "off" } else { "polite" }} tabindex="0"><b>{lead}</b>{" "}{rest}</p>
+                    <p aria-live={if state.playing { "off" } else { "polite" }} tabindex="0"><b>{lead}</b>{" "}<Terms {lang} text={rest} /></p>
                     <span class="rules">for rule in found.rules().iter().copied() { <RuleLink key={rule} {rule} /> }</span>
                 } else {
                     <p>{text::progress(lang, state, side)}</p>

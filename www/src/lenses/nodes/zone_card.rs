@@ -1,5 +1,5 @@
 use super::node_grid::NodeGrid;
-use super::state::{Bits, Fleet, LimiterRow, Msg, ZoneNote, ZoneRow};
+use super::state::{Bits, Fleet, LimiterRow, Mark, Msg, ZoneNote, ZoneRow};
 use super::text;
 use crate::components::RuleLink;
 use crate::text::moment;
@@ -53,6 +53,10 @@ pub fn ZoneCard(props: &Props) -> Html {
         .queue
         .saturating_sub(u32::try_from(zone.waiting.len()).unwrap_or(u32::MAX));
     let nodes = fleet.zones[number].nodes.clone();
+    let state = match zone.state {
+        None if zone.count(Mark::Skipped) > 0 => tr!(lang, nodes_state_paused),
+        state => text::state(lang, state),
+    };
     let target = props.target;
     let on_target = props
         .act
@@ -61,7 +65,7 @@ pub fn ZoneCard(props: &Props) -> Html {
         <article class={classes!("zone", class)} aria-label={name.to_owned()} data-zone={name.to_owned()} data-state={zone.state.map_or("", ZoneState::text)}>
             <header>
                 <h3><button type="button" class="thing" aria-pressed={target.to_string()} title={tr!(lang, nodes_selected_zone)} onclick={on_target}>{name}</button></h3>
-                <span class="zone-state">{text::state(lang, zone.state)}</span>
+                <span class="zone-state">{state}</span>
             </header>
             <NodeGrid fleet={fleet.clone()} {number} {nodes} bits={props.bits.clone()} marks={zone.marks} chosen={props.chosen.clone()} act={props.act.clone()} />
             <div class="limiter">
@@ -71,17 +75,14 @@ pub fn ZoneCard(props: &Props) -> Html {
                     if let Some(limiter) = zone.limiter {
                         <p class="rate">{tr!(lang, nodes_rate, rate = limiter.rate().to_string())}</p>
                         <small>{token_text(lang, &limiter, props.cursor)}</small>
-                        if let Some(swap) = &zone.swap {
-                            <small>{text::swap(lang, swap)}</small>
-                        }
                     } else {
                         <p class="rate">{"–"}</p>
                         <small>{tr!(lang, nodes_no_limiter)}</small>
                     }
                 </div>
             </div>
-            <div class="queue">
-                <h4>{tr!(lang, nodes_waiting)}<small>{zone.queue}</small></h4>
+            <details class="queue">
+                <summary>{tr!(lang, nodes_waiting)}<b>{zone.queue}</b></summary>
                 <ol>
                     if zone.queue == 0 {
                         <li class="none">{tr!(lang, nodes_queue_empty)}</li>
@@ -100,7 +101,10 @@ pub fn ZoneCard(props: &Props) -> Html {
                         <li class="more">{tr!(lang, nodes_more, count = more)}</li>
                     }
                 </ol>
-            </div>
+                if let Some(swap) = &zone.swap {
+                    <small>{text::swap(lang, swap)}</small>
+                }
+            </details>
             <p class="zone-note">{note}{" "}for rule in rules.iter().copied() { <RuleLink key={rule} {rule} /> }</p>
         </article>
     }

@@ -1,6 +1,5 @@
 //! A scenario and the user's changes to it, played with and without expectations.
 
-use super::recording::{Recording, Sample};
 use super::{RunView, UserAction};
 use crate::state::{LensSource, LensState, Script};
 use kubeloupe_core::object::{Duration, Time};
@@ -8,6 +7,7 @@ use kubeloupe_core::sim::{Action, Fault, HistoryError};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
+use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{
     Scenario, Timed, Until, parse_duration, read_unbound_action, with_actions,
@@ -15,6 +15,7 @@ use kubeloupe_formats::scenario::{
 use kubeloupe_formats::{Source, limits::Limits, text::Lang};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Without expectations, a controller with a stale cache may create and delete Pods forever.
@@ -379,6 +380,16 @@ impl Comparison {
         worst
             .or_else(|| self.timeline_position(failed?.start))
             .or_else(|| positions.find(|&at| self.sample(0, at).add > 0 || self.sample(0, at).del > 0))
+    }
+
+    /// The start, the end and the key events of every run.
+    pub fn key_positions(&self) -> BTreeSet<usize> {
+        let session = &self.session;
+        let keys = session.runs().iter().enumerate().flat_map(|(index, run)| {
+            let own = run.recorder.timeline.key_positions();
+            own.filter_map(move |own| session.find(|at| session.run_position(index, at) >= own))
+        });
+        keys.chain([0, session.length()]).collect()
     }
 
     /// Converts a position of the run with expectations.

@@ -1,11 +1,11 @@
 //! Turns a preset or a ReplicaSet of the open cluster into a scenario file.
 
-use super::recording::queue_key;
 use crate::cluster::Source;
 use crate::state::{LensSource, Script};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
+use kubeloupe_engine::workloads::queue_key;
 use kubeloupe_engine::{Lens, examples::Example};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::written;

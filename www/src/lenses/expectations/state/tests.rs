@@ -268,3 +268,15 @@ fn untrusted_state_is_rejected_or_clamped() {
     let error = (0..200).find_map(|_| lens.act(UserAction::Relist, En).err());
     assert!(error.unwrap().contains("at most 200"));
 }
+
+#[test]
+fn key_steps_are_few_and_include_the_run_without_expectations() {
+    let mut lens = play("behind", END);
+    let keys = lens.key_positions();
+    assert!(keys.len() < lens.session.length() / 4, "{keys:?}");
+    assert!(keys.iter().any(|&key| lens.sample(1, key).stored == 6));
+    for position in 0..=lens.session.length() {
+        lens.seek(position).unwrap();
+        assert_ne!(super::super::caption::caption(&lens, En).text, "");
+    }
+}

@@ -1,9 +1,7 @@
 use super::{HashOptions, OpenNow, TemplateReading};
 use crate::cluster::{Sample, Source};
 use crate::state::{Input, Inputs, LensSource, is_scenario};
-use kubeloupe_formats::scenario::with_actions;
 use kubeloupe_formats::text::Lang;
-use serde_json::json;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -103,8 +101,5 @@ fn scenario_objects(file: &Input) -> Option<String> {
         name: &file.name,
         bytes: &file.bytes,
     })?;
-    let scenario = with_actions(source, Vec::new())?;
-    let list = |field| scenario[field].as_array().into_iter().flatten();
-    let written = list("actions").filter_map(|action| action.get("create").or(action.get("update")));
-    Some(json!(list("objects").chain(written).collect::<Vec<_>>()).to_string())
+    kubeloupe_engine::figure::scenario_objects(source)
 }

@@ -17,7 +17,7 @@ pub struct HashOptions {
     template: usize,
     minor: Option<u32>,
     count: Option<i32>,
-    tab: usize,
+    tab: Option<usize>,
     other: Option<Other>,
     field: Option<usize>,
     all_fields: bool,
@@ -37,7 +37,7 @@ impl HashOptions {
         let checks = [
             ("minor", self.minor.is_none_or(is_known)),
             ("count", self.count.is_none_or(|count| count >= 0)),
-            ("tab", self.tab < Stage::ALL.len()),
+            ("tab", self.tab < Some(Stage::ALL.len())),
             (
                 "other",
                 !matches!(self.other, Some(Other::Minor(minor)) if !is_known(minor)),
@@ -73,7 +73,7 @@ impl HashOptions {
         view.chosen = self.template.min(view.entries.len().saturating_sub(1));
         view.minor = self.minor.unwrap_or(view.minor);
         view.count = self.count;
-        view.stage = Stage::ALL[self.tab];
+        view.stage = self.tab.map_or(Stage::Overview, |tab| Stage::ALL[tab]);
         view.other = self
             .other
             .filter(|other| !matches!(other, Other::Entry(index) if *index >= view.entries.len()));
@@ -105,7 +105,7 @@ impl HashView {
             template: self.chosen,
             minor: (self.minor != page_minor).then_some(self.minor),
             count: self.count,
-            tab: self.stage as usize,
+            tab: Some(self.stage as usize),
             other: self.other,
             field: self.part,
             all_fields: self.all_fields,

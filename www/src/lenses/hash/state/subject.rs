@@ -32,6 +32,15 @@ pub fn by_revision(entry: &Entry) -> bool {
 }
 
 impl Subject {
+    /// The kind of object that the hash names.
+    pub fn named_kind(&self) -> &'static str {
+        if self.entry.object.kind == "Deployment" {
+            "ReplicaSet"
+        } else {
+            "ControllerRevision"
+        }
+    }
+
     /// Looks at an entry as `1.minor` does, with this collisionCount.
     ///
     /// # Errors

@@ -54,7 +54,6 @@ pub struct HashView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Stage {
     /// What is hashed.
-    #[default]
     Dump,
     /// What tells it from another one.
     Compare,
@@ -64,17 +63,31 @@ pub enum Stage {
     Collide,
     /// How sums and hashes are written.
     Code,
+    /// How the template becomes a name.
+    #[default]
+    Overview,
 }
 
 impl Stage {
-    /// All, in the order of the page.
-    pub const ALL: [Stage; 5] = [
+    /// All, in the order that links refer to.
+    pub const ALL: [Stage; 6] = [
         Stage::Dump,
         Stage::Compare,
         Stage::Makers,
         Stage::Collide,
         Stage::Code,
+        Stage::Overview,
     ];
+
+    /// The index of its tab, which is also its key. The overview comes first.
+    pub fn tab(self) -> usize {
+        (self as usize + 1) % Self::ALL.len()
+    }
+
+    /// The stage of a tab.
+    pub fn of_tab(tab: usize) -> Option<Self> {
+        Self::ALL.into_iter().find(|stage| stage.tab() == tab)
+    }
 }
 
 /// What the chosen entry is compared with.

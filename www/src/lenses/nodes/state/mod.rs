@@ -4,7 +4,6 @@ mod export;
 mod fault;
 mod fleet;
 mod load;
-mod mark;
 mod options;
 mod preset;
 mod recorder;
@@ -19,8 +18,8 @@ mod tests;
 pub use export::scenario_file;
 pub use fault::{FaultPlan, Place, What};
 pub use fleet::Fleet;
+pub use kubeloupe_engine::nodes::{Bits, Mark};
 pub use load::load;
-pub use mark::{Bits, Mark};
 pub use options::{MAX_SECONDS, Options, check_topology};
 pub use preset::Preset;
 pub use series::{

@@ -1,3 +1,4 @@
+use super::Options;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_formats::text::Lang;
 
@@ -28,7 +29,7 @@ impl Preset {
         preset!("half-large-zone", nodes_preset_half_large_zone, 320),
         preset!("one-zone", nodes_preset_one_zone, 130),
         preset!("all-zones", nodes_preset_all_zones, 90),
-        preset!("stale-breaker", nodes_preset_stale_breaker, 100),
+        preset!("stale-breaker", nodes_preset_stale_breaker, 77),
         // Kubelets soon report Ready again, so this is when most healthy nodes are Unknown.
         preset!("stale-no-breaker", nodes_preset_stale_no_breaker, 77),
     ];
@@ -39,6 +40,17 @@ impl Preset {
 
     pub fn file(self) -> &'static str {
         Example::find(self.slug).map_or("", |example| example.text)
+    }
+
+    /// A preset that sets the circuit breaker is compared with the opposite setting.
+    pub fn options(self) -> Options {
+        let breaker = self.document()["switches"]["node_lease_circuit_breaker"].as_bool();
+        let mut options = Options {
+            compares: breaker.is_some(),
+            ..Options::default()
+        };
+        options.changes[1].breaker = breaker.map(|enabled| !enabled);
+        options
     }
 
     pub fn document(self) -> serde_json::Value {

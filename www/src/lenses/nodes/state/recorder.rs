@@ -6,9 +6,10 @@ use super::{
 };
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{Limiter, NodeAction, NodeEffect, Zone, ZoneState};
-use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey, Time};
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, InformerId, Watcher, World};
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_engine::nodes::evicted_from;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -86,23 +87,14 @@ impl Recorder for NodeRecorder {
                     by: Actor::ReplicaSetController,
                     ..
                 } => self.replaced += 1,
-                Effect::Written {
-                    change,
-                    before: Some(before),
-                    after,
-                    by: Actor::TaintEviction,
-                    ..
-                } if !before.meta.is_deleting()
-                    && (*change == Change::Deleted || after.meta.is_deleting()) =>
-                {
-                    if let Facts::Pod(pod) = &after.facts
-                        && let Some(&(node, zone)) = self.fleet.indexes.get(&pod.node)
+                _ => {
+                    if let Some(&(node, zone)) =
+                        evicted_from(effect).and_then(|node| self.fleet.indexes.get(&node))
                     {
                         self.draining[node] = true;
                         self.zones[zone].evicted += 1;
                     }
                 }
-                _ => {}
             }
         }
     }
@@ -230,7 +222,8 @@ impl NodeRecorder {
         let mut changed = Vec::new();
         self.counts = vec![Counts::default(); self.zones.len()];
         for (&name, &(index, zone)) in &self.fleet.indexes {
-            let bits = self.node_bits(world, name, index).unwrap_or(Bits(Bits::ABSENT));
+            let skipped = self.skipped.binary_search(&index).is_ok();
+            let bits = Bits::of(world, name, self.draining[index], skipped).unwrap_or(Bits(Bits::ABSENT));
             let (mark, silent) = (bits.mark(), bits.has(Bits::SILENT));
             self.draining[index] = bits.has(Bits::DRAINING);
             let since = &mut self.silent_since[index];
@@ -249,33 +242,6 @@ impl NodeRecorder {
             }
         }
         changed
-    }
-
-    fn node_bits(&self, world: &World, name: Name, index: usize) -> Option<Bits> {
-        let node = world.api().get(&ObjectKey {
-            kind: self.fleet.kinds.node,
-            namespace: Name::EMPTY,
-            name,
-        })?;
-        let kubelet = world.nodes()?.kubelets()?.get(name)?;
-        let (status, tainted) = facts(node);
-        let bits = Bits::of_status(status)
-            .with(Bits::SILENT, kubelet.down || !(kubelet.renews || kubelet.posts))
-            .with(
-                Bits::LAMED,
-                !kubelet.renews || !kubelet.posts || kubelet.behind != Duration::ZERO,
-            )
-            .with(Bits::TAINTED, tainted)
-            .with(Bits::DRAINING, tainted && self.draining[index])
-            .with(
-                Bits::EXCLUDED,
-                node.meta
-                    .labels
-                    .iter()
-                    .any(|label| label.0 == Name::EXCLUDE_DISRUPTION),
-            )
-            .with(Bits::SKIPPED, self.skipped.binary_search(&index).is_ok());
-        Some(bits)
     }
 }
 
@@ -373,15 +339,4 @@ fn add_node_event(events: &mut Vec<EventKind>, zone: u32, node: u32, mark: Mark)
         first: node,
         mark,
     });
-}
-
-/// Ready, and whether a NoExecute taint of the controller is there.
-fn facts(node: &Object) -> (Option<ConditionStatus>, bool) {
-    let Facts::Node(facts) = &node.facts else {
-        return (None, false);
-    };
-    let tainted = [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY]
-        .into_iter()
-        .any(|key| facts.has_taint(key, Name::NO_EXECUTE));
-    (facts.condition(Name::READY).map(|ready| ready.status), tainted)
 }

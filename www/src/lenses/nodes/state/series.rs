@@ -296,17 +296,43 @@ impl TimeSeries {
         bits.into()
     }
 
-    /// The next time after `at` at which something happened, or the end.
+    /// The time of the next key event after `at`, or the end.
     pub fn next_event(&self, at: Time) -> Time {
-        let next = self.events.partition_point(|happened| happened.at <= at);
-        self.events.get(next).map_or(self.end, |happened| happened.at)
+        self.key_times()
+            .into_iter()
+            .filter(|time| *time > at)
+            .min()
+            .unwrap_or(self.end)
     }
 
-    /// The last time before `at` at which something happened, or the start.
+    /// The time of the last key event before `at`, or the start.
     pub fn previous_event(&self, at: Time) -> Time {
-        let next = self.events.partition_point(|happened| happened.at < at);
-        next.checked_sub(1)
-            .map_or(Time::START, |index| self.events[index].at)
+        self.key_times()
+            .into_iter()
+            .filter(|time| *time < at)
+            .max()
+            .unwrap_or_default()
+    }
+
+    /// Between two faults, a change that repeats from node to node counts only the first and the last time.
+    fn key_times(&self) -> Vec<Time> {
+        let (mut times, mut latest) = (Vec::new(), [None; Mark::ALL.len()]);
+        for event in &self.events {
+            let mark = match event.what {
+                EventKind::Nodes { mark, .. } => Some(mark),
+                EventKind::Evicted { .. } => Some(Mark::Draining),
+                EventKind::Fault(_) | EventKind::Scripted(_) => {
+                    times.extend(latest.iter_mut().filter_map(Option::take));
+                    None
+                }
+                _ => None,
+            };
+            if mark.is_none_or(|mark| latest[mark as usize].replace(event.at).is_none()) {
+                times.push(event.at);
+            }
+        }
+        times.extend(latest.into_iter().flatten());
+        times
     }
 
     /// The next time at which a zone's state or a fault changed the course, or the end.

@@ -113,10 +113,13 @@ impl NodesState {
                 self.open(state.source, Time(state.position.try_into().unwrap_or(i64::MAX)));
                 self.options = state.options;
             }
-            Msg::Preset(preset) => self.open(
-                LensSource::Preset(preset.slug.to_owned()),
-                Time::from_secs(preset.opens_at),
-            ),
+            Msg::Preset(preset) => {
+                self.open(
+                    LensSource::Preset(preset.slug.to_owned()),
+                    Time::from_secs(preset.opens_at),
+                );
+                self.options = preset.options();
+            }
             Msg::Generate(topology) => {
                 if self.preset().is_none() {
                     self.update(Msg::Preset(Preset::DEFAULT));

@@ -634,3 +634,17 @@ fn a_cache_that_makes_all_states_forgotten_is_no_normal_course() {
     assert!(outcome.forgotten && !outcome.master && outcome.worst == Some(ZoneState::Normal));
     assert!(!preset("one-node").samples().outcome().forgotten);
 }
+
+#[test]
+fn stepping_skips_the_middle_of_a_repeated_change() {
+    let series = preset("one-zone").samples();
+    let next = |at: &Time| (*at < series.end).then(|| series.next_event(*at));
+    let stops: Vec<_> = std::iter::successors(Some(Time::START), next).collect();
+    assert!(stops.len() <= 20, "{stops:?}");
+    assert!(stops.contains(&series.outcome().first_eviction.unwrap()));
+    assert!(
+        stops
+            .windows(2)
+            .all(|pair| series.previous_event(pair[1]) == pair[0])
+    );
+}

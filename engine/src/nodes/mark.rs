@@ -1,4 +1,6 @@
-use kubeloupe_core::object::ConditionStatus;
+use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::text::Lang;
 
 /// What is known of a node at one time.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -44,6 +46,66 @@ impl Bits {
     pub const LAMED: u16 = 1 << 7;
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;
+
+    /// The state of a node and its kubelet. `draining` is whether pods were evicted from it, and `skipped` whether the
+    /// last health check skipped it.
+    pub fn of(world: &World, name: Name, draining: bool, skipped: bool) -> Option<Self> {
+        let (kind, namespace) = (world.nodes()?.kinds().node, Name::EMPTY);
+        let stored = Bits::of_node(world.api().get(&ObjectKey {
+            kind,
+            namespace,
+            name,
+        })?);
+        let kubelet = world.nodes()?.kubelets()?.get(name)?;
+        let is_degraded = !kubelet.renews || !kubelet.posts || kubelet.behind != Duration::ZERO;
+        let bits = stored
+            .with(Bits::SILENT, kubelet.down || !(kubelet.renews || kubelet.posts))
+            .with(Bits::LAMED, is_degraded)
+            .with(Bits::DRAINING, draining && stored.has(Bits::TAINTED))
+            .with(Bits::SKIPPED, skipped);
+        Some(bits)
+    }
+
+    /// What the Node object alone shows.
+    pub(crate) fn of_node(node: &Object) -> Self {
+        let excluded = node
+            .meta
+            .labels
+            .iter()
+            .any(|label| label.0 == Name::EXCLUDE_DISRUPTION);
+        let Facts::Node(facts) = &node.facts else {
+            return Bits::of_status(None).with(Bits::EXCLUDED, excluded);
+        };
+        let tainted = [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY]
+            .into_iter()
+            .any(|key| facts.has_taint(key, Name::NO_EXECUTE));
+        Bits::of_status(facts.condition(Name::READY).map(|ready| ready.status))
+            .with(Bits::TAINTED, tainted)
+            .with(Bits::EXCLUDED, excluded)
+    }
+
+    /// The mark of the Ready condition alone.
+    pub(crate) fn status(self) -> Mark {
+        Bits(self.0 & STATUS).mark()
+    }
+
+    /// The accessible name of a node.
+    pub fn describe(self, lang: Lang, name: &str) -> String {
+        let hidden = [
+            (Bits::SILENT, Mark::Silent),
+            (Bits::EXCLUDED, Mark::Excluded),
+            (Bits::SKIPPED, Mark::Skipped),
+        ];
+        let hidden = hidden
+            .into_iter()
+            .filter(|&(bit, other)| self.has(bit) && other != self.mark());
+        let mut labels = vec![self.mark().label(lang)];
+        labels.extend(hidden.map(|(_, other)| other.label(lang)));
+        labels.extend(
+            (self.has(Bits::LAMED) && !self.has(Bits::SILENT)).then(|| tr!(lang, nodes_mark_degraded)),
+        );
+        tr!(lang, nodes_described, name = name, marks = labels.join(", "))
+    }
 
     /// The bits of this Ready condition alone.
     pub fn of_status(status: Option<ConditionStatus>) -> Self {
@@ -108,6 +170,21 @@ impl Mark {
         Mark::Draining,
         Mark::Absent,
     ];
+
+    /// Its label in legends.
+    pub fn label(self, lang: Lang) -> &'static str {
+        match self {
+            Mark::Ready => "Ready",
+            Mark::Excluded => tr!(lang, nodes_mark_excluded),
+            Mark::Silent => tr!(lang, nodes_mark_silent),
+            Mark::Skipped => tr!(lang, nodes_mark_skipped),
+            Mark::NotReady => "NotReady",
+            Mark::Unknown => "Unknown",
+            Mark::Tainted => tr!(lang, nodes_mark_tainted),
+            Mark::Draining => tr!(lang, nodes_mark_evicted),
+            Mark::Absent => tr!(lang, nodes_mark_absent),
+        }
+    }
 
     /// Its class in the style sheet.
     pub fn class(self) -> &'static str {

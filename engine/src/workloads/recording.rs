@@ -1,17 +1,21 @@
-//! What the lens records about each step of a run.
+//! What is recorded about each step of a run.
 
+use crate::events::Timeline;
+use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
 use kubeloupe_core::workloads::{Expected, Verdict, WorkloadEffect, WorkloadWhat, controller_of, is_active};
-use kubeloupe_engine::{RecordedStep, Recorder};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-#[derive(Debug, Default)]
+/// The ReplicaSet controller's work in one run.
+#[derive(Default)]
 pub struct Recording {
+    /// The key events.
+    pub timeline: Timeline,
     /// The `namespace/name` of the sampled ReplicaSet. If empty, the first one to have replicas is chosen.
     pub focus: String,
     /// The same for every ReplicaSet so far.
@@ -20,6 +24,7 @@ pub struct Recording {
     pub samples: Vec<Sample>,
     /// The ReplicaSet controller's effects, with their positions.
     pub effects: Vec<(usize, Time, WorkloadEffect)>,
+    /// The syncs of all ReplicaSets, in order.
     pub syncs: Vec<SyncRecord>,
     /// The position at which each object was created and the index of that effect, by UID.
     pub(super) created: Map<Name, (usize, usize)>,
@@ -28,6 +33,7 @@ pub struct Recording {
 /// The counts of one ReplicaSet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Sample {
+    /// `spec.replicas`.
     pub desired: i64,
     /// Active Pods in the API server.
     pub stored: i64,
@@ -42,8 +48,11 @@ pub struct Sample {
 /// One sync of a ReplicaSet. Requests and batches have positions, because a sync can span several steps.
 #[derive(Debug, Default)]
 pub struct SyncRecord {
+    /// The ReplicaSet's key in the work queue.
     pub key: Name,
+    /// When it started.
     pub time: Time,
+    /// The position at which it started.
     pub start: usize,
     end: Option<usize>,
     worker: Option<WorkerId>,
@@ -51,24 +60,62 @@ pub struct SyncRecord {
     pub verdict: Option<Verdict>,
     /// Cached and desired Pods.
     pub counted: Option<(u32, i32)>,
+    /// The creations that it expected.
     pub creations: usize,
+    /// The deletions that it expected.
     pub deletions: usize,
     /// The position and size of each slow start batch.
     pub batches: Vec<(usize, usize)>,
     requests: Vec<(usize, RequestKind, bool)>,
+    /// Whether it ended with an error.
     pub failed: bool,
 }
 
+/// What a request of a sync does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RequestKind {
+    /// Creates a Pod.
     Create,
+    /// Deletes a Pod.
     Delete,
     /// Adopts or releases a Pod.
     Claim,
+    /// Updates the ReplicaSet's status.
     Status,
 }
 
+/// A slow start batch.
+#[derive(Clone, Copy, Debug)]
+pub struct Batch {
+    /// The number of its requests.
+    pub size: usize,
+    /// How many have succeeded.
+    pub created: usize,
+    /// How many have failed.
+    pub rejected: usize,
+}
+
 impl SyncRecord {
+    /// The batches that have started up to `position`.
+    pub fn batches_at(&self, position: usize) -> Vec<Batch> {
+        let mut results = self.results(RequestKind::Create, position);
+        let started = self.batches.iter().filter(|batch| batch.0 <= position);
+        let batches = started.map(|&(_, size)| {
+            let (created, rejected): (Vec<_>, Vec<_>) = results.by_ref().take(size).partition(|ok| *ok);
+            Batch {
+                size,
+                created: created.len(),
+                rejected: rejected.len(),
+            }
+        });
+        batches.collect()
+    }
+
+    pub(super) fn last_request(&self) -> Option<usize> {
+        self.requests.last().map(|request| request.0)
+    }
+
+    /// Whether it has ended at `position`.
     pub fn has_ended(&self, position: usize) -> bool {
         self.end.is_some_and(|end| end <= position)
     }
@@ -109,7 +156,8 @@ impl SyncRecord {
 }
 
 impl Recording {
-    pub(super) fn new(world: &World, focus: String) -> Self {
+    /// Starts with the initial world.
+    pub fn new(world: &World, focus: String) -> Self {
         let mut recording = Recording {
             focus,
             ..Recording::default()
@@ -119,7 +167,7 @@ impl Recording {
     }
 
     /// The sampled ReplicaSet, or the first one while none has replicas.
-    pub(super) fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
+    pub fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
         let names = &world.cluster().names;
         let focus = self.focus.split_once('/');
         stored_sets(world).find(|set| {
@@ -144,7 +192,7 @@ impl Recording {
 impl Recorder for Recording {
     fn record(
         &mut self,
-        &RecordedStep {
+        step @ &RecordedStep {
             position,
             world,
             action,
@@ -190,9 +238,11 @@ impl Recorder for Recording {
                 sync.record(effect, position);
             }
         }
+        super::events::record(self, step);
     }
 
     fn truncate(&mut self, _: BranchId, length: usize) {
+        self.timeline.truncate(length);
         self.samples.truncate(length + 1);
         self.effects.retain(|effect| effect.0 <= length);
         self.syncs.retain(|sync| sync.start <= length);
@@ -261,6 +311,7 @@ pub(super) fn expected(world: &World, set: &Object) -> Option<Expected> {
         .copied()
 }
 
-pub(super) fn queue_key(names: &Names, set: &Object) -> String {
+/// `namespace/name`.
+pub fn queue_key(names: &Names, set: &Object) -> String {
     format!("{}/{}", names.text(set.meta.namespace), names.text(set.meta.name))
 }

@@ -1,6 +1,9 @@
 //! What is drawn of one run at one position.
 
-use super::recording::{Recording, Sample, expected, queue_key, replicas, stored_pods, stored_sets};
+use super::recording::{
+    Recording, Sample, SyncRecord, expected, queue_key, replicas, stored_pods, stored_sets,
+};
+use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
@@ -9,11 +12,13 @@ use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::{Expected, Verdict, controller_of, ready_since};
-use kubeloupe_engine::Run;
 use kubeloupe_formats::scenario::active_pods;
+use kubeloupe_formats::text::Lang;
 
+/// One run at one position.
 #[derive(PartialEq, Debug, Default)]
 pub struct RunView {
+    /// The virtual time.
     pub time: Time,
     /// The run's own position.
     pub position: usize,
@@ -25,18 +30,24 @@ pub struct RunView {
     pub pods: Vec<PodView>,
     /// The extra watch delay of Pods and of ReplicaSets.
     pub lags: [Duration; 2],
+    /// The namespace's Pod quota.
     pub quota: Option<u32>,
+    /// The Pod watch events that will be dropped.
     pub losses: Vec<EventLoss>,
 }
 
+/// A ReplicaSet and its expectations.
 #[derive(PartialEq, Debug)]
 pub struct SetView {
     /// The key in the work queue; empty until it is first queued.
     pub key: Name,
+    /// Its name.
     pub name: String,
+    /// Its Pods and counters.
     pub counts: Sample,
     /// `spec.replicas` in the cache.
     pub desired_cached: Option<i64>,
+    /// `None` until expectations are set.
     pub expected: Option<Expected>,
     /// `None` if the controller ignores expectations.
     pub verdict: Option<Verdict>,
@@ -46,9 +57,12 @@ pub struct SetView {
     pub retry: Option<(Time, u32)>,
 }
 
+/// A Pod in the API server, the watch stream and the cache.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct PodView {
+    /// Its UID.
     pub uid: Name,
+    /// Its name.
     pub name: String,
     /// The index of its owner in [`RunView::sets`].
     pub set: Option<usize>,
@@ -60,20 +74,41 @@ pub struct PodView {
     pub events: Vec<Time>,
 }
 
+/// The state of a Pod, or the type of its watch event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum PodState {
+    /// Not ready.
     Pending,
+    /// Running and ready.
     Ready,
+    /// It has a deletion timestamp.
     Terminating,
+    /// Succeeded or failed.
     Finished,
+    /// An ADDED event.
     Added,
+    /// A MODIFIED event.
     Modified,
+    /// A DELETED event.
     Removed,
+    /// Not in this lane.
     #[default]
     Absent,
 }
 
 impl PodState {
+    /// All variants.
+    pub const ALL: [Self; 8] = [
+        Self::Pending,
+        Self::Ready,
+        Self::Terminating,
+        Self::Finished,
+        Self::Added,
+        Self::Modified,
+        Self::Removed,
+        Self::Absent,
+    ];
+
     /// The CSS class and message selector of each variant.
     pub const IDS: [&str; 8] = [
         "pending",
@@ -86,11 +121,17 @@ impl PodState {
         "absent",
     ];
 
+    /// Its entry in [`Self::IDS`].
     pub fn id(self) -> &'static str {
         Self::IDS[self as usize]
     }
 
-    fn of(pod: &Object) -> Self {
+    /// Its label in legends.
+    pub fn label(self, lang: Lang) -> String {
+        tr!(lang, ex_state, state = self.id())
+    }
+
+    pub(crate) fn of(pod: &Object) -> Self {
         match &pod.facts {
             Facts::Pod(facts) if facts.phase.is_finished() => Self::Finished,
             _ if pod.meta.is_deleting() => Self::Terminating,
@@ -106,8 +147,15 @@ impl PodState {
 
 impl RunView {
     /// `time` is that of the common timeline. An idle run's own clock can be behind it.
-    pub(super) fn new(run: &Run<Recording>, time: Time) -> Self {
-        let world = run.world();
+    pub fn new(run: &Run<Recording>, time: Time) -> Self {
+        RunView {
+            effects: run.effects().to_vec(),
+            ..RunView::of(run.world(), &run.recorder, run.position(), time)
+        }
+    }
+
+    /// The view without effects.
+    pub(crate) fn of(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
         let informers = [POD, REPLICA_SET].map(|kind| {
             world.informers().get(InformerId {
                 watcher: Watcher::Workloads,
@@ -116,21 +164,20 @@ impl RunView {
         });
         let mut view = RunView {
             time,
-            position: run.position(),
-            effects: run.effects().to_vec(),
+            position,
             lags: informers.map(|informer| informer.map_or(Duration::ZERO, Informer::lag)),
             losses: informers[0]
                 .map(|informer| informer.pending_losses().to_vec())
                 .unwrap_or_default(),
             ..RunView::default()
         };
-        if let Some(focus) = run.recorder.focused(world) {
+        if let Some(focus) = recording.focused(world) {
             let other = stored_sets(world)
                 .filter(|set| is_related(focus, set))
                 .max_by_key(|set| replicas(set));
             let sets: Vec<&Object> = [focus].into_iter().chain(other).map(AsRef::as_ref).collect();
             view.sets = sets.iter().map(|set| SetView::new(world, set, time)).collect();
-            view.pods = pods(run, &sets, informers[0]);
+            view.pods = pods(world, recording, &sets, informers[0]);
             view.quota = world
                 .api()
                 .quotas()
@@ -145,6 +192,14 @@ impl RunView {
         self.pods.iter().flat_map(|pod| pod.events.iter().copied())
     }
 
+    /// The last sync of a shown ReplicaSet that tried to create Pods.
+    pub fn last_creating_sync<'s>(&self, syncs: &'s [SyncRecord]) -> Option<&'s SyncRecord> {
+        syncs
+            .iter()
+            .rfind(|sync| sync.start <= self.position && sync.creations > 0 && self.shows(sync.key))
+    }
+
+    /// Whether the ReplicaSet with this key is shown.
     pub fn shows(&self, key: Name) -> bool {
         self.sets.iter().any(|set| set.key == key)
     }
@@ -200,8 +255,7 @@ fn is_related(focus: &Object, other: &Object) -> bool {
         && (overlaps || owner(focus).is_some() && owner(focus) == owner(other))
 }
 
-fn pods(run: &Run<Recording>, sets: &[&Object], informer: Option<&Informer>) -> Vec<PodView> {
-    let world = run.world();
+fn pods(world: &World, recording: &Recording, sets: &[&Object], informer: Option<&Informer>) -> Vec<PodView> {
     let names = &world.cluster().names;
     let stored = stored_pods(world).map(|pod| (pod, 0, PodState::of(pod), None));
     let pending = informer
@@ -235,7 +289,7 @@ fn pods(run: &Run<Recording>, sets: &[&Object], informer: Option<&Informer>) -> 
             continue;
         }
         let (_, view) = views.entry(uid).or_insert_with(|| {
-            let age = (run.recorder.created.get(&uid), pod.meta.creation_timestamp, name);
+            let age = (recording.created.get(&uid), pod.meta.creation_timestamp, name);
             (
                 age,
                 PodView {

@@ -1,0 +1,143 @@
+//! The events of the nodes and expectations views, where the same thing can happen to hundreds of objects.
+//!
+//! Every occurrence is an event, so that lessons can count them. Only a few are important: within a *phase*, such as the
+//! time between two faults, events with the same name and detail form a series whose ends stand for all of it.
+
+use super::KeyEvent;
+use crate::recorder::RecordedStep;
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Which events of a series are important. Simultaneous events count as one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Show {
+    /// The event starts a phase.
+    Phase,
+    First,
+    Last,
+    FirstAndLast,
+    Never,
+}
+
+/// Takes the subject's short name, and the number of different subjects in the series so far.
+type Caption = dyn Fn(Lang, &str, usize) -> String;
+
+struct Entry {
+    position: usize,
+    time: Time,
+    name: &'static str,
+    subject: String,
+    detail: String,
+    show: Show,
+    caption: Box<Caption>,
+}
+
+/// Events in order. Their captions are formatted on demand.
+#[derive(Default)]
+pub struct Timeline(Vec<Entry>);
+
+/// An event that is added once it has a caption.
+#[must_use]
+pub(crate) struct Draft<'t>(&'t mut Timeline, Entry);
+
+impl Draft<'_> {
+    pub(crate) fn detail(mut self, detail: impl ToString) -> Self {
+        self.1.detail = detail.to_string();
+        self
+    }
+
+    pub(crate) fn say(self, caption: impl Fn(Lang, &str, usize) -> String + 'static) {
+        let Draft(timeline, entry) = self;
+        let caption = Box::new(caption);
+        timeline.0.push(Entry { caption, ..entry });
+    }
+}
+
+impl Timeline {
+    pub(crate) fn add(
+        &mut self,
+        step: &RecordedStep<'_>,
+        name: &'static str,
+        subject: &str,
+        show: Show,
+    ) -> Draft<'_> {
+        debug_assert!(super::names().any(|known| known == name), "{name}");
+        let entry = Entry {
+            position: step.position,
+            time: step.world.now(),
+            name,
+            subject: subject.to_owned(),
+            detail: String::new(),
+            show,
+            caption: Box::new(|_, _, _| String::new()),
+        };
+        Draft(self, entry)
+    }
+
+    pub(crate) fn truncate(&mut self, length: usize) {
+        self.0.retain(|entry| entry.position <= length);
+    }
+
+    /// The number of events with this name.
+    pub(crate) fn count(&self, name: &str) -> usize {
+        self.0.iter().filter(|entry| entry.name == name).count()
+    }
+
+    /// All events.
+    pub(crate) fn events(&self) -> impl Iterator<Item = KeyEvent> {
+        self.merged().map(|(entry, (count, important))| {
+            let (subject, detail) = (entry.subject.clone(), entry.detail.clone());
+            let caption = |lang| entry.caption(lang, count);
+            let mut event = KeyEvent::new(entry.position, entry.time, entry.name, subject, detail, caption);
+            event.important = important;
+            event
+        })
+    }
+
+    /// The positions of the important events.
+    pub fn key_positions(&self) -> impl Iterator<Item = usize> {
+        self.merged()
+            .filter_map(|(entry, (_, important))| important.then_some(entry.position))
+    }
+
+    /// The caption of the last important event at a position.
+    pub fn caption(&self, position: usize, lang: Lang) -> Option<String> {
+        let found = self
+            .merged()
+            .filter(|(entry, (_, important))| *important && entry.position == position);
+        found.last().map(|(entry, (count, _))| entry.caption(lang, count))
+    }
+
+    /// Each entry with the number of subjects in its series so far, and whether it is important.
+    fn merged(&self) -> impl Iterator<Item = (&Entry, (usize, bool))> {
+        let (mut series, mut phase) = (BTreeMap::new(), None);
+        let mut merged: Vec<(usize, bool)> = Vec::new();
+        for (index, entry) in self.0.iter().enumerate() {
+            if entry.show == Show::Phase && phase.replace(entry.time) != Some(entry.time) {
+                series.clear();
+            }
+            let (start, subjects, shown) = series.entry((entry.name, &entry.detail)).or_insert((
+                entry.time,
+                BTreeSet::new(),
+                None::<usize>,
+            ));
+            subjects.insert(&entry.subject);
+            let is_first = entry.time == *start;
+            let important = entry.show != Show::Never && (is_first || entry.show != Show::First);
+            if important && let Some(previous) = shown.replace(index) {
+                merged[previous].1 =
+                    entry.show == Show::FirstAndLast && !is_first && self.0[previous].time == *start;
+            }
+            merged.push((subjects.len(), important));
+        }
+        self.0.iter().zip(merged)
+    }
+}
+
+impl Entry {
+    fn caption(&self, lang: Lang, count: usize) -> String {
+        let name = self.subject.rsplit([' ', '/']).next().unwrap_or_default();
+        (self.caption)(lang, name, count)
+    }
+}

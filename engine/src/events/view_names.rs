@@ -1,0 +1,14 @@
+//! The event names that the other views add to those of the deletion view.
+
+#[rustfmt::skip]
+pub(super) const NAMES: &[&str] = &[
+    // Nodes
+    "heartbeat", "nodeDown", "nodeUp", "heartbeatMissed", "nodeNotReady", "nodeReady", "podNotReady", "zoneState",
+    "allZonesDown", "tainted", "untainted", "evictionScheduled", "evictionCancelled", "evicted", "cacheStalled",
+    "cacheResumed", "breakerOpened", "breakerClosed",
+    // Expectations
+    "scaled", "expectsCreations", "expectsDeletions", "batch", "batchFailed", "observed", "fulfilled", "syncWaits",
+    "expired", "eventLost", "adopted", "released",
+    // Template hash
+    "template", "serialized", "hashed", "named", "collision", "reused", "rolledOut",
+];

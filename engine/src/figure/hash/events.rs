@@ -1,0 +1,228 @@
+//! Follows the templates and ReplicaSets of a scenario's first Deployment.
+
+use super::HashPipeline;
+use crate::events::{KeyEvent, subject_of};
+use crate::recorder::RecordedStep;
+use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::hash::{
+    Fnv1a, HASH_LABEL, Prepared, Template, names_are_cut, replica_set_name, with_count,
+};
+use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
+use kubeloupe_core::sim::{Effect, World};
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::text::Lang;
+use std::sync::Arc;
+
+/// What is drawn at one event.
+#[derive(Clone, Default)]
+pub(super) struct Frame {
+    pub(super) deployment: String,
+    pub(super) pipeline: HashPipeline,
+    /// The last stage that has a value. 4 highlights none.
+    pub(super) stage: usize,
+    pub(super) sets: Vec<SetRow>,
+}
+
+#[derive(Clone)]
+pub(super) struct SetRow {
+    pub(super) subject: String,
+    pub(super) name: String,
+    pub(super) image: String,
+    pub(super) replicas: i32,
+    /// Its template equals the Deployment's.
+    pub(super) is_current: bool,
+}
+
+#[derive(Default)]
+pub(super) struct HashEvents {
+    /// The templates in the scenario's files. The world keeps only their digests.
+    pub(super) templates: Vec<(u128, Template, Prepared)>,
+    pub(super) events: Vec<(KeyEvent, Frame)>,
+    pub(super) frame: Frame,
+    pub(super) target: Option<ObjectKey>,
+    pub(super) previous: Option<Arc<DeploymentFacts>>,
+    pub(super) is_rolling: bool,
+}
+
+/// A position and the world at it.
+type At<'w> = (usize, &'w World);
+
+impl HashEvents {
+    pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
+        let at = (step.position, step.world);
+        if step
+            .effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::Written { .. }))
+        {
+            self.observe(at);
+        }
+        for effect in step.effects {
+            if let Effect::Written {
+                change: Change::Added,
+                after,
+                ..
+            } = effect
+                && let subject = subject_of(step.world.cluster(), after)
+                && let Some(set) = self.frame.sets.iter().find(|set| set.subject == subject).cloned()
+            {
+                self.frame.stage = 4;
+                self.add(at, "created", "", |lang| {
+                    tr!(lang, hash_event_created, name = set.name)
+                })
+                .subject = subject;
+            }
+        }
+    }
+
+    /// Compares the Deployment with its previous state.
+    pub(super) fn observe(&mut self, at @ (_, world): At<'_>) -> Option<()> {
+        let first = || {
+            world
+                .api()
+                .objects()
+                .find(|object| matches!(object.facts, Facts::Deployment(_)))
+        };
+        self.target = self.target.or_else(|| Some(first()?.key()));
+        self.frame.sets.clear();
+        let object = world.api().get(&self.target?)?;
+        let Facts::Deployment(new) = &object.facts else {
+            return None;
+        };
+        self.frame.deployment = subject_of(world.cluster(), object);
+        self.frame.sets = self.sets(world, object, new);
+        let old = self.previous.replace(new.clone());
+        let current = self.frame.sets.iter().find(|set| set.is_current).cloned();
+        let (count, replicas) = (new.status.collision_count, new.spec.replicas);
+        match old {
+            Some(old) if old.spec.template == new.spec.template => {
+                if let Some(count) = count.filter(|_| count != old.status.collision_count) {
+                    let name = self.frame.pipeline.name.clone();
+                    (self.frame.stage, self.frame.pipeline.collision_count) = (1, Some(count));
+                    self.add(at, "collision", count, |lang| {
+                        tr!(lang, hash_event_collision, name = name, count = count)
+                    });
+                    self.hash(at, object, new);
+                } else if replicas != old.spec.replicas {
+                    self.is_rolling = true;
+                    self.add(at, "scaled", replicas, |lang| {
+                        tr!(lang, hash_event_scaled, count = replicas)
+                    });
+                }
+            }
+            old => {
+                let previous = old
+                    .as_ref()
+                    .and_then(|old| self.find(&old.spec.template))
+                    .map(|found| found.0);
+                let found = self.find(&new.spec.template);
+                let pipeline =
+                    found.map(|(template, prepared)| HashPipeline::new(template, previous, &prepared.dump()));
+                (self.frame.stage, self.frame.pipeline) = (0, pipeline.unwrap_or_default());
+                (self.frame.pipeline.collision_count, self.frame.pipeline.kind) = (count, Some("ReplicaSet"));
+                let changed = old.is_some();
+                self.is_rolling = changed;
+                self.add(at, "template", "", |lang| {
+                    tr!(lang, hash_event_template, changed = changed)
+                })
+                .important = at.0 > 0;
+                if let Some(set) = current.clone().filter(|_| changed) {
+                    self.add(at, "reused", "", |lang| {
+                        tr!(lang, hash_event_reused, name = set.name)
+                    })
+                    .subject = set.subject;
+                } else {
+                    self.frame.stage = 1;
+                    self.add(at, "serialized", "", |lang| {
+                        tr!(lang, hash_event_serialized).into()
+                    })
+                    .important = !changed;
+                    self.hash(at, object, new);
+                }
+            }
+        }
+        let (set, total) = (
+            current?,
+            self.frame
+                .sets
+                .iter()
+                .map(|set| i64::from(set.replicas))
+                .sum::<i64>(),
+        );
+        if set.replicas == replicas && total == i64::from(replicas) && std::mem::take(&mut self.is_rolling) {
+            self.add(at, "rolledOut", "", |lang| {
+                tr!(lang, hash_event_rolled_out, name = set.name)
+            })
+            .subject = set.subject;
+        }
+        Some(())
+    }
+
+    fn hash(&mut self, at @ (_, world): At<'_>, object: &Object, facts: &DeploymentFacts) {
+        let count = facts.status.collision_count;
+        let hash = with_count(Fnv1a(facts.spec.template.hash_state), count);
+        let deployment = world.cluster().names.text(object.meta.name);
+        let name = replica_set_name(deployment, &hash.encoded(), names_are_cut(world.config().minor));
+        (self.frame.stage, self.frame.pipeline.sum) = (2, hash.sum);
+        let sum = hash.sum.to_string();
+        self.add(at, "hashed", &sum, |lang| {
+            tr!(lang, hash_event_hashed, counted = count.is_some(), sum = sum)
+        });
+        (self.frame.stage, self.frame.pipeline.name) = (3, name.clone());
+        self.add(at, "named", &name, |lang| {
+            tr!(lang, hash_event_named, name = name)
+        });
+    }
+
+    fn add(
+        &mut self,
+        (position, world): At<'_>,
+        name: &'static str,
+        detail: impl ToString,
+        caption: impl Fn(Lang) -> String,
+    ) -> &mut KeyEvent {
+        let (subject, index) = (self.frame.deployment.clone(), self.events.len());
+        let event = KeyEvent::new(position, world.now(), name, subject, detail.to_string(), caption);
+        self.events.push((event, self.frame.clone()));
+        &mut self.events[index].0
+    }
+
+    fn find(&self, stored: &PodTemplate) -> Option<(&Template, &Prepared)> {
+        let mut equal = self.templates.iter().filter(|found| found.0 == stored.content);
+        let (_, template, prepared) = equal.find(|found| found.2.dump_state().0 == stored.hash_state)?;
+        Some((template, prepared))
+    }
+
+    /// The Deployment's ReplicaSets, oldest first.
+    fn sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<SetRow> {
+        let names = &world.cluster().names;
+        let label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
+        let owned = world
+            .api()
+            .objects()
+            .filter(|set| controller_of(set).is_some_and(|of| of.uid == owner.meta.uid));
+        let mut owned: Vec<_> = owned.collect();
+        owned.sort_by_key(|set| set.meta.creation_timestamp);
+        let image = |set: &ReplicaSetFacts| {
+            let containers = self
+                .find(&set.spec.template)?
+                .0
+                .value()
+                .at(&["spec", "containers"])?;
+            Some(containers.elements().first()?.get("image")?.as_text()?.to_owned())
+        };
+        let rows = owned.into_iter().filter_map(|object| {
+            let Facts::ReplicaSet(set) = &object.facts else {
+                return None;
+            };
+            Some(SetRow {
+                subject: subject_of(world.cluster(), object),
+                name: names.text(object.meta.name).to_owned(),
+                image: image(set).unwrap_or_default(),
+                replicas: set.spec.replicas,
+                is_current: set.spec.template.equals_ignoring(&facts.spec.template, label),
+            })
+        });
+        rows.collect()
+    }
+}

@@ -1,0 +1,250 @@
+//! The key events of the expectations view.
+
+use super::recording::{Recording, RequestKind, SyncRecord, replicas};
+use crate::events::{Show, Timeline, subject_of};
+use crate::recorder::RecordedStep;
+use crate::text::format_duration;
+use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::object::{Facts, Name, SyncError};
+use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
+use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadWhat, controller_of};
+
+/// Adds the events of a step whose syncs are already recorded.
+pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &RecordedStep<'_>) {
+    if let Action::Fault(injected) = step.action {
+        fault(timeline, step, injected);
+    }
+    for effect in step.effects {
+        match effect {
+            Effect::Workload(effect) if effect.by == Actor::ReplicaSetController => {
+                decision(timeline, step, effect, syncs);
+                observation(timeline, step, effect);
+            }
+            Effect::Dropped { object, .. } => timeline
+                .add(
+                    step,
+                    "eventLost",
+                    &subject_of(step.world.cluster(), object),
+                    Show::First,
+                )
+                .say(|lang, name, _| tr!(lang, ex_event_lost, name = name)),
+            _ => written(timeline, step, effect),
+        }
+    }
+    if step
+        .effects
+        .iter()
+        .any(|effect| matches!(effect, Effect::Call(call) if call.by == Actor::ReplicaSetController))
+        && let Some(sync) = syncs
+            .iter()
+            .rfind(|sync| sync.last_request() == Some(step.position))
+    {
+        batches(timeline, step, sync);
+    }
+}
+
+fn set_subject(step: &RecordedStep<'_>, key: Name) -> String {
+    format!("ReplicaSet {}", step.world.cluster().names.text(key))
+}
+
+fn fault(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
+    let (id, kind) = match *fault {
+        Fault::Lag { kind, .. } => ("lagEvents", Some(kind)),
+        Fault::LoseEvents { kind, .. } => ("loseEvents", Some(kind)),
+        Fault::Relist(kind) => ("relist", Some(kind)),
+        Fault::Quota { .. } => ("quota", None),
+        Fault::Expectations(true) => ("heedExpectations", None),
+        Fault::Expectations(false) => ("ignoreExpectations", None),
+        Fault::RestartControllers => ("restartControllers", None),
+        _ => return,
+    };
+    let (cluster, fault) = (step.world.cluster(), fault.clone());
+    let kind = kind
+        .map_or("", |kind| cluster.names.text(cluster.kinds.get(kind).kind))
+        .to_owned();
+    let event = timeline.add(step, "fault", "", Show::Phase).detail(id);
+    event.say(move |lang, _, _| match fault {
+        Fault::Lag { by, .. } if by.0 > 0 => {
+            tr!(lang, ex_event_lag, kind = kind, time = format_duration(lang, by))
+        }
+        Fault::Quota { pods: Some(pods), .. } => tr!(lang, ex_event_quota, count = pods),
+        _ => tr!(lang, ex_event_fault, fault = id, kind = kind),
+    });
+}
+
+fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect, syncs: &[SyncRecord]) {
+    let mut own = syncs.iter().rev().filter(|sync| sync.key == effect.key);
+    let Some(sync) = own.next() else { return };
+    let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
+    // Retries after a rejected request stay in one phase.
+    let is_retry = own
+        .find(|sync| sync.creations + sync.deletions > 0)
+        .is_some_and(|sync| sync.failed);
+    let show = if is_retry { Show::First } else { Show::Phase };
+    let heeds = step.world.config().expectations;
+    match &effect.what {
+        &WorkloadWhat::ExpectsCreations(count) => timeline
+            .add(step, "expectsCreations", &subject, show)
+            .detail(count)
+            .say(move |lang, name, _| {
+                tr!(
+                    lang,
+                    ex_event_creates,
+                    name = name,
+                    cached = cached,
+                    desired = desired,
+                    count = count
+                )
+            }),
+        WorkloadWhat::ExpectsDeletions(pods) => {
+            let count = pods.len();
+            timeline
+                .add(step, "expectsDeletions", &subject, show)
+                .detail(count)
+                .say(move |lang, name, _| {
+                    tr!(
+                        lang,
+                        ex_event_deletes,
+                        name = name,
+                        cached = cached,
+                        desired = desired,
+                        count = count
+                    )
+                });
+        }
+        WorkloadWhat::Pods { .. } if heeds && sync.verdict == Some(Verdict::Waiting) => timeline
+            .add(step, "syncWaits", &subject, Show::First)
+            .detail("expectations")
+            .say(move |lang, _, _| tr!(lang, ex_event_waits, cached = cached, desired = desired)),
+        WorkloadWhat::Gate {
+            verdict: Verdict::Expired,
+            ..
+        } if heeds => timeline
+            .add(step, "expired", &subject, Show::First)
+            .say(|lang, _, _| tr!(lang, ex_event_expired).into()),
+        WorkloadWhat::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
+            .add(step, "syncWaits", &subject, Show::First)
+            .detail("staleCache")
+            .say(|lang, _, _| tr!(lang, ex_event_stale).into()),
+        _ => {}
+    }
+}
+
+fn observation(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
+    let (change, left) = match effect.what {
+        WorkloadWhat::CreationObserved { left: Some(left) } => ("creation", left.add),
+        WorkloadWhat::DeletionObserved {
+            tracked: true,
+            left: Some(left),
+            ..
+        } => ("deletion", left.del),
+        _ => return,
+    };
+    let subject = set_subject(step, effect.key);
+    let event = timeline.add(
+        step,
+        "observed",
+        &subject,
+        if left > 0 { Show::First } else { Show::Never },
+    );
+    event
+        .detail(change)
+        .say(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = left));
+    if left == 0 {
+        let event = timeline.add(step, "fulfilled", &subject, Show::Last);
+        event.say(|lang, name, _| tr!(lang, ex_event_fulfilled, name = name));
+    }
+}
+
+fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
+    let Effect::Written {
+        change,
+        before,
+        after,
+        by,
+        ..
+    } = effect
+    else {
+        return;
+    };
+    let subject = subject_of(step.world.cluster(), after);
+    if let Some(count) = replicas(after).filter(|count| before.as_deref().and_then(replicas) != Some(*count))
+    {
+        let event = timeline.add(step, "scaled", &subject, Show::Phase).detail(count);
+        return event.say(move |lang, name, _| tr!(lang, ex_event_scaled, name = name, count = count));
+    }
+    let terminates = after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
+    if *by == Actor::Client {
+        let verb = match change {
+            Change::Added => "create",
+            Change::Modified if !terminates => "update",
+            _ => "delete",
+        };
+        let (event, object) = (
+            timeline.add(step, "request", &subject, Show::Phase),
+            subject.clone(),
+        );
+        event
+            .detail(verb)
+            .say(move |lang, _, _| tr!(lang, ex_event_request, verb = verb, object = object));
+    }
+    let owned = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
+    let (id, show) = match (change, owned) {
+        _ if !matches!(after.facts, Facts::Pod(_)) => return,
+        (Change::Added, _) => ("created", Show::Never),
+        (Change::Deleted, _) => ("removed", Show::Last),
+        _ if terminates => ("terminating", Show::Last),
+        (_, [false, true]) => ("adopted", Show::Last),
+        (_, [true, false]) => ("released", Show::Last),
+        _ => return,
+    };
+    let event = timeline.add(
+        step,
+        id,
+        &subject,
+        if *by == Actor::Client { Show::Never } else { show },
+    );
+    event.say(move |lang, name, count| {
+        let pods = tr!(lang, ex_event_pods, name = name, count = count);
+        tr!(lang, ex_event_pod, change = id, pods = pods)
+    });
+}
+
+/// Reports the slow start batches that this step completed.
+fn batches(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &SyncRecord) {
+    let (subject, earlier) = (
+        set_subject(step, sync.key),
+        sync.results(RequestKind::Create, step.position - 1).count(),
+    );
+    let mut sent = 0;
+    for (batch, number) in sync.batches_at(step.position).into_iter().zip(1_u32..) {
+        let (size, rejected) = (batch.size, batch.rejected);
+        sent += size;
+        if sent <= earlier || batch.created + rejected < size {
+            continue;
+        }
+        // If the whole sync is one step, all of its batches have the same picture.
+        let show = if rejected > 0 || sync.start == step.position {
+            Show::Never
+        } else {
+            Show::First
+        };
+        let event = timeline.add(step, "batch", &subject, show).detail(size);
+        event.say(move |lang, _, _| tr!(lang, ex_event_batch, number = number, count = size));
+        if rejected > 0 {
+            let skipped = sync.creations - sent;
+            let event = timeline
+                .add(step, "batchFailed", &subject, Show::FirstAndLast)
+                .detail(rejected);
+            event.say(move |lang, _, _| {
+                tr!(
+                    lang,
+                    ex_event_batch_failed,
+                    count = rejected,
+                    size = size,
+                    skipped = skipped
+                )
+            });
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! A ReplicaSet's Pods, syncs and expectations, as the Expectations lens and figures show them.
+
+mod events;
+mod recording;
+mod run_view;
+
+pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
+pub use run_view::{PodState, PodView, RunView, SetView};
+
+use kubeloupe_core::workloads::Verdict;
+use kubeloupe_formats::text::Lang;
+
+/// The titles of [`PodView::lanes`].
+pub fn lane_titles(lang: Lang) -> [&'static str; 3] {
+    [
+        tr!(lang, ex_lane_api),
+        tr!(lang, ex_lane_watch),
+        tr!(lang, ex_lane_cache),
+    ]
+}
+
+/// The labels of [`Sample::add`] and [`Sample::del`].
+pub fn counter_labels(lang: Lang) -> [&'static str; 2] {
+    [tr!(lang, ex_counter_add), tr!(lang, ex_counter_del)]
+}
+
+/// The id and label of [`SetView::verdict`].
+pub fn verdict_label(lang: Lang, verdict: Option<Verdict>) -> (&'static str, String) {
+    let id = match verdict {
+        None => "ignored",
+        Some(Verdict::NothingExpected) => "unset",
+        Some(Verdict::Fulfilled) => "fulfilled",
+        Some(Verdict::Expired) => "expired",
+        Some(Verdict::Waiting) => "waiting",
+    };
+    (id, tr!(lang, ex_verdict, verdict = id))
+}

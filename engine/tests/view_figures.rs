@@ -1,0 +1,104 @@
+//! The events and drawings of the nodes, expectations and hash figures.
+
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::figure::{Story, Width};
+use kubeloupe_engine::picture::Shape;
+use kubeloupe_formats::text::Lang;
+
+fn example(name: &str) -> Story {
+    let example = Example::find(name).unwrap();
+    Story::open(example.file(), example.lens.into()).unwrap()
+}
+
+/// The number of events with this name, and how many of them are frames.
+fn count(story: &Story, name: &str) -> (usize, usize) {
+    let events = || story.events().iter().filter(|event| event.name == name);
+    (events().count(), events().filter(|event| event.important).count())
+}
+
+/// Asserts that the first frame with this name shows these texts. `|` separates adjacent texts.
+fn assert_shows(story: &Story, name: &str, expected: &[&str]) {
+    let index = story
+        .events()
+        .iter()
+        .position(|event| event.name == name && event.important);
+    let mut shown = String::new();
+    for group in story.draw(index.unwrap(), Width::Wide, Lang::En).groups {
+        for shape in group.shapes {
+            if let Shape::Text { text, .. } = shape {
+                shown += &format!("{text}|");
+            }
+        }
+    }
+    assert!(
+        expected.iter().all(|text| shown.contains(text)),
+        "{name}: {shown}"
+    );
+}
+
+#[test]
+fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
+    let story = example("one-zone");
+    assert_eq!(count(&story, "nodeDown"), (20, 1));
+    assert_eq!(count(&story, "tainted"), (20, 2));
+    assert_eq!(count(&story, "evicted"), (200, 2));
+    assert_eq!(count(&story, "evictionCancelled"), (0, 0));
+    assert_shows(
+        &story,
+        "zoneState",
+        &["Partial disruption|zone-b", "Taint rate|0/s", "Normal|zone-c"],
+    );
+    assert_shows(&story, "end", &["Pods evicted|200"]);
+}
+
+#[test]
+fn the_circuit_breaker_opens_and_closes_once() {
+    let story = example("stale-breaker");
+    let counts = ["breakerOpened", "breakerClosed", "nodeNotReady"].map(|name| count(&story, name).0);
+    assert_eq!(counts, [1, 1, 0]);
+    assert_shows(
+        &story,
+        "breakerOpened",
+        &["stalled|Circuit breaker: health checks paused"],
+    );
+}
+
+#[test]
+fn counters_and_batches_follow_the_run() {
+    let story = example("behind");
+    assert_shows(
+        &story,
+        "expectsCreations",
+        &["API server|0 active", "unobserved creations|3"],
+    );
+    assert_shows(
+        &story,
+        "syncWaits",
+        &["API server|3 active", "3 in flight", "cache|0 active"],
+    );
+    assert_shows(&story, "fulfilled", &["cache|3 active", "unobserved creations|0"]);
+    assert_shows(
+        &example("quota"),
+        "batchFailed",
+        &["1|2|4|8|10 created, 5 rejected, 85 not sent"],
+    );
+}
+
+#[test]
+fn the_pipeline_arrives_at_the_names_that_the_controller_creates() {
+    let story = example("collision");
+    let named = |name| story.events().iter().filter(move |event| event.name == name);
+    let computed: Vec<_> = named("named")
+        .map(|event| format!("ReplicaSet shop/{}", event.detail))
+        .collect();
+    let created: Vec<_> = named("created").map(|event| event.subject.as_str()).collect();
+    assert_eq!(computed, [created[0], created[0], created[1]]);
+    assert_shows(
+        &story,
+        "collision",
+        &["image: web:v3", "Image:(string)web:v3", "collisionCount: 1"],
+    );
+
+    let rollback = example("template-hash");
+    assert_eq!(["named", "reused"].map(|name| count(&rollback, name).0), [2, 1]);
+}

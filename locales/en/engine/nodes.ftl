@@ -1,0 +1,120 @@
+## Key events
+
+node_event_start = Each kubelet sends heartbeats by renewing a Lease. The node controller watches these Leases.
+node_event_end = End of the scenario. NoExecute taints added: { $taints }. Pods evicted: { $pods }.
+node_event_heartbeat = The kubelet on { $name } renews its Lease, as it does every { $time }.
+node_event_missed = { $name } misses a heartbeat. The node controller allows a grace period of { $time }.
+node_event_down = { $count ->
+    [1] { $name } goes down, and its heartbeats stop.
+   *[other] { $count } nodes go down, and their heartbeats stop.
+    }
+node_event_up = { $count ->
+    [1] { $name } is running again.
+   *[other] { $count } nodes are running again.
+    }
+node_event_nodes = { $count ->
+    [1] { $name }
+   *[other] { $count } nodes
+    }
+node_event_fault = { $fault ->
+    [leaseStops] Lease renewals stop on { $nodes }.
+    [leaseResumes] Lease renewals resume on { $nodes }.
+    [statusStops] Status updates stop on { $nodes }.
+    [statusResumes] Status updates resume on { $nodes }.
+    [clockBack] The clock is changed on { $nodes }.
+    [kubeletReports] The readiness that the kubelet reports changes on { $nodes }.
+   *[apiErrors] Some of the node controller's next API requests will fail.
+    }
+node_event_cache = { $stalls ->
+    [yes] The node controller's { $kind } cache stops receiving watch events.
+   *[no] The node controller's { $kind } cache receives watch events again.
+    }
+node_event_restart = The controllers restart and lose their queues and timers.
+node_event_request = A user sends a request: { $request }.
+node_event_unknown = { $count ->
+    [1] The controller saw no heartbeat from { $name } within the grace period, and sets its Ready condition to Unknown.
+   *[other] The controller has now marked { $count } nodes Unknown, because it saw no heartbeat from them within the grace period.
+    }
+node_event_not_ready = { $count ->
+    [1] { $name } reports that it is not ready.
+   *[other] { $count } nodes have reported that they are not ready.
+    }
+node_event_ready = { $count ->
+    [1] The kubelet on { $name } reports Ready.
+   *[other] { $count } nodes have reported Ready.
+    }
+node_event_tainted = { $count ->
+    [1] { $name } leaves the taint queue and gets a NoExecute taint.
+   *[other] { $count } nodes have now passed the rate limiter and received a NoExecute taint.
+    }
+node_event_untainted = { $count ->
+    [1] The controller removes the NoExecute taint from { $name }.
+   *[other] The controller has removed the NoExecute taint from { $count } nodes.
+    }
+node_event_zone = { $state ->
+    [PartialDisruption] { $name } is partially disrupted: { $count } of { $size } nodes are not ready. { $rate }
+    [FullDisruption] { $name } is fully disrupted: none of its nodes is ready. { $rate }
+   *[Normal] { $name } is back to normal. { $rate }
+    }
+node_event_rate = { $paused ->
+    [yes] Tainting stops.
+   *[no] Its taint rate is { $rate } nodes per second.
+    }
+node_event_all_down = No zone has a ready node. The controller assumes that it has lost connectivity, and stops all evictions.
+node_event_breaker_opened = The cached Lease of { $name } has expired, but the API server has a newer one. The circuit breaker pauses health checks.
+node_event_breaker_closed = The Lease cache has caught up, so health checks resume.
+node_event_pod_not_ready = The node controller marks Pod { $name } as not ready.
+node_event_scheduled = Eviction timers start. Pod { $name } will be evicted in { $time } unless the taint is removed.
+node_event_cancelled = { $count ->
+    [1] The eviction of Pod { $name } is cancelled.
+   *[other] The evictions of { $count } pods have been cancelled.
+    }
+node_event_evicted = { $count ->
+    [1] Pod { $name } no longer tolerates the taint and is evicted.
+   *[other] { $count } pods have now been evicted, because they no longer tolerate the taint.
+    }
+node_event_removed = { $count ->
+    [1] Pod { $name } is removed from the API server.
+   *[other] { $count } pods have been removed from the API server.
+    }
+node_event_created = { $count ->
+    [1] Pod { $name } is created.
+   *[other] { $count } new pods have been created.
+    }
+
+## Figure
+
+node_figure_title = Nodes by zone
+node_figure_lease = Lease age
+node_figure_cached = In the cache
+node_figure_age = { $age } / { $grace } s
+node_figure_eviction = Evict in { $time }
+node_figure_not_ready = Not ready
+node_figure_queue = Taint queue
+node_figure_rate = Taint rate
+node_figure_per_second = { $rate }/s
+node_figure_cache = { $stalled ->
+    [yes] Lease cache: stalled
+   *[no] Lease cache: updating
+    }
+node_figure_breaker = { $state ->
+    [open] Circuit breaker: health checks paused
+    [closed] Circuit breaker: enabled
+   *[disabled] Circuit breaker: disabled
+    }
+
+## Labels
+
+nodes_mark_evicted = Pods evicted
+nodes_described = { $name }: { $marks }
+nodes_mark_excluded = Excluded from zone health
+nodes_mark_silent = No heartbeats
+nodes_mark_skipped = Health check skipped
+nodes_mark_tainted = NoExecute taint
+nodes_mark_absent = Node does not exist
+nodes_mark_degraded = Some heartbeats are missing or have the wrong time
+nodes_state_none = Not evaluated
+nodes_state_initial = Initial
+nodes_state_normal = Normal
+nodes_state_partial = Partial disruption
+nodes_state_full = Full disruption
