@@ -306,6 +306,7 @@ fn completes_the_last_word() {
         ("ku", "kubectl"),
         ("k -n shop d", "delete"),
         ("kubectl -n sh", "shop"),
+        ("get p", "pod persistentvolume persistentvolumeclaim"),
         ("get dep", "deployment"),
         ("get deploy ", "api web"),
         ("get -n default deploy ", ""),

@@ -7,6 +7,9 @@ use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::SortedSet;
 use kubeloupe_formats::diagnosis::shell_word;
 
+/// These are offered first.
+const COMMON_TYPES: [&str; 5] = ["deployment", "namespace", "node", "pod", "replicaset"];
+
 /// One way to complete the last word of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Completion {
@@ -85,7 +88,9 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
             .kinds
             .ids()
             .filter(|kind| api.of_kind(*kind).next().is_some());
-        sorted(kinds.map(|kind| select::type_word(cluster, kind)))
+        let types = sorted(kinds.map(|kind| select::type_word(cluster, kind))).into_iter();
+        let (common, other): (Vec<_>, _) = types.partition(|word| COMMON_TYPES.contains(&word.as_str()));
+        [common, other].concat()
     })
 }
 
