@@ -166,6 +166,10 @@ impl Desk {
 
     /// Changes the view.
     pub fn act(&self, act: Act) {
+        if matches!(act, Act::Play(false)) {
+            // On a busy page, the playback timer can fire again before the next render stops it.
+            self.look_at(Rc::new(self.view().after(Act::Play(false))));
+        }
         self.0.dispatcher.dispatch(act);
     }
 

@@ -26,6 +26,7 @@ pub fn Transport(Props { view }: &Props) -> Html {
             StepCommand::Next => desk.step(1),
             StepCommand::End => desk.run(true),
             StepCommand::Seek(position) => desk.seek(position),
+            StepCommand::Tick(_) if !desk.view().playing => {}
             StepCommand::Tick(steps) => desk.play_on(steps),
             StepCommand::Play(true) if idle => desk.watch(),
             StepCommand::Play(playing) => desk.act(Act::Play(playing)),
