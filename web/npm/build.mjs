@@ -2,7 +2,7 @@
 //
 // The entry points are what package.json exports and runs: dist/NAME.js is bundled from src/NAME.ts.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse, Visitor } from "@fluent/syntax";
@@ -52,6 +52,7 @@ const options = {
 const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./yaml.js"] };
 
 const [english, chinese] = ["en", "zh-Hans"].map(readMessages);
+copyFileSync(join(folder, "src/lesson.schema.json"), join(folder, "dist/lesson.schema.json"));
 writeMessages();
 checkBootMessages();
 await build({ ...lazy, entryPoints: [...exported, "src/player.ts", "src/yaml.ts"], platform: "neutral" });

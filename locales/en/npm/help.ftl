@@ -80,6 +80,8 @@ run_details =
     Prints one line of JSON per scenario, with each object's outcome and its causes, the API calls, the Events and the
     results of the checks under `expect`. On a terminal, prints a summary unless --json is set.
 
+    For a lesson, also checks its captions, answers its predictions and runs its challenge's solutions.
+
     Options override the scenario's settings. For a folder, all *.scenario.yaml and *.scenario.json files in it are run.
 
 graph_summary = Prints a dump's ownership graph in DOT format, or compares it with a running garbage collector's graph.
@@ -150,6 +152,7 @@ option_cascade = simulate only this cascading deletion policy
 option_fail_on = the conditions that set exit code 1
 option_diagnose_namespace = report only this namespace and what blocks its objects
 option_diagnose_all_namespaces = report all namespaces
+option_events = list the events that a lesson's steps can refer to
 option_trace = include every step and its effects in the JSON
 option_seed = the seed for --schedule random
 option_schedule = run concurrent controller steps in a fixed (fair) or random order

@@ -16,6 +16,7 @@ run_checks = { $passed } of { $total ->
     } passed
 run_mismatch = { $ref }: expected { $expected }, got { $actual }
 run_outcome = { $fate }
+run_lesson_columns = passed | line | field | result
 run_check_heading = Expected results
 run_check_columns = passed | object | expected | actual
 run_object_heading = Objects

@@ -79,6 +79,8 @@ run_details =
     每个场景输出一行 JSON，包含各对象的结果及原因、API 调用、事件，以及 `expect` 中各项检查的结果。
     在终端中默认输出摘要，除非指定了 --json。
 
+    对于课程，还会检查讲解、给出预测题的答案，并运行挑战的各个解法。
+
     命令行选项会覆盖场景中的设置。指定目录时，运行其中所有 *.scenario.yaml 和 *.scenario.json 文件。
 
 graph_summary = 以 DOT 格式输出转储文件的属主关系图，或将其与运行中的垃圾收集器的图进行对比。
@@ -147,6 +149,7 @@ option_cascade = 只模拟这一种级联删除策略
 option_fail_on = 使退出码为 1 的条件
 option_diagnose_namespace = 只报告此命名空间及阻塞其中对象的原因
 option_diagnose_all_namespaces = 报告所有命名空间
+option_events = 列出课程步骤可以引用的事件
 option_trace = 在 JSON 中包含每个步骤及其效果
 option_seed = --schedule random 使用的随机种子
 option_schedule = 按固定（fair）或随机顺序执行并发的控制器步骤

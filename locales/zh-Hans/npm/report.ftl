@@ -17,6 +17,7 @@ run_outcome = { $fate ->
         [changed] 有变化
        *[untouched] 未受影响
     }
+run_lesson_columns = 通过 | 行 | 字段 | 结果
 run_check_heading = 预期结果
 run_check_columns = 通过 | 对象 | 预期 | 实际
 run_object_heading = 对象

@@ -26,6 +26,7 @@ test("what is published is what is needed", () => {
       "dist/index.js",
       "dist/inline.js",
       "dist/kubectl-loupe.js",
+      "dist/lesson.schema.json",
       "dist/markdown-it.js",
       "dist/player.js",
       "dist/remark.js",

@@ -3,4 +3,5 @@
 
 mod exports;
 mod figure;
+mod lesson;
 mod slot;

@@ -5,7 +5,7 @@ export type ExitCode = 0 | 1 | 2;
 export class Failure extends Error {
   constructor(
     message: string,
-    readonly remedy?: string,
+    readonly remedy?: string | readonly string[],
   ) {
     super(message);
   }
@@ -14,7 +14,7 @@ export class Failure extends Error {
 /** The lines to print for anything that was thrown: what the caller can put right without a stack, a bug with one. */
 export function describe(error: unknown): string[] {
   if (error instanceof Failure) {
-    return error.remedy === undefined ? [error.message] : [error.message, error.remedy];
+    return [error.message].concat(error.remedy ?? []);
   }
   if (!(error instanceof Error)) {
     return [String(error)];

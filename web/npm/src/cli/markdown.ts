@@ -1,10 +1,11 @@
 import type { HashReport, RevisionComparison, ScenarioResult, TemplateRevision } from "../types.js";
 import { hideEnvInHashedText, hideEnvInJson } from "./env-values.js";
 import { lang, tr } from "./language.js";
+import type { LessonReport } from "./lesson.js";
 import { overview } from "./summary.js";
 
 /** A scenario's result as Markdown. */
-export function runMarkdown(name: string, result: ScenarioResult): string[] {
+export function runMarkdown(name: string, result: ScenarioResult, lesson?: LessonReport): string[] {
   const lines = [
     `# ${plain(result.title === "" ? name : result.title)}`,
     "",
@@ -13,6 +14,10 @@ export function runMarkdown(name: string, result: ScenarioResult): string[] {
   if (result.expectations.length > 0) {
     const rows = result.expectations.map(({ ok, ref, expected, actual }) => [ok ? "✓" : "✗", ref, expected, actual]);
     lines.push("", `## ${tr("run_check_heading")}`, "", ...table(tr("run_check_columns"), rows));
+  }
+  if (lesson !== undefined) {
+    const rows = lesson.checks.map(({ ok, line, field, message }) => [ok ? "✓" : "✗", `${line}`, field, message]);
+    lines.push("", `## ${plain(lesson.title)}`, "", ...table(tr("run_lesson_columns"), rows));
   }
   if (result.objects.length > 0) {
     const rows = result.objects.map(({ ref, fate, at, why, waitsFor }) => [

@@ -8,6 +8,7 @@ import type { Command } from "./command.js";
 import { withEngine } from "./engine.js";
 import { complaint, describe, type ExitCode, Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
+import { checkLesson, listEvents } from "./lesson.js";
 import { runMarkdown } from "./markdown.js";
 import { followed } from "./progress.js";
 import { readSource, readSources, type Source, STANDARD_INPUT, unreadable } from "./sources.js";
@@ -21,12 +22,13 @@ const EXTENSIONS = /\.scenario\.(ya?ml|json)(\.gz)?$/i;
 export const run: Command = {
   name: "run",
   synopsis:
-    "SCENARIO… [--json | --markdown] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
+    "SCENARIO… [--json | --markdown | --events] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
   summary: tr("run_summary"),
   details: tr("run_details"),
   options: {
     json: { help: tr("option_json") },
     markdown: { help: tr("option_markdown") },
+    events: { help: tr("option_events") },
     trace: { help: tr("option_trace") },
     seed: { value: "N", help: tr("option_seed") },
     schedule: {
@@ -46,7 +48,12 @@ export const run: Command = {
     if (asMarkdown && (given.has("json") || given.has("trace"))) {
       throw new Failure(tr("cli_markdown_conflict"));
     }
-    const asText = asMarkdown || (terminal.isTerminal && !given.has("json") && !given.has("trace"));
+    const asEvents = given.has("events");
+    const conflict = Object.keys(run.options).find((option) => option !== "events" && given.has(option));
+    if (asEvents && conflict !== undefined) {
+      throw new Failure(tr("cli_events_conflict", { option: conflict }));
+    }
+    const asText = asMarkdown || asEvents || (terminal.isTerminal && !given.has("json") && !given.has("trace"));
     const settings: Settings = {
       trace: given.has("trace"),
       seed: given.integer("seed", 64n),
@@ -63,22 +70,31 @@ export const run: Command = {
         async () => (await readSources([path], EXTENSIONS)).sources,
         [],
       )) {
-        const json = await attempt(terminal, path, () => runScenario(terminal, scenario, settings), undefined);
-        if (json === undefined) {
-          continue;
-        }
-        const result: ScenarioResult = JSON.parse(json);
-        if (asMarkdown) {
-          terminal.print(runMarkdown(scenario.name, result));
-        } else if (asText) {
-          terminal.print(summary(scenario.name, result));
-        } else {
-          terminal.json(json);
-        }
-        worst = worst === 2 || result.expectations.every(({ ok }) => ok) ? worst : 1;
+        const passed = await attempt(terminal, path, () => report(scenario), false);
+        worst = worst === 2 || passed ? worst : 1;
       }
     }
     return worst;
+
+    /** Prints a scenario's result. Returns whether every check passed. */
+    async function report(scenario: Source): Promise<boolean> {
+      if (asEvents) {
+        terminal.print(listEvents(scenario));
+        return true;
+      }
+      // This comes first because it refuses a lesson's `files` before they are read.
+      const lesson = checkLesson(scenario);
+      const json = await runScenario(terminal, scenario, settings);
+      const result: ScenarioResult = JSON.parse(json);
+      if (asMarkdown) {
+        terminal.print(runMarkdown(scenario.name, result, lesson));
+      } else if (asText) {
+        terminal.print(summary(scenario.name, result, lesson));
+      } else {
+        terminal.json(lesson === undefined ? json : JSON.stringify({ ...result, lesson }));
+      }
+      return [...result.expectations, ...(lesson?.checks ?? [])].every(({ ok }) => ok);
+    }
 
     /** One scenario that cannot be run does not keep the others from running. */
     async function attempt<T>(to: typeof terminal, name: string, work: () => Promise<T>, otherwise: T): Promise<T> {

@@ -1,0 +1,26 @@
+//! Lesson checks for `kubeloupe run`.
+
+use kubeloupe_engine::lesson;
+use kubeloupe_formats::Source;
+use kubeloupe_formats::text::Lang;
+use wasm_bindgen::prelude::*;
+
+/// The report as JSON, or `undefined` if the file is not a lesson. Throws a string if the lesson is invalid.
+#[wasm_bindgen(js_name = checkLesson)]
+pub fn check_lesson(name: &str, bytes: &[u8], lang: &str) -> Result<Option<String>, String> {
+    let (source, lang) = (Source { name, bytes }, Lang::of_tag(lang));
+    if !lesson::is_lesson(source) {
+        return Ok(None);
+    }
+    let report = lesson::check(source, lang).map_err(|error| error.describe(lang))?;
+    serde_json::to_string(&report)
+        .map(Some)
+        .map_err(|error| error.to_string())
+}
+
+/// A scenario's key events, one per line. Throws a string if the scenario is invalid.
+#[wasm_bindgen(js_name = listEvents)]
+pub fn list_events(name: &str, bytes: &[u8], lang: &str) -> Result<String, String> {
+    let lang = Lang::of_tag(lang);
+    lesson::list_events(Source { name, bytes }, lang).map_err(|error| error.describe(lang))
+}
