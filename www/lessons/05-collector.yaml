@@ -32,7 +32,7 @@ objects:
       ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: green, uid: c27c }
 actions:
-  - { at: 0s, delete: { kind: App, namespace: shop, name: blue, propagationPolicy: Background } }
+  - { at: 1s, delete: { kind: App, namespace: shop, name: blue, propagationPolicy: Background } }
   - { at: 10s, delete: { kind: App, namespace: shop, name: green, propagationPolicy: Orphan } }
   - at: 20s
     create:

@@ -46,8 +46,8 @@ lesson:
     zh: 命名空间卡在 Terminating 状态，里面的数据还安全吗？
   steps:
     - say:
-        en: In namespace `team`, a database Pod mounts the claim `data`. The claim is bound to the volume `disk`, which is outside any namespace.
-        zh: 在命名空间 `team` 中，一个数据库 Pod 挂载了 PVC `data`。这个 PVC 绑定到卷 `disk`，而卷不属于任何命名空间。
+        en: In namespace `team`, a database Pod mounts the claim `data`. Its volume, `disk`, was provisioned with default settings and is outside any namespace.
+        zh: 在命名空间 `team` 中，一个数据库 Pod 挂载了 PVC `data`。它的卷 `disk` 按默认设置动态制备，不属于任何命名空间。
     - say:
         en: The Secret has the finalizer of an operator that was uninstalled. No object here has an owner reference.
         zh: Secret 带有一个 Finalizer，但对应的 Operator 已被卸载。这里的对象都没有属主引用。
