@@ -137,6 +137,13 @@ impl KeySteps {
             Kind::Queued(QueueName::GraphChanges, Why::Observed)
             | Kind::Dequeued(_)
             | Kind::VirtualNode("observed") => true,
+            // A worker can also find an observed object gone. Its lookup is a key step only for a virtual node.
+            Kind::VirtualNode("removed") => {
+                return !self.shown.contains_key(&(
+                    event.subject.uid,
+                    Kind::Queued(QueueName::GraphChanges, Why::Gone),
+                ));
+            }
             // The owner's own watch event is about to arrive.
             Kind::VirtualNode("added") | Kind::Queued(_, Why::VirtualOwner) => exists(world, event.subject),
             _ => false,
