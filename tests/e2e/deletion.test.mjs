@@ -121,12 +121,13 @@ test("Step starts a paused run, which goes by key steps and shows the current st
     [".inspector", "Now: Terminating"],
     ['[data-queue="graphChanges"] .item', "web"],
     ['[data-queue="attemptToDelete"] .item:not(.dim)', "web"],
+    [".say p", "does not serve that kind"],
     [".say p", "has a waiting reference"],
   ]) {
     await next.click();
     await shows(selector, text);
   }
-  await shows(".clock", "key step 4 of");
+  await shows(".clock", "key step 5 of");
   await shows('[data-queue="attemptToDelete"] .taken', "web");
   await shows(".row.questioned", "terminating");
   for (const width of [390, 1280]) {

@@ -457,11 +457,9 @@ fn key_steps_skip_background_activity_in_both_directions() {
         captions.push(narrate(&session.frame(1), Lang::En, false).text);
         assert_eq!(session.frame(1).key_steps.0, captions.len());
     }
-    assert!(captions.len() <= 20, "{captions:#?}");
-    assert!(
-        !captions.concat().to_lowercase().contains("ghost"),
-        "{captions:#?}"
-    );
+    assert!(captions.len() < player(&session).length() / 4, "{captions:#?}");
+    // One of the target's dependents also refers to Ghost boo. Both are retried throughout the run.
+    assert_eq!(captions.concat().matches("Ghost boo").count(), 1, "{captions:#?}");
     assert!(
         captions
             .last()
