@@ -2,11 +2,11 @@
 //
 // The entry points are what package.json exports and runs: dist/NAME.js is bundled from src/NAME.ts.
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse, Visitor } from "@fluent/syntax";
-import { build } from "esbuild";
+import { build, transformSync } from "esbuild";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -35,6 +35,10 @@ const options = {
   target: "es2022",
   plugins: [
     {
+      name: "external-frames",
+      setup: (bundler) => bundler.onResolve({ filter: /^\.\/frames\// }, () => ({ external: true })),
+    },
+    {
       // Keeps the Fluent runtime out of the bundles that use no message with a selector.
       name: "optional-fluent",
       setup: (bundler) =>
@@ -55,6 +59,9 @@ const [english, chinese] = ["en", "zh-Hans"].map(readMessages);
 copyFileSync(join(folder, "src/lesson.schema.json"), join(folder, "dist/lesson.schema.json"));
 writeMessages();
 checkBootMessages();
+// The element lists the built-in figures, which this entry point draws.
+await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });
+writeElementData(writeFrames((await import("./dist/figure.js")).figure));
 await build({ ...lazy, entryPoints: [...exported, "src/player.ts", "src/yaml.ts"], platform: "neutral" });
 await build({ ...lazy, entryPoints: programs, platform: "node" });
 // But for the worker's, since some bundlers cannot split a worker.
@@ -87,6 +94,57 @@ function shipReachableTypes() {
     }
   }
   rmSync(join(out, "cli"), { recursive: true });
+  rmSync(join(out, "element"), { recursive: true });
+}
+
+/** Writes the frames of each built-in scenario as a module, which browsers and bundlers can both import on demand. */
+function writeFrames(figure) {
+  const [samples, out] = [join(folder, "../../www/samples"), join(folder, "dist/frames")];
+  const folders = { deletion: "lessons", nodes: "nodes", expectations: "expectations", hash: "hash" };
+  rmSync(out, { recursive: true, force: true });
+  mkdirSync(out);
+  return Object.entries(folders).flatMap(([lens, directory]) =>
+    readdirSync(join(samples, directory)).map((file) => {
+      const [name] = file.split(".");
+      const text = readFileSync(join(samples, directory, file), "utf8");
+      const styles = ["en", "zh"].map((lang) => {
+        const { frames, attributes } = figure(text, { name, lens, lang });
+        const { code } = transformSync(frames, { loader: "text", format: "esm", charset: "utf8", minify: true });
+        writeFileSync(join(out, `${name}.${lang}.js`), code);
+        return attributes.style;
+      });
+      return { name, lens, styles };
+    }),
+  );
+}
+
+/** Writes style.css, and the module with the values that the element gets from the build. */
+function writeElementData(figures) {
+  const heights = figures.map(({ name, styles: [en, zh] }) => {
+    const selector = `[scenario="${name}"]`;
+    return `:host(${selector}) {${en}}\n${zh === en ? "" : `:host(${selector}:lang(zh)) {${zh}}\n`}`;
+  });
+  const minify = (css) => transformSync(css, { loader: "css", minifyWhitespace: true }).code;
+  const css = readFileSync(join(folder, "src/element/reserve.css"), "utf8") + heights.join("");
+  // `:where` has no specificity, so a site's own rules win, as they do over `:host`.
+  writeFileSync(join(folder, "dist/style.css"), minify(css.replace(/:host\(\*?/g, ":where(kube-loupe")));
+  const entries = figures.map(({ name, lens }) => {
+    const loaders = ["en", "zh"].map((lang) => `${lang}: () => import("./frames/${name}.${lang}.js")`);
+    return `["${name}", { lens: "${lens}", ${loaders} }]`;
+  });
+  const values = {
+    FIGURES: [
+      'Map<string, { lens: string } & Record<"en" | "zh", () => Promise<{ default: string }>>>',
+      `new Map([${entries}])`,
+    ],
+    RESERVE_CSS: ["string", JSON.stringify(minify(css))],
+    PLAYER_BYTES: ["number", statSync(join(folder, "dist/wasm/player_bg.wasm")).size],
+  };
+  const write = (file, line) =>
+    writeFileSync(join(folder, "dist/generated", file), Object.entries(values).map(line).join("\n"));
+  mkdirSync(join(folder, "dist/generated"), { recursive: true });
+  write("element.js", ([name, [, value]]) => `export const ${name} = ${value};`);
+  write("element.d.ts", ([name, [type]]) => `export const ${name}: ${type};`);
 }
 
 /** A locale's messages by id, each with its variables and a JavaScript expression that formats it. */

@@ -1,11 +1,14 @@
 use std::process::Command;
 
-use crate::{Outcome, dist, npm, process, workspace::Workspace};
+use crate::{Outcome, chromium::Chromium, dist, npm, process, workspace::Workspace};
 
 /// Measures the budgets; the options go to the benchmark program.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     if let ["package", others @ ..] = options {
         return package(workspace, others);
+    }
+    if options == ["figures"] {
+        return figures(workspace);
     }
     let mut bench = process::cargo(
         workspace,
@@ -21,6 +24,17 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         ],
     );
     process::run(bench.args(options))
+}
+
+/// Measures how the example article's figures load over a slow connection.
+fn figures(workspace: &Workspace) -> Outcome {
+    dist::package(workspace)?;
+    npm::ready(&workspace.browser_tests())?;
+    process::run(
+        Command::new(npm::node()?)
+            .arg(workspace.path("tests/bench/figures.mjs"))
+            .env("KUBELOUPE_CHROMIUM", Chromium::ready()?.browser),
+    )
 }
 
 /// Times the npm package's CLI, alternating with the `dist` folders of other builds.

@@ -33,6 +33,7 @@ const ENGINE_KB: u64 = 1_275;
 const PLAYER_KB: u64 = 2_275;
 const YAML_KB: u64 = 200;
 const WORKER_KB: u64 = 18;
+const FIGURE_KB: u64 = 100;
 
 /// How modules are made smaller. Functions that are called once stay functions: put into their callers they make the
 /// module 2 % smaller, and its compressed form 8 % larger, since the numbers of their locals grow.
@@ -175,6 +176,13 @@ fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
                 .map(|file| package.join(file))
                 .into(),
             ceiling_kb: Some(PLAYER_KB),
+        },
+        Shipped {
+            what: "figure (npm, the element)",
+            files: ["define.js", "style.css", "frames/foreground.en.js"]
+                .map(|file| package.join(file))
+                .into(),
+            ceiling_kb: Some(FIGURE_KB),
         },
         Shipped {
             what: "hosted app",

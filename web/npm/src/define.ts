@@ -1,15 +1,22 @@
 // Registers `<kube-loupe>`. Importing this where there is no page, as on a server, does nothing.
+import { FIGURES } from "../dist/generated/element.js";
 import * as messages from "../dist/locales/messages.js";
-import type { ModuleSource } from "./loader.js";
 import type { Rescued } from "./crash.js";
-import type { Place, Player } from "./player.js";
+import { button } from "./element/dom.js";
+import { FigureView } from "./element/figure-view.js";
+import { parseFrameFile } from "./element/frame-file.js";
+import { type Engine, PlayerView } from "./element/player-view.js";
+import { Shell } from "./element/shell.js";
+import { builtInFrames, INLINE_NAME, readSource, type Source, textSource } from "./element/source.js";
+import type { FrameFile } from "./figure-types.js";
+import type { ModuleSource } from "./loader.js";
 import type { ForecastSummary } from "./types.js";
 
 export type { ModuleSource };
 
 /** The `detail` of the `step` event. */
 export interface StepDetail {
-  /** The current position, in steps from the start. */
+  /** The current position, in steps from the start. In a figure, a step is a frame. */
   step: number;
   /** The number of steps simulated so far. */
   steps: number;
@@ -62,13 +69,10 @@ export interface KubeLoupeEventMap {
   error: CustomEvent<ErrorDetail>;
 }
 
-const ATTRIBUTES = ["src", "scenario", "step", "lens", "controls", "lang", "theme"] as const;
+const ATTRIBUTES = ["src", "scenario", "step", "lens", "controls", "lang", "theme", "frames", "lesson"] as const;
 
-/** What makes an element open something anew. */
-const SOURCES = new Set(["src", "scenario", "step", "controls"]);
-
-/** How far below the window an element begins to load, so that it is there when the reader is. */
-const AHEAD = "240px";
+/** How far outside the viewport an element starts to load. Figures are small, so they start earlier. */
+const LOAD_MARGIN = { figure: "1200px", player: "240px" };
 
 let modules: { module?: ModuleSource; yaml?: ModuleSource } = {};
 
@@ -83,112 +87,92 @@ export function configure(options: { module?: ModuleSource; yaml?: ModuleSource 
 const Base: typeof HTMLElement = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
 /**
- * The `<kube-loupe>` element, which embeds a simulation. It opens the first of these that is present:
+ * The `<kube-loupe>` element, which embeds a figure, a lesson or the player. It opens the first of these that is present:
  *
  * 1. A shared link in `step`.
- * 2. The file at `src`.
- * 3. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
- * 4. A child `<script>` of type `application/yaml` or `application/json`.
+ * 2. The built-in lesson or lesson file named by `lesson`.
+ * 3. The text of a frame file in `frames`.
+ * 4. The file at `src`.
+ * 5. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
+ * 6. A child `<script>` of type `application/yaml` or `application/json`.
  *
- * Other children are fallback content, shown while loading, in print, and if the player cannot start.
+ * Other children are fallback content, shown without JavaScript, while loading and after an error.
  */
 export class KubeLoupe extends Base {
   static readonly observedAttributes: readonly string[] = ATTRIBUTES;
 
-  #place: Place | undefined;
-  #engine: typeof import("./player.js") | undefined;
-  /** What was open when the visualizer failed, for the next start. */
-  #rescued: Rescued | undefined;
-  #beginning: Promise<void> | undefined;
-  #seen: IntersectionObserver | undefined;
-  #fetching: AbortController | undefined;
-  /** A step that was asked for by number, until it is known. */
-  #wanted: number | undefined;
+  readonly #shell = new Shell(this);
+  #view: FigureView | PlayerView | undefined;
+  #visibility: IntersectionObserver | undefined;
+  #loading: Promise<void> | undefined;
+  /** Cancels the downloads and observers of the current content. */
+  #task = new AbortController();
+  /** The content that `open` was given. It replaces the attributes until one of them changes. */
+  #opened: { name: string; text: string } | undefined;
+  #applied = { lang: "", theme: "" };
 
   connectedCallback(): void {
-    if (this.#place !== undefined || this.#seen !== undefined) {
-      return;
-    }
-    if (this.shadowRoot === null) {
-      const root = this.attachShadow({ mode: "open" });
-      const fallback = document.createElement("slot");
-      root.append(fallback);
-    }
-    this.#seen = new IntersectionObserver(
-      (entries) => {
-        if (entries.some((entry) => entry.isIntersecting)) {
-          void this.begin();
-        }
-      },
-      { rootMargin: AHEAD },
+    if (this.#loading !== undefined || this.#visibility !== undefined) return;
+    this.#visibility = new IntersectionObserver(
+      (entries) => entries.some((entry) => entry.isIntersecting) && this.begin(),
+      { rootMargin: this.#isFigure ? LOAD_MARGIN.figure : LOAD_MARGIN.player },
     );
-    this.#seen.observe(this);
+    this.#visibility.observe(this);
   }
 
   disconnectedCallback(): void {
     // An element that is only moved is connected again before this runs.
-    queueMicrotask(() => {
-      if (!this.isConnected) {
-        this.#end();
-      }
-    });
+    queueMicrotask(() => this.isConnected || this.#stop());
   }
 
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
-    if (this.#place === undefined || before === now) {
-      return;
-    }
-    if (name === "lang") {
-      this.#do((player) => player.setLanguage(now ?? ""));
-    } else if (name === "theme") {
-      this.#do((player) => player.setTheme(now ?? ""));
-    } else if (name === "lens") {
-      this.#do((player) => player.setLens(now ?? "deletion"));
-    } else if (SOURCES.has(name)) {
-      if (name === "step" && now !== null && /^\d+$/.test(now)) {
-        this.seek(Number(now));
-      } else if (name === "controls") {
-        this.#end();
-        this.connectedCallback();
-      } else {
-        void this.#open();
-      }
+    // An element that waits to be seen reads its attributes later.
+    if (before === now || this.#applied.lang === "" || !this.isConnected || this.#visibility !== undefined) return;
+    if (name === "lang" || name === "theme") {
+      this.#updateAppearance();
+    } else if (name === "step" && this.#step !== undefined) {
+      this.seek(this.#step);
+    } else if (name === "lens" && this.#view instanceof PlayerView) {
+      this.#view.call((player) => player.setLens(now ?? "deletion"));
+    } else {
+      this.#opened = undefined;
+      void this.#load();
     }
   }
 
-  /** Loads the player without waiting for the element to scroll into view. Resolves when the player is mounted. */
+  /** Loads the content without waiting for the element to scroll into view. Resolves when it is mounted. */
   begin(): Promise<void> {
-    this.#beginning ??= this.#start().catch((error: unknown) => {
-      this.#beginning = undefined;
-      this.#fail(error);
-    });
-    return this.#beginning;
+    return this.#loading ?? this.#load();
   }
 
   /** Starts or resumes playback. */
   play(): void {
-    this.#do((player) => player.play());
+    this.#view?.play();
   }
 
   /** Pauses playback. */
   pause(): void {
-    this.#do((player) => player.pause());
+    this.#view?.pause();
   }
 
   /** Shows the state after this many steps. */
   seek(step: number): void {
-    this.#do((player) => player.seek(Math.max(0, Math.trunc(step))));
+    this.#view?.seek(Math.max(0, Math.trunc(step)));
   }
 
   /** Moves forwards by `steps`, or backwards if negative. Stops at the first or last step. */
   step(steps = 1): void {
-    this.#do((player) => player.stepBy(Math.trunc(steps)));
+    this.#view?.step(Math.trunc(steps));
   }
 
-  /** Opens the output of `kubectl get`, or plays a scenario file. */
-  async open(text: string, name = "kube-loupe.yaml"): Promise<void> {
-    await this.begin();
-    this.#do((player) => player.openText(name, text));
+  /** Opens the output of `kubectl get`, or plays a scenario file. A figure also accepts a frame file. */
+  async open(text: string, name: string = INLINE_NAME): Promise<void> {
+    if (this.#view instanceof PlayerView) {
+      this.#view.open({ type: "text", name, text });
+    } else {
+      this.#opened = { name, text };
+      await this.#load();
+    }
   }
 
   override addEventListener<K extends keyof KubeLoupeEventMap>(
@@ -209,164 +193,182 @@ export class KubeLoupe extends Base {
     super.addEventListener(type, listener, options);
   }
 
-  /** Does something with the player, if there is one. */
-  #do<T>(deed: (player: Player) => T): T | undefined {
-    const player = this.#place?.player;
-    return player === undefined ? undefined : this.#engine?.guarded(() => deed(player));
-  }
-
-  async #start(): Promise<void> {
-    this.#seen?.disconnect();
-    const engine = await import("./player.js");
-    await engine.start(modules.module, modules.yaml);
-    const root = this.shadowRoot;
-    if (!this.isConnected || root === null) {
-      this.#beginning = undefined;
-      return;
-    }
-    root.adoptedStyleSheets = [engine.sheet()];
-    this.#engine = engine;
-    this.#place = engine.enter((error, rescued) => this.#crash(error, rescued));
-    const fallback = document.createElement("slot");
-    fallback.className = "fallback";
-    root.replaceChildren(this.#place.frame, fallback);
-    this.#do((player) => {
-      const wishes = new engine.PlayerWishes(this.#word("lang"), this.#word("theme"), this.#word("lens"), this.#word("controls"));
-      player.begin(wishes, (type: string, detail: unknown) => this.#tell(type, detail));
-      wishes.free();
-    });
-    const content = this.#rescued?.content ?? null;
-    this.#rescued = undefined;
-    if (content === null) {
-      await this.#open();
-    } else {
-      this.#do((player) => player.openRescued(JSON.stringify(content)));
-    }
-  }
-
-  #language(): string {
-    return this.#word("lang") || navigator.language;
-  }
-
-  #word(name: string): string {
+  #attribute(name: string): string {
     return this.getAttribute(name) ?? "";
   }
 
-  /** The visualizer has failed. It says so here, and leaves the rest of the page alone. */
-  #crash(error: unknown, rescued: Rescued): void {
-    this.#fetching?.abort();
-    this.#fetching = undefined;
-    this.#place = undefined;
-    this.#beginning = undefined;
-    this.#rescued = rescued;
-    const fallback = document.createElement("slot");
-    fallback.className = "fallback";
-    const box = this.#engine?.crashBox({ lang: this.#language(), theme: this.#word("theme"), rescued, error }, () => void this.begin());
-    this.shadowRoot?.replaceChildren(...(box === undefined ? [] : [box]), fallback);
-    this.#fail(error);
+  get #isFigure(): boolean {
+    return this.#attribute("controls") === "figure" && !this.hasAttribute("lesson");
   }
 
-  async #open(): Promise<void> {
-    if (this.#place === undefined) {
-      return;
+  /** Figures and lessons take their defaults from the page. The player takes them from the browser. */
+  get #followsSite(): boolean {
+    return this.#isFigure || this.hasAttribute("lesson");
+  }
+
+  get #lang(): string {
+    const tag = (this.#followsSite ? this.closest("[lang]") : this)?.getAttribute("lang") || navigator.language;
+    return /^zh/i.test(tag) ? "zh-Hans" : "en";
+  }
+
+  get #theme(): string {
+    const theme = this.#attribute("theme") || (this.#followsSite ? "site" : "");
+    return theme === "site" ? this.#shell.site.theme : theme;
+  }
+
+  get #step(): number | undefined {
+    return /^\d+$/.test(this.#attribute("step")) ? Number(this.#attribute("step")) : undefined;
+  }
+
+  #updateAppearance(): void {
+    const [before, view, lang, theme] = [this.#applied, this.#view, this.#lang, this.#theme];
+    this.#applied = { lang, theme };
+    this.#shell.setTheme(theme);
+    if (view instanceof PlayerView) {
+      if (lang !== before.lang) view.call((player) => player.setLanguage(lang));
+      if (theme !== before.theme) view.call((player) => player.setTheme(theme));
+    } else if (this.#isFigure && this.#loading !== undefined && lang !== before.lang) {
+      void this.#load(view?.frame);
     }
-    this.#fetching?.abort();
-    const step = this.#word("step");
-    const link = step.search(/#v\d+\//);
-    this.#wanted = /^\d+$/.test(step) ? Number(step) : undefined;
-    if (link >= 0) {
-      this.#do((player) => player.openLink(step.slice(link)));
-      return;
+  }
+
+  /** Replaces the content with whatever `mount` shows, or with its error. */
+  #replace(mount: (signal: AbortSignal) => Promise<void>): Promise<void> {
+    this.#stop();
+    this.#task = new AbortController();
+    const { signal } = this.#task;
+    this.#updateAppearance();
+    this.#shell.site.observe(() => this.#updateAppearance(), signal);
+    this.#loading = mount(signal).catch((error: unknown) => (signal.aborted ? this.#loading : this.#fail(error)));
+    return this.#loading;
+  }
+
+  async #load(frame?: number): Promise<void> {
+    if (!this.isConnected) return;
+    await this.#replace(async (signal) => {
+      const source = this.#opened
+        ? textSource(this.#opened.name, this.#opened.text, this.#lang)
+        : await readSource(this, this.#lang, signal);
+      if (!this.#isFigure) return this.#showPlayer(source ?? { type: "scenario", name: "shop" }, signal);
+      const file = await this.#frames(source, signal);
+      signal.throwIfAborted();
+      this.#showFigure(file, frame ?? this.#step ?? 0);
+    });
+  }
+
+  /** The frames of a source. Only those that were not precomputed need the engine. */
+  async #frames(source: Source | undefined, signal: AbortSignal): Promise<FrameFile> {
+    const [lang, lens] = [this.#lang, this.#attribute("lens")];
+    if (source?.type === "frames") return source.file;
+    if (source?.type === "scenario") {
+      const file = await builtInFrames(source.name, lang);
+      return lens === "" || lens === file.lens ? file : this.#frames({ ...file.source, type: "text" }, signal);
     }
-    const source = this.getAttribute("src");
-    if (source !== null) {
-      const fetching = new AbortController();
-      this.#fetching = fetching;
-      try {
-        const text = await fetched(new URL(source, this.baseURI), fetching.signal, this.#language());
-        if (!fetching.signal.aborted) {
-          this.#do((player) => player.openText(source.split("/").at(-1) ?? source, text));
-        }
-      } catch (error) {
-        if (!fetching.signal.aborted) {
-          this.#fail(error);
-        }
-      }
-      return;
-    }
-    const sample = this.getAttribute("scenario");
-    if (sample !== null) {
-      if (this.#do((player) => player.openSample(sample)) === false) {
-        const names = this.#engine?.sampleNames() ?? [];
-        this.#fail(new Error(messages.element_unknown_scenario(this.#language(), { name: sample, names: names.join(", ") })));
-      }
-      return;
-    }
-    const inline = this.querySelector<HTMLScriptElement>(
-      ":scope > script[type='application/yaml'], :scope > script[type='application/json']",
+    if (source?.type !== "text") throw new Error(messages.element_figure_without_source(lang));
+    const engine = await this.#engine(signal);
+    return parseFrameFile(source.name, await engine.computeFrames(source.name, source.text, lens, lang), lang);
+  }
+
+  async #engine(signal: AbortSignal): Promise<Engine> {
+    signal.throwIfAborted();
+    const onProgress = this.#shell.showProgress(this.#lang);
+    const engine = await import("./player.js");
+    await engine.start(modules.module, modules.yaml, onProgress);
+    return engine;
+  }
+
+  #showFigure(file: FrameFile, frame: number): FigureView {
+    const view: FigureView = new FigureView({
+      file,
+      lang: this.#lang,
+      emit: (type, detail) => queueMicrotask(() => this.#emit(type, detail)),
+      onTry: () => this.#tryFigure(file, view.frame),
+    });
+    this.#view = view;
+    this.#shell.content.append(view.element);
+    this.#shell.reveal();
+    view.seek(frame);
+    return view;
+  }
+
+  #tryFigure(file: FrameFile, frame: number): void {
+    const back = button("return", messages.element_return(this.#lang), () =>
+      this.#replace(async () => this.#showFigure(file, frame).tryButton.focus()),
     );
-    if (inline !== null) {
-      this.#do((player) => player.openText(inline.title || "kube-loupe.yaml", dedented(inline.textContent ?? "")));
-    } else {
-      this.#do((player) => player.openSample("shop"));
-    }
+    void this.#replace((signal) => {
+      this.#shell.content.append(back);
+      this.#shell.content.classList.add("trying", "ready");
+      back.focus({ preventScroll: true });
+      this.scrollIntoView({ block: "nearest" });
+      return this.#showPlayer({ type: "frames", file, frame }, signal);
+    });
   }
 
-  #tell(type: string, detail: unknown): void {
-    const wanted = this.#wanted;
-    // The way ahead is known once the history was followed to its end; before that the step may not exist.
-    if (type === "verdict" && wanted !== undefined) {
-      this.#wanted = undefined;
-      this.#do((player) => player.openStep(wanted));
-    }
-    // The player is in the middle of its own work; whoever listens may call it.
-    queueMicrotask(() => this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true })));
+  async #showPlayer(source: Source, signal: AbortSignal): Promise<void> {
+    const engine = await this.#engine(signal);
+    signal.throwIfAborted();
+    const builtIn = source.type === "scenario" ? FIGURES.get(source.name) : undefined;
+    this.#shell.adopt(engine.sheet());
+    this.#view = new PlayerView(engine, this.#shell.content, {
+      ...this.#applied,
+      lens: source.type === "frames" ? source.file.lens : this.#attribute("lens") || (builtIn?.lens ?? ""),
+      controls: this.#followsSite ? "full" : this.#attribute("controls"),
+      emit: (type, detail) => this.#emit(type, detail),
+      onReady: () => this.#shell.reveal(),
+      onError: (message) => this.#fail(message),
+      onCrash: (error, rescued) => this.#showCrash(engine, error, rescued),
+    });
+    this.#view.open(source, this.#followsSite || source.type === "rescued" ? undefined : this.#step);
   }
 
-  #fail(error: unknown): void {
-    const message = error instanceof Error ? error.message : String(error);
-    this.dispatchEvent(new CustomEvent("error", { detail: { message }, bubbles: true }));
-    // What lies in the element is still there to read; where there is nothing, the message is better than nothing.
-    if (this.#place === undefined && this.#rescued === undefined && this.shadowRoot !== null && this.childElementCount === 0) {
-      const notice = document.createElement("p");
-      notice.setAttribute("role", "alert");
-      notice.textContent = `kube-loupe: ${message}`;
-      this.shadowRoot.replaceChildren(notice);
-    }
+  #showCrash(engine: Engine, error: unknown, rescued: Rescued): void {
+    const source: Source = { type: "rescued", text: JSON.stringify(rescued.content) };
+    const restart = () =>
+      rescued.content === null ? this.#load() : this.#replace((signal) => this.#showPlayer(source, signal));
+    this.#view = undefined;
+    this.#loading = undefined;
+    this.#shell.content.append(engine.crashBox({ ...this.#applied, rescued, error }, restart));
+    this.#shell.reveal();
+    this.#emit("error", { message: messageOf(error) });
   }
 
-  #end(): void {
-    this.#seen?.disconnect();
-    this.#seen = undefined;
-    this.#fetching?.abort();
-    this.#fetching = undefined;
-    this.#beginning = undefined;
-    const place = this.#place;
-    this.#place = undefined;
-    this.#rescued = undefined;
-    if (place !== undefined) {
-      this.#engine?.leave(place);
-    }
-    const fallback = document.createElement("slot");
-    this.shadowRoot?.replaceChildren(fallback);
+  #fail(error: unknown): undefined {
+    const message = messageOf(error);
+    this.#closeView();
+    this.#shell.showError(`kube-loupe: ${message}`);
+    console.error(`kube-loupe: ${message}`);
+    this.#emit("error", { message });
+  }
+
+  #emit(type: string, detail: unknown): void {
+    this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true }));
+  }
+
+  #closeView(): void {
+    this.#view?.close();
+    this.#view = undefined;
+    this.#loading = undefined;
+  }
+
+  #stop(): void {
+    this.#visibility?.disconnect();
+    this.#visibility = undefined;
+    this.#task.abort();
+    this.#closeView();
+    this.#shell.clear();
   }
 }
 
-async function fetched(address: URL, signal: AbortSignal, lang: string): Promise<string> {
-  const response = await fetch(address, { signal });
-  if (!response.ok) {
-    throw new Error(messages.http_failed(lang, { url: address.href, status: response.status }));
-  }
-  return response.text();
-}
+const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
-/** The text without the indentation that all of its lines share, since a script stands somewhere in a page. */
-function dedented(text: string): string {
-  const lines = text.replace(/^\s*\n/, "").split("\n");
-  const indents = lines.filter((line) => line.trim() !== "").map((line) => line.length - line.trimStart().length);
-  const shared = Math.min(...indents);
-  return Number.isFinite(shared) ? lines.map((line) => line.slice(shared)).join("\n") : text;
-}
+// React and Vue assign `step="3"` to the property of that name, which would replace the method.
+const { step } = KubeLoupe.prototype;
+Object.defineProperty(KubeLoupe.prototype, "step", {
+  get: () => step,
+  set(this: KubeLoupe, value: unknown) {
+    this.setAttribute("step", String(value ?? ""));
+  },
+});
 
 declare global {
   interface HTMLElementTagNameMap {

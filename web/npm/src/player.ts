@@ -1,15 +1,19 @@
 // What the element needs once it begins: the visualizer's module, its bindings and its style sheet. `define` loads this
 // when the first element comes into view, so a page whose reader never scrolls there loads nothing.
-import init, { __wbg_reset_state, hasPanicked, Player, PlayerWishes, rescue, sampleNames, useYaml } from "../dist/wasm/player.js";
+import init, { __wbg_reset_state, FigureHandle, hasPanicked, lessonNames, Player, PlayerWishes, rescue, sampleNames, setYamlParser, useYaml } from "../dist/wasm/player.js";
 import text from "../dist/wasm/player.css";
 import { crashBox, type Rescued } from "./crash.js";
+import { PLAYER_BYTES } from "../dist/generated/element.js";
+import * as messages from "../dist/locales/messages.js";
+import { shareGestures, withPassivePanels } from "./element/gestures.js";
 import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
 
-export { crashBox, Player, PlayerWishes, sampleNames };
+export { crashBox, lessonNames, Player, PlayerWishes, sampleNames };
 
 let loading: Promise<void> | undefined;
 let memory: WebAssembly.Memory | undefined;
+const progressListeners = new Set<(fraction: number) => void>();
 let style: CSSStyleSheet | undefined;
 
 /** The module has failed: nothing may call it any more but for what it has kept, until it begins anew. */
@@ -26,7 +30,9 @@ let parser: Once<Parser> | undefined;
 export async function start(
   source: ModuleSource = new URL("./wasm/player_bg.wasm", import.meta.url),
   yaml: ModuleSource = new URL("./wasm/yaml_bg.wasm", import.meta.url),
+  onProgress: (fraction: number) => void = () => {},
 ): Promise<void> {
+  progressListeners.add(onProgress);
   parser ??= new Once(
     async () => (await import("./yaml.js")).glue,
     () => yaml,
@@ -35,7 +41,7 @@ export async function start(
     loading = undefined;
     throw error;
   });
-  await loading;
+  await loading.finally(() => progressListeners.delete(onProgress));
   if (failed) {
     __wbg_reset_state();
     const again = parser;
@@ -72,6 +78,7 @@ function made(): Place {
   const frame = document.createElement("div");
   frame.className = "loupe-frame";
   frame.setAttribute("part", "frame");
+  shareGestures(frame);
   // The place finds out that it is in a shadow root when something is put there, not before.
   const player = new Player(frame);
   return { frame, player, number: player.place };
@@ -143,7 +150,12 @@ export function memoryBytes(): number {
 
 async function begin(source: ModuleSource, parser: Once<Parser>): Promise<void> {
   moduleName = source instanceof URL || typeof source === "string" ? String(source) : "player_bg.wasm";
-  ({ memory } = await init({ module_or_path: await readable(source) }));
+  const module = await readable(source);
+  if (module instanceof Response) {
+    // `init` reports a failed download.
+    reportProgress(module.clone()).catch(() => {});
+  }
+  ({ memory } = await init({ module_or_path: module }));
   useYaml(() => parser.start());
   addEventListener("error", (event) => watch(event, event.error));
   addEventListener("unhandledrejection", (event) => watch(event, event.reason));
@@ -153,7 +165,40 @@ async function begin(source: ModuleSource, parser: Once<Parser>): Promise<void> 
 export function sheet(): CSSStyleSheet {
   if (style === undefined) {
     style = new CSSStyleSheet();
-    style.replaceSync(text);
+    style.replaceSync(withPassivePanels(text));
   }
   return style;
+}
+
+/** Counts decoded bytes, because Content-Length is the compressed size. */
+async function reportProgress(response: Response): Promise<void> {
+  let received = 0;
+  const write = (chunk: Uint8Array) => {
+    received += chunk.length;
+    for (const listener of progressListeners) listener(received / PLAYER_BYTES);
+  };
+  await response.body?.pipeTo(new WritableStream({ write }));
+}
+
+/** Simulates a scenario and returns the text of its frame file. Call `start` first. */
+export async function computeFrames(name: string, text: string, lens: string, lang: string): Promise<string> {
+  try {
+    JSON.parse(text);
+  } catch {
+    setYamlParser(await parser?.start());
+  }
+  const frames = guarded(() => {
+    const figure = new FigureHandle(name, text, lens, lang, () => {
+      throw new Error(messages.element_files_unsupported(lang));
+    });
+    try {
+      return figure.frames();
+    } finally {
+      figure.free();
+    }
+  });
+  if (frames === undefined) {
+    throw new Error(`${name}: ${messages.crash_title(lang)}`);
+  }
+  return frames;
 }

@@ -157,7 +157,7 @@ test("what is wrong is said in an event and in the element", async (t) => {
     `<kube-loupe id="gone" src="gone.yaml"></kube-loupe>
      <kube-loupe id="none" scenario="nonsense"></kube-loupe>
      <kube-loupe id="broken"><script type="application/yaml">kind: [</script></kube-loupe>`,
-    { expected: /404/ },
+    { expected: /404|^kube-loupe: / },
   );
   for (const id of ["gone", "none", "broken"]) {
     await page.locator(`#${id}`).scrollIntoViewIfNeeded();
@@ -165,6 +165,9 @@ test("what is wrong is said in an event and in the element", async (t) => {
   assert.match((await heard(page, "gone", "error")).message, /gone\.yaml returned HTTP 404/);
   assert.match((await heard(page, "none", "error")).message, /nonsense.*shop.*stuck/);
   assert.match((await heard(page, "broken", "error")).message, /kube-loupe\.yaml/);
+  for (const id of ["gone", "none", "broken"]) {
+    assert.equal(await page.locator(`#${id} [role=alert]`).innerText(), `kube-loupe: ${(await heard(page, id, "error")).message}`);
+  }
 });
 
 test("elements share one module, and load nothing before they come into view", async (t) => {

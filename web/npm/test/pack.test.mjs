@@ -14,8 +14,9 @@ const shipped = await published(after);
 test("what is published is what is needed", () => {
   const types = shipped.files.filter((file) => file.endsWith(".d.ts"));
   assert.ok(types.includes("dist/types.d.ts") && types.every((file) => !file.includes("cli")), types.join());
+  assert.ok(shipped.files.includes("dist/frames/foreground.zh.js"));
   assert.deepEqual(
-    shipped.files.filter((file) => !types.includes(file)),
+    shipped.files.filter((file) => !types.includes(file) && !/^dist\/frames\/[\w-]+\.(en|zh)\.js$/.test(file)),
     [
       "LICENSE-APACHE",
       "LICENSE-MIT",
@@ -30,6 +31,7 @@ test("what is published is what is needed", () => {
       "dist/markdown-it.js",
       "dist/player.js",
       "dist/remark.js",
+      "dist/style.css",
       "dist/wasm/engine_bg.wasm",
       "dist/wasm/player_bg.wasm",
       "dist/wasm/yaml_bg.wasm",
@@ -57,7 +59,7 @@ test("publint has nothing to say", async () => {
 });
 
 test("the types are right however they are resolved", async () => {
-  const args = ["--profile", "esm-only", "--format", "json", "--exclude-entrypoints", "./engine.wasm", "./yaml.wasm", "./player.wasm"];
+  const args = ["--profile", "esm-only", "--format", "json", "--exclude-entrypoints", "./engine.wasm", "./yaml.wasm", "./player.wasm", "./style.css"];
   const { analysis } = JSON.parse(await node([tool("@arethetypeswrong/cli/dist/index.js"), shipped.tarball, ...args]));
   assert.deepEqual(analysis.problems.filter(({ kind, resolutionKind }) => kind !== "CJSResolvesToESM" && resolutionKind !== "node10"), []);
   assert.deepEqual(Object.keys(analysis.entrypoints).filter((entry) => analysis.entrypoints[entry].hasTypes), [".", "./define", "./figure", "./remark", "./markdown-it", "./inline", "./worker"]);

@@ -66,9 +66,9 @@ async function answers(t, html) {
   const browser = await startBrowser(after);
   const site = await serveSite(t, { "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>A page</title>${html}</html>` });
   const page = await browser.newPage();
-  await page.addInitScript(() => {
-    document.addEventListener("verdict", () => (globalThis.answered = true), true);
-  });
+  await page.addInitScript((type) => {
+    document.addEventListener(type, () => (globalThis.answered = true), true);
+  }, html.includes('controls="figure"') ? "step" : "verdict");
   await page.goto(`${site.url}/`);
   await page.waitForFunction(() => globalThis.answered);
   await page.close();

@@ -1,5 +1,5 @@
-use crate::hooks::Desk;
-use crate::state::View;
+use crate::hooks::{Desk, Timeline};
+use crate::state::{Lens, View};
 use js_sys::{Function, JSON, JsString, Object, Reflect};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::forecast::impact_json;
@@ -45,30 +45,53 @@ impl Listener {
         }
     }
 
+    fn report_step(&self, timeline: Timeline) {
+        let detail = object(&[
+            ("step", count(timeline.position)),
+            ("steps", count(timeline.length)),
+            ("complete", timeline.complete.into()),
+            ("seconds", seconds(timeline.time)),
+        ]);
+        self.tell("step", &detail);
+    }
+
     fn tell(&self, event: &str, detail: &JsValue) {
         // Whatever the page throws is the page's.
         let _ = self.0.tell.call2(&JsValue::NULL, &JsString::from(event), detail);
     }
 }
 
-/// Tells the page around what is shown: `step`, `verdict` and `error`.
+/// Reports `step`, `verdict` and `error` to the element, and `opened` when there is something new to show.
 #[hook]
 pub fn use_listener(listener: Option<&Listener>, view: &Rc<View>, desk: &Desk) {
     let listener = listener.cloned();
-    if let Some(listener) = &listener {
+    if let Some(listener) = listener.clone() {
         listener.0.desk.replace(Some(desk.clone()));
+        desk.observe_timelines(Callback::from(move |timeline| listener.report_step(timeline)));
     }
     {
         let listener = listener.clone();
-        use_effect_with(view.frame.clone(), move |frame| {
+        // A link to a preset opens no cluster.
+        let is_open = view.source.is_some()
+            || view.lesson.is_some()
+            || view.busy.is_none() && view.requests.iter().any(Option::is_some);
+        use_effect_with((is_open, view.lineage), move |_| {
+            if let Some(listener) = listener.filter(|_| is_open) {
+                listener.tell("opened", &JsValue::NULL);
+            }
+        });
+    }
+    {
+        let listener = listener.clone();
+        let frame = view.frame.clone().filter(|_| view.lens == Lens::Deletion);
+        use_effect_with(frame, move |frame| {
             if let (Some(listener), Some(frame)) = (listener, frame) {
-                let detail = object(&[
-                    ("step", count(frame.position)),
-                    ("steps", count(frame.length)),
-                    ("complete", frame.complete.into()),
-                    ("seconds", seconds(frame.time)),
-                ]);
-                listener.tell("step", &detail);
+                listener.report_step(Timeline {
+                    position: frame.position,
+                    length: frame.length,
+                    complete: frame.complete,
+                    time: frame.time,
+                });
             }
         });
     }

@@ -3,6 +3,7 @@
 mod busy_strip;
 mod cluster_form;
 mod controller_picker;
+mod embed_panel;
 mod find_box;
 mod help_sheet;
 mod listener;

@@ -1,6 +1,6 @@
 use crate::cluster::Sample;
 use crate::hooks::{Desk, address};
-use crate::state::{Inputs, Lesson, Screen, Shared};
+use crate::state::{Inputs, LensState, Lesson, Screen, Script, Shared};
 use std::rc::Rc;
 
 /// What is opened at first.
@@ -18,6 +18,8 @@ pub enum Opening {
     Link(Rc<str>),
     /// What was saved after a failure.
     Rescued(Rc<str>),
+    /// A scenario, and the state in which its lens starts.
+    Script(Script, Box<LensState>),
     /// A text with this name.
     Text(Rc<str>, Rc<str>),
 }
@@ -48,6 +50,7 @@ impl Opening {
                     desk.open_shared(shared);
                 }
             }
+            Opening::Script(script, state) => desk.open_script_in(script.clone(), (**state).clone()),
             Opening::Text(name, text) => {
                 desk.open_files(Inputs::one(&**name, text.as_bytes().to_vec()));
             }

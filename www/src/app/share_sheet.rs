@@ -1,3 +1,4 @@
+use super::embed_panel::EmbedPanel;
 use crate::components::{CopyButton, SheetFrame};
 use crate::hooks::{Desk, copy, download, use_desk};
 use crate::state::{Act, Lens, LinkError, SavedState};
@@ -48,6 +49,10 @@ pub fn ShareSheet(props: &Props) -> Html {
             revision.set(*revision + u32::from(changed));
             changed
         }
+    };
+    let check_private = {
+        let became_private = became_private.clone();
+        Callback::from(move |()| became_private())
     };
     let on_consent = {
         let consented = consented.clone();
@@ -140,6 +145,7 @@ pub fn ShareSheet(props: &Props) -> Html {
                 <label class="check"><input type="checkbox" checked={*stores} onchange={on_store} />{tr!(lang, share_store_private)}</label>
             }
             <dl class="shares">
+                <EmbedPanel {disabled} became_private={check_private} />
                 if props.lens == Lens::Deletion {
                     <dt>{tr!(lang, share_image)}</dt>
                     <dd>

@@ -1,11 +1,14 @@
+use super::openings;
 use super::slot::{Props as SlotProps, Slot};
 use crate::app::{App, AppProps, Listener, Opening};
 use crate::cluster::Sample;
 use crate::hooks::Desk;
 use crate::host::{Controls, Host, Wishes};
 use crate::lessons;
-use crate::state::{Act, LEARN_ROUTE, Lens, Lesson, Theme};
+use crate::state::{Act, LEARN_ROUTE, Lens, LensSource, Lesson, Theme};
+use crate::ui::StepCommand;
 use js_sys::Function;
+use kubeloupe_engine::examples::Example;
 use kubeloupe_formats::text::Lang;
 use std::cell::Cell;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -27,7 +30,7 @@ pub fn start_page() {
 #[wasm_bindgen(js_name = sampleNames)]
 pub fn sample_names() -> Vec<String> {
     let clusters = Sample::ALL.iter().map(|sample| sample.slug);
-    let scenarios = Lesson::ALL.iter().map(|lesson| lesson.slug);
+    let scenarios = Example::ALL.iter().map(|example| example.name);
     clusters.chain(scenarios).map(str::to_owned).collect()
 }
 
@@ -128,6 +131,7 @@ impl Player {
     pub fn open_sample(&mut self, name: &str) -> bool {
         let sample = Sample::of_slug(name).map(Opening::Sample);
         let opening = sample.or_else(|| Lesson::of_slug(name).map(Opening::Lesson));
+        let opening = opening.or_else(|| Some(openings::example(Example::find(name)?, self.lens())));
         let is_known = opening.is_some();
         opening.into_iter().for_each(|opening| self.open(opening));
         is_known
@@ -147,6 +151,26 @@ impl Player {
     #[wasm_bindgen(js_name = openText)]
     pub fn open_text(&mut self, name: &str, text: &str) {
         self.open(Opening::Text(name.into(), text.into()));
+    }
+
+    /// Opens the `source` of a frame file at one of its `frames`, both given as JSON. Returns whether they are valid.
+    #[wasm_bindgen(js_name = openFigure)]
+    pub fn open_figure(&mut self, source: &str, frame: &str) -> bool {
+        let [source, frame] = [source, frame].map(|json| serde_json::from_str(json).unwrap_or_default());
+        let opening = openings::figure(&source, &frame, self.lens());
+        opening.map(|opening| self.open(opening)).is_some()
+    }
+
+    /// If the text that was just opened is a dump, shows it in place of the lens's preset. Returns whether it did.
+    #[wasm_bindgen(js_name = showDumpInLens)]
+    pub fn show_dump_in_lens(&self, name: &str, text: &str) -> bool {
+        let source = match self.lens() {
+            Lens::Deletion => return false,
+            Lens::Nodes | Lens::Expectations => LensSource::Cluster,
+            Lens::Hash => LensSource::Scenario(openings::script(name, text)),
+        };
+        let desk = self.desk().filter(|desk| desk.view().told.is_none());
+        desk.map(|desk| desk.show_in_lens(self.lens(), source)).is_some()
     }
 
     /// Opens what `rescue` gave as `content`, as JSON.
@@ -179,6 +203,15 @@ impl Player {
         self.app.as_ref().and_then(|(_, listener)| listener.desk())
     }
 
+    /// The lens that is shown, or will be once the app has rendered.
+    fn lens(&self) -> Lens {
+        let initial = || Some(self.app.as_ref()?.0.wishes()?.lens);
+        self.desk()
+            .map(|desk| desk.view().lens)
+            .or_else(initial)
+            .unwrap_or_default()
+    }
+
     /// Speaks another language.
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
@@ -197,13 +230,16 @@ impl Player {
         let lens = Lens::of_slug(slug);
         if let Some(lens) = lens {
             self.act(Act::Look(lens));
+            self.desk().inspect(|desk| desk.offer_scenario(lens));
         }
         lens.is_some()
     }
 
     /// Begins to watch what was asked, or goes on with it.
     pub fn play(&self) {
-        if let Some(desk) = self.desk() {
+        if let Some(desk) = self.desk()
+            && !desk.command_lens(|_| StepCommand::Play(true))
+        {
             if desk.view().frame.is_some() {
                 desk.act(Act::Play(true));
             } else {
@@ -214,12 +250,18 @@ impl Player {
 
     /// Stops where it is.
     pub fn pause(&self) {
-        self.act(Act::Play(false));
+        if let Some(desk) = self.desk()
+            && !desk.command_lens(|_| StepCommand::Play(false))
+        {
+            desk.act(Act::Play(false));
+        }
     }
 
     /// Shows the state after this many steps.
     pub fn seek(&self, step: u32) {
-        if let Some(desk) = self.desk() {
+        if let Some(desk) = self.desk()
+            && !desk.command_lens(|_| StepCommand::Seek(step as usize))
+        {
             desk.seek(step as usize);
         }
     }
@@ -227,15 +269,19 @@ impl Player {
     /// Watches what was asked, and shows the state after this many steps as soon as the way there is known.
     #[wasm_bindgen(js_name = openStep)]
     pub fn open_step(&self, step: u32) {
-        if let Some(desk) = self.desk() {
-            desk.watch_from(step as usize);
+        match self.desk() {
+            Some(desk) if self.lens() == Lens::Deletion => desk.watch_from(step as usize),
+            Some(desk) => desk.seek_when_simulated(step as usize),
+            None => {}
         }
     }
 
     /// Goes on by this many steps, or back.
     #[wasm_bindgen(js_name = stepBy)]
     pub fn step_by(&self, steps: i32) {
-        if let Some(desk) = self.desk() {
+        if let Some(desk) = self.desk()
+            && !desk.command_lens(|at| StepCommand::Seek(at.position.saturating_add_signed(steps as isize)))
+        {
             desk.step_by(steps as isize);
         }
     }

@@ -4,4 +4,5 @@
 mod exports;
 mod figure;
 mod lesson;
+mod openings;
 mod slot;

@@ -28,6 +28,7 @@ pub(super) struct Sharing {
     task: u64,
     waiting: Vec<(Lens, LensState)>,
     pub(super) restores_drawing: bool,
+    pub(super) remote: super::remote::Remote,
 }
 
 impl Desk {
@@ -206,18 +207,11 @@ impl Desk {
     /// Hands a scenario to the lens that is shown, or switches to Deletion if that lens cannot play it.
     pub(super) fn route_scenario(&self, script: Script, scenario: Arc<Scenario>) {
         let lens = self.view().lens;
-        // A parsed scenario has no templates, and deletion scenarios often omit them.
-        let lacks_templates =
-            lens == Lens::Hash && script.files.is_empty() && !script.text.contains("containers");
-        if !lens.plays(&scenario) || lacks_templates {
+        if !can_play(lens, &script, &scenario) {
             self.act(Act::Look(Lens::Deletion));
         } else if lens != Lens::Deletion {
             self.act(Act::Version(scenario.config.minor));
-            let state = LensState {
-                source: LensSource::Scenario(script),
-                position: 0,
-                options: Value::Null,
-            };
+            let state = self.starting_state(script);
             self.act(Act::Request(
                 lens,
                 Rc::new(LensRequest {
@@ -227,4 +221,12 @@ impl Desk {
             ));
         }
     }
+}
+
+/// Whether a lens has anything to show for a scenario file.
+pub(super) fn can_play(lens: Lens, script: &Script, scenario: &Scenario) -> bool {
+    // A parsed scenario has no templates, and deletion scenarios often omit them.
+    let lacks_templates =
+        lens == Lens::Hash && script.files.is_empty() && !script.text.contains("containers");
+    lens.plays(scenario) && !lacks_templates
 }

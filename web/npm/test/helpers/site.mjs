@@ -3,6 +3,7 @@ import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 
@@ -23,7 +24,7 @@ export const STRICT = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
  * Serves `pages`, texts by their paths, and the package; closes when the test ends. `folders` are further folders by the
  * path at which they are served; `policy: false` is none. Returns the address and what was asked for.
  */
-export async function serveSite(t, pages, { policy = STRICT, folders = {} } = {}) {
+export async function serveSite(t, pages, { policy = STRICT, folders = {}, gzip = false } = {}) {
   const places = Object.entries({ "/kubeloupe/": DIST, ...folders });
   const requests = [];
   const server = createServer(async (request, response) => {
@@ -39,6 +40,9 @@ export async function serveSite(t, pages, { policy = STRICT, folders = {} } = {}
     const place = places.find(([prefix]) => path.startsWith(prefix));
     const file = place && join(place[1], normalize(path.slice(place[0].length)));
     const bytes = file?.startsWith(place[1]) ? await readFile(file).catch(() => undefined) : undefined;
+    if (gzip && bytes !== undefined) {
+      return response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(gzipSync(bytes));
+    }
     return bytes === undefined ? response.writeHead(path === "/favicon.ico" ? 204 : 404).end() : response.writeHead(200, headers).end(bytes);
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", listening));

@@ -6,7 +6,7 @@ use super::source_bar::source_bar;
 use super::state::{Command, Comparison, Options, Target, replica_sets, scenario_file};
 use super::sync_log::sync_log;
 use crate::components::RuleLink;
-use crate::hooks::{use_desk, use_lens_keys, use_main_tag};
+use crate::hooks::{Timeline, use_desk, use_lens_keys, use_main_tag, use_remote};
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Act, Lens, LensSource, LensState, View};
 use crate::text::format_clock;
@@ -224,6 +224,13 @@ pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
     let comparison = handle.comparison.borrow();
     let (position, length) = (comparison.session.position(), comparison.session.length());
     let (complete, time) = (comparison.is_complete(), comparison.views[0].time);
+    let timeline = Timeline {
+        position,
+        length,
+        complete,
+        time,
+    };
+    use_remote(Lens::Expectations, timeline, on_command.clone());
     let steps = (handle.revision.get(), length, complete);
     let axis = use_memo(steps, |_| TimeAxis::new(&comparison));
     let data = use_memo((steps, lang), |_| chart_data(&comparison, &axis, lang));

@@ -5,11 +5,12 @@ use super::state::{Busy, Comparison, HashAct, HashOptions, HashView, Load, Other
 use super::subject_bar::SubjectBar;
 use super::template_panel::TemplatePanel;
 use super::version_list::VersionList;
-use crate::hooks::{use_desk, use_lens_keys, use_main_tag};
+use crate::hooks::{Timeline, use_desk, use_lens_keys, use_main_tag, use_remote};
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Act, Inputs, Lens, LensState};
-use crate::ui::{Progress, use_lang};
+use crate::ui::{Progress, StepCommand, use_lang};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_core::object::Time;
 use kubeloupe_formats::template::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -71,6 +72,7 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
         );
     }
     use_jobs(&view, &send);
+    use_tabs_as_steps(&view, &send);
     let count = view.collision_count();
     let subject = use_subject(&view);
     let revisions = use_revisions(&view);
@@ -117,6 +119,28 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
             </@>
         </ContextProvider<Callback<HashAct>>>
     }
+}
+
+/// This lens has no timeline, so the element steps through its tabs.
+#[hook]
+fn use_tabs_as_steps(view: &HashView, send: &Callback<HashAct>) {
+    let length = Stage::ALL.len() - 1;
+    let position = view.stage.tab();
+    let timeline = Timeline {
+        position,
+        length,
+        complete: view.load.is_none(),
+        time: Time::START,
+    };
+    let send = send.clone();
+    let on_command = Callback::from(move |command| {
+        if let StepCommand::Seek(tab) = command
+            && let Some(stage) = Stage::of_tab(tab.min(length))
+        {
+            send.emit(HashAct::Stage(stage));
+        }
+    });
+    use_remote(Lens::Hash, timeline, on_command);
 }
 
 /// What is looked at; where it cannot be computed, what was looked at before.

@@ -1,6 +1,8 @@
 use super::state::{Msg, TICK, situation};
 use super::{PanelProps, text};
 use crate::components::RuleLink;
+use crate::hooks::{Timeline, use_remote};
+use crate::state::Lens;
 use crate::text::{format_clock, moment};
 use crate::ui::{StepBar, Terms, use_lang};
 use kubeloupe_core::object::{Duration, Time};
@@ -15,6 +17,13 @@ pub fn TimePanel(PanelProps { state, act }: &PanelProps) -> Html {
     let position = |at: Time| {
         usize::try_from(at.0 / TICK.0 + i64::from(at >= until && at.0 % TICK.0 > 0)).unwrap_or(usize::MAX)
     };
+    let timeline = Timeline {
+        position: position(cursor),
+        length: position(until),
+        complete: state.is_complete(side),
+        time: cursor,
+    };
+    use_remote(Lens::Nodes, timeline, act.reform(Msg::Step));
     let scripted = state
         .fleet
         .iter()

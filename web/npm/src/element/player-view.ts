@@ -1,0 +1,137 @@
+import * as messages from "../../dist/locales/messages.js";
+import type { OnFailure, Place, Player } from "../player.js";
+import type { Source } from "./source.js";
+
+export type Engine = typeof import("../player.js");
+
+export interface PlayerOptions {
+  lang: string;
+  theme: string;
+  lens: string;
+  controls: string;
+  emit(type: string, detail: unknown): void;
+  /** The first source is visible. */
+  onReady(): void;
+  /** The first source could not be opened. */
+  onError(message: string): void;
+  onCrash: OnFailure;
+}
+
+/** The full app, mounted in an element. */
+export class PlayerView {
+  readonly #engine: Engine;
+  readonly #options: PlayerOptions;
+  #place: Place | undefined;
+  #source: Source | undefined;
+  #isReady = false;
+  /** Until the source is open, a lens can report its default preset, so only the last `step` event is kept. */
+  #lastStep: unknown;
+  /** The step to show once the simulation exists. */
+  #step: number | undefined;
+
+  constructor(engine: Engine, parent: HTMLElement, options: PlayerOptions) {
+    this.#engine = engine;
+    this.#options = options;
+    this.#place = engine.enter((error, rescued) => {
+      this.#place = undefined;
+      options.onCrash(error, rescued);
+    });
+    parent.append(this.#place.frame);
+    this.call((player) => {
+      const settings = new engine.PlayerWishes(options.lang, options.theme, options.lens, options.controls);
+      // The player cannot be called while it renders.
+      player.begin(settings, (type: string, detail: unknown) => queueMicrotask(() => this.#onEvent(type, detail)));
+      settings.free();
+    });
+  }
+
+  /** Opens a source, at a step if one is given. Throws if a built-in name is unknown. */
+  open(source: Source, step?: number): void {
+    const { lang } = this.#options;
+    this.#source = source;
+    this.#step = step;
+    this.call((player) => {
+      if (source.type === "link") {
+        player.openLink(source.text);
+      } else if (source.type === "rescued") {
+        player.openRescued(source.text);
+      } else if (source.type === "text") {
+        player.openText(source.name, source.text);
+      } else if (source.type === "frames") {
+        const frame = source.file.frames[source.frame ?? 0];
+        if (source.file.lens === "deletion") this.#step ??= frame?.position;
+        if (!player.openFigure(JSON.stringify(source.file.source), JSON.stringify(frame))) {
+          throw new Error(messages.element_frames_invalid(lang, { name: source.file.source.name, field: "source" }));
+        }
+      } else if (source.type === "scenario" && !player.openSample(source.name)) {
+        const names = this.#engine.sampleNames().join(", ");
+        throw new Error(messages.element_unknown_scenario(lang, { name: source.name, names }));
+      } else if (source.type === "lesson" && !player.openLesson(source.name)) {
+        const names = this.#engine.lessonNames().join(", ");
+        throw new Error(messages.element_unknown_lesson(lang, { name: source.name, names }));
+      }
+    });
+  }
+
+  play(): void {
+    this.call((player) => player.play());
+  }
+
+  pause(): void {
+    this.call((player) => player.pause());
+  }
+
+  seek(step: number): void {
+    if (this.#isReady) {
+      this.call((player) => player.seek(step));
+    } else {
+      this.#step = step;
+    }
+  }
+
+  step(steps: number): void {
+    this.call((player) => player.stepBy(steps));
+  }
+
+  /** Calls the player, unless it was closed or has crashed. */
+  call(action: (player: Player) => unknown): void {
+    const player = this.#place?.player;
+    if (player !== undefined) this.#engine.guarded(() => action(player));
+  }
+
+  close(): void {
+    if (this.#place !== undefined) this.#engine.leave(this.#place);
+    this.#place = undefined;
+  }
+
+  #onEvent(type: string, detail: unknown): void {
+    if (this.#place === undefined) return;
+    if (type === "step") this.#lastStep = detail;
+    if (type === "opened") {
+      this.#onOpened();
+    } else if (type === "error" && !this.#isReady) {
+      this.#options.onError((detail as { message: string }).message);
+    } else if (type !== "step" || this.#isReady) {
+      if (type === "verdict") this.#showStep();
+      this.#options.emit(type, detail);
+    }
+  }
+
+  #onOpened(): void {
+    const source = this.#source;
+    this.#source = undefined;
+    if (source?.type === "text") {
+      this.call((player) => player.showDumpInLens(source.name, source.text) && this.#showStep());
+    }
+    if (this.#isReady) return;
+    this.#isReady = true;
+    this.#options.onReady();
+    if (this.#lastStep !== undefined) this.#options.emit("step", this.#lastStep);
+  }
+
+  #showStep(): void {
+    const step = this.#step;
+    this.#step = undefined;
+    if (step !== undefined) this.call((player) => player.openStep(step));
+  }
+}

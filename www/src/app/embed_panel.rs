@@ -1,0 +1,142 @@
+use crate::components::CopyButton;
+use crate::hooks::{Desk, download, use_desk};
+use crate::state::{Act, Lens, LensSource};
+use crate::ui::use_lang;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::figure::{FrameFile, Story};
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const SETUP: &str = "<link rel=\"stylesheet\" href=\"/kubeloupe/style.css\">\n\
+    <script type=\"module\" src=\"/kubeloupe/define.js\"></script>";
+
+/// Larger scenarios are not simulated for a figure, because that would block the page.
+const MAX_SCENARIO_BYTES: usize = 2_000_000;
+
+/// The HTML that embeds a view, and the file that it loads.
+struct Embed {
+    snippet: String,
+    file_name: String,
+    file: String,
+    /// Why the snippet embeds the player instead of a figure.
+    note: Option<String>,
+}
+
+impl Embed {
+    fn new(file: ScenarioFile, lens: Lens, lang: Lang) -> Result<Self, String> {
+        let snippet = |attributes: String| format!("{SETUP}\n<kube-loupe {attributes}></kube-loupe>");
+        match frames(&file, lens, lang) {
+            Ok(frames) => {
+                let (wide, narrow) = (frames.wide.height, frames.narrow.height);
+                let style = format!("--picture-height:{wide}px;--picture-height-narrow:{narrow}px");
+                let file_name = format!("{}-figure.json", lens.slug());
+                Ok(Embed {
+                    snippet: snippet(format!(r#"controls="figure" src="{file_name}" style="{style}""#)),
+                    file_name,
+                    file: frames.to_json(),
+                    note: None,
+                })
+            }
+            // The player cannot load a scenario's further files.
+            Err(cause) if !file.files.is_empty() => Err(cause),
+            Err(cause) => Ok(Embed {
+                snippet: snippet(format!(
+                    r#"controls="steps" lens="{}" src="{}""#,
+                    lens.slug(),
+                    file.name
+                )),
+                file_name: file.name,
+                file: file.text,
+                note: Some(tr!(lang, embed_player_instead, cause = cause)),
+            }),
+        }
+    }
+}
+
+fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<FrameFile, String> {
+    if file.text.len() + file.files.values().map(String::len).sum::<usize>() > MAX_SCENARIO_BYTES {
+        return Err(tr!(lang, embed_too_large, limit = MAX_SCENARIO_BYTES / 1_000_000));
+    }
+    Story::open(file.clone(), lens.into())
+        .and_then(|story| FrameFile::new(&story, lang))
+        .map_err(|error| error.describe(lang))
+}
+
+/// The scenario of the lens that is shown, with the user's actions and the files that it references.
+fn scenario_file(desk: &Desk) -> ScenarioFile {
+    let (view, text) = (desk.view(), desk.lens_scenario());
+    let extension = if text.starts_with('{') { "json" } else { "yaml" };
+    let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", view.lens.slug()), text);
+    let state = desk
+        .saved_state(view.lens)
+        .ok()
+        .and_then(|mut saved| saved.lenses.pop());
+    let script = match (view.lens, state.map(|(_, state)| state.source)) {
+        (Lens::Deletion, _) => view.played().map(|played| played.script.clone()),
+        (Lens::Nodes | Lens::Expectations, Some(LensSource::Scenario(script))) => Some(script),
+        _ => None,
+    };
+    for (name, bytes) in script.iter().flat_map(|script| script.files.iter()) {
+        file.files
+            .insert(name.clone(), String::from_utf8_lossy(bytes).into_owned());
+    }
+    file
+}
+
+/// The conditions for sharing.
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    /// The user has yet to agree to share pod templates.
+    pub disabled: bool,
+    /// Returns whether private data was opened after the sheet last rendered.
+    pub became_private: Callback<(), bool>,
+}
+
+/// The Embed row of the Share sheet.
+#[component]
+pub fn EmbedPanel(props: &Props) -> Html {
+    let (lang, desk) = (use_lang(), use_desk());
+    let embed = use_state(|| None::<Rc<Embed>>);
+    let on_create = {
+        let (desk, embed, became_private) = (desk.clone(), embed.setter(), props.became_private.clone());
+        move |_| {
+            if became_private.emit(()) {
+                return;
+            }
+            match Embed::new(scenario_file(&desk), desk.view().lens, lang) {
+                Ok(created) => embed.set(Some(Rc::new(created))),
+                Err(cause) => desk.act(Act::Problem(Some(cause.into()))),
+            }
+        }
+    };
+    let details = (*embed).clone().filter(|_| !props.disabled).map(|embed| {
+        let (snippet, saved) = (embed.snippet.clone(), embed.clone());
+        let on_save = move |_| {
+            if !download(&saved.file_name, "application/octet-stream", &saved.file) {
+                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+            }
+        };
+        html! {
+            <dd class="embed-details">
+                if let Some(note) = &embed.note {
+                    <p class="note">{note}</p>
+                }
+                <pre><code>{&embed.snippet}</code></pre>
+                <CopyButton label={tr!(lang, embed_copy)} text={Callback::from(move |()| snippet.clone())} />
+                <button type="button" class="ghost" onclick={on_save}>{tr!(lang, embed_save, name = embed.file_name)}</button>
+                <p class="note">{tr!(lang, embed_instructions)}</p>
+            </dd>
+        }
+    });
+    html! {
+        <>
+            <dt>{tr!(lang, embed_web_page)}</dt>
+            <dd>
+                <button type="button" class="ghost" disabled={props.disabled} onclick={on_create}>{tr!(lang, embed_create)}</button>
+                <small>{tr!(lang, embed_about)}</small>
+            </dd>
+            {details}
+        </>
+    }
+}

@@ -1,0 +1,53 @@
+//! How built-in scenarios and figures open in the player.
+
+use crate::app::Opening;
+use crate::state::{Lens, LensSource, LensState, Script};
+use kubeloupe_engine::examples::Example;
+use serde_json::{Value, json};
+
+/// A scenario file that references no other files.
+pub(super) fn script(name: &str, text: &str) -> Script {
+    Script {
+        name: name.into(),
+        text: text.into(),
+        files: [].into(),
+        minor: None,
+        reconcilers: true,
+    }
+}
+
+/// Opens a built-in scenario at its start.
+pub(super) fn example(example: Example, lens: Lens) -> Opening {
+    opening(script(example.name, example.text), lens, 0, Value::Null)
+}
+
+/// Opens the `source` of a frame file at one of its frames. In Deletion, the element seeks afterwards.
+pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<Opening> {
+    let script = Script {
+        reconcilers: true,
+        ..Script::of_json(source)?
+    };
+    let (position, options) = match lens {
+        Lens::Deletion | Lens::Hash => (0, Value::Null),
+        Lens::Nodes => ((frame["seconds"].as_f64()? * 1e9).round() as u64, Value::Null),
+        // A second run would renumber the steps.
+        Lens::Expectations => (frame["position"].as_u64()?, json!({ "single": true })),
+    };
+    Some(opening(script, lens, position, options))
+}
+
+/// Uses the lens's preset if the file is one, because a preset's faults can be edited.
+fn opening(script: Script, lens: Lens, position: u64, options: Value) -> Opening {
+    let source = match Example::of(lens).find(|example| example.text == &*script.text) {
+        Some(example) if lens != Lens::Hash => LensSource::Preset(example.name.to_owned()),
+        _ => LensSource::Scenario(script.clone()),
+    };
+    Opening::Script(
+        script,
+        Box::new(LensState {
+            source,
+            position,
+            options,
+        }),
+    )
+}
