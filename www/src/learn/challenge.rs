@@ -101,7 +101,9 @@ impl ChallengeState {
     pub fn revision(&self) -> impl PartialEq + use<> {
         (
             self.help,
-            self.log.len(),
+            self.log
+                .iter()
+                .rposition(|entry| !entry.outcome.actions.is_empty()),
             self.attempt.as_ref().map(|attempt| attempt.chosen().to_vec()),
         )
     }
@@ -132,7 +134,7 @@ fn dispatch<T>(state: &Handle, action: impl Fn(T) -> ChallengeAction + 'static) 
 }
 
 /// The picture, above the kubectl prompt or the settings.
-pub fn workspace(state: &Handle, challenge: &Challenge, shrink: bool, lang: Lang) -> Html {
+pub fn workspace(state: &Handle, challenge: &Challenge, presenting: bool, lang: Lang) -> Html {
     let Some(attempt) = &state.attempt else {
         return Html::default();
     };
@@ -155,7 +157,7 @@ pub fn workspace(state: &Handle, challenge: &Challenge, shrink: bool, lang: Lang
     let completer = attempt.clone();
     html! {
         <>
-            <Stage pictures={vec![picture]} current={Some(0)} {shrink} {selectable} selected={Vec::from_iter(state.selected.clone())} onselect={dispatch(state, ChallengeAction::Select)} />
+            <Stage pictures={vec![picture]} current={Some(0)} {presenting} {selectable} selected={Vec::from_iter(state.selected.clone())} onselect={dispatch(state, ChallengeAction::Select)} />
             <div class="lesson-controls">
                 if state.selected.is_some() {
                     <div class="lesson-commands" role="group" aria-label={tr!(lang, learn_commands)}>

@@ -13,8 +13,7 @@ use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_engine::lesson::{Attempt, Player, Step};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -57,16 +56,20 @@ pub fn LessonPlayer(
         }
     });
     use_lens_keys(*hidden, keys(&player));
-    let (root, text) = (use_node_ref(), use_node_ref());
+    let root = use_node_ref();
     use_effect_with(
         (
-            text.clone(),
+            root.clone(),
             player.page(),
             player.is_asking(),
             state.revision(),
             *hidden,
         ),
-        |(text, ..)| scroll_to_feedback(text),
+        move |(root, ..)| {
+            if is_page {
+                scroll_to_latest(root);
+            }
+        },
     );
     {
         // A page turn can remove the focused control. An element must not take the focus from its page, though.
@@ -130,7 +133,7 @@ pub fn LessonPlayer(
                 }
             </div>
             <div class="lesson-picture">{picture}</div>
-            <div ref={text} class="lesson-text" tabindex={is_page.then_some("0")}>
+            <div class="lesson-text" tabindex={is_page.then_some("0")}>
                 <div aria-live="polite" aria-atomic="true">
                     <p class="lesson-kind">{kind.unwrap_or_default()}</p>
                     <p class="lesson-caption">{prose(caption, lang)}</p>
@@ -174,18 +177,27 @@ fn keys(player: &Handle) -> Callback<KeyboardEvent, bool> {
     })
 }
 
-/// Scrolls the text column to the start of its last feedback, or else to the top.
-fn scroll_to_feedback(text: &NodeRef) {
-    let Some(text) = text.cast::<Element>() else {
-        return;
-    };
-    let feedback = text.query_selector(".lesson-feedback:last-child").ok().flatten();
-    text.set_scroll_top(feedback.map_or(0, |feedback| {
-        feedback.unchecked_into::<HtmlElement>().offset_top()
-    }));
+/// Scrolls as little as possible from the top to show the feedback, or else the choices or the caption.
+fn scroll_to_latest(root: &NodeRef) -> Option<()> {
+    let root = root.cast::<Element>()?;
+    let text = root.query_selector(".lesson-text").ok()??;
+    let selectors = [
+        ".lesson-feedback:last-child",
+        ".lesson-choices",
+        ".lesson-caption",
+    ];
+    let target = selectors
+        .into_iter()
+        .find_map(|selector| text.query_selector(selector).ok()?)?;
+    root.set_scroll_top(0);
+    text.set_scroll_top(0);
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    target.scroll_into_view_with_scroll_into_view_options(&options);
+    Some(())
 }
 
-fn stage(player: &Handle, step: &Step, shrink: bool, lang: Lang) -> Html {
+fn stage(player: &Handle, step: &Step, presenting: bool, lang: Lang) -> Html {
     let pictures = player
         .lesson()
         .variants
@@ -215,7 +227,7 @@ fn stage(player: &Handle, step: &Step, shrink: bool, lang: Lang) -> Html {
         selected.extend(choice.subject.clone().filter(|_| is_highlighted));
     }
     let onselect = update(player, |player, subject: String| player.toggle_subject(&subject));
-    html! { <Stage pictures={pictures.collect::<Vec<_>>()} current={step.variant} {shrink} {selectable} {selected} {onselect} /> }
+    html! { <Stage pictures={pictures.collect::<Vec<_>>()} current={step.variant} {presenting} {selectable} {selected} {onselect} /> }
 }
 
 /// The buttons use `aria-disabled`, so that they keep the focus at either end.

@@ -39,9 +39,9 @@ pub struct Props {
     /// The picture that the caption is about. Only its subjects can be selected.
     #[prop_or_default]
     pub current: Option<usize>,
-    /// Lets pictures shrink below their natural size instead of scrolling.
+    /// Widens the range of scales, so that a projected picture fills the space and is not cut.
     #[prop_or_default]
-    pub shrink: bool,
+    pub presenting: bool,
     #[prop_or_default]
     pub selectable: Vec<String>,
     #[prop_or_default]
@@ -58,9 +58,7 @@ pub fn Stage(props: &Props) -> Html {
     let tab = use_state_eq(|| 0);
     let set_tab = tab.setter();
     use_effect_with((props.current, props.pictures.clone()), move |(current, _)| {
-        if let Some(current) = *current {
-            set_tab.set(current);
-        }
+        set_tab.set(current.unwrap_or(0));
     });
     let has_variants = props.pictures.len() > 1;
     #[expect(clippy::cast_precision_loss, reason = "a lesson has at most three variants")]
@@ -71,7 +69,8 @@ pub fn Stage(props: &Props) -> Html {
     } else {
         column
     };
-    let height = size.height - 2.0 * PADDING - if has_variants { LABEL_HEIGHT } else { 0.0 };
+    let margins = 2.0 * PADDING + if has_variants { LABEL_HEIGHT } else { 0.0 };
+    let height = size.height - margins;
     let drawing = |picture: &Picture| {
         Rc::clone(if width < Width::Wide.pixels() {
             &picture.narrow
@@ -80,9 +79,9 @@ pub fn Stage(props: &Props) -> Html {
         })
     };
     // In an element, the picture determines the height.
-    let (least, most) = match (is_page, props.shrink) {
+    let (least, most) = match (is_page, props.presenting) {
         (false, _) => (1.0, 1.0),
-        (true, false) => (1.0, 1.6),
+        (true, false) => (0.85, 1.6),
         (true, true) => (0.5, 4.0),
     };
     let scales = props
@@ -108,11 +107,12 @@ pub fn Stage(props: &Props) -> Html {
             </div>
         }
     });
-    let scrolls = is_page
-        && props
-            .pictures
-            .iter()
-            .any(|picture| drawing(picture).height * scale > height + 1.0);
+    let tallest = props
+        .pictures
+        .iter()
+        .map(|picture| drawing(picture).height)
+        .fold(0.0, f64::max);
+    let scrolls = is_page && tallest * scale > height + 1.0;
     let choices: Vec<_> = props
         .pictures
         .iter()
@@ -120,7 +120,7 @@ pub fn Stage(props: &Props) -> Html {
         .collect();
     let set_tab = tab.setter();
     html! {
-        <div ref={root} class="learn-stage" tabindex={scrolls.then_some("0")}>
+        <div ref={root} class="learn-stage" ~style={format!("--natural-height:{}px", tallest + margins)} tabindex={scrolls.then_some("0")}>
             if has_tabs {
                 <Segments label={tr!(lang, learn_variants)} {choices} chosen={*tab} on_choose={move |tab| set_tab.set(tab)} />
             }
