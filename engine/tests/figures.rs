@@ -69,8 +69,8 @@ fn assert_legible(drawing: &Drawing) {
 #[test]
 fn precomputed_frames_equal_a_live_run_and_are_legible() {
     for &Example { name, lens, .. } in Example::ALL {
-        // A narrow figure stacks its zones.
-        let max_height = if lens == Lens::Nodes { 560.0 } else { 440.0 };
+        // A narrow figure stacks zones and ReplicaSets.
+        let max_height = if lens == Lens::Deletion { 440.0 } else { 510.0 };
         let (built, live) = (example(name), example(name));
         for lang in Lang::ALL {
             let file = FrameFile::new(&built, lang).unwrap();

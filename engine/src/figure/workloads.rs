@@ -6,7 +6,7 @@ use super::parts::{
 };
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
-use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke};
+use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, text_width};
 use crate::recorder::Recorder;
 use crate::workloads::{
     PodState, Recording, RunView, SetView, SyncRecord, counter_labels, lane_titles, verdict_label,
@@ -211,8 +211,12 @@ impl WorkloadPainter {
                 );
             } else if self.pods > MAX_TILES {
                 pen.rect(rect, 3.0, Some(tone.1), Some(Stroke::new(tone.0, 1.0)));
-                if length >= 14.0 {
-                    pen.text(Line::new(sign, length / 2.0, 12.0, tone.0).bold().centred());
+                let label = format!("{sign} {}", pods.len());
+                if let Some(label) = [label.as_str(), sign]
+                    .into_iter()
+                    .find(|text| text_width(text, 14.0) + 4.0 < length)
+                {
+                    pen.text(Line::new(label, length / 2.0, 12.0, tone.0).bold().centred());
                 }
             } else {
                 tile(pen, (0.0, 0.0), side, sign, tone);

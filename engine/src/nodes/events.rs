@@ -1,6 +1,6 @@
 //! The key events of the nodes view.
 
-use super::{Bits, Mark, evicted_from, taint_rate};
+use super::{Bits, MAX_LISTED, Mark, evicted_from, taint_rate};
 use crate::events::{Show, Timeline, subject_of};
 use crate::recorder::{RecordedStep, Recorder};
 use crate::text::format_duration;
@@ -19,6 +19,8 @@ pub(crate) struct NodeEvents {
     pub(crate) evictions: Vec<(usize, Name)>,
     /// When each kubelet is due next, and whether it renewed its Lease the last time.
     kubelets: Map<Name, (Time, Option<bool>)>,
+    /// Whether the last outage fault of each node stopped it.
+    down: Map<Name, bool>,
     breaker_open: bool,
 }
 
@@ -110,15 +112,17 @@ impl NodeEvents {
     }
 
     fn outage(&mut self, step: &RecordedStep<'_>, node: Name, down: bool) {
-        let mut add = |name| {
-            self.timeline
-                .add(step, name, &node_subject(step, node), Show::Phase)
-                .say(move |lang, name, count| match down {
-                    true => tr!(lang, node_event_down, name = name, count = count),
-                    false => tr!(lang, node_event_up, name = name, count = count),
-                })
-        };
-        add(if down { "nodeDown" } else { "nodeUp" });
+        if self.down.insert(node, down) == Some(down) {
+            return;
+        }
+        let name = if down { "nodeDown" } else { "nodeUp" };
+        let event = self
+            .timeline
+            .add(step, name, &node_subject(step, node), Show::Phase);
+        event.say(move |lang, name, count| match down {
+            true => tr!(lang, node_event_down, name = name, count = count),
+            false => tr!(lang, node_event_up, name = name, count = count),
+        });
     }
 
     /// Reports each node's first heartbeat, and the first one that it misses after a fault.
@@ -134,7 +138,8 @@ impl NodeEvents {
             let renews = kubelet.renews && !kubelet.down;
             match (renewed.replace(renews), renews) {
                 (None, true) => {
-                    let show = if self.timeline.count("heartbeat") == 0 {
+                    let is_first = self.timeline.count("heartbeat") == 0;
+                    let show = if is_first && self.kubelets.len() <= MAX_LISTED {
                         Show::First
                     } else {
                         Show::Never
@@ -239,7 +244,7 @@ impl NodeEvents {
                 if pods.any(|pod| {
                     (pod.meta.namespace, pod.meta.name) == (namespace, name) && !pod.meta.is_deleting()
                 }) {
-                    let event = timeline.add(step, "evictionCancelled", &subject, Show::Last);
+                    let event = timeline.add(step, "evictionCancelled", &subject, Show::Never);
                     event
                         .say(|lang, name, count| tr!(lang, node_event_cancelled, name = name, count = count));
                 }

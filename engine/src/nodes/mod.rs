@@ -12,6 +12,9 @@ use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_formats::text::Lang;
 
+/// With more nodes, or more pods on one node, a figure omits individual Leases and pods.
+pub(crate) const MAX_LISTED: usize = 4;
+
 /// If the effect is the eviction of a pod, that pod's node.
 pub fn evicted_from(effect: &Effect) -> Option<Name> {
     let Effect::Written {

@@ -4,7 +4,7 @@ use super::recording::{Recording, RequestKind, SyncRecord, replicas};
 use crate::events::{Show, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
-use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::object::{Facts, Name, SyncError};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadWhat, controller_of};
@@ -175,9 +175,11 @@ fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
     }
     let terminates = after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
     if *by == Actor::Client {
+        let is_delete =
+            matches!(step.action, Action::Client(request) if matches!(request.verb, Verb::Delete(_)));
         let verb = match change {
             Change::Added => "create",
-            Change::Modified if !terminates => "update",
+            Change::Modified if !is_delete => "update",
             _ => "delete",
         };
         let (event, object) = (

@@ -1,7 +1,7 @@
 ## Key events
 
 ex_event_start = The ReplicaSet controller writes Pods to the API server, but counts them in its cache. Watch events update that cache.
-ex_event_end = End of the scenario. Active Pods: { $count } of { $desired } desired. Pods created in total: { $created }.
+ex_event_end = End of the scenario. Active Pods: { $count }. Desired: { $desired }. Created in total: { $created }.
 ex_event_lag = { $kind } watch events now reach the cache { $time } late.
 ex_event_quota = A quota limits the number of Pods in the namespace to { $count }.
 ex_event_fault = { $fault ->
@@ -18,15 +18,15 @@ ex_event_creates = { $count ->
    *[other] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects { $count } creations, and then sends the requests in batches.
     }
 ex_event_deletes = The cached Pod count of { $name } is { $cached } instead of { $desired }. The sync picks { $count } to delete, and expects each deletion by name.
-ex_event_waits = A sync counts { $cached } of { $desired } Pods in the cache. Its expectations are not satisfied, so it creates and deletes nothing.
+ex_event_waits = A sync counts the Pods: { $cached } cached, { $desired } desired. Its expectations are not satisfied, so it creates and deletes nothing.
 ex_event_stale = The sync is requeued, because the cache is behind the controller's own writes.
 ex_event_expired = The previous expectations were over 5 minutes old, so this sync trusts the cache again.
 ex_event_lost = A watch event for { $name } is lost, so the cache misses this change.
 ex_event_observed = { $change ->
-    [creation] Each new Pod that reaches the cache lowers the count of unobserved creations. It is now { $count }.
-   *[deletion] Each expected deletion that reaches the cache lowers the count of unobserved deletions. It is now { $count }.
+    [creation] The watch events arrive, and the controller handles them one by one. Unobserved creations drop to { $count }.
+   *[deletion] The watch events arrive, and the controller handles them one by one. Unobserved deletions drop to { $count }.
     }
-ex_event_fulfilled = The last expected change reaches the cache, so the next sync of { $name } can scale again.
+ex_event_fulfilled = The controller observes the last expected change, so the next sync of { $name } can scale again.
 ex_event_scaled = The replica count of ReplicaSet { $name } is set to { $count }.
 ex_event_request = { $verb ->
     [create] A user creates { $object }.

@@ -48,8 +48,8 @@ node_event_tainted = { $count ->
    *[other] { $count } nodes have now passed the rate limiter and received a NoExecute taint.
     }
 node_event_untainted = { $count ->
-    [1] The controller removes the NoExecute taint from { $name }.
-   *[other] The controller has removed the NoExecute taint from { $count } nodes.
+    [1] The controller removes the NoExecute taint from { $name }, which cancels any pending evictions.
+   *[other] The controller has removed the NoExecute taint from { $count } nodes, which cancels any pending evictions.
     }
 node_event_zone = { $state ->
     [PartialDisruption] { $name } is partially disrupted: { $count } of { $size } nodes are not ready. { $rate }

@@ -23,10 +23,10 @@ ex_event_stale = 缓存落后于控制器自身的写入，同步重新入队。
 ex_event_expired = 之前的预期已超过 5 分钟，因此本次同步重新信任缓存。
 ex_event_lost = { $name } 的一个监视事件丢失，缓存错过了这次变更。
 ex_event_observed = { $change ->
-    [creation] 每有一个新 Pod 到达缓存，未观察到的创建数就减一，现在为 { $count }。
-   *[deletion] 每有一次预期的删除到达缓存，未观察到的删除数就减一，现在为 { $count }。
+    [creation] 监视事件到达，控制器逐个处理。未观察到的创建数降为 { $count }。
+   *[deletion] 监视事件到达，控制器逐个处理。未观察到的删除数降为 { $count }。
     }
-ex_event_fulfilled = 最后一个预期的变更到达缓存，{ $name } 的下一次同步可以再次扩缩容。
+ex_event_fulfilled = 控制器观察到最后一个预期的变更，{ $name } 的下一次同步可以再次扩缩容。
 ex_event_scaled = ReplicaSet { $name } 的副本数被设为 { $count }。
 ex_event_request = { $verb ->
     [create] 用户创建 { $object }。

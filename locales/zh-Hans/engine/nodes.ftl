@@ -48,8 +48,8 @@ node_event_tainted = { $count ->
    *[other] 至此已有 { $count } 个节点通过限速器，被添加 NoExecute 污点。
     }
 node_event_untainted = { $count ->
-    [1] 控制器移除 { $name } 的 NoExecute 污点。
-   *[other] 控制器已移除 { $count } 个节点的 NoExecute 污点。
+    [1] 控制器移除 { $name } 的 NoExecute 污点，尚未执行的驱逐随之取消。
+   *[other] 控制器已移除 { $count } 个节点的 NoExecute 污点，尚未执行的驱逐随之取消。
     }
 node_event_zone = { $state ->
     [PartialDisruption] { $name } 部分中断：{ $size } 个节点中有 { $count } 个未就绪。{ $rate }

@@ -5,19 +5,19 @@ mod sample;
 
 use super::painter::{Painter, Played, clock};
 use super::parts::{
-    BAD, GOOD, NEUTRAL, ROW, Tone, WAITING, WARNING, badge_before, card, field, legend, tile, title,
+    BAD, GOOD, NEUTRAL, ROW, Tone, WAITING, WARNING, badge_before, card, legend, tile, title,
 };
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
-use crate::nodes::{Bits, Mark, NodeEvents, zone_state};
-use crate::picture::{Drawing, Ink, Line, Pen};
+use crate::nodes::{Bits, MAX_LISTED, Mark, NodeEvents, zone_state};
+use crate::picture::{Drawing, Ink, Line, Pen, text_width};
 use crate::recorder::Recorder;
 use card::Cards;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_formats::text::Lang;
-use sample::{MAX_LISTED, Sample, Zone};
+use sample::{Sample, Zone};
 use std::collections::BTreeMap;
 
 struct NodePainter {
@@ -223,18 +223,13 @@ fn panel(pen: &mut impl Pen, name: &str, zone: &Zone, (width, body): (f64, f64),
     title(pen, name, 8.0, 19.0, left - 10.0);
     let pitch = width / columns as f64;
     for (index, (label, value, is_alert)) in fields.into_iter().enumerate() {
-        let at = (
+        let (x, y) = (
             8.0 + (index % columns) as f64 * pitch,
             43.0 + body + (index / columns) as f64 * ROW,
         );
-        field(
-            pen,
-            at,
-            pitch - 16.0,
-            label,
-            &value,
-            if is_alert { Ink::Deleted } else { Ink::Text },
-        );
+        let ink = if is_alert { Ink::Deleted } else { Ink::Text };
+        pen.text(Line::new(label, x, y, Ink::Heading));
+        pen.text(Line::new(&value, x + text_width(label, 12.0) + 7.0, y, ink).bold());
     }
     height
 }
@@ -250,8 +245,8 @@ impl Grid {
     fn new(nodes: usize, width: f64) -> Self {
         let pitch = match nodes {
             ..=5 => 38.0,
-            6..=20 => (width / 10.0).floor().min(38.0),
-            21..=100 => 18.0,
+            6..=20 => 19.0,
+            21..=100 => 17.0,
             _ => 8.0,
         };
         let columns = (width / pitch) as usize;

@@ -1,7 +1,7 @@
 //! What the nodes figure shows of one world.
 
 use crate::events::subject_of;
-use crate::nodes::{Bits, taint_rate};
+use crate::nodes::{Bits, MAX_LISTED, taint_rate};
 use crate::workloads::PodState;
 use kubeloupe_core::Map;
 use kubeloupe_core::nodes::{PodId, ZoneKey, ZoneState};
@@ -42,9 +42,6 @@ pub(super) struct Pod {
     pub(super) state: PodState,
     pub(super) evicted_in: Option<Duration>,
 }
-
-/// With more nodes, or more pods on one node, each node is a tile instead of a card.
-pub(super) const MAX_LISTED: usize = 4;
 
 impl Sample {
     /// `evictions` has the node of every eviction so far.
