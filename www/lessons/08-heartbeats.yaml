@@ -156,7 +156,7 @@ lesson:
       en: The two times add up to the eviction, but only one of them delays the pod's readiness change.
       zh: 两段时间相加决定何时驱逐，但只有其中一段会推迟 Pod 变为未就绪。
     why:
-      en: The short grace period stops traffic early. The 120-second toleration outlasts the reboot, and removing the taint cancels the timer.
-      zh: 较短的宽限期让流量尽早停止。120 秒的容忍时间足以等到重启完成，污点移除后计时器随即取消。
+      en: The short grace period stops traffic early. The 120-second toleration outlasts the reboot, and removing the taint cancels the timer. A real kubelet would then mark the pod Ready again.
+      zh: 较短的宽限期让流量尽早停止。120 秒的容忍时间足以等到重启完成，污点移除后计时器随即取消。真实的 kubelet 随后还会把 Pod 重新标记为就绪。
     right: [[tolerate-120]]
     wrong: [[tolerate-30], [tolerate-30, grace-150s]]

@@ -86,7 +86,8 @@ lesson:
       say:
         en: "Breaker off: the cached Leases pass 50 seconds, and both healthy nodes become Unknown. Their pods are marked not ready, so Services stop using them."
         zh: 禁用时：缓存中的 Lease 超过 50 秒，两个健康的节点都变为 Unknown。它们的 Pod 被标记为未就绪，Service 不再向其转发流量。
-    - in: enabled
+    - at: breakerOpened
+      in: enabled
       say:
         en: "Breaker on: the controller reads an expired Lease from the API server and finds a newer resourceVersion. That proves the cache stale, so it pauses health checks for **all** nodes."
         zh: 启用时：控制器从 API 服务器读取看似过期的 Lease，发现 resourceVersion 更新。这证明缓存已过期，于是暂停**所有**节点的健康检查。

@@ -27,8 +27,8 @@ lesson:
     en: Expectations and slow start
     zh: 预期与慢启动
   question:
-    en: A controller's cache lags behind. Why doesn't it create the same Pods twice?
-    zh: 控制器的缓存有延迟，为什么它不会重复创建 Pod？
+    en: Why doesn't a stale cache cause duplicate Pods?
+    zh: 缓存过时，为什么不会导致 Pod 被重复创建？
   view: expectations
   variants:
     - name: real

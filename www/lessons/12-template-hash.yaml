@@ -57,8 +57,8 @@ lesson:
     en: The template hash and collisions
     zh: 模板哈希与冲突
   question:
-    en: Where does a name like web-5669f7dd7f come from, and when does it change?
-    zh: web-5669f7dd7f 这样的名称从何而来，又在何时改变？
+    en: Where does a name like web-5669f7dd7f come from?
+    zh: web-5669f7dd7f 这样的名称从何而来？
   view: hash
   steps:
     - say:

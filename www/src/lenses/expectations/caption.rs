@@ -26,6 +26,7 @@ pub fn caption(comparison: &Comparison, lang: Lang) -> Narration {
     {
         caption.add(&tr!(lang, ex_step_limit, count = MAX_STEPS));
     }
+    let other_event = key_caption(comparison, 1, lang).filter(|_| key_caption(comparison, 0, lang).is_none());
     let done = run.actions_done(previous);
     if view.position == 0 {
         return Narration::plain(tr!(lang, ex_start));
@@ -42,10 +43,7 @@ pub fn caption(comparison: &Comparison, lang: Lang) -> Narration {
         ));
     } else if let Some(text) = key_caption(comparison, 0, lang) {
         caption.add(&text);
-    } else if let Some(text) = key_caption(comparison, 1, lang) {
-        caption.add(&tr!(lang, ex_other_event, event = text));
-        return caption;
-    } else if view.position > previous {
+    } else if view.position > previous && other_event.is_none() {
         let mut ranked: Vec<_> = view
             .effects
             .iter()
@@ -68,6 +66,9 @@ pub fn caption(comparison: &Comparison, lang: Lang) -> Narration {
         caption.rules.retain(|rule| !rules.contains(rule));
         caption.rules.extend(rules);
         let other = comparison.sample(comparison.views.len() - 1, session.position());
+        if let Some(event) = other_event {
+            caption.add(&tr!(lang, ex_other_event, event = event));
+        }
         if other.surplus() > set.counts.surplus() {
             caption.add(&tr!(
                 lang,

@@ -44,7 +44,7 @@ pub fn counters(comparison: &Comparison, run: usize, index: usize, lang: Lang) -
                 {column(false, counter_labels(lang)[1], set.counts.del)}
             </div>
             <p class="ex-tracked">
-                if let Some(expected) = set.expected.filter(|expected| !expected.is_fulfilled()) {
+                if let Some(expected) = set.expected.filter(|expected| set.verdict.is_some() && !expected.is_fulfilled()) {
                     {expiry(expected, view.time, lang)}
                 }
                 if !set.tracked.is_empty() {

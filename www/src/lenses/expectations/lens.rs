@@ -165,7 +165,7 @@ fn use_handle(view: &Rc<View>) -> Handle {
 #[component]
 pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
     let (lang, main, handle) = (use_lang(), use_main_tag(), use_handle(view));
-    let speed = use_state_eq(Speed::default);
+    let speed = use_state_eq(|| Speed::at(1));
     let every_step = use_state_eq(|| false);
     let selected = use_state_eq(|| None::<Name>);
     let playing = *handle.playing && !hidden;
