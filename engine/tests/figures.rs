@@ -68,9 +68,25 @@ fn assert_legible(drawing: &Drawing) {
 
 #[test]
 fn precomputed_frames_equal_a_live_run_and_are_legible() {
-    for &Example { name, lens, .. } in Example::ALL {
-        // A narrow figure stacks zones and ReplicaSets.
-        let max_height = if lens == Lens::Deletion { 440.0 } else { 510.0 };
+    check_frames(Example::of(Lens::Deletion).map(|example| example.name), 440.0);
+}
+
+#[test]
+fn precomputed_frames_of_the_other_views_do_too() {
+    let names = [
+        "all-zones",
+        "stale-breaker",
+        "behind",
+        "quota",
+        "two-sets",
+        "collision",
+    ];
+    // A narrow figure stacks zones and ReplicaSets.
+    check_frames(names.into_iter(), 480.0);
+}
+
+fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
+    for name in names {
         let (built, live) = (example(name), example(name));
         for lang in Lang::ALL {
             let file = FrameFile::new(&built, lang).unwrap();
