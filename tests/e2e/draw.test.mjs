@@ -119,11 +119,8 @@ test("a cluster is drawn from nothing, asked about, and saved", async (t) => {
   await page.locator('.transport[data-step="1"]').waitFor();
   await page.locator(".question .pill", { hasText: "default/web" }).waitFor();
 
-  // An object without a name gets a suggested one.
   await page.getByRole("button", { name: "Exit playback" }).click();
   await page.getByRole("button", { name: "Edit", exact: true }).click();
-  await add(page, "Pod", "");
-  await added(page, "pod-1");
 
   // What was saved is opened again as the same cluster, with its question.
   await page.locator("button.source").click();
@@ -134,6 +131,10 @@ test("a cluster is drawn from nothing, asked about, and saved", async (t) => {
   await page.waitForFunction(() => document.querySelector(".steps button").disabled);
   await page.locator(".question .pill", { hasText: "web" }).waitFor();
   await page.locator('.counts[data-policy="background"] .count.deleted', { hasText: "2" }).waitFor();
+
+  // An object without a name gets a suggested one.
+  await add(page, "Pod", "");
+  await added(page, "pod-1");
 });
 
 test("what the API server refuses is told at the field and changes nothing", async (t) => {
