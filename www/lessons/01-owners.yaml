@@ -34,7 +34,7 @@ actions:
     create:
       apiVersion: apps/v1
       kind: Deployment
-      metadata: { name: web, namespace: shop, uid: c9d4 }
+      metadata: { name: web, namespace: shop }
   - at: 1m
     create:
       apiVersion: v1
@@ -71,11 +71,11 @@ lesson:
       all: removed
       choices: [ReplicaSet shop/web-1, Pod shop/web-1-a, Service shop/web, ConfigMap shop/settings]
       why:
-        en: Deletion follows only the lines in the picture. A shared name, a label selector or a mount does not count.
-        zh: 删除只沿着图中的连线传播。同名、标签选择算符和挂载都不算数。
+        en: Deletion follows only the arrows in the picture. A shared name, a label selector or a mount does not count.
+        zh: 删除只沿着图中的箭头传播。同名、标签选择算符和挂载都不算数。
     - say:
-        en: Each line is an owner reference. The *dependent* stores it in `metadata.ownerReferences`. The *owner* keeps no list of its dependents.
-        zh: 每条连线都是一个属主引用，保存在*依赖对象*的 `metadata.ownerReferences` 中。*属主*并不记录自己有哪些依赖对象。
+        en: Each arrow is an owner reference. The *dependent* stores it in `metadata.ownerReferences`. The *owner* keeps no list of its dependents.
+        zh: 每个箭头都是一个属主引用，保存在*依赖对象*的 `metadata.ownerReferences` 中。*属主*并不记录自己有哪些依赖对象。
     - at: removed Deployment shop/web
       say:
         en: The API server removes the Deployment and nothing else. The ReplicaSet now refers to an owner that does not exist.
@@ -110,8 +110,8 @@ lesson:
         zh: Secret 引用的是旧 UID 为 `a1f3` 的 `web`。API 服务器接受了它，并不检查这个属主是否存在。
     - at: removed Secret shop/tls
       say:
-        en: The collector looks up `web` and finds the UID `c9d4`. That is a different object, so it deletes the Secret within a second.
-        zh: 垃圾收集器查询 `web`，得到的 UID 是 `c9d4`。这是另一个对象，于是 Secret 不到一秒就被删除了。
+        en: The collector looks up `web` and finds another UID. That is a different object, so it deletes the Secret within a second.
+        zh: 垃圾收集器查询 `web`，发现 UID 不同。这是另一个对象，于是 Secret 不到一秒就被删除了。
     - at: end
       say:
         en: Owner references decide what else is deleted. The name says where to look for the owner, and the UID says whether it is the same object.

@@ -63,7 +63,8 @@ lesson:
       say:
         en: Background is kubectl's default. That Deployment is gone at once, while its Pod still runs.
         zh: 后台删除是 kubectl 的默认方式。Deployment 立即消失，而它的 Pod 还在运行。
-    - say:
+    - in: foreground
+      say:
         en: The other two Deployments are Terminating. Each has a finalizer, a marker that keeps it until the garbage collector has done some work.
         zh: 另外两个 Deployment 处于 Terminating 状态。它们各带有一个 Finalizer：在垃圾收集器完成工作之前，这个标记会让对象保留下来。
     - in: foreground

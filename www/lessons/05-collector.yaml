@@ -109,8 +109,8 @@ lesson:
       next: queued (attemptToDelete)
       choices: [ConfigMap shop/stray, App shop/red]
       why:
-        en: Unseen does not mean absent. Each kind has its own watch, so the App's event might just be late. The collector checks the owner first.
-        zh: 没见过不等于不存在。每种资源各有各的监视，App 的事件也许只是晚到了。所以垃圾收集器先核实属主。
+        en: The collector cannot yet know that `red` is absent. Each kind has its own watch, so the App's event might just be late. The collector checks the owner first.
+        zh: 垃圾收集器此时还不知道 `red` 不存在。每种资源各有各的监视，App 的事件也许只是晚到了。所以要先核实属主。
     - at: queued App shop/red (attemptToDelete)
       say:
         en: The graph builder adds a virtual node, a placeholder for the unseen owner, and queues it.
