@@ -43,6 +43,7 @@ export async function start(
   });
   await loading.finally(() => progressListeners.delete(onProgress));
   if (failed) {
+    // This instantiates synchronously, which Chromium refuses for modules above 8 MB, such as unoptimised builds.
     __wbg_reset_state();
     const again = parser;
     useYaml(() => again.start());
@@ -108,7 +109,8 @@ export function guarded<T>(deed: () => T): T | undefined {
 
 /** Whether an error came out of the module, and not of anything else on this page. */
 function isOurs(error: unknown): boolean {
-  if (failed || !(error instanceof Error)) {
+  // The module attaches a cause to the errors that it throws for invalid input.
+  if (failed || !(error instanceof Error) || error.cause !== undefined) {
     return false;
   }
   const stack = error.stack ?? "";

@@ -202,10 +202,16 @@ test("in every view, precomputed frames equal a live run, and the player continu
     await element.evaluate((one) => one.seek(3));
     await click(element, "Try it yourself");
     await element.locator(`.lenses [aria-current][href="#/${file.lens}"]`).waitFor();
-    const { position, seconds } = file.frames[3];
+    const { position, seconds, caption } = file.frames[3];
     const time = Math.round(seconds * 1e9);
-    const moment = { nodes: `[data-cursor="${time}"]`, hash: ".hash-answer" }[file.lens];
-    await element.locator(`${moment ?? `.transport[data-step="${position}"][data-time="${time}"]`}:visible`).waitFor();
+    const moment = {
+      // The player does not count the steps of the controllers' startup, so the caption identifies the step.
+      deletion: `.time:has([data-time="${time}"]):has-text("${caption}")`,
+      nodes: `[data-cursor="${time}"]`,
+      expectations: `.transport[data-step="${position}"][data-time="${time}"]`,
+      hash: '.hash-answer:has-text("Deployment shop/web")',
+    };
+    await element.locator(`${moment[file.lens]}:visible`).waitFor();
     await click(element, "Back to the figure");
     await element.locator('[data-frame="3"] .try:focus').waitFor();
   }
@@ -213,6 +219,8 @@ test("in every view, precomputed frames equal a live run, and the player continu
 
 test("attributes, methods and events drive the player in every view", async (t) => {
   const files = { "/nodes.json": sample("nodes/one-node.json"), "/hash.yaml": sample(SAMPLES["template-hash"]) };
+  const metadata = { name: "node-1", uid: "1", labels: { "topology.kubernetes.io/zone": "only" } };
+  files["/dump.json"] = JSON.stringify({ apiVersion: "v1", kind: "Node", metadata });
   const { element } = await open(t, { files, width: 390 });
   for (const [attributes, selector] of [
     [{ scenario: "foreground" }, ".canvas"],
@@ -220,10 +228,12 @@ test("attributes, methods and events drive the player in every view", async (t) 
     [{ scenario: "outage", lens: "nodes" }, ".zone"],
     [{ src: "nodes.json", lens: "nodes" }, ".zone"],
     [{ scenario: "lost-add" }, ".ex-world"],
+    [{ src: "dump.json", lens: "nodes" }, '.zone[data-zone*="only"]'],
     [{ src: "hash.yaml", lens: "hash" }, ".hash-answer"],
   ]) {
     await replace(element, { controls: "steps", step: "3", ...attributes });
     await eventuallyEqual(reported(element, "step"), 3);
+    await element.locator(selector).last().waitFor();
     const [picture, host] = [await element.locator(selector).last().boundingBox(), await element.boundingBox()];
     assert.ok(picture.width > 300 && picture.y + picture.height < host.y + host.height, JSON.stringify(attributes));
     await element.evaluate((one) => [one.seek(4), one.step(-3)]);

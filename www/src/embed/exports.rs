@@ -276,6 +276,14 @@ impl Player {
         }
     }
 
+    /// Like `openStep`, for the `position` of a deletion figure's frame.
+    #[wasm_bindgen(js_name = openFramePosition)]
+    pub fn open_frame_position(&self, position: u32) {
+        if let Some(desk) = self.desk() {
+            desk.watch_from_run_position(position as usize);
+        }
+    }
+
     /// Goes on by this many steps, or back.
     #[wasm_bindgen(js_name = stepBy)]
     pub fn step_by(&self, steps: i32) {

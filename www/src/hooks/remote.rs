@@ -3,7 +3,7 @@
 use super::desk::Next;
 use super::lens_state::can_play;
 use super::{Desk, use_desk};
-use crate::state::{Act, Lens, LensRequest, LensSource, LensState, Script};
+use crate::state::{Act, Lens, LensRequest, LensSource, LensState, Script, Workspace};
 use crate::ui::{StepCommand, paint};
 use kubeloupe_core::object::Time;
 use serde_json::Value;
@@ -79,6 +79,17 @@ impl Desk {
             desk.0.sharing.borrow_mut().remote.pending = Some(position);
             desk.seek_pending();
         });
+    }
+
+    /// Shows Deletion at a position that counts the controllers' startup, as a figure's frames do.
+    pub fn watch_from_run_position(&self, position: usize) {
+        let startup = self
+            .0
+            .session
+            .borrow()
+            .as_ref()
+            .map_or(0, Workspace::startup_steps);
+        self.watch_from(position.saturating_sub(startup as usize));
     }
 
     fn seek_pending(&self) {

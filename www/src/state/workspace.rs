@@ -465,6 +465,11 @@ impl Workspace {
             .then(|| script.told(&self.source.catalog, world, player.action_positions()))
     }
 
+    /// The steps in which the controllers filled their caches. Playback starts after them.
+    pub fn startup_steps(&self) -> u64 {
+        self.begun
+    }
+
     /// How the scenario chooses steps.
     pub fn schedule(&self) -> Schedule {
         self.script

@@ -4,6 +4,9 @@ import type { Source } from "./source.js";
 
 export type Engine = typeof import("../player.js");
 
+/** Lenses other than Deletion simulate after the source opens. They appear once they are idle for this long. */
+const SETTLE_MS = 150;
+
 export interface PlayerOptions {
   lang: string;
   theme: string;
@@ -24,10 +27,12 @@ export class PlayerView {
   #place: Place | undefined;
   #source: Source | undefined;
   #isReady = false;
+  #isPlaying = false;
+  #settling: number | undefined;
   /** Until the source is open, a lens can report its default preset, so only the last `step` event is kept. */
   #lastStep: unknown;
-  /** The step to show once the simulation exists. */
-  #step: number | undefined;
+  /** Runs once the simulation exists. */
+  #pendingSeek: ((player: Player) => void) | undefined;
 
   constructor(engine: Engine, parent: HTMLElement, options: PlayerOptions) {
     this.#engine = engine;
@@ -49,7 +54,7 @@ export class PlayerView {
   open(source: Source, step?: number): void {
     const { lang } = this.#options;
     this.#source = source;
-    this.#step = step;
+    this.#pendingSeek = step === undefined ? undefined : (player) => player.openStep(step);
     this.call((player) => {
       if (source.type === "link") {
         player.openLink(source.text);
@@ -59,7 +64,7 @@ export class PlayerView {
         player.openText(source.name, source.text);
       } else if (source.type === "frames") {
         const frame = source.file.frames[source.frame ?? 0];
-        if (source.file.lens === "deletion") this.#step ??= frame?.position;
+        if (source.file.lens === "deletion") this.#pendingSeek ??= () => player.openFramePosition(frame?.position ?? 0);
         if (!player.openFigure(JSON.stringify(source.file.source), JSON.stringify(frame))) {
           throw new Error(messages.element_frames_invalid(lang, { name: source.file.source.name, field: "source" }));
         }
@@ -74,6 +79,7 @@ export class PlayerView {
   }
 
   play(): void {
+    this.#isPlaying = true;
     this.call((player) => player.play());
   }
 
@@ -85,7 +91,7 @@ export class PlayerView {
     if (this.#isReady) {
       this.call((player) => player.seek(step));
     } else {
-      this.#step = step;
+      this.#pendingSeek = (player) => player.openStep(step);
     }
   }
 
@@ -107,6 +113,7 @@ export class PlayerView {
   #onEvent(type: string, detail: unknown): void {
     if (this.#place === undefined) return;
     if (type === "step") this.#lastStep = detail;
+    if (this.#settling !== undefined && !this.#isPlaying) this.#revealWhenIdle();
     if (type === "opened") {
       this.#onOpened();
     } else if (type === "error" && !this.#isReady) {
@@ -125,13 +132,24 @@ export class PlayerView {
     }
     if (this.#isReady) return;
     this.#isReady = true;
-    this.#options.onReady();
+    if (["", "deletion"].includes(this.#options.lens)) {
+      this.#options.onReady();
+    } else {
+      this.#revealWhenIdle();
+    }
     if (this.#lastStep !== undefined) this.#options.emit("step", this.#lastStep);
   }
 
+  #revealWhenIdle(): void {
+    clearTimeout(this.#settling);
+    this.#settling = window.setTimeout(() => {
+      this.#settling = undefined;
+      if (this.#place !== undefined) this.#options.onReady();
+    }, SETTLE_MS);
+  }
+
   #showStep(): void {
-    const step = this.#step;
-    this.#step = undefined;
-    if (step !== undefined) this.call((player) => player.openStep(step));
+    if (this.#pendingSeek !== undefined) this.call(this.#pendingSeek);
+    this.#pendingSeek = undefined;
   }
 }
