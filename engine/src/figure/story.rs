@@ -5,7 +5,7 @@ use crate::lens::Lens;
 use crate::picture::Drawing;
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
-use kubeloupe_core::sim::{Action, Effect, World};
+use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, run_scenario};
 use kubeloupe_formats::text::Lang;
@@ -25,8 +25,7 @@ pub struct Story {
     file: Rc<ScenarioFile>,
     scenario: Arc<Scenario>,
     options: StoryOptions,
-    /// Its position is always the end.
-    run: Run<EventLog>,
+    end: World,
     events: Vec<KeyEvent>,
     painter: Rc<dyn Painter>,
 }
@@ -48,16 +47,7 @@ impl Story {
             return Err(FigureError::NothingToShow(options.lens));
         }
         check_size(scenario.objects.len(), options.lens)?;
-        let run = Run::from_scenario(scenario.clone(), EventLog::default());
-        Self::play(file.into(), scenario, options, run)
-    }
-
-    fn play(
-        file: Rc<ScenarioFile>,
-        scenario: Arc<Scenario>,
-        options: StoryOptions,
-        mut run: Run<EventLog>,
-    ) -> Result<Self, FigureError> {
+        let mut run = Run::from_scenario(scenario.clone(), EventLog::default());
         while !run.advance(SLICE)? {
             check_size(run.world().api().objects().count(), options.lens)?;
             if run.length() > MAX_STEPS as usize {
@@ -81,27 +71,13 @@ impl Story {
         };
         run.seek(run.length())?;
         Ok(Story {
-            file,
+            file: file.into(),
             scenario,
             options,
-            run,
+            end: run.world().clone(),
             events,
             painter,
         })
-    }
-
-    /// Performs `actions` at the end and plays until the cluster is quiescent. Returns the effects of the actions.
-    ///
-    /// The new events replace the closing event. After an error, the story is unchanged.
-    pub fn act(&mut self, actions: &[Action]) -> Result<Vec<Effect>, FigureError> {
-        let mut run = self.run.clone();
-        let mut effects = Vec::new();
-        for action in actions {
-            run.act(action)?;
-            effects.extend_from_slice(run.effects());
-        }
-        *self = Self::play(self.file.clone(), self.scenario.clone(), self.options, run)?;
-        Ok(effects)
     }
 
     /// All key events, from `start` to `end`.
@@ -122,17 +98,7 @@ impl Story {
 
     /// The world at the end.
     pub fn world(&self) -> &World {
-        self.run.world()
-    }
-
-    /// The world at the end, only to intern the names of a request.
-    pub fn world_mut(&mut self) -> &mut World {
-        self.run.world_mut().expect("the run is already at its position")
-    }
-
-    /// The run, positioned at its end.
-    pub fn run(&self) -> &Run<EventLog> {
-        &self.run
+        &self.end
     }
 
     /// The parsed scenario.

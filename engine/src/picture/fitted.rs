@@ -46,7 +46,14 @@ impl Layout for Fitted {
             let (mut part, bounds) = self.component(nodes.iter().map(|&node| sizes[node]).collect(), &edges);
             let place = self.free_place(bounds, &occupied);
             part.shift(Point::new(place.x - bounds.x, place.y - bounds.y));
-            occupied.push(place);
+            if edges.iter().any(|(owner, dependent)| owner == dependent) {
+                occupied.push(place);
+            }
+            // Later components can use the space beside the boxes and edges.
+            occupied.extend(&part.nodes);
+            let spot = |point: Point| Rect::new(point.x, point.y, 0.0, 0.0);
+            let segments = part.edges.iter().flat_map(|line| line.windows(2));
+            occupied.extend(segments.map(|ends| spot(ends[0]).with(&spot(ends[1]))));
             for (&node, rect) in nodes.iter().zip(part.nodes) {
                 whole.nodes[node] = rect;
             }

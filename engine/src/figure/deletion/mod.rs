@@ -8,7 +8,9 @@ use super::painter::{Painter, Played, clock};
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
 use crate::lens::Lens;
+use crate::nodes::NodeEvents;
 use crate::picture::{Drawing, EdgeLook, Ink, Line, Pen, Placement, Point, Rect, Row, text_width};
+use crate::recorder::Recorder;
 use graph::Graph;
 use kubeloupe_formats::text::Lang;
 use model::Model;
@@ -32,6 +34,9 @@ struct DeletionPainter {
 }
 
 pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, FigureError> {
+    if played.scenario.config.nodes.lifecycle {
+        add_node_events(&mut played)?;
+    }
     let model = Model::new(&mut played)?;
     if model.entities.is_empty() {
         return Err(FigureError::NothingToShow(Lens::Deletion));
@@ -41,6 +46,35 @@ pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, Fi
         model,
         layouts: Default::default(),
     })
+}
+
+/// Adds the events that explain an eviction. They replace the generic event of a node fault.
+fn add_node_events(played: &mut Played<'_>) -> Result<(), FigureError> {
+    const NAMES: [&str; 8] = [
+        "nodeDown",
+        "nodeUp",
+        "nodeNotReady",
+        "nodeReady",
+        "tainted",
+        "untainted",
+        "evictionScheduled",
+        "evictionCancelled",
+    ];
+    let mut log = NodeEvents::default();
+    played.replay(|step| log.record(step))?;
+    let added: Vec<KeyEvent> = log
+        .timeline
+        .events()
+        .filter(|event| NAMES.contains(&event.name))
+        .collect();
+    let is_replaced =
+        |event: &KeyEvent| event.name == "fault" && added.iter().any(|new| new.position == event.position);
+    played.events.retain(|event| !is_replaced(event));
+    played.events.extend(added);
+    played
+        .events
+        .sort_by_key(|event| (event.position, event.name == "end"));
+    Ok(())
 }
 
 impl DeletionPainter {
