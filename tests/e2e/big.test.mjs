@@ -117,7 +117,7 @@ test("a group is a box with a count that opens in place and closes again", async
   await group.waitFor();
   assert.equal(await page.locator(".node").count(), 3);
   // What will become of its things is counted on it.
-  assert.equal(await group.locator(".count").textContent(), "198");
+  assert.equal(await group.locator("[text-anchor=end]").textContent(), "198");
   assert.equal(await group.locator('rect[fill="var(--deleted)"]').count(), 1);
   await group.click();
   await page.locator(".frame", { hasText: "198 × Pod" }).waitFor();

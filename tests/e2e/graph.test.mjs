@@ -20,7 +20,10 @@ const SCENARIO = {
     object("c", ownedBy("b")),
     object("d", { ...ownedBy("b"), finalizers: ["example.com/hold"] }),
   ],
-  actions: [{ patch: { ...target, metadata: ownedBy("c") } }, { at: 1, delete: { ...target, propagationPolicy: "Foreground" } }],
+  actions: [
+    { patch: { ...target, metadata: ownedBy("c") } },
+    { at: 1, delete: { ...target, propagationPolicy: "Foreground" } },
+  ],
 };
 
 test("badges and edges follow the step", async (t) => {
@@ -32,7 +35,8 @@ test("badges and edges follow the step", async (t) => {
   await page.locator('input[type="file"]').first().setInputFiles(file);
   await page.locator("section.script .acts button:not([disabled])").nth(1).waitFor();
 
-  const badges = async (name) => (await page.locator(`.node:has(title:text-is("${name}")) text`).allTextContents()).slice(2);
+  const badges = async (name) =>
+    (await page.locator(`.node:has(title:text-is("${name}")) text`).allTextContents()).slice(2);
   const state = async () => ({
     a: await badges("a"),
     d: await badges("d"),

@@ -6,7 +6,7 @@ use crate::graph::{
 };
 use crate::hooks::SavedPicture;
 use crate::ui::now_ms;
-use kubeloupe_engine::picture::{Group, Pen, svg_file};
+use kubeloupe_engine::picture::{Group, Pen, READABLE, svg_file};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -272,6 +272,9 @@ impl Board {
             return;
         };
         let Some(rect) = scene.rects.get(at) else { return };
+        if camera.scale >= READABLE && camera.seen(screen).covers(rect) {
+            return;
+        }
         let to = camera.bring(*rect, screen, if legible { LEGIBLE } else { 0.0 });
         if to != camera {
             self.0.state.borrow_mut().moved = true;
@@ -538,6 +541,9 @@ impl State {
         let seen = camera.seen(screen);
         let whole = seen.covers(&scene.bounds);
         let hidden = whole || scene.rects.len() < MAP_FROM;
+        let was_hidden = map
+            .parent_element()
+            .is_some_and(|around| around.has_attribute("hidden"));
         if let Some(around) = map.parent_element() {
             // An element refuses no attribute with a plain name.
             let _ = around.toggle_attribute_with_force("hidden", hidden);
@@ -546,7 +552,7 @@ impl State {
             return;
         }
         let on_map = map_camera(scene);
-        if (self.map_is_old || map.width() == 0)
+        if (self.map_is_old || was_hidden)
             && let Some(context) = context(map)
         {
             let density = resize(window, map, MAP);

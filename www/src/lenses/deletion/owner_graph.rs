@@ -613,7 +613,8 @@ fn use_camera(board: &Rc<Board>, prepared: Option<&Rc<Prepared>>, props: &Props,
             .and_then(|thing| scene.picture.holder(thing))
             .map_or(scene.bounds, |at| scene.rects[at]);
         board.place(if is_all {
-            Camera::fit(scene.bounds, screen)
+            // The outer frames have padding of their own.
+            Camera::fit(scene.bounds.expanded(-12.0), screen)
         } else {
             Camera::open(scene.bounds, focus, screen)
         });
