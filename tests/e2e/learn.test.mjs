@@ -137,11 +137,11 @@ test("every lesson can be completed with the keyboard", async (t) => {
     for (const step of steps) {
       if (step.ask) {
         await activate(page, ".lesson-choices button");
-        await page.keyboard.press("ArrowRight");
-        assert.match(await page.locator(".lesson-feedback").innerText(), /^(Correct|Not quite)\s+\S/, id);
         if (step === steps.find(({ ask }) => ask)) {
           await assertAccessible(page);
         }
+        await page.keyboard.press("ArrowRight");
+        assert.match(await page.locator(".lesson-feedback").innerText(), /^(Correct|Not quite)\s+\S/, id);
       }
       await page.keyboard.press("ArrowRight");
       assert.deepEqual(await navigation(), place, id);
@@ -209,7 +209,7 @@ test("a lesson file plays, reports errors, and is shared as a link", async (t) =
   await page.keyboard.press("End");
   await button(page, "Hint").click();
   await page.getByText("Select it.").waitFor();
-  await page.locator('[data-subject="ConfigMap shop/b"]').click();
+  await button(page, "ConfigMap shop/b").press("Enter");
   await page.getByRole("button", { name: /^kubectl delete/ }).click();
   assert.match(await feedback(page, "right"), /^Solved/);
   await button(page, "Copy link").click();

@@ -2,8 +2,9 @@ use super::use_desk;
 use crate::cluster::Touch;
 use crate::state::{Act, Lens, Panel, Screen, Sheet, Stage};
 use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::{Array, JSON, Reflect};
 use kubeloupe_core::analyse::Cascade;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
@@ -62,13 +63,12 @@ fn page_key_as_arrow(event: &KeyboardEvent) -> Option<KeyboardEvent> {
         "PageUp" => "ArrowLeft",
         _ => return None,
     };
-    let arrow = KeyboardEvent::new("keydown").ok()?;
-    arrow
-        .init_keyboard_event_with_bubbles_arg_and_cancelable_arg_and_view_arg_and_key_arg(
-            "keydown", false, false, None, key,
-        )
-        .ok()?;
-    Some(arrow)
+    let options = JSON::parse(&format!(r#"{{"key":"{key}"}}"#)).ok()?;
+    let arguments: Array = [JsValue::from("keydown"), options].into_iter().collect();
+    Reflect::construct(&event.constructor(), &arguments)
+        .ok()?
+        .dyn_into()
+        .ok()
 }
 
 fn is_typing(event: &KeyboardEvent) -> bool {

@@ -72,17 +72,20 @@ fn render_group(props: &Props, group: &Group, is_first: bool) -> Html {
             key={&*group.key}
             class={classes!(select.is_some().then_some("selectable"), is_selected.then_some("selected"))}
             data-subject={group.subject.clone()}
-            role={label.is_some().then_some(if is_button { "button" } else { "img" })}
-            tabindex={is_button.then_some("0")}
-            aria-pressed={is_button.then(|| is_selected.to_string())}
+            role={(label.is_some() && !is_button).then_some("img")}
             aria-hidden={label.is_none().then_some("true")}
-            aria-label={label.clone()}
+            aria-label={label.clone().filter(|_| !is_button)}
             ~style={format!("transform:translate({}px,{}px)", group.x, group.y)}
             {onclick} {onkeydown}
         >
-            {for group.shapes.iter().map(element)}
+            <g aria-hidden="true">{for group.shapes.iter().map(element)}</g>
             if let Some(rect) = outline {
-                <rect class="selection" x={rect.x.to_string()} y={rect.y.to_string()} width={rect.width.to_string()} height={rect.height.to_string()} rx="8" />
+                <rect class="selection" x={rect.x.to_string()} y={rect.y.to_string()} width={rect.width.to_string()} height={rect.height.to_string()} rx="8"
+                    role={is_button.then_some("button")}
+                    tabindex={is_button.then_some("0")}
+                    aria-pressed={is_button.then(|| is_selected.to_string())}
+                    aria-label={label.clone().filter(|_| is_button)}
+                />
             }
         </g>
     }
