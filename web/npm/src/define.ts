@@ -314,7 +314,11 @@ export class KubeLoupe extends Base {
       lens: source.type === "frames" ? source.file.lens : this.#attribute("lens") || (builtIn?.lens ?? ""),
       controls: this.#followsSite ? "full" : this.#attribute("controls"),
       emit: (type, detail) => this.#emit(type, detail),
-      onReady: () => this.#shell.reveal(),
+      onReady: () => {
+        // Gives a lesson from `src` or a child script its natural height.
+        this.toggleAttribute("data-lesson", this.#shell.content.querySelector('[data-screen="lesson"]') !== null);
+        this.#shell.reveal();
+      },
       onError: (message) => this.#fail(message),
       onCrash: (error, rescued) => this.#showCrash(engine, error, rescued),
     });

@@ -297,3 +297,22 @@ test("a lesson is embedded in the site's language and theme", async (t) => {
   assert.equal(new URL(page.url()).hash, "");
   await assertAccessible(page);
 });
+
+test("a lesson file has its natural height, takes keys only when focused, and opens the workbench in place", async (t) => {
+  const files = { "/mine.yaml": sample("../lessons/07-namespaces.yaml") };
+  const { page, element } = await open(t, { first: '<kube-loupe src="/mine.yaml"></kube-loupe>', files });
+  const lesson = element.locator(".lesson");
+  await lesson.waitFor();
+  await page.keyboard.press("ArrowRight");
+  await click(element, "Next");
+  await page.keyboard.press("ArrowRight");
+  assert.equal(await lesson.getAttribute("data-page"), "2");
+  await page.keyboard.press("End");
+  await lesson.locator(".prompt").waitFor();
+  assert.ok((await element.boundingBox()).height >= (await lesson.boundingBox()).height);
+  await click(element, "Open in the workbench");
+  await element.locator("#picture .node").first().waitFor();
+  await click(element, "Back to the lesson");
+  await lesson.locator(".prompt").waitFor();
+  assert.deepEqual(await page.evaluate(() => [location.hash, localStorage.length]), ["", 0]);
+});
