@@ -98,7 +98,7 @@ impl DeletionPainter {
         (full, Lanes::new(&self.model, &self.lanes, corner, inner, false))
     }
 
-    /// Explains the two marks that have no label of their own, if the story has them.
+    /// Explains the marks that have no label of their own, if the story has them.
     fn legend(&self, drawing: &mut Drawing, width: Width, lang: Lang) {
         let objects = || {
             self.model
@@ -109,19 +109,24 @@ impl DeletionPainter {
         };
         let pen = drawing.group("legend", MARGIN, 0.0);
         let mut x = 0.0;
-        if objects().any(|(object, _)| object.meta.owner_references.iter().any(|owner| owner.blocks())) {
-            let text = if width == Width::Wide {
-                "blockOwnerDeletion"
-            } else {
-                tr!(lang, figure_blocking)
-            };
-            let look = EdgeLook {
-                blocks: true,
-                ..EdgeLook::default()
-            };
-            look.draw(&[Point::new(22.0, 9.0), Point::new(0.0, 9.0)], false, 1.0, pen);
-            pen.text(Line::new(text, 26.0, 13.0, Ink::Kind));
-            x = text_width(text, 12.0) + 38.0;
+        let arrows: &[_] = match width {
+            Width::Narrow => &[(true, tr!(lang, figure_blocking))],
+            Width::Wide => &[
+                (false, tr!(lang, figure_reference)),
+                (true, tr!(lang, figure_blocking_reference)),
+            ],
+        };
+        for &(blocks, text) in arrows {
+            let mut references = objects().flat_map(|(object, _)| &object.meta.owner_references);
+            if references.any(|reference| reference.blocks() == blocks) {
+                let look = EdgeLook {
+                    blocks,
+                    ..EdgeLook::default()
+                };
+                look.draw(&[Point::new(x + 22.0, 9.0), Point::new(x, 9.0)], false, 1.0, pen);
+                pen.text(Line::new(text, x + 26.0, 13.0, Ink::Kind));
+                x += text_width(text, 12.0) + 38.0;
+            }
         }
         if objects().any(|(_, look)| matches!(look.rows.last(), Some(Row::Finalizer(_)))) {
             pen.rect(Rect::new(x, 4.0, 16.0, 10.0), 3.0, Some(Ink::Heading), None);
