@@ -1,6 +1,6 @@
-use std::{env, path::PathBuf, process::Command};
+use std::{env, path::PathBuf};
 
-use crate::{Outcome, process, process::say, site, tools, workspace::Workspace};
+use crate::{Outcome, apt, site, tools, workspace::Workspace};
 
 /// The system's Chromium and the driver that belongs to it.
 pub(crate) struct Chromium {
@@ -32,22 +32,7 @@ impl Chromium {
         if let Some(found) = Self::find()? {
             return Ok(found);
         }
-        if process::read(&mut apt_get(&["--version"])).is_err() {
-            return Err(MISSING.to_owned());
-        }
-        say(
-            "Installing",
-            "chromium and chromium-driver with apt-get (about a minute)",
-        );
-        process::run(&mut apt_get(&["update", "--quiet"]))?;
-        process::run(&mut apt_get(&[
-            "install",
-            "--quiet",
-            "--yes",
-            "--no-install-recommends",
-            "chromium",
-            "chromium-driver",
-        ]))?;
+        apt::install(&["chromium", "chromium-driver"], MISSING)?;
         Self::find()?.ok_or_else(|| MISSING.to_owned())
     }
 
@@ -64,7 +49,7 @@ impl Chromium {
 
     /// The path of a copy of `webdriver.json` that selects this browser. Chromium refuses to start its sandbox as root.
     pub(crate) fn webdriver_config(&self, workspace: &Workspace) -> Outcome<PathBuf> {
-        let sandbox = if is_root() { r#""--no-sandbox","# } else { "" };
+        let sandbox = if apt::is_root() { r#""--no-sandbox","# } else { "" };
         let options = format!(
             r#""binary": {:?}, "args": [{sandbox}"#,
             self.browser.to_string_lossy()
@@ -75,20 +60,4 @@ impl Chromium {
         site::write(&copy, text.as_bytes())?;
         Ok(copy)
     }
-}
-
-fn apt_get(args: &[&str]) -> Command {
-    let mut command = if is_root() {
-        Command::new("apt-get")
-    } else {
-        let mut command = Command::new("sudo");
-        command.args(["-n", "apt-get"]);
-        command
-    };
-    command.args(args).env("DEBIAN_FRONTEND", "noninteractive");
-    command
-}
-
-fn is_root() -> bool {
-    process::read(Command::new("id").arg("-u")).is_ok_and(|id| id.trim() == "0")
 }

@@ -8,7 +8,7 @@ use std::{
 use crate::{
     Outcome,
     bindgen::Bindgen,
-    npm,
+    fingerprint, npm,
     process::{self, say},
     setup,
     site::{self, APP, Names, YAML},
@@ -61,41 +61,34 @@ pub(crate) fn check(workspace: &Workspace) -> Outcome {
 }
 
 fn build(workspace: &Workspace, encodings: &[&str]) -> Outcome {
-    let bindings = package(workspace)?;
-    site::assemble(workspace, &bindings, &workspace.path("dist/app"), Names::Hashed)?;
+    app_and_tarball(workspace)?;
     single(workspace)?;
     report(workspace, encodings)
 }
 
+/// Builds `dist/app` and the npm package, and returns the path of the package's tarball.
+pub(crate) fn app_and_tarball(workspace: &Workspace) -> Outcome<PathBuf> {
+    let bindings = package(workspace)?;
+    site::assemble(workspace, &bindings, &workspace.path("dist/app"), Names::Hashed)?;
+    let name = process::read(
+        Command::new("npm")
+            .args(["pack", "--loglevel=error", "--pack-destination"])
+            .arg(workspace.path("dist"))
+            .current_dir(workspace.engine_package()),
+    )?;
+    let tarball = format!("dist/{}", name.trim());
+    say("Packed", &tarball);
+    Ok(workspace.path(&tarball))
+}
+
 /// Builds the npm package in `web/npm/dist`, and returns the folder of the visualizer's bindings.
 pub(crate) fn package(workspace: &Workspace) -> Outcome<PathBuf> {
-    tools::rust_targets(&[WASM])?;
     setup::packages(workspace)?;
-    let bindgen = Bindgen::ready(workspace)?;
+    let visualizer = release_modules(workspace)?;
     let package = workspace.engine_package();
-    let out = package.join("dist");
-    site::recreate(&out)?;
-    // All modules at once: the last step of each keeps one core busy for a minute. The visualizer is both the hosted app and
-    // the player of the element.
-    let how = ["build", "--target", WASM, "--profile", PROFILE];
-    let engine = ["--package", ENGINE, "--lib"];
-    process::run(process::cargo(workspace, &how).args(site::TARGETS).args(engine))?;
-    let visualizer = site::bind(workspace, &bindgen, PROFILE)?;
-    let modules = out.join("wasm");
-    bindgen.generate(
-        &site::compiled(workspace, PROFILE, "kubeloupe_web"),
-        &modules,
-        "engine",
-        false,
-    )?;
-    thread::scope(|scope| {
-        let optimising = scope.spawn(|| optimise(workspace, &site::bound_module(&visualizer, APP)));
-        optimise(workspace, &site::bound_module(&modules, "engine"))?;
-        optimise(workspace, &site::bound_module(&visualizer, YAML))?;
-        optimising
-            .join()
-            .unwrap_or_else(|_| Err("the modules were not optimised".to_owned()))
-    })?;
+    let modules = package.join("dist/wasm");
+    site::recreate(&package.join("dist"))?;
+    site::recreate(&modules)?;
     site::write_modules(workspace, &visualizer, &modules)?;
     // npm ships them from there without being told.
     for licence in ["LICENSE-MIT", "LICENSE-APACHE"] {
@@ -104,6 +97,46 @@ pub(crate) fn package(workspace: &Workspace) -> Outcome<PathBuf> {
     say("Bundling", "web/npm/dist");
     process::run(Command::new(npm::node()?).arg("build.mjs").current_dir(&package))?;
     Ok(visualizer)
+}
+
+/// Compiles, binds and optimises all modules, and returns their folder. This takes minutes, so the result is reused
+/// while the sources have the same fingerprint.
+fn release_modules(workspace: &Workspace) -> Outcome<PathBuf> {
+    let folder = site::bindings(workspace, PROFILE);
+    let stamp = folder.join("fingerprint");
+    let sources = fingerprint::of_build(workspace)?;
+    if fs::read_to_string(&stamp).is_ok_and(|built| built == sources) {
+        say("Fresh", &format!("WebAssembly modules of sources {sources}"));
+        return Ok(folder);
+    }
+    say("Building", &format!("WebAssembly modules of sources {sources}"));
+    tools::rust_targets(&[WASM])?;
+    let bindgen = Bindgen::ready(workspace)?;
+    // One command builds all modules, because the last phase of each uses a single core for a minute.
+    let how = ["build", "--target", WASM, "--profile", PROFILE];
+    let engine = ["--package", ENGINE, "--lib"];
+    process::run(process::cargo(workspace, &how).args(site::TARGETS).args(engine))?;
+    // This empties the folder, so an interrupted build leaves no stamp.
+    site::bind(workspace, &bindgen, PROFILE)?;
+    bindgen.generate(
+        &site::compiled(workspace, PROFILE, "kubeloupe_web"),
+        &folder,
+        "engine",
+        false,
+    )?;
+    thread::scope(|scope| {
+        let optimising = scope.spawn(|| optimise(workspace, &site::bound_module(&folder, APP)));
+        optimise(workspace, &site::bound_module(&folder, "engine"))?;
+        optimise(workspace, &site::bound_module(&folder, YAML))?;
+        optimising
+            .join()
+            .unwrap_or_else(|_| Err("the modules were not optimised".to_owned()))
+    })?;
+    // A file that was edited during the build may or may not be in the modules.
+    if fingerprint::of_build(workspace)? == sources {
+        site::write(&stamp, sources.as_bytes())?;
+    }
+    Ok(folder)
 }
 
 /// Packs the hosted app into one page, for a disk.

@@ -6,15 +6,18 @@
     reason = "the tasks run on the developer's machine, where clocks and hash maps are welcome"
 )]
 
+mod apt;
 mod bench;
 mod bindgen;
 mod bless;
 mod chromium;
 mod conformance;
 mod dist;
+mod fingerprint;
 mod npm;
 mod page;
 mod process;
+mod recipes;
 mod replay;
 mod schema;
 mod serve;
@@ -38,13 +41,15 @@ cargo xtask <command>
 
   serve [--port N] [--open] [--watch]   build the visualizer and serve it at http://127.0.0.1:8080
   test [--keep-going] [filter…]         every test, browser ones too; a filter is a stage's name or part of a test's name
-  dist                                  the npm package in web/npm/dist, the hosted app in dist/app, and their sizes
+  dist                                  the npm package and its tarball, the hosted app in dist/app, and their sizes
+  package                               only the npm package, in web/npm/dist
+  recipes [case…]                       test the site generators, Firefox and both ways to install
   replay PATH…                          replay recordings of the real controllers and compare
   conformance [--help] [option…]        compare forecasts and advice with a real control plane on 127.0.0.1
   schema                                write the core's table of Go types from the tables in tests/schema
   bench                                 measure the budgets
   bless                                 run the tests and accept what they print as expected
-  setup                                 find or install all that the commands above need
+  setup                                 find or install what serve, test and dist need
 
 Each command sets up what it needs by itself.";
 
@@ -70,6 +75,8 @@ fn run(args: &[&str]) -> Outcome {
         ["serve", options @ ..] => serve::run(&workspace, options),
         ["test", options @ ..] => test::run(&workspace, options),
         ["dist"] => dist::run(&workspace),
+        ["package"] => dist::package(&workspace).map(drop),
+        ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
         ["schema"] => schema::run(&workspace),

@@ -49,7 +49,13 @@ pub(crate) fn ready(package: &Path) -> Outcome {
     let npm = tools::on_path("npm").ok_or("there is no npm on the PATH")?;
     process::run(
         Command::new(npm)
-            .args(["ci", "--no-audit", "--no-fund", "--loglevel=error"])
+            .args([
+                "ci",
+                "--include=dev",
+                "--no-audit",
+                "--no-fund",
+                "--loglevel=error",
+            ])
             .current_dir(package),
     )?;
     fs::write(&installed, lock).map_err(|error| format!("cannot write {}: {error}", installed.display()))

@@ -59,9 +59,14 @@ pub(crate) fn compiled(workspace: &Workspace, profile: &str, name: &str) -> Path
     folder.join(format!("{name}.wasm"))
 }
 
+/// The folder of a profile's generated bindings.
+pub(crate) fn bindings(workspace: &Workspace, profile: &str) -> PathBuf {
+    workspace.target().join("site").join(profile)
+}
+
 /// Generates the bindings of the visualizer and the parser in a folder of their own and returns it.
 pub(crate) fn bind(workspace: &Workspace, bindgen: &Bindgen, profile: &str) -> Outcome<PathBuf> {
-    let folder = workspace.target().join("site").join(profile);
+    let folder = bindings(workspace, profile);
     recreate(&folder)?;
     // Elements on one page share the module: after a failure it begins anew without a new page.
     bindgen.generate(&compiled(workspace, profile, APP), &folder, APP, true)?;
@@ -188,9 +193,9 @@ fn files_in(folder: &Path, address: &str) -> Outcome<Vec<(String, PathBuf)>> {
 }
 
 /// Writes the visualizer as the package's element wants it: `player.js`, `player_bg.wasm`, their types, and every style
-/// sheet of the page in one; and beside it the parser of YAML, `yaml.js` and the rest.
+/// sheet of the page in one; and beside it the bindings of the YAML parser and the engine.
 pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) -> Outcome {
-    for (from, to) in [(APP, "player"), (YAML, "yaml")] {
+    for (from, to) in [(APP, "player"), (YAML, "yaml"), ("engine", "engine")] {
         for end in [".js", ".d.ts", "_bg.wasm"] {
             let bytes = read(&bindings.join(format!("{from}{end}")))?;
             write(&out.join(format!("{to}{end}")), &bytes)?;

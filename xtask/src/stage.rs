@@ -272,7 +272,12 @@ fn processors() -> usize {
 }
 
 /// Node's runner over the test files of one folder, so many of them at a time.
-fn node_tests(package: &Path, folder: &Path, names: &[&str], at_a_time: usize) -> Outcome<Command> {
+pub(crate) fn node_tests(
+    package: &Path,
+    folder: &Path,
+    names: &[&str],
+    at_a_time: usize,
+) -> Outcome<Command> {
     let entries =
         fs::read_dir(folder).map_err(|error| format!("cannot read {}: {error}", folder.display()))?;
     let mut files: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();

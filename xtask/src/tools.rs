@@ -57,6 +57,41 @@ pub(crate) fn test_runner(workspace: &Workspace) -> Outcome<PathBuf> {
         .ok_or_else(|| format!("wasm-bindgen-cli {version} is installed, but {name} does not start"))
 }
 
+/// Finds or installs a Rust program. Compiling takes minutes, so conda-forge's build is used if micromamba is present.
+pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
+    let environment = workspace.tools().join(format!("{name}-{version}"));
+    let installed = || {
+        let packaged = Some(environment.join("bin").join(name)).filter(|path| path.is_file());
+        packaged.or_else(|| find(workspace, name, version))
+    };
+    if installed().is_none()
+        && let Some(micromamba) = on_path("micromamba")
+    {
+        say(
+            "Installing",
+            &format!("{name} {version} from conda-forge into target/tools"),
+        );
+        let mut create = Command::new(micromamba);
+        create.args([
+            "create",
+            "--yes",
+            "--quiet",
+            "--override-channels",
+            "--channel",
+            "conda-forge",
+            "--prefix",
+        ]);
+        if let Err(error) = process::run(create.arg(&environment).arg(format!("{name}={version}"))) {
+            say("Warning", &error);
+        }
+    }
+    if installed().is_none() {
+        // Newer versions of dependencies can conflict, as Trunk's do.
+        install(workspace, name, version, &["--locked"])?;
+    }
+    installed().ok_or_else(|| format!("{name} {version} is installed, but does not start"))
+}
+
 /// Adds what is missing of the Rust targets.
 pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
     let sysroot = process::read(Command::new("rustc").args(["--print", "sysroot"]))?;
@@ -122,5 +157,7 @@ pub(crate) fn install(workspace: &Workspace, package: &str, version: &str, flags
 
 fn has_version(program: &Path, version: &str) -> bool {
     let printed = process::read(Command::new(program).arg("--version")).unwrap_or_default();
-    printed.split_whitespace().any(|word| word == version)
+    printed
+        .split_whitespace()
+        .any(|word| word.trim_start_matches('v') == version)
 }

@@ -2,43 +2,13 @@
 
 use std::{fs, path::PathBuf, process::Command};
 
-use crate::{Outcome, process, process::say, tools, workspace::Workspace};
+use crate::{Outcome, process, tools, workspace::Workspace};
 
 const VERSION: &str = "0.21.14";
 
-/// Finds Trunk or installs it. It takes minutes to compile, so conda-forge's build is used if micromamba is present.
+/// Finds Trunk or installs it.
 pub(crate) fn ready(workspace: &Workspace) -> Outcome<PathBuf> {
-    let environment = workspace.tools().join(format!("trunk-{VERSION}"));
-    let find = || {
-        let packaged = Some(environment.join("bin/trunk")).filter(|path| path.is_file());
-        packaged.or_else(|| tools::find(workspace, "trunk", VERSION))
-    };
-    if find().is_none()
-        && let Some(micromamba) = tools::on_path("micromamba")
-    {
-        say(
-            "Installing",
-            &format!("trunk {VERSION} from conda-forge into target/tools"),
-        );
-        let mut create = Command::new(micromamba);
-        create.args([
-            "create",
-            "--yes",
-            "--quiet",
-            "--override-channels",
-            "--channel",
-            "conda-forge",
-            "--prefix",
-        ]);
-        if let Err(error) = process::run(create.arg(&environment).arg(format!("trunk={VERSION}"))) {
-            say("Warning", &error);
-        }
-    }
-    if find().is_none() {
-        // Newer versions of Trunk's dependencies conflict.
-        tools::install(workspace, "trunk", VERSION, &["--locked"])?;
-    }
-    find().ok_or_else(|| format!("trunk {VERSION} is installed, but does not start"))
+    tools::conda_or_cargo(workspace, "trunk", VERSION)
 }
 
 pub(crate) fn check(workspace: &Workspace) -> Outcome {

@@ -19,7 +19,7 @@ test("each command has a help of its own", async () => {
     const asked = await kubeloupe([command, "--help"]);
     assert.equal(asked.code, 0);
     assert.match(asked.stdout, new RegExp(`^kubeloupe ${command} `));
-    assert.match(asked.stdout, /--json/);
+    assert.match(asked.stdout, command === "figure" ? /--output FILE/ : /--json/);
     assert.equal((await kubeloupe(["help", command])).stdout, asked.stdout);
   }
 });

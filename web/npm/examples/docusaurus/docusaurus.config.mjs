@@ -1,8 +1,10 @@
+import kubeloupe from "kubeloupe/remark";
+
 export default {
   title: "Our cluster",
   url: "https://example.com",
-  baseUrl: "/",
-  // Loaded in the browser only; Docusaurus builds its pages without it.
+  baseUrl: process.env.BASE_PATH ?? "/",
+  future: { v4: true, faster: true },
   clientModules: ["./src/kubeloupe.mjs"],
-  presets: [["classic", { docs: { routeBasePath: "/" }, blog: false }]],
+  presets: [["classic", { docs: { routeBasePath: "/", remarkPlugins: [kubeloupe] }, blog: false }]],
 };

@@ -13,7 +13,9 @@ const TYPES = {
   ".js": "text/javascript",
   ".json": "application/json",
   ".mjs": "text/javascript",
+  ".svg": "image/svg+xml",
   ".wasm": "application/wasm",
+  ".xml": "application/xml",
   ".yaml": "application/yaml",
 };
 
@@ -38,7 +40,7 @@ export async function serveSite(t, pages, { policy = STRICT, folders = {}, gzip 
       return response.writeHead(200, headers).end(pages[path]);
     }
     const place = places.find(([prefix]) => path.startsWith(prefix));
-    const file = place && join(place[1], normalize(path.slice(place[0].length)));
+    const file = place && join(place[1], normalize(path.slice(place[0].length)), path.endsWith("/") ? "index.html" : "");
     const bytes = file?.startsWith(place[1]) ? await readFile(file).catch(() => undefined) : undefined;
     if (gzip && bytes !== undefined) {
       return response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(gzipSync(bytes));

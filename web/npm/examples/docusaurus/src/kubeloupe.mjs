@@ -1,1 +1,2 @@
 import "kubeloupe/define";
+import "kubeloupe/style.css";

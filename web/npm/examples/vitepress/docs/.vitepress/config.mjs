@@ -1,6 +1,9 @@
+import kubeloupe from "kubeloupe/markdown-it";
+
 export default {
   title: "Our cluster",
-  // Vue would look for a component of this name.
+  markdown: { config: (md) => md.use(kubeloupe) },
   vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === "kube-loupe" } } },
-  // Importing the package where the pages are built does nothing, so it needs no exception for that.
+  // The development server must leave the package next to its WebAssembly files.
+  vite: { optimizeDeps: { exclude: ["kubeloupe"] } },
 };

@@ -1,0 +1,60 @@
+// Playwright needs its own build of Firefox, so Puppeteer drives the system's over WebDriver BiDi.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { launch } from "puppeteer-core";
+import { serveArticle } from "./helpers/figure.mjs";
+import { install, setting } from "./helpers/project.mjs";
+
+async function open(t, url) {
+  const browser = await launch({
+    browser: "firefox",
+    executablePath: setting("FIREFOX"),
+    defaultViewport: { width: 1400, height: 900 },
+    // Keeps Firefox's own services off the network. The tests use IP addresses.
+    extraPrefsFirefox: { "network.dns.disabled": true, "network.proxy.type": 0 },
+    timeout: 120_000,
+  });
+  const errors = [];
+  t.after(async () => {
+    await browser.close();
+    assert.deepEqual(errors, []);
+  });
+  const page = await browser.newPage();
+  page.on("pageerror", (error) => errors.push(error.message));
+  await page.goto(url);
+  return page;
+}
+
+const text = (page, selector) =>
+  page
+    .locator(selector)
+    .map((element) => element.textContent)
+    .wait();
+
+test("firefox: a figure steps and opens the player", async (t) => {
+  const page = await open(t, await serveArticle(t, await install(t)));
+  const first = await text(page, 'kube-loupe >>> .figure[data-frame="0"] .caption');
+  await page.locator("kube-loupe >>> .next").click();
+  assert.notEqual(await text(page, 'kube-loupe >>> .figure[data-frame="1"] .caption'), first);
+  await page.locator("kube-loupe >>> .try").click();
+  await page.waitForSelector("kube-loupe >>> .loupe-frame .transport[data-step]", { visible: true });
+});
+
+test("firefox: the app plays its demo, opens a lesson and steps a simulation", async (t) => {
+  const page = await open(t, setting("URL"));
+  const question = await text(page, ".home-demo p");
+  await page.locator(".home-demo button.primary").click();
+  await page.waitForSelector(".home-demo button.ghost");
+  assert.notEqual(await text(page, ".home-demo p"), question);
+
+  await page.locator('.home-ways a[href="#/learn"]').click();
+  await page.locator('a[href^="#/learn/"]').click();
+  await page.waitForSelector('.lesson[data-page="0"] svg text');
+
+  await page.evaluate(() => location.assign("#/expectations"));
+  await page.waitForSelector('.expectations-lens .transport[data-complete="true"]');
+  await page.keyboard.press("Home");
+  await page.waitForSelector('.expectations-lens .transport[data-step="0"]');
+  await page.keyboard.press("ArrowRight");
+  await page.waitForSelector('.expectations-lens .transport:not([data-step="0"])');
+});

@@ -1,0 +1,143 @@
+// Builds each recipe in web/npm/examples with its real generator, and reads the site in Chromium.
+import assert from "node:assert/strict";
+import { appendFile, cp, readFile, symlink, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { serveSite } from "../../web/npm/test/helpers/site.mjs";
+import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
+import { openPlayer, paintedTheme, step, visit } from "./helpers/figure.mjs";
+import { inCheckout, install, kubeloupe, run, setting } from "./helpers/project.mjs";
+
+const TOOLS = inCheckout("tests/recipes/node_modules");
+
+/** A title that HTML, Vue, MDX or Markdown would interpret if it were not escaped. */
+const TITLE = '{{ 6 * 7 }} {6 * 7} "><b>bold</b> </script> &amp; *stars* `code` $&';
+
+/** Generators with `assets` get a copy of the package there, and use the CLI. The others use a Markdown plugin. */
+const GENERATORS = {
+  docusaurus: {
+    article: "docs/deletion.mdx",
+    command: () => [join(TOOLS, ".bin/docusaurus"), "build", "--out-dir", "out"],
+    address: "deletion/",
+    routesInBrowser: true,
+    darkSwitch: ['button[aria-label^="Switch between dark and light"]'],
+  },
+  vitepress: {
+    article: "docs/deletion.md",
+    command: (url) => [join(TOOLS, ".bin/vitepress"), "build", "docs", "--outDir", "out", "--base", url.pathname],
+    address: "deletion.html",
+    routesInBrowser: true,
+    darkSwitch: [".VPNavBarAppearance button"],
+  },
+  mkdocs: {
+    article: "docs/deletion/index.md",
+    assets: "docs/kubeloupe",
+    command: () => [setting("MKDOCS"), "build", "--strict", "--site-dir", "out"],
+    address: "deletion/",
+    routesInBrowser: true,
+    darkSwitch: ['label[for="__palette_1"]'],
+  },
+  hugo: {
+    article: "content/deletion/index.md",
+    assets: "static/kubeloupe",
+    markup: (snippet) =>
+      `{{< ${/<(kube-loupe[^>]*)>/.exec(snippet)[1]} still="owner.svg" alt=${JSON.stringify(TITLE)} />}}`,
+    command: (url) => [setting("HUGO"), "--destination", "out", "--baseURL", url.href],
+    address: "deletion/",
+    routesInBrowser: false,
+    darkSwitch: ["#theme"],
+  },
+  mdbook: {
+    article: "src/deletion/index.md",
+    assets: "src/kubeloupe",
+    command: () => [setting("MDBOOK"), "build", "--dest-dir", "out"],
+    address: "deletion/",
+    routesInBrowser: false,
+    darkSwitch: ["#mdbook-theme-toggle", "#mdbook-theme-navy"],
+  },
+};
+
+/** Follows docs/recipes.md. The article gets a built-in figure and one of owner.yaml, changed by `edit`. */
+async function createSite(t, name, edit) {
+  const { article, assets, markup = String } = GENERATORS[name];
+  const site = await install(t);
+  await cp(inCheckout(`web/npm/examples/${name}`), site, {
+    recursive: true,
+    filter: (path) => !path.endsWith("node_modules"),
+  });
+  if (assets === undefined) {
+    await symlink(TOOLS, join(site, "../node_modules"), "junction");
+    await writeFile(join(site, article), edit(await readFile(join(site, article), "utf8")));
+  } else {
+    await cp(join(site, "node_modules/kubeloupe/dist"), join(site, assets), { recursive: true });
+    await writeFile(join(site, "owner.yaml"), edit(await readFile(inCheckout("web/npm/examples/owner.yaml"), "utf8")));
+    const outputs = ["owner.json", "owner.svg"].flatMap((file) => ["-o", join(dirname(article), file)]);
+    const snippet = await kubeloupe(site, "figure", "owner.yaml", ...outputs);
+    await appendFile(join(site, article), `\n${markup(snippet)}\n`);
+  }
+  return site;
+}
+
+for (const [name, { address, article, assets, command, darkSwitch, routesInBrowser }] of Object.entries(GENERATORS)) {
+  const build = (site, url) => run(site, command(url), { BASE_PATH: url.pathname, SITE_URL: url.href });
+
+  for (const base of ["/", "/team/handbook/"]) {
+    test(`${name}: figures work in a site at ${base}`, async (t) => {
+      const site = await createSite(t, name, (text) => text.replace(/^title: .*/m, () => `title: '${TITLE}'`));
+      // The first entry keeps the server from falling back to the package in the checkout.
+      const folders = {
+        "/kubeloupe/": join(site, base === "/" ? "out/kubeloupe/" : "none/"),
+        [base]: join(site, "out/"),
+      };
+      const server = await serveSite(t, {}, { folders, policy: false });
+      const url = new URL(base, server.url);
+      await build(site, url);
+
+      await visit(url.href, async (page) => {
+        const [builtIn, own] = [0, 1].map((index) => page.locator("kube-loupe").nth(index));
+        await page.evaluate(() => Object.assign(document, { isFirstDocument: true }).title);
+        await page.getByRole("link", { name: "how objects are deleted" }).click();
+        await step(builtIn);
+        await step(own);
+        assert.equal(await page.evaluate(() => "isFirstDocument" in document), routesInBrowser);
+
+        await page.goto(new URL(address, url).href, { waitUntil: "networkidle" });
+        await step(builtIn);
+        await step(own);
+        assert.deepEqual(
+          server.requests.filter((path) => path.endsWith(".wasm")),
+          [],
+        );
+        assert.ok(await own.getByLabel(TITLE).count(), "the title is unchanged");
+        assert.equal(await page.locator("b", { hasText: "bold" }).count(), 0);
+
+        assert.equal(await paintedTheme(own), "light");
+        await page.evaluate(() => scrollTo(0, 0));
+        for (const control of darkSwitch) {
+          await page.locator(control).click();
+        }
+        await eventuallyEqual(() => paintedTheme(own), "dark");
+        await openPlayer(own);
+
+        const plain = await page.context().browser().newPage({ javaScriptEnabled: false });
+        await plain.goto(new URL(address, url).href);
+        const still = plain.getByAltText(TITLE);
+        await still.scrollIntoViewIfNeeded();
+        await eventuallyEqual(() => still.evaluate((image) => image.naturalWidth > 0), true);
+      });
+    });
+  }
+
+  if (assets === undefined) {
+    test(`${name}: a failed expectation fails the build with file and line`, async (t) => {
+      const edit = (text) => `---\ndescription: Front matter\n---\n\n${text.replace("fate: deleted", "fate: stuck")}`;
+      const site = await createSite(t, name, edit);
+      const lines = (await readFile(join(site, article), "utf8")).split("\n");
+      const line = lines.findIndex((text) => text.includes("fate: stuck")) + 1;
+      await assert.rejects(
+        build(site, new URL("http://127.0.0.1/")),
+        new RegExp(`${article}:${line}: .*Secret shop/dependent`),
+      );
+    });
+  }
+}

@@ -1,0 +1,100 @@
+//! Installs the tools that `tests/recipes` needs, and runs it on a build of the current source.
+
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::Command,
+    thread,
+};
+
+use crate::{
+    Outcome, apt, chromium::Chromium, dist, npm, process, server::Server, site, stage, tools,
+    workspace::Workspace,
+};
+
+/// The title of each test starts with one of these names and a colon.
+const CASES: [&str; 8] = [
+    "docusaurus",
+    "vitepress",
+    "mkdocs",
+    "hugo",
+    "mdbook",
+    "firefox",
+    "tarball",
+    "git",
+];
+
+const MDBOOK: &str = "0.5.2";
+
+/// Runs the named cases, or all of them.
+pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> Outcome {
+    if let Some(unknown) = cases.iter().find(|case| !CASES.contains(case)) {
+        return Err(format!(
+            "unknown case `{unknown}`; the cases are {}",
+            CASES.join(", ")
+        ));
+    }
+    let cases = if cases.is_empty() { &CASES } else { cases };
+    let suite = workspace.path("tests/recipes");
+    // One file at a time, because a build alongside a browser test can make it time out.
+    let mut tests = stage::node_tests(&suite, &suite, &[&format!("^({}):", cases.join("|"))], 1)?;
+    npm::ready(&suite)?;
+    tests.env("KUBELOUPE_CHROMIUM", Chromium::ready()?.browser);
+    for &case in cases {
+        let variable = format!("KUBELOUPE_{}", case.to_uppercase());
+        let program = match case {
+            _ if env::var_os(&variable).is_some() => continue,
+            "mkdocs" => mkdocs(workspace, &suite)?,
+            "mdbook" => tools::conda_or_cargo(workspace, case, MDBOOK)?,
+            "hugo" => system_program(case, "hugo", &variable)?,
+            "firefox" => system_program(case, "firefox-esr", &variable)?,
+            _ => continue,
+        };
+        tests.env(variable, program);
+    }
+    tests.env("KUBELOUPE_TARBALL_PATH", dist::app_and_tarball(workspace)?);
+    let server = Server::bind(0, &workspace.path("dist/app"))?;
+    tests.env("KUBELOUPE_URL", server.url()?);
+    thread::spawn(move || server.run());
+    process::run(tests.env("CARGO_TARGET_DIR", workspace.target()))
+}
+
+/// Finds a program on the PATH, or installs its Debian package.
+fn system_program(name: &str, package: &str, variable: &str) -> Outcome<PathBuf> {
+    let find = || tools::on_path(package).or_else(|| tools::on_path(name));
+    let missing = format!(
+        "{name} was not found; install it (Debian: `sudo apt-get install {package}`) or set {variable} to its path"
+    );
+    if find().is_none() {
+        apt::install(&[package], &missing)?;
+    }
+    find().ok_or(missing)
+}
+
+/// Installs `requirements.txt` into a virtual environment, unless that is up to date.
+fn mkdocs(workspace: &Workspace, suite: &Path) -> Outcome<PathBuf> {
+    let environment = workspace.tools().join("mkdocs");
+    let [requirements, installed] = [suite, &environment].map(|folder| folder.join("requirements.txt"));
+    let wanted = site::read(&requirements)?;
+    if !fs::read(&installed).is_ok_and(|installed| installed == wanted) {
+        process::say("Installing", "MkDocs into target/tools");
+        process::run(
+            Command::new("python3")
+                .args(["-m", "venv", "--clear"])
+                .arg(&environment),
+        )?;
+        process::run(
+            Command::new(environment.join("bin/pip"))
+                .args([
+                    "install",
+                    "--quiet",
+                    "--no-compile",
+                    "--disable-pip-version-check",
+                    "--requirement",
+                ])
+                .arg(requirements),
+        )?;
+        site::write(&installed, &wanted)?;
+    }
+    Ok(environment.join("bin/mkdocs"))
+}
