@@ -30,7 +30,12 @@ impl Layout for Layered {
             graph.set_node(number.to_string(), label);
         }
         for &(owner, dependent) in edges {
-            graph.set_edge_with_label(owner.to_string(), dependent.to_string(), EdgeLabel::default());
+            // With the default weight of 0, crossings cost nothing.
+            let label = EdgeLabel {
+                weight: 1.0,
+                ..EdgeLabel::default()
+            };
+            graph.set_edge_with_label(owner.to_string(), dependent.to_string(), label);
         }
         // A graph that cannot be layered is still shown, in rows.
         if dugong::layout(&mut graph).is_err() {
