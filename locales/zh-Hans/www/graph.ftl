@@ -32,5 +32,4 @@ graph_non_blocking = 不阻塞
 graph_removed = 已移除
 graph_will_be_deleted = 将被删除
 graph_not_created = 尚未创建
-graph_forecast = 预测：
 graph_virtual = 不存在的属主

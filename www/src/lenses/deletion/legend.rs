@@ -15,7 +15,6 @@ pub fn Legend(props: &Props) -> Html {
     let lang = use_lang();
     let marks = [
         Mark::Deleted,
-        Mark::Waiting,
         Mark::Stuck,
         Mark::Orphaned,
         Mark::Changed,
@@ -24,16 +23,15 @@ pub fn Legend(props: &Props) -> Html {
     html! {
         <ul class="legend" aria-label={tr!(lang, graph_legend)}>
             <li class="line blocking">{tr!(lang, graph_blocking)}</li>
-            <li class="line">{tr!(lang, graph_non_blocking)}</li>
             if props.playing {
+                <li class="line">{tr!(lang, graph_non_blocking)}</li>
                 <li class="line removed">{tr!(lang, graph_removed)}</li>
             }
             <li class="finalizer-badge">{"finalizer"}</li>
             <li class="box-virtual">{tr!(lang, graph_virtual)}</li>
             if !props.playing {
-                <li>{tr!(lang, graph_forecast)}</li>
                 for mark in marks {
-                    <li key={mark.word()}><FateMark {mark} />{mark.label(lang)}</li>
+                    <li key={mark.word()}><FateMark {mark} />{if mark == Mark::Stuck { tr!(lang, outcome_stuck) } else { mark.label(lang) }}</li>
                 }
             }
         </ul>
