@@ -97,7 +97,7 @@ test("the home screen has a live graph, few controls and three ways to continue"
   assert.ok((await page.locator('a[href], button, input, select, textarea, [tabindex="0"]').count()) <= 12);
   await assertAccessible(page);
   await button(page, "Delete the Deployment").click();
-  await page.locator(".home-demo > p", { hasText: "ReplicaSet" }).waitFor();
+  await page.locator(".home-demo > p", { hasText: "ReplicaSet shop/web-1 has lost its owner" }).waitFor();
 
   const pod = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p", namespace: "a", uid: "p" } });
   const openSample = async () => {

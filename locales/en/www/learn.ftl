@@ -1,5 +1,6 @@
 home_title = See what Kubernetes controllers do, one step at a time.
 home_question = What happens to the three Pods when you delete this simulated Deployment?
+home_collected = { $object } has lost its owner, so the garbage collector deletes it.
 home_delete = Delete the Deployment
 home_pause = Pause
 home_ways = Get started

@@ -1,5 +1,6 @@
 home_title = 一步一步，看懂 Kubernetes 控制器的工作过程。
 home_question = 删除这个模拟的 Deployment 后，三个 Pod 会怎样？
+home_collected = { $object } 失去了属主，因此被垃圾收集器删除。
 home_delete = 删除 Deployment
 home_pause = 暂停
 home_ways = 开始使用

@@ -312,6 +312,7 @@ test("a lesson file has its natural height, takes keys only when focused, and op
   assert.ok((await element.boundingBox()).height >= (await lesson.boundingBox()).height);
   await click(element, "Open in the workbench");
   await element.locator("#picture .node").first().waitFor();
+  assert.ok((await element.locator("#picture .canvas").boundingBox()).height > 200);
   await click(element, "Back to the lesson");
   await lesson.locator(".prompt").waitFor();
   assert.deepEqual(await page.evaluate(() => [location.hash, localStorage.length]), ["", 0]);

@@ -11,7 +11,7 @@ use kubeloupe_engine::figure::{Story, StoryOptions};
 use yew::prelude::*;
 
 /// How long the demo shows each caption.
-const FRAME_MS: u32 = 2_400;
+const FRAME_MS: u32 = 2_800;
 
 /// One sentence, a live deletion, and three ways to continue.
 #[component]
@@ -61,10 +61,12 @@ fn Demo() -> Html {
         (frame, false) => (tr!(lang, learn_continue), frame + 1, true),
     };
     let event = frames[*frame];
-    let caption = if event == 0 {
-        tr!(lang, home_question)
-    } else {
-        story.events()[event].caption(lang)
+    let shown = &story.events()[event];
+    // The engine's own caption uses terms that only the lessons introduce.
+    let caption = match shown.name {
+        "start" => tr!(lang, home_question).to_owned(),
+        "classified" => tr!(lang, home_collected, object = shown.subject.as_str()),
+        _ => shown.caption(lang).to_owned(),
     };
     let onclick = move |_| {
         frame.set(next_frame);
