@@ -190,6 +190,14 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
         own.find(|one| matches!(one.rule.0, "CTL-15" | "CTL-16"))
     } else if verdict.fate == Fate::Changed {
         own.next_back()
+    } else if matches!(verdict.fate, Fate::Deleted | Fate::Orphaned) {
+        // These reasons explain why the collector had left the object alone until then.
+        own.min_by_key(|one| {
+            matches!(
+                one.reason,
+                Reason::UnmappedOwner | Reason::ScopeMismatch | Reason::SolidOwner
+            )
+        })
     } else {
         own.next()
     }?;

@@ -91,3 +91,9 @@ test("forecasts and simulations of a dump run all controllers by default", async
     assert.equal(before - volumes(), destroyed);
   }
 });
+
+test("an unresolvable owner is not given as the reason for a deletion or an orphaning", async () => {
+  const forecast = (...args) => kubeloupe(["forecast", fixture("../www/samples/shop.json"), "--delete", ...args]);
+  assert.match((await forecast("deploy/shop/web", "--cascade", "orphan")).stdout, /ghost-child: orphaned$/m);
+  assert.match((await forecast("cm/shop/ghost-child")).stdout, /ghost-child: deleted$/m);
+});
