@@ -214,7 +214,7 @@ fn wasm_tests(gate: &Gate, name: Option<&str>, tally: &mut Tally) -> Outcome {
         workspace,
         &["test", "--package", "kubeloupe-web", "--package", "kubeloupe-www"],
     );
-    tests.args(UNOPTIMISED);
+    tests.args(["--profile", "dev"]).args(UNOPTIMISED);
     tests
         .args(["--tests", "--no-fail-fast", "--target", WASM, "--"])
         .args(name);

@@ -42,9 +42,15 @@ impl Ended {
     }
 }
 
-/// Stages that run while `dist` builds. Each has long single-threaded phases. None uses the build directory of `dist`,
-/// or a browser, whose timeouts are sensitive to load.
-const ALONGSIDE_DIST: [Stage; 4] = [Stage::Lint, Stage::Doc, Stage::Native, Stage::NoStd];
+/// A stage for a second thread, and the stages that run meanwhile. Compilation has long single-threaded phases, and
+/// the two sides use different build directories.
+const CONCURRENT: [(Stage, &[Stage]); 2] = [
+    (
+        Stage::Dist,
+        &[Stage::Lint, Stage::Doc, Stage::Native, Stage::NoStd],
+    ),
+    (Stage::Node, &[Stage::Wasm, Stage::Trunk]),
+];
 
 /// Runs the gate: every stage, or those that the filters choose.
 pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
@@ -70,8 +76,10 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
         if ended.iter().any(|ended| ended.stage == stage) {
             continue;
         }
-        if filters.is_empty() && stage == ALONGSIDE_DIST[0] {
-            ended.extend(run_alongside_dist(&gate, keep_going)?);
+        if filters.is_empty()
+            && let Some(&(background, others)) = CONCURRENT.iter().find(|(_, others)| others[0] == stage)
+        {
+            ended.extend(run_concurrently(&gate, background, others, keep_going)?);
         } else {
             ended.push(run_stage(&gate, stage, &[stage]));
         }
@@ -85,26 +93,30 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
     summarise(&stages, &ended)
 }
 
-/// Runs `dist` on a second thread and [`ALONGSIDE_DIST`] on this one.
-fn run_alongside_dist(gate: &Gate, keep_going: bool) -> Outcome<Vec<Ended>> {
+/// Runs `background` on a second thread and `others` on this one.
+fn run_concurrently(
+    gate: &Gate,
+    background: Stage,
+    others: &[Stage],
+    keep_going: bool,
+) -> Outcome<Vec<Ended>> {
     // rustup does not support concurrent installations.
-    ALONGSIDE_DIST
-        .iter()
-        .try_for_each(|stage| stage.set_up(gate.workspace))?;
+    others.iter().try_for_each(|stage| stage.set_up(gate.workspace))?;
     thread::scope(|scope| {
         // The set-up of `wasm` installs wasm-bindgen, which saves `dist` from compiling its own.
-        let dist = scope.spawn(|| run_stage(gate, Stage::Dist, &[Stage::Wasm, Stage::Dist]));
+        let thread = scope.spawn(|| run_stage(gate, background, &[Stage::Wasm, background]));
+        let name = background.name();
         let mut ended = Vec::new();
-        for stage in ALONGSIDE_DIST {
+        for &stage in others {
             ended.push(run_stage(gate, stage, &[]));
             if !keep_going && ended.iter().any(|ended| ended.failure().is_some()) {
                 break;
             }
         }
-        if !dist.is_finished() {
-            say("Waiting", "for the dist stage to finish");
+        if !thread.is_finished() {
+            say("Waiting", &format!("for the {name} stage to finish"));
         }
-        ended.push(dist.join().map_err(|_| "the dist stage panicked")?);
+        ended.push(thread.join().map_err(|_| format!("the {name} stage panicked"))?);
         Ok(ended)
     })
 }
