@@ -6,8 +6,16 @@ import { launch } from "./helpers/browser.mjs";
 
 const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
 
-/** Brings each lens into the state that its screenshot shows. */
-const LENSES = {
+/** Brings each screen into the state that its screenshot shows. */
+const SCREENS = {
+  async lesson(page) {
+    await page.locator(".lesson svg.figure").first().waitFor();
+    const counter = page.getByText(/^9 \/ \d+$/);
+    for (let presses = 0; presses < 20 && !(await counter.count()); presses += 1) {
+      await page.keyboard.press("ArrowRight");
+    }
+    await counter.waitFor();
+  },
   async deletion(page) {
     await openFile(page, path("../dumps/full-cluster/everything.json.gz"));
     await page.locator(".source b", { hasText: "everything.json" }).waitFor();
@@ -35,7 +43,7 @@ const LENSES = {
 
 const browser = await launch();
 try {
-  for (const [lens, prepare] of Object.entries(LENSES)) {
+  for (const [name, prepare] of Object.entries(SCREENS)) {
     const page = await browser.newPage({
       viewport: VIEWPORT,
       locale: "en-US",
@@ -43,13 +51,13 @@ try {
       reducedMotion: "reduce",
       serviceWorkers: "block",
     });
-    await page.goto(`${APP_URL}/#/${lens}`);
+    await page.goto(`${APP_URL}/#/${name === "lesson" ? "learn/cascade" : name}`);
     await prepare(page);
-    await idle(page);
+    if (name !== "lesson") await idle(page);
     await page.mouse.move(0, 0);
-    await page.screenshot({ path: path(`../../docs/${lens}.png`), animations: "disabled" });
+    await page.screenshot({ path: path(`../../docs/${name}.png`), animations: "disabled" });
     await page.close();
-    console.log(`docs/${lens}.png`);
+    console.log(`docs/${name}.png`);
   }
 } finally {
   await browser.close();
