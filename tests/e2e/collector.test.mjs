@@ -30,7 +30,7 @@ test("the collector's metrics are shown, and its graph is saved and compared", a
 
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    sheet.getByRole("button", { name: "Save as DOT (corrected)" }).click(),
+    sheet.getByRole("button", { name: "Save as DOT (corrected edges)" }).click(),
   ]);
   assert.equal(download.suggestedFilename(), "graph-corrected.dot");
   const text = await readFile(await download.path(), "utf8");

@@ -262,8 +262,8 @@ test("a preset needs no YAML parser, and its short link and a reload keep the us
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   assert.doesNotMatch(loaded.join(), /yaml[^,]*\.wasm/);
   await choose(page, "scale-down");
-  await page.getByLabel("Every step").check();
-  await page.getByLabel("Every step").blur();
+  await page.getByRole("checkbox", { name: "All steps" }).check();
+  await page.getByRole("checkbox", { name: "All steps" }).blur();
   await walk(page, async () => (await pods(page))[0][0] === 5);
   await page.getByRole("button", { name: "Recreate Pod" }).click();
   const hash = await assertRestored(t, page);

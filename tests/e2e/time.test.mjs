@@ -132,7 +132,7 @@ test("decisions of an object, attempts from outside and from inside, and the nex
   const page = await watch(t);
   await page.keyboard.press("m");
   const ways = sheet(page, "Jump to");
-  await ways.getByRole("button", { name: /^Next decision about Deployment web/ }).waitFor();
+  await ways.getByRole("button", { name: /^Next controller decision about Deployment web/ }).waitFor();
   await assertAccessible(page);
   await page.keyboard.press("Escape");
   const decided = await moved(page, "j");

@@ -16,8 +16,8 @@ note_cluster_scoped = cluster-scoped
 note_version_assumed = { $version } { $kind } is not built into this Kubernetes version. It is assumed to be served.
 note_from_graph =
     { $count ->
-        [one] { $place }: { $count } object was read from a garbage collector graph. The graph omits finalizers, labels, grace periods, blockOwnerDeletion (assumed false), and objects without owners or dependents. Virtual nodes skipped: { $unobserved }.
-       *[other] { $place }: { $count } objects were read from a garbage collector graph. The graph omits finalizers, labels, grace periods, blockOwnerDeletion (assumed false), and objects without owners or dependents. Virtual nodes skipped: { $unobserved }.
+        [one] { $place }: { $count } object was read from a garbage collector graph. The graph omits finalizers, labels, grace periods, blockOwnerDeletion (assumed false), and objects without owners or dependents. Owners skipped because the collector has not observed them: { $unobserved }.
+       *[other] { $place }: { $count } objects were read from a garbage collector graph. The graph omits finalizers, labels, grace periods, blockOwnerDeletion (assumed false), and objects without owners or dependents. Owners skipped because the collector has not observed them: { $unobserved }.
     }
 note_doubtful_edges =
     { $count ->

@@ -109,7 +109,7 @@ step_why_scope_mismatch = a cluster-scoped object cannot have a namespaced owner
 step_why_remaining = it still has objects or finalizers
 step_why_namespace_deleting = it is terminating
 step_why_observed = a watch event affects it
-step_why_availability = a pod will have been ready for minReadySeconds
+step_why_availability = a pod is due to become available (minReadySeconds)
 step_why_progress_deadline = its progress deadline must be checked
 
 ## The ownership graph

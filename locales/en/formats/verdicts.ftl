@@ -50,7 +50,7 @@ verdict_waits_unmapped_kind = the kind { $kind }, which is not served
 
 verdict_assumes_kind_from_objects = The API server serves { $kind }. Its scope is inferred from the objects in the input.
 verdict_assumes_kind_not_served = The kind { $kind } is not served, because no CRD defines it.
-verdict_assumes_owner_outside = { $owner } is not in the input and is assumed not to exist.
+verdict_assumes_owner_outside = The input has no { $owner } with the referenced UID, so that owner is assumed not to exist.
 verdict_assumes_owner_guessed = An owner reference without a uid refers to { $owner }.
 verdict_assumes_owner_exists = { $owner } exists, although the dump has no object of its kind.
 verdict_assumes_finalizer_stays = No controller removes finalizer { $finalizer }.

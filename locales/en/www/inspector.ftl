@@ -107,7 +107,7 @@ finalizer_custom = removed by its own controller, which is not simulated
 
 meta_title = Metadata
 meta_created = created
-meta_deleting = deletion time
+meta_deleting = deletionTimestamp
 meta_grace = grace period
 meta_labels = labels
 meta_kind_from = kind source

@@ -57,5 +57,5 @@ learn_hint = Hint
 learn_solution = Show a solution
 learn_hide_solution = Hide the solution
 learn_solved = Solved
-learn_unsolved = Not solved yet
+learn_unsolved = Not solved. Continue, or choose Reset to start again.
 learn_missing = Unmet goal: { $goal }

@@ -12,7 +12,7 @@ note_kind_assumed = 输入中没有 { $kind } 的 CRD。假定该类型以 { $re
 note_namespaced = 命名空间作用域
 note_cluster_scoped = 集群作用域
 note_version_assumed = { $version } { $kind } 不是此 Kubernetes 版本的内置类型，假定 API 服务器提供它。
-note_from_graph = { $place }：从垃圾收集器的图中读取了 { $count } 个对象。该图不含 finalizer、标签、宽限期、blockOwnerDeletion（假定为 false），也不含既无属主又无依赖对象的对象。已跳过 { $unobserved } 个虚拟节点。
+note_from_graph = { $place }：从垃圾收集器的图中读取了 { $count } 个对象。该图不含 finalizer、标签、宽限期、blockOwnerDeletion（假定为 false），也不含既无属主又无依赖对象的对象。已跳过 { $unobserved } 个垃圾收集器尚未观察到的属主。
 note_doubtful_edges = 指向缺失属主的 { $count } 个引用可能有误，因为该图可能混淆该属主与其依赖对象。
 
 note_skipped = 已跳过 { $place }：{ $reason }。

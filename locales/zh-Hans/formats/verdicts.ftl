@@ -42,7 +42,7 @@ verdict_waits_unmapped_kind = API 服务器未提供的类型 { $kind }
 
 verdict_assumes_kind_from_objects = API 服务器提供 { $kind }，其作用域根据输入中的对象推断。
 verdict_assumes_kind_not_served = 没有 CRD 定义类型 { $kind }，因此 API 服务器不提供它。
-verdict_assumes_owner_outside = { $owner } 不在输入中，假定它不存在。
+verdict_assumes_owner_outside = 输入中没有 UID 与引用一致的 { $owner }，因此假定该属主不存在。
 verdict_assumes_owner_guessed = 没有 uid 的属主引用指的是 { $owner }。
 verdict_assumes_owner_exists = { $owner } 存在，尽管转储中没有该类型的对象。
 verdict_assumes_finalizer_stays = 没有控制器会移除 finalizer { $finalizer }。

@@ -57,5 +57,5 @@ learn_hint = 提示
 learn_solution = 显示解法
 learn_hide_solution = 隐藏解法
 learn_solved = 挑战成功
-learn_unsolved = 尚未完成
+learn_unsolved = 尚未完成。可以继续，或选择“重置”重新开始。
 learn_missing = 未达成的目标：{ $goal }

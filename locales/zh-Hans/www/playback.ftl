@@ -122,5 +122,5 @@ metrics_throttled = { $count } 次调用被延迟，共 { $duration }
 metrics_graph = 依赖关系图
 metrics_graph_about = 启用性能分析后，kube-controller-manager 会在 /debug/controllers/garbage-collector/graph 提供此图。该输出可能重复列出缺失的属主，并将边错误地指向它；修正后的文件没有这些问题。
 metrics_save_upstream = 保存为 DOT（Kubernetes 格式）
-metrics_save_corrected = 保存为 DOT（已修正）
+metrics_save_corrected = 保存为 DOT（已修正错误的边）
 metrics_compare = 与集群导出的图比较…

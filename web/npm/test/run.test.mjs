@@ -168,6 +168,7 @@ test("a result is told in Markdown, in both languages, and names are no markup",
   assert.ok(stdout.startsWith("# a \\| \\<b\\> \\[c\\](d) \\# e\n\nKubernetes 1\\.37 ".replaceAll("\\.", ".")), stdout);
   assert.match(stdout, /## Expected results\n\n\| passed \| object \| expected \| actual \|\n\| --- \| --- \| --- \| --- \|\n\| ✗ \| ConfigMap shop\/dependent \| orphaned \| deleted, at /);
   assert.match(stdout, /\| ConfigMap shop\/owner \| deleted \| .*API-\d+/);
+  assert.match(stdout, /\| ConfigMap shop\/dependent \| deleted \| .*; ConfigMap shop\/owner: it is the target/);
   const chinese = await kubeloupe(["run", file("good.scenario.json"), "--markdown", "--lang", "zh"]);
   assert.equal(chinese.code, 0);
   assert.match(chinese.stdout, /## 预期结果\n/);

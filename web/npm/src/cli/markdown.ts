@@ -24,7 +24,7 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
       ref,
       tr("run_outcome", { fate }),
       at ?? "",
-      why.map(({ rule, because }) => `${because} (${rule})`).join("; "),
+      why.map(({ rule, because, of }) => `${of === undefined ? "" : `${of}: `}${because} (${rule})`).join("; "),
       waitsFor.join("; "),
     ]);
     lines.push("", `## ${tr("run_object_heading")}`, "", ...table(tr("run_object_columns"), rows));
