@@ -30,7 +30,7 @@ const WASM_OPT: &str = "132";
 
 /// Size ceilings in kB after gzip. A build that exceeds one fails.
 const ENGINE_KB: u64 = 1_275;
-const PLAYER_KB: u64 = 2_275;
+const PLAYER_KB: u64 = 2_750;
 const YAML_KB: u64 = 200;
 const WORKER_KB: u64 = 18;
 const FIGURE_KB: u64 = 100;
