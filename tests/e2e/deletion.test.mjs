@@ -97,6 +97,7 @@ for (const [what, paths, name] of [
 test("the picture follows the steps", async (t) => {
   const page = await openApp(browser, t, WIDE);
   await atRest(page);
+  await page.locator(".node.gone", { hasText: "deleted anyway" }).waitFor();
   await watch(page);
   assert.equal(await page.locator('.node:has-text("Pod")').count(), 3);
   // The collector had work before anything was asked: a child in another namespace than its owner.

@@ -31,5 +31,6 @@ graph_blocking = blocks owner
 graph_non_blocking = non-blocking
 graph_removed = removed
 graph_will_be_deleted = will be deleted
+graph_deleted_anyway = deleted anyway
 graph_not_created = not created
 graph_virtual = absent owner

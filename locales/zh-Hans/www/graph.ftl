@@ -31,5 +31,6 @@ graph_blocking = 阻塞属主删除
 graph_non_blocking = 不阻塞
 graph_removed = 已移除
 graph_will_be_deleted = 将被删除
+graph_deleted_anyway = 本就会被删除
 graph_not_created = 尚未创建
 graph_virtual = 不存在的属主

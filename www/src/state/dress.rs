@@ -86,6 +86,7 @@ impl Dress<'_> {
         node.tag = match (live, mark) {
             _ if compact => None,
             (Live::Here, Mark::Deleted) => Some(tr!(self.lang, graph_will_be_deleted)),
+            (Live::Gone, Mark::Deleted) => Some(tr!(self.lang, graph_deleted_anyway)),
             (Live::NotYet, _) => Some(tr!(self.lang, graph_not_created)),
             _ => node.tag,
         };
