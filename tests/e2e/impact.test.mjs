@@ -62,6 +62,7 @@ test("created objects appear in the answer and in playback, and leave with it", 
   await shows(page, ".verdicts tr", /changed.*Pod/);
   await choose(page, /^Background/);
   await eventuallyEqual(() => page.locator(".verdicts .mark.created").count(), 4);
+  await page.getByRole("button", { name: "Advanced" }).click();
   for (const leave of ["Replay", "Exit playback"]) {
     await page.locator("button.watch").click();
     await page.getByRole("button", { name: "Pause" }).click();

@@ -159,6 +159,8 @@ for (const [lens, choose] of [
     const before = (await moment(page)).text;
     await choose(page);
     await eventuallyEqual(async () => (await moment(page)).text === before, false);
+    // An idle cluster has no key steps between the start and the end.
+    if (lens === "expectations") await page.getByRole("checkbox", { name: "All steps" }).check();
     await advance(page);
     const content = decode(await assertRestored(t, page));
     assert.ok(content.includes("mine.json") && !content.includes(SECRET));
@@ -209,7 +211,7 @@ test("hash: the user's templates are shared only after an opt-in, and are not st
 });
 
 test("a cluster that the storage refuses is reported after a reload", async (t) => {
-  const page = await open(t, "");
+  const page = await open(t, "#/deletion");
   await drop(page, "mine.json", sample("shop.json"));
   await page.evaluate(() => sessionStorage.setItem("filler", "x".repeat(5 * 2 ** 20 - 2000)));
   await page.reload();
@@ -217,7 +219,7 @@ test("a cluster that the storage refuses is reported after a reload", async (t) 
 });
 
 test("invalid lens data in a link is reported", async (t) => {
-  const page = await open(t, "");
+  const page = await open(t, "#/deletion");
   for (const [content, hasText] of [
     [[], "damaged"],
     [{ nodes: { at: 0 } }, "damaged"],
