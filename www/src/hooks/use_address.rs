@@ -25,30 +25,33 @@ pub fn use_address(view: &View) {
         });
         move || drop(listener)
     });
-    use_effect_with(
-        (view.screen, view.lens, view.lesson.clone()),
-        move |(screen, lens, lesson)| {
-            let Some(window) = web_sys::window().filter(|_| is_page) else {
-                return;
-            };
-            let fragment = address();
-            // A link to the same lens is left alone. The other screens are only reached through the address.
-            let route = match (screen, lesson) {
-                (Screen::Workbench, _)
-                    if Screen::from_fragment(&fragment) != *screen
-                        || *lens != addressed_lens().unwrap_or_default() =>
-                {
-                    format!("#/{}", lens.slug())
-                }
-                (Screen::Lesson, Some(lesson)) if fragment.trim_end_matches('/') != lesson.route => {
-                    lesson.route.clone()
-                }
-                _ => return,
-            };
-            // Only an invalid URL is refused.
-            let _ = window.location().set_hash(&route);
-        },
-    );
+    let shown = (view.screen, view.lens, view.lesson.clone());
+    let address_at_render = use_memo(shown.clone(), |_| address());
+    use_effect_with(shown, move |(screen, lens, lesson)| {
+        let Some(window) = web_sys::window().filter(|_| is_page) else {
+            return;
+        };
+        let fragment = address();
+        // On a busy page this effect runs late, and must not undo a navigation that happened meanwhile.
+        if fragment != *address_at_render {
+            return;
+        }
+        // A link to the same lens is left alone. The other screens are only reached through the address.
+        let route = match (screen, lesson) {
+            (Screen::Workbench, _)
+                if Screen::from_fragment(&fragment) != *screen
+                    || *lens != addressed_lens().unwrap_or_default() =>
+            {
+                format!("#/{}", lens.slug())
+            }
+            (Screen::Lesson, Some(lesson)) if fragment.trim_end_matches('/') != lesson.route => {
+                lesson.route.clone()
+            }
+            _ => return,
+        };
+        // Only an invalid URL is refused.
+        let _ = window.location().set_hash(&route);
+    });
 }
 
 /// The screen at start-up. The bare address opens the workbench if there is an unsaved drawing or a cluster to read.
