@@ -132,7 +132,7 @@ test("every lesson can be completed with the keyboard", async (t) => {
     );
   for (const { id, steps, challenge } of LESSONS) {
     await atPage(page, 0);
-    assert.equal(route(page), `#/learn/${id}`);
+    await eventuallyEqual(() => route(page), `#/learn/${id}`);
     const place = await navigation();
     for (const step of steps) {
       if (step.ask) {
@@ -168,7 +168,7 @@ test("a lesson of each view opens in the workbench, and Back returns to it", asy
     await page.keyboard.press("End");
     await button(page, "Open in the workbench").click();
     await page.locator(".source b", { hasText: title.en }).waitFor();
-    assert.equal(route(page), `#/${view}`);
+    await eventuallyEqual(() => route(page), `#/${view}`);
     assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
     await page.goBack();
     await atPage(page, steps.length);
