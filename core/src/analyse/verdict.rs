@@ -4,7 +4,7 @@ use crate::sim::Rule;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What becomes of an object.
+/// The outcome for an object.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Fate {
     /// It is gone.

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 const SECOND: i64 = 1_000_000_000;
 const MILLISECOND: i64 = 1_000_000;
 
-/// The kubelets' signs of life. Each renews its lease every ten seconds and posts its status
+/// The kubelets' heartbeats. Each renews its lease every ten seconds and posts its status
 /// every five minutes, or when it is not what the API server has. All that is due in one second comes as one step, and
 /// each node has a second of its own, as in a cluster that did not start at once. Since 1.34 the report that follows
 /// something new comes up to half of the five minutes earlier or later, once.

@@ -1,5 +1,5 @@
 //! Nodes and zones: the node lifecycle controller with its zones and eviction limiters, taint eviction, and the
-//! kubelets' signs of life.
+//! kubelets' heartbeats.
 
 mod choice;
 mod client;

@@ -13,7 +13,7 @@ pub enum Mark {
     Ready,
     /// Ready, and left out of its zone's count (K-16).
     Excluded,
-    /// Ready as far as anybody knows, but no sign of life comes from it.
+    /// Reported as Ready, but no heartbeat comes from it.
     Silent,
     /// Not looked at in the last pass: the lease cache is stale.
     Skipped,
@@ -32,7 +32,7 @@ pub enum Mark {
 const STATUS: u16 = 0b11;
 
 impl Bits {
-    /// No sign of life comes from its kubelet.
+    /// No heartbeat comes from its kubelet.
     pub const SILENT: u16 = 1 << 2;
     /// Tainted NoExecute.
     pub const TAINTED: u16 = 1 << 3;
@@ -42,7 +42,7 @@ impl Bits {
     pub const EXCLUDED: u16 = 1 << 5;
     /// It was skipped in the last pass.
     pub const SKIPPED: u16 = 1 << 6;
-    /// Some of its signs of life are missing or late.
+    /// Some of its heartbeats are missing or late.
     pub const LAMED: u16 = 1 << 7;
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;

@@ -114,7 +114,7 @@ pub enum NodeEffect {
         /// The pod.
         name: Name,
     },
-    /// The kubelets' signs of life came in together (KL-1, KL-3).
+    /// The kubelets' heartbeats came in together (KL-1, KL-3).
     Heartbeats {
         /// How many leases were renewed.
         leases: u32,

@@ -80,7 +80,7 @@ pub struct ZoneRow {
     pub marks: [u32; Mark::ALL.len()],
     /// Nodes whose Ready is True.
     pub ready: u32,
-    /// Nodes from which no sign of life comes.
+    /// Nodes from which no heartbeat comes.
     pub silent: u32,
     /// The earliest time at which a node of the zone fell silent that is not Unknown yet.
     pub silent_since: Option<Time>,
