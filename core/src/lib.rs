@@ -62,6 +62,7 @@ extern crate alloc;
 pub mod agents;
 pub mod analyse;
 pub mod apiserver;
+mod compat;
 pub mod controllers;
 pub mod gc;
 pub mod hash;

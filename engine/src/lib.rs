@@ -27,6 +27,7 @@
 #[macro_use]
 extern crate kubeloupe_formats;
 
+mod compat;
 pub mod events;
 pub mod examples;
 pub mod figure;

@@ -48,6 +48,7 @@
 
 #[macro_use]
 pub mod catalogue;
+mod compat;
 pub mod condition;
 pub mod diagnosis;
 pub mod dot;

@@ -1,0 +1,3 @@
+//! Keeps released names and encodings working.
+
+pub(crate) mod renamed;

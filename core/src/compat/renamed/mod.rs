@@ -1,0 +1,22 @@
+//! Former names of renamed public items. Each module re-exports its own from here.
+//!
+//! Enums and traits are re-exported under the old name, because `use Alias::Variant` does not compile with a type alias.
+
+pub(crate) mod agents;
+pub(crate) mod analyse;
+pub(crate) mod apiserver;
+pub(crate) mod controllers;
+pub(crate) mod gc;
+pub(crate) mod hash;
+pub(crate) mod hashed;
+pub(crate) mod informer;
+pub(crate) mod job;
+pub(crate) mod model;
+pub(crate) mod namespace;
+pub(crate) mod nodes;
+pub(crate) mod object;
+pub(crate) mod queue;
+pub(crate) mod sim;
+pub(crate) mod sorted;
+pub(crate) mod versions;
+pub(crate) mod workloads;
