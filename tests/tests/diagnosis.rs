@@ -1,7 +1,6 @@
 //! What is wrong is found, with its causes and what puts it right; and nothing else is.
 
-mod notation;
-
+use crate::notation::dump;
 use expect_test::expect_file;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::{Aim, Finding};
@@ -14,7 +13,6 @@ use kubeloupe_formats::forecast::Forecaster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
 use kubeloupe_formats::text::Lang;
-use notation::dump;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

@@ -1,14 +1,12 @@
 //! What a forecast says beside the fates: what changes nothing, how long it looked, and which of two objects is meant.
 
-mod notation;
-
+use crate::notation::dump;
 use kubeloupe_core::analyse::{Cascade, Fate, Forecast, WaitsFor};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::{Answer, Forecaster};
 use kubeloupe_formats::text::Lang;
-use notation::dump;
 use std::collections::BTreeMap;
 
 fn forecaster(objects: &str) -> Forecaster {

@@ -195,7 +195,7 @@ Edit `formats/rules.json`. A test fails if the repository cites an id that has n
 Then regenerate these pages:
 
 ```sh
-UPDATE_EXPECT=1 cargo test -p kubeloupe-tests --test rules
+UPDATE_EXPECT=1 cargo test -p kubeloupe-tests --test suite rules::
 ```
 "
     )

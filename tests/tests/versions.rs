@@ -265,8 +265,8 @@ fn the_page_holds_the_tables() {
     let differs = page.lines().zip(fresh.lines()).find(|(one, other)| one != other);
     assert!(
         page == fresh,
-        "docs/versions.md differs from the tables; UPDATE_EXPECT=1 cargo test -p kubeloupe-tests --test versions \
-         writes it anew: {differs:?}"
+        "docs/versions.md differs from the tables; UPDATE_EXPECT=1 cargo test -p kubeloupe-tests --test suite \
+         versions:: regenerates it: {differs:?}"
     );
 }
 

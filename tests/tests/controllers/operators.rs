@@ -1,6 +1,6 @@
 //! The second stage of a forecast, and discovery during a run.
 
-use crate::*;
+use super::*;
 
 #[test]
 fn an_application_set_takes_the_workloads() {

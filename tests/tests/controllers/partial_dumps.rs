@@ -1,6 +1,6 @@
 //! What a dump does not show becomes an assumption, never an action.
 
-use crate::*;
+use super::*;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::text::Lang;

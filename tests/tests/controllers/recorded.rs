@@ -1,6 +1,6 @@
 //! Deletions recorded on a real control plane with its default controllers.
 
-use crate::*;
+use super::*;
 use kubeloupe_formats::forecast::parse_cascade;
 use kubeloupe_formats::wire::written;
 

@@ -1,6 +1,6 @@
 //! The text of forecasts.
 
-use crate::*;
+use super::*;
 use expect_test::expect_file;
 use kubeloupe_formats::text::Lang;
 

@@ -1,6 +1,6 @@
 //! Reconcilers in scenarios, where the objects are the whole cluster.
 
-use crate::*;
+use super::*;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
