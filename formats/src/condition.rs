@@ -1,4 +1,4 @@
-//! The messages of a namespace's conditions (NS-15): the words that Kubernetes writes, to and from what they say.
+//! Formats and parses the messages of a Namespace's status conditions (NS-15).
 
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::object::{
@@ -14,30 +14,30 @@ const INSTANCES: &str = " resource instances";
 const UNAVAILABLE: &str = "the server is currently unable to handle the request";
 const STALE: &str = "stale GroupVersion discovery: ";
 
-/// The message of a condition of the namespace with this name, as Kubernetes words it.
+/// Formats the message of one of `namespace`'s conditions, exactly as the namespace controller writes it.
 pub fn message(names: &Names, namespace: &str, condition: &ConditionFact) -> String {
-    words(names, namespace, condition.kind, &condition.message)
+    format_message(names, namespace, condition.kind, &condition.message)
 }
 
-/// Replaces the text of a condition that was read by what it says, if it is in Kubernetes' own words; a message that
-/// would not come back exactly as it was stays a text.
+/// Replaces a condition's raw message with its structured form. The message stays raw unless formatting the parsed
+/// form reproduces it exactly.
 pub fn recognise(names: &mut Names, condition: &mut ConditionFact) {
     let ConditionMessage::Text(text) = condition.message else {
         return;
     };
     let text = names.text(text).to_owned();
     let namespace = namespace_of(&text).unwrap_or_default();
-    let Some(read) = read(names, condition.kind, &text) else {
+    let Some(parsed) = parse_message(names, condition.kind, &text) else {
         return;
     };
-    if words(names, namespace, condition.kind, &read) == text {
-        condition.message = read;
+    if format_message(names, namespace, condition.kind, &parsed) == text {
+        condition.message = parsed;
     }
 }
 
-fn words(names: &Names, namespace: &str, kind: Name, message: &ConditionMessage) -> String {
+fn format_message(names: &Names, namespace: &str, kind: Name, message: &ConditionMessage) -> String {
     match message {
-        ConditionMessage::Fine => fine(kind).to_owned(),
+        ConditionMessage::Fine => ok_message(kind).to_owned(),
         ConditionMessage::Discovery(DiscoveryFailure::Whole(error)) => names.text(*error).to_owned(),
         ConditionMessage::Discovery(DiscoveryFailure::Groups(groups)) => {
             let count = groups.len();
@@ -50,28 +50,28 @@ fn words(names: &Names, namespace: &str, kind: Name, message: &ConditionMessage)
             format!("Failed to delete all resource types, {count} remaining: {failures}")
         }
         ConditionMessage::Remaining(counts) => {
-            let counted = |count: &ResourceCount| {
+            let format_count = |count: &ResourceCount| {
                 let (resource, group) = (names.text(count.resource), names.text(count.group));
                 format!("{resource}.{group} has {}{INSTANCES}", count.count)
             };
-            format!("{REMAINING}{}", joined(counts, counted))
+            format!("{REMAINING}{}", joined(counts, format_count))
         }
         ConditionMessage::Finalizers(counts) => {
-            let counted = |count: &FinalizerCount| {
+            let format_count = |count: &FinalizerCount| {
                 format!("{} in {}{INSTANCES}", names.text(count.finalizer), count.count)
             };
-            format!("{FINALIZERS}{}", joined(counts, counted))
+            format!("{FINALIZERS}{}", joined(counts, format_count))
         }
         ConditionMessage::Text(text) => names.text(*text).to_owned(),
     }
 }
 
-fn joined<T>(items: &[T], words: impl Fn(&T) -> String) -> String {
-    items.iter().map(words).collect::<Vec<String>>().join(", ")
+fn joined<T>(items: &[T], format: impl Fn(&T) -> String) -> String {
+    items.iter().map(format).collect::<Vec<String>>().join(", ")
 }
 
-/// What the controller writes while nothing is wrong.
-fn fine(kind: Name) -> &'static str {
+/// The message that the controller writes when the condition reports no problem.
+fn ok_message(kind: Name) -> &'static str {
     match kind {
         Name::NAMESPACE_DELETION_DISCOVERY_FAILURE => "All resources successfully discovered",
         Name::NAMESPACE_DELETION_GROUP_VERSION_PARSING_FAILURE => "All legacy kube types successfully parsed",
@@ -100,11 +100,11 @@ fn content_failure(names: &Names, namespace: &str, failure: &ContentFailure) -> 
     match failure.fault {
         ContentFault::ItemsRemain => format!("{ITEMS_REMAIN}{namespace} for gvr: {resource}"),
         // Upstream repeats the API server's message, which is not simulated.
-        ContentFault::Refused(reason) => format!("{} ({resource})", refusal(reason)),
+        ContentFault::Refused(reason) => format!("{} ({resource})", rejection_message(reason)),
     }
 }
 
-fn refusal(reason: Reason) -> &'static str {
+fn rejection_message(reason: Reason) -> &'static str {
     match reason {
         Reason::NotFound => "the server could not find the requested resource",
         Reason::AlreadyExists => "the object already exists",
@@ -120,15 +120,17 @@ fn refusal(reason: Reason) -> &'static str {
     }
 }
 
-fn read(names: &mut Names, kind: Name, text: &str) -> Option<ConditionMessage> {
-    if text == fine(kind) && !text.is_empty() {
+fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionMessage> {
+    if text == ok_message(kind) && !text.is_empty() {
         return Some(ConditionMessage::Fine);
     }
     match kind {
         Name::NAMESPACE_DELETION_DISCOVERY_FAILURE => {
             let (_, groups) = text.split_once(DISCOVERY)?;
-            let groups: Option<Vec<GroupFailure>> =
-                groups.split(", ").map(|group| read_group(names, group)).collect();
+            let groups: Option<Vec<GroupFailure>> = groups
+                .split(", ")
+                .map(|group| parse_group_failure(names, group))
+                .collect();
             let failure = DiscoveryFailure::of_groups(names, groups?)?;
             Some(ConditionMessage::Discovery(failure))
         }
@@ -136,27 +138,28 @@ fn read(names: &mut Names, kind: Name, text: &str) -> Option<ConditionMessage> {
             let (_, failures) = text.split_once(" remaining: ")?;
             let failures = failures.split(ITEMS_REMAIN).skip(1);
             let failures: Option<List<ContentFailure>> = failures
-                .map(|failure| read_failure(names, failure.trim_end_matches(", ")))
+                .map(|failure| parse_content_failure(names, failure.trim_end_matches(", ")))
                 .collect::<Option<Vec<_>>>()
                 .map(List::from);
             Some(ConditionMessage::Content(failures?))
         }
         Name::NAMESPACE_CONTENT_REMAINING => {
             let counts = text.strip_prefix(REMAINING)?.split(", ");
-            let counts: Option<Vec<ResourceCount>> = counts.map(|count| read_count(names, count)).collect();
+            let counts: Option<Vec<ResourceCount>> =
+                counts.map(|count| parse_resource_count(names, count)).collect();
             Some(ConditionMessage::Remaining(counts?.into()))
         }
         Name::NAMESPACE_FINALIZERS_REMAINING => {
             let counts = text.strip_prefix(FINALIZERS)?.split(", ");
             let counts: Option<Vec<FinalizerCount>> =
-                counts.map(|count| read_finalizer(names, count)).collect();
+                counts.map(|count| parse_finalizer_count(names, count)).collect();
             Some(ConditionMessage::Finalizers(counts?.into()))
         }
         _ => None,
     }
 }
 
-fn read_group(names: &mut Names, text: &str) -> Option<GroupFailure> {
+fn parse_group_failure(names: &mut Names, text: &str) -> Option<GroupFailure> {
     let (group_version, error) = text.split_once(": ")?;
     let error = if error == UNAVAILABLE {
         GroupError::Unavailable
@@ -176,7 +179,7 @@ fn namespace_of(text: &str) -> Option<&str> {
     rest.split_once(' ').map(|(namespace, _)| namespace)
 }
 
-fn read_failure(names: &mut Names, text: &str) -> Option<ContentFailure> {
+fn parse_content_failure(names: &mut Names, text: &str) -> Option<ContentFailure> {
     let (_, gvr) = text.split_once(" for gvr: ")?;
     let (version, resource) = gvr.split_once(", Resource=")?;
     Some(ContentFailure {
@@ -186,7 +189,7 @@ fn read_failure(names: &mut Names, text: &str) -> Option<ContentFailure> {
     })
 }
 
-fn read_count(names: &mut Names, text: &str) -> Option<ResourceCount> {
+fn parse_resource_count(names: &mut Names, text: &str) -> Option<ResourceCount> {
     let (resource, count) = text.strip_suffix(INSTANCES)?.split_once(" has ")?;
     let (resource, group) = resource.split_once('.')?;
     Some(ResourceCount {
@@ -196,7 +199,7 @@ fn read_count(names: &mut Names, text: &str) -> Option<ResourceCount> {
     })
 }
 
-fn read_finalizer(names: &mut Names, text: &str) -> Option<FinalizerCount> {
+fn parse_finalizer_count(names: &mut Names, text: &str) -> Option<FinalizerCount> {
     let (finalizer, count) = text.strip_suffix(INSTANCES)?.rsplit_once(" in ")?;
     Some(FinalizerCount {
         finalizer: names.intern(finalizer),
@@ -208,8 +211,8 @@ fn read_finalizer(names: &mut Names, text: &str) -> Option<FinalizerCount> {
 mod tests {
     use super::*;
 
-    /// What the text of a condition of this type says, and the words made of that for namespace `a`.
-    fn round(names: &mut Names, kind: Name, text: &str) -> (ConditionMessage, String) {
+    /// Parses `text` as a condition of type `kind`, and formats the result again for the namespace `a`.
+    fn round_trip(names: &mut Names, kind: Name, text: &str) -> (ConditionMessage, String) {
         let mut condition = ConditionFact {
             kind,
             status: Name::TRUE,
@@ -218,12 +221,12 @@ mod tests {
             last_transition: None,
         };
         recognise(names, &mut condition);
-        let words = message(names, "a", &condition);
-        (condition.message, words)
+        let formatted = message(names, "a", &condition);
+        (condition.message, formatted)
     }
 
     #[test]
-    fn own_words_are_recognised() {
+    fn controller_messages_are_parsed() {
         let names = &mut Names::default();
         let texts = [
             (
@@ -259,14 +262,14 @@ mod tests {
             ),
         ];
         for (kind, text) in texts {
-            let (read, words) = round(names, kind, text);
-            assert!(!matches!(read, ConditionMessage::Text(_)), "{text}: {read:?}");
-            assert_eq!(words, text);
+            let (parsed, formatted) = round_trip(names, kind, text);
+            assert!(!matches!(parsed, ConditionMessage::Text(_)), "{text}: {parsed:?}");
+            assert_eq!(formatted, text);
         }
     }
 
     #[test]
-    fn other_words_stay() {
+    fn other_messages_stay_raw() {
         let names = &mut Names::default();
         let texts = [
             (
@@ -285,9 +288,9 @@ mod tests {
             (Name::EVENT, "All content successfully removed"),
         ];
         for (kind, text) in texts {
-            let (read, words) = round(names, kind, text);
-            assert!(matches!(read, ConditionMessage::Text(_)), "{text}: {read:?}");
-            assert_eq!(words, text);
+            let (parsed, formatted) = round_trip(names, kind, text);
+            assert!(matches!(parsed, ConditionMessage::Text(_)), "{text}: {parsed:?}");
+            assert_eq!(formatted, text);
         }
     }
 }

@@ -2,44 +2,44 @@
 
 use kubeloupe_core::object::{Time, Timestamp, format_api_time};
 
-/// The moment that is [`Time::START`]: between the core's time and the wall clock.
+/// The wall-clock time that corresponds to [`Time::START`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Epoch {
-    /// Seconds since 1970: whole ones, so that the API's times are whole seconds after the start.
+    /// Seconds since the Unix epoch. Whole seconds, so that API timestamps are whole seconds from the start.
     pub unix_s: i64,
 }
 
-/// Text that is no time.
+/// The error for a string that is not an RFC 3339 timestamp.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct NoTime;
+pub(crate) struct InvalidTimestamp;
 
 const SECOND: i64 = 1_000_000_000;
 const DAY_S: i64 = 86_400;
 
 impl Epoch {
-    /// The moment taken where nothing tells one: a scenario without timestamps starts with the year 2026.
+    /// 2026-01-01T00:00:00Z, the start of a scenario that has no timestamps.
     pub const DEFAULT: Epoch = Epoch {
         unix_s: 20_454 * DAY_S,
     };
 
-    /// The moment of an RFC 3339 text.
+    /// Parses an RFC 3339 timestamp and rounds it up to a whole second.
     pub fn parse(text: &str) -> Option<Epoch> {
         parse_timestamp(text).ok().flatten().map(Epoch::not_before)
     }
 
-    /// The first whole second that is not before a moment in nanoseconds since 1970.
+    /// Rounds a Unix time in nanoseconds up to a whole second.
     pub fn not_before(unix_ns: i64) -> Epoch {
         Epoch {
             unix_s: unix_ns.div_euclid(SECOND) + i64::from(unix_ns.rem_euclid(SECOND) > 0),
         }
     }
 
-    /// The core's time of a moment in nanoseconds since 1970.
+    /// Converts a Unix time in nanoseconds to simulated time.
     pub fn time(self, unix_ns: i64) -> Time {
         Time(unix_ns.saturating_sub(self.unix_s.saturating_mul(SECOND)))
     }
 
-    /// `time` on the wall clock, as the API writes it: whole seconds.
+    /// Formats a simulated time as an API timestamp, rounded down to a whole second.
     pub fn timestamp(self, time: Time) -> String {
         format_api_time(self.unix_s.saturating_add(time.0.div_euclid(SECOND)))
     }
@@ -51,9 +51,9 @@ impl Default for Epoch {
     }
 }
 
-/// Nanoseconds since 1970 of an RFC 3339 text. Times that do not fit (Go's zero time is one) are unknown: `None`.
-pub(crate) fn parse_timestamp(text: &str) -> Result<Option<i64>, NoTime> {
-    let time = Timestamp::parse(text).ok_or(NoTime)?;
+/// Parses an RFC 3339 timestamp into Unix nanoseconds. Returns `Ok(None)` if it overflows, as Go's zero time does.
+pub(crate) fn parse_timestamp(text: &str) -> Result<Option<i64>, InvalidTimestamp> {
+    let time = Timestamp::parse(text).ok_or(InvalidTimestamp)?;
     let whole = time.unix_s.checked_mul(SECOND);
     Ok(whole.and_then(|whole| whole.checked_add(time.nanosecond.into())))
 }
@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn timestamps_come_back_as_they_were() {
+    fn timestamps_round_trip() {
         for text in [
             "1970-01-01T00:00:00Z",
             "2000-02-29T23:59:59Z",
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn an_epoch_is_a_whole_second() {
+    fn epoch_is_rounded_up_to_a_second() {
         let epoch = Epoch::parse("1970-01-01T00:00:01.25Z").unwrap();
         assert_eq!((epoch.unix_s, epoch.time(1_250_000_000)), (2, Time(-750_000_000)));
     }
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_no_times() {
+    fn invalid_timestamps_are_rejected() {
         for text in [
             "",
             "yesterday",
@@ -112,7 +112,7 @@ mod tests {
             "2024-01-01T00:00:00+1",
             "+024-01-01T00:00:00Z",
         ] {
-            assert_eq!(parse_timestamp(text), Err(NoTime), "{text}");
+            assert_eq!(parse_timestamp(text), Err(InvalidTimestamp), "{text}");
         }
     }
 }

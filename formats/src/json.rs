@@ -14,33 +14,33 @@ pub(crate) fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
     String::from_utf8(json).expect("serde_json writes UTF-8")
 }
 
-/// Like [`to_json`], but passes the text to `receive` in pieces. Returns the last piece, which is never empty.
-pub(crate) fn in_pieces(value: &impl Serialize, receive: &mut dyn FnMut(&str)) -> String {
-    let mut pieces = Pieces {
+/// Like [`to_json`], but passes the output to `receive` in chunks. Returns the last chunk, which is never empty.
+pub(crate) fn to_json_chunks(value: &impl Serialize, receive: &mut dyn FnMut(&str)) -> String {
+    let mut chunks = ChunkWriter {
         pending: Vec::new(),
         receive,
     };
     value
-        .serialize(&mut Serializer::with_formatter(&mut pieces, ReportFormatter))
+        .serialize(&mut Serializer::with_formatter(&mut chunks, ReportFormatter))
         .expect("reports have only string keys");
-    String::from_utf8(pieces.pending).expect("serde_json writes UTF-8")
+    String::from_utf8(chunks.pending).expect("serde_json writes UTF-8")
 }
 
-/// The size from which a piece is passed on.
-const PIECE_BYTES: usize = 1 << 16;
+/// A chunk is flushed once it reaches this size.
+const CHUNK_BYTES: usize = 1 << 16;
 
-struct Pieces<'a> {
+struct ChunkWriter<'a> {
     pending: Vec<u8>,
     receive: &'a mut dyn FnMut(&str),
 }
 
-impl Write for Pieces<'_> {
+impl Write for ChunkWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.write_all(bytes).map(|()| bytes.len())
     }
 
     fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
-        if self.pending.len() >= PIECE_BYTES {
+        if self.pending.len() >= CHUNK_BYTES {
             self.flush()?;
         }
         // Most writes are punctuation, and copying a slice is slow in WebAssembly.
@@ -83,8 +83,8 @@ impl Formatter for ReportFormatter {
     }
 }
 
-/// The number that a text writes, in decimal; a sign and a point may begin it. It is read as JSON's are, since the
-/// standard library's own reader brings another table of 10 kB.
+/// Parses a decimal number, which may start with `+` or `.`. It uses the JSON parser, because the standard library's
+/// float parser would add a 10 kB table to the binary.
 pub(crate) fn number_of(text: &str) -> Option<f64> {
     let digits = text.strip_prefix('+').unwrap_or(text);
     let digits = match digits.strip_prefix('.') {
@@ -94,7 +94,7 @@ pub(crate) fn number_of(text: &str) -> Option<f64> {
     serde_json::from_slice(digits.as_bytes()).ok()
 }
 
-/// Writes a map as an object whose members are in the map's order.
+/// Serializes a map as a JSON object, in key order.
 pub(crate) fn in_order<K: Serialize, V: Serialize, S: serde::Serializer>(
     map: &SortedMap<K, V>,
     output: S,
@@ -104,7 +104,7 @@ pub(crate) fn in_order<K: Serialize, V: Serialize, S: serde::Serializer>(
 
 #[cfg(test)]
 mod tests {
-    use super::{in_pieces, number_of, to_json, write_text};
+    use super::{number_of, to_json, to_json_chunks, write_text};
 
     #[test]
     fn numbers_are_read_in_decimal() {
@@ -123,12 +123,12 @@ mod tests {
     }
 
     #[test]
-    fn pieces_add_up_to_the_document() {
+    fn chunks_add_up_to_the_document() {
         let value = vec!["命名空间\n"; 20_000];
-        let mut pieces = Vec::new();
-        let last = in_pieces(&value, &mut |piece| pieces.push(piece.to_owned()));
-        assert_eq!(pieces.len(), 5);
-        assert_eq!(pieces.concat() + &last, to_json(&value));
+        let mut chunks = Vec::new();
+        let last = to_json_chunks(&value, &mut |chunk| chunks.push(chunk.to_owned()));
+        assert_eq!(chunks.len(), 5);
+        assert_eq!(chunks.concat() + &last, to_json(&value));
     }
 
     #[test]

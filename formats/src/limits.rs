@@ -1,19 +1,19 @@
-//! How much of anything is read. Every limit has a name, and a message that says what to do when it is reached.
+//! Limits on the size of the input. Each limit has an error message that says what to do when it is exceeded.
 
-/// What is limited.
+/// A quantity that is limited.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Limit {
-    /// Bytes of all files together; also what keeps the interned strings below 4 GiB.
+    /// Bytes of all files together. This also keeps the interned strings below 4 GiB.
     InputBytes,
     /// Objects of all files together.
     Objects,
     /// Documents in one file.
     Documents,
-    /// Nesting of mappings and lists.
+    /// Nesting depth of mappings and lists.
     Depth,
     /// Aliases in one YAML document.
     Aliases,
-    /// Nodes that the aliases of one YAML document are expanded to.
+    /// Nodes that the aliases of one YAML document expand to.
     AliasExpansion,
     /// Finalizers of one object.
     Finalizers,
@@ -33,28 +33,27 @@ pub enum Limit {
     Actions,
     /// Expectations of one scenario.
     Expectations,
-    /// Steps that a scenario may ask for.
+    /// Steps that a scenario may request.
     Steps,
     /// Bytes of one file, unpacked.
     SourceBytes,
-    /// Files, those in archives included.
+    /// Files, including those in archives.
     Files,
-    /// Bytes that one compressed file or archive unpacks to, with all that is passed over.
+    /// Bytes that one compressed file or archive unpacks to, including skipped entries.
     UnpackedBytes,
     /// Nodes whose kubelets are simulated.
     Nodes,
-    /// Requests, and as many Events, changes of nodes and changes of zones, that the result of one scenario lists.
+    /// Entries in each list of a scenario's result: requests, Events, node changes, zone changes and trace steps.
     Recorded,
     /// Values in an object whose template is hashed.
     TemplateValues,
 }
 
-/// The limits in force.
+/// A value for each [`Limit`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Limits([u64; Limit::ALL.len()]);
 
 impl Limit {
-    /// All limits.
     pub const ALL: [Limit; 22] = [
         Limit::InputBytes,
         Limit::Objects,
@@ -80,7 +79,6 @@ impl Limit {
         Limit::TemplateValues,
     ];
 
-    /// The limit where nobody asked for another.
     pub const fn default_value(self) -> u64 {
         match self {
             Limit::InputBytes => 3 << 30,
@@ -110,20 +108,19 @@ impl Limit {
 }
 
 impl Limits {
-    /// The value of one limit.
     pub fn get(&self, limit: Limit) -> u64 {
         self.0[limit as usize]
     }
 
-    /// These limits with one of them changed.
+    /// Returns a copy with one limit changed.
     #[must_use]
     pub fn with(mut self, limit: Limit, value: u64) -> Self {
         self.0[limit as usize] = value;
         self
     }
 
-    /// These limits for a scenario. Its result lists every object, and a million of them do not fit into the memory of
-    /// WebAssembly.
+    /// Lowers the object limit for a scenario. Its result lists every object, and a million of them do not fit into
+    /// WebAssembly memory.
     pub(crate) fn for_scenario(self) -> Self {
         let max = if cfg!(target_family = "wasm") {
             500_000
@@ -145,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_limit_has_its_own_place() {
+    fn all_lists_limits_in_discriminant_order() {
         for (index, limit) in Limit::ALL.into_iter().enumerate() {
             assert_eq!(limit as usize, index);
             assert_eq!(Limits::default().get(limit), limit.default_value());

@@ -1,25 +1,23 @@
-//! How scenario files and results name an object: `Kind namespace/name`, `Kind name`, either with `#uid` behind it.
+//! Object references in scenario files and reports: `Kind namespace/name` or `Kind name`, optionally with `#uid`.
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{KindId, KnownFrom, Name, Object, ObjectKey};
 use std::fmt;
 
-/// The name of an object.
+/// A parsed object reference.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct ObjectRef {
-    /// The kind.
     pub kind: String,
-    /// The namespace; empty for none.
+    /// Empty for a cluster-scoped object.
     pub namespace: String,
-    /// The name.
     pub name: String,
-    /// The uid, where the rest does not tell the object from others.
+    /// Distinguishes objects that have the same kind, namespace and name.
     pub uid: Option<String>,
 }
 
 impl ObjectRef {
-    /// Reads `Kind namespace/name`, `Kind name`, with or without `#uid`.
+    /// Parses `Kind namespace/name` or `Kind name`, optionally followed by `#uid`.
     pub fn parse(text: &str) -> Option<Self> {
         let (text, uid) = match text.split_once('#') {
             Some((text, uid)) => (text, Some(uid)),
@@ -28,12 +26,10 @@ impl ObjectRef {
         let (kind, path) = text.trim().split_once(' ')?;
         let (namespace, name) = path.trim().split_once('/').unwrap_or(("", path.trim()));
         let complete = !kind.is_empty() && !name.is_empty() && uid != Some("");
-        let plain = [kind, namespace, name, uid.unwrap_or_default()]
+        let has_no_separators = [kind, namespace, name, uid.unwrap_or_default()]
             .iter()
-            .all(|part| {
-                !part.contains(|letter: char| letter.is_whitespace() || letter == '/' || letter == '#')
-            });
-        (complete && plain && !path.trim().starts_with('/')).then(|| ObjectRef {
+            .all(|part| !part.contains(|c: char| c.is_whitespace() || c == '/' || c == '#'));
+        (complete && has_no_separators && !path.trim().starts_with('/')).then(|| ObjectRef {
             kind: kind.to_owned(),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
@@ -41,12 +37,12 @@ impl ObjectRef {
         })
     }
 
-    /// The name of a stored object, without its uid.
+    /// A reference to `object`, without its UID.
     pub fn of(cluster: &Cluster, object: &Object) -> Self {
         Self::of_key(cluster, &object.key())
     }
 
-    /// The name of the object with this key.
+    /// A reference to the object with this key.
     pub fn of_key(cluster: &Cluster, key: &ObjectKey) -> Self {
         let text = |name: Name| cluster.names.text(name).to_owned();
         ObjectRef {
@@ -57,8 +53,8 @@ impl ObjectRef {
         }
     }
 
-    /// Whether this names `object`.
-    pub fn names(&self, cluster: &Cluster, object: &Object) -> bool {
+    /// Whether this reference identifies `object`. The UID is compared only if the reference has one.
+    pub fn matches(&self, cluster: &Cluster, object: &Object) -> bool {
         let text = |name: Name| cluster.names.text(name);
         text(cluster.kinds.get(object.kind).kind) == self.kind
             && text(object.meta.namespace) == self.namespace
@@ -81,17 +77,17 @@ impl fmt::Display for ObjectRef {
     }
 }
 
-/// `Kind namespace/name`.
+/// Formats `Kind namespace/name`.
 pub(crate) fn reference(cluster: &Cluster, object: &Object) -> String {
     key_reference(cluster, object.key())
 }
 
 pub(crate) fn key_reference(cluster: &Cluster, key: ObjectKey) -> String {
-    coordinates(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
+    format_reference(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
 }
 
-/// The same for what the collector calls an object by. It gives owners the namespace of their dependent, which those of
-/// cluster-scoped kinds do not have.
+/// Like [`reference`], for a garbage collector identity. An owner's identity carries its dependent's namespace, which
+/// is omitted here if the owner's kind is cluster-scoped.
 pub(crate) fn identity_reference(cluster: &Cluster, identity: &Identity) -> String {
     let known = cluster.kinds.known(identity.api_version, identity.kind);
     let namespaced = known.is_none_or(|kind| cluster.kinds.get(kind).is_namespaced());
@@ -100,10 +96,10 @@ pub(crate) fn identity_reference(cluster: &Cluster, identity: &Identity) -> Stri
     } else {
         Name::EMPTY
     };
-    coordinates(cluster, identity.kind, namespace, identity.name)
+    format_reference(cluster, identity.kind, namespace, identity.name)
 }
 
-fn coordinates(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> String {
+fn format_reference(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> String {
     let text = |name| cluster.names.text(name);
     if namespace == Name::EMPTY {
         [text(kind), " ", text(name)].concat()
@@ -136,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn references_are_written_as_they_are_read() {
+    fn references_round_trip() {
         for text in [
             "Pod shop/web-1",
             "ClusterRole admin",

@@ -7,10 +7,10 @@ use crate::minor::parse_minor;
 use kubeloupe_core::sim::Config;
 use kubeloupe_core::versions::{Evidence, Gate, KNOWN, Overrides, Switch};
 
-/// What somebody asks for: a version of Kubernetes, and what of it is to be otherwise.
+/// A Kubernetes version, with overrides of its default behaviour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct VersionChoice {
-    /// The minor; the newest where none was asked for.
+    /// The minor version, such as 37 for 1.37. `None` selects the newest.
     pub minor: Option<u32>,
     /// Switches, in the order in which they were set.
     pub switches: Vec<(Switch, bool)>,
@@ -19,13 +19,13 @@ pub struct VersionChoice {
 }
 
 impl VersionChoice {
-    /// Reads what the command line says: `1.37`, switches as `NAME=on`, feature gates as `NAME=true`.
+    /// Parses command-line values: a version such as `1.37`, switches as `NAME=on`, and feature gates as `NAME=true`.
     ///
     /// # Errors
     ///
-    /// The first of them that is not known, with its option. Whether a gate can be set so depends on the minor, and is
-    /// found out by [`configure`](Self::configure).
-    pub fn of_words(
+    /// Fails at the first invalid value, and names its option. Whether a gate can be set depends on the version, which
+    /// [`configure`](Self::configure) checks.
+    pub fn from_args(
         kubernetes: Option<&str>,
         switches: &[String],
         gates: &[String],
@@ -33,26 +33,27 @@ impl VersionChoice {
         let minor = kubernetes
             .map(minor_of)
             .transpose()
-            .map_err(|problem| at("--kubernetes", problem))?;
+            .map_err(|problem| option_error("--kubernetes", problem))?;
         let mut choice = VersionChoice {
             minor,
             ..VersionChoice::default()
         };
-        for word in switches {
-            let (name, on) = setting(word).map_err(|problem| at("--switch", problem))?;
-            let switch = switch_of(name).map_err(|problem| at("--switch", problem))?;
+        for setting in switches {
+            let (name, on) = parse_setting(setting).map_err(|problem| option_error("--switch", problem))?;
+            let switch = switch_of(name).map_err(|problem| option_error("--switch", problem))?;
             choice.switches.push((switch, on));
         }
-        // As upstream takes them, several may be in one.
-        for word in gates.iter().flat_map(|words| words.split(',')) {
-            let (name, on) = setting(word).map_err(|problem| at("--feature-gate", problem))?;
-            let gate = gate_of(name).map_err(|problem| at("--feature-gate", problem))?;
+        // As in upstream's `--feature-gates`, one argument may list several gates.
+        for setting in gates.iter().flat_map(|arguments| arguments.split(',')) {
+            let (name, on) =
+                parse_setting(setting).map_err(|problem| option_error("--feature-gate", problem))?;
+            let gate = gate_of(name).map_err(|problem| option_error("--feature-gate", problem))?;
             choice.gates.push((gate, on));
         }
         Ok(choice)
     }
 
-    /// The same with what `other` asks for instead, or beside it.
+    /// Merges `other` into this choice. Its version and settings take precedence.
     #[must_use]
     pub fn then(mut self, other: &VersionChoice) -> Self {
         self.minor = other.minor.or(self.minor);
@@ -61,12 +62,12 @@ impl VersionChoice {
         self
     }
 
-    /// The minor, and what stands otherwise in it: first what the gates do, then the switches themselves.
+    /// Returns the minor version and the overrides. Feature gates are applied first, so explicit switches win.
     ///
     /// # Errors
     ///
-    /// The gate that cannot be set so in that minor, and why.
-    pub fn settle(&self) -> Result<(u32, Overrides), (Gate, Problem)> {
+    /// Returns the gate that cannot be set in this version, and the reason.
+    pub fn resolve(&self) -> Result<(u32, Overrides), (Gate, Problem)> {
         let minor = self.minor();
         let mut overrides = Overrides::default();
         overrides
@@ -78,34 +79,34 @@ impl VersionChoice {
         Ok((minor, overrides))
     }
 
-    /// Puts what the command line says into a configuration.
+    /// Sets the version and the switches of `config`.
     ///
     /// # Errors
     ///
-    /// The gate that cannot be set so in that minor, and why.
+    /// Fails, leaving `config` unchanged, if a gate cannot be set in this version.
     pub fn configure(&self, config: &mut Config) -> Result<(), LoadError> {
         let (minor, overrides) = self
-            .settle()
-            .map_err(|(gate, problem)| at(&format!("--feature-gate {}", gate.name()), problem))?;
+            .resolve()
+            .map_err(|(gate, problem)| option_error(&format!("--feature-gate {}", gate.name()), problem))?;
         config.minor = minor;
         config.overrides.replace_switches(overrides);
         Ok(())
     }
 
-    /// The minor; the newest where none was asked for.
+    /// The selected minor version, or the newest.
     pub fn minor(&self) -> u32 {
         self.minor.unwrap_or(*KNOWN.end())
     }
 
-    /// What people should know about it: how well the minor is known, and what they set in vain.
+    /// Warnings about a version that was not compared with upstream, and about settings that have no effect.
     pub fn notes(&self) -> Vec<Note> {
         let mut notes: Vec<Note> = minor_note(self.minor()).into_iter().collect();
-        notes.extend(self.in_vain());
+        notes.extend(self.ineffective_settings());
         notes
     }
 
-    /// What was set and changes nothing that is simulated.
-    pub fn in_vain(&self) -> Vec<Note> {
+    /// A note for each gate or switch that is set but does not affect the simulation.
+    pub fn ineffective_settings(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for &(gate, _) in &self.gates {
             let note = Note::GateWithoutEffect(gate);
@@ -123,17 +124,16 @@ impl VersionChoice {
     }
 }
 
-/// An error of an option.
-fn at(option: &str, problem: Problem) -> LoadError {
+fn option_error(option: &str, problem: Problem) -> LoadError {
     LoadError::of_field(Place::default(), option.to_owned(), problem)
 }
 
-/// What people should know of a minor that was not compared.
+/// A warning if `minor` is older than the versions that were compared with upstream.
 pub(crate) fn minor_note(minor: u32) -> Option<Note> {
     (Evidence::of(minor) == Some(Evidence::Older)).then_some(Note::OlderMinor(minor))
 }
 
-/// The minor that a text such as `1.37`, `v1.37` or `1.37.2` names, if anything is known of it.
+/// Parses a version such as `1.37`, `v1.37` or `1.37.2`, and checks that it is supported.
 pub(crate) fn minor_of(text: &str) -> Result<u32, Problem> {
     let Some(minor) = parse_minor(text) else {
         return Err(Problem::Unreadable {
@@ -151,17 +151,15 @@ pub(crate) fn minor_of(text: &str) -> Result<u32, Problem> {
     }
 }
 
-/// The switch of that name.
 pub(crate) fn switch_of(name: &str) -> Result<Switch, Problem> {
-    Switch::named(name).ok_or_else(|| unknown(Vocabulary::Switch, name, Switch::NAMES))
+    Switch::named(name).ok_or_else(|| unknown_name(Vocabulary::Switch, name, Switch::NAMES))
 }
 
-/// The feature gate of that name.
 pub(crate) fn gate_of(name: &str) -> Result<Gate, Problem> {
-    Gate::named(name).ok_or_else(|| unknown(Vocabulary::Gate, name, Gate::NAMES))
+    Gate::named(name).ok_or_else(|| unknown_name(Vocabulary::Gate, name, Gate::NAMES))
 }
 
-fn unknown(vocabulary: Vocabulary, name: &str, known: &'static [&'static str]) -> Problem {
+fn unknown_name(vocabulary: Vocabulary, name: &str, known: &'static [&'static str]) -> Problem {
     let word = excerpt(name);
     Problem::UnknownWord {
         vocabulary,
@@ -171,14 +169,14 @@ fn unknown(vocabulary: Vocabulary, name: &str, known: &'static [&'static str]) -
     }
 }
 
-/// `NAME=on`, `NAME=false`.
-fn setting(word: &str) -> Result<(&str, bool), Problem> {
-    match word.split_once('=') {
+/// Parses `NAME=on`, `NAME=off`, `NAME=true` or `NAME=false`.
+fn parse_setting(setting: &str) -> Result<(&str, bool), Problem> {
+    match setting.split_once('=') {
         Some((name, "on" | "true")) => Ok((name, true)),
         Some((name, "off" | "false")) => Ok((name, false)),
         _ => Err(Problem::Unreadable {
             expected: crate::Expected::Setting,
-            text: excerpt(word),
+            text: excerpt(setting),
         }),
     }
 }
@@ -189,12 +187,17 @@ mod tests {
     use kubeloupe_core::versions::GateRefused;
 
     fn choice(kubernetes: &str, switches: &[&str], gates: &[&str]) -> Result<VersionChoice, LoadError> {
-        let owned = |words: &[&str]| words.iter().map(|&word| word.to_owned()).collect::<Vec<_>>();
-        VersionChoice::of_words(Some(kubernetes), &owned(switches), &owned(gates))
+        let owned = |arguments: &[&str]| {
+            arguments
+                .iter()
+                .map(|&argument| argument.to_owned())
+                .collect::<Vec<_>>()
+        };
+        VersionChoice::from_args(Some(kubernetes), &owned(switches), &owned(gates))
     }
 
     #[test]
-    fn versions_are_read_as_servers_tell_them() {
+    fn server_version_strings_are_parsed() {
         for (text, minor) in [
             ("1.37", 37),
             ("v1.29", 29),
@@ -229,15 +232,15 @@ mod tests {
             &["gc_delete_uses_resource_version=on", "namespace_pods_first=off"],
             &["OrderedNamespaceDeletion=true"],
         );
-        let (minor, overrides) = choice.unwrap().settle().unwrap();
+        let (minor, overrides) = choice.unwrap().resolve().unwrap();
         assert_eq!(minor, 32);
         assert!(overrides.is_on(Switch::GcDeleteUsesResourceVersion, minor));
-        // The switch itself has the last word.
+        // An explicit switch takes precedence over its feature gate.
         assert!(!overrides.is_on(Switch::NamespacePodsFirst, minor));
     }
 
     #[test]
-    fn what_cannot_be_set_is_refused_with_its_option() {
+    fn invalid_setting_error_names_its_option() {
         for (switches, gates, option) in [
             (&["gc_deletes=on"][..], &[][..], "--switch"),
             (&["namespace_pods_first"], &[], "--switch"),
@@ -268,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_set_in_vain_and_what_is_not_certain_is_said() {
+    fn notes_report_ineffective_settings_and_older_versions() {
         let choice = choice("1.29", &["job_consistency_store=on"], &["PodDeletionCost=false"]).unwrap();
         assert_eq!(
             choice.notes(),

@@ -1,7 +1,6 @@
-/// A language.
+/// The language of messages.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Lang {
-    /// English.
     #[default]
     En,
     /// Simplified Chinese.
@@ -9,10 +8,9 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// Both languages.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
 
-    /// The language of a tag such as `en-GB` or `zh-CN`; English for every other.
+    /// Returns the language for a tag such as `en-GB` or `zh-CN`. Unsupported tags give English.
     pub fn of_tag(tag: &str) -> Lang {
         let tag = tag.to_ascii_lowercase();
         if tag == "zh" || tag.starts_with("zh-") || tag.starts_with("zh_") {

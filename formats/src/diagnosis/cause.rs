@@ -23,8 +23,8 @@ macro_rules! message {
 }
 pub(super) use message;
 
-/// A duration in the largest unit that fits twice, such as `90s` or `4h`.
-pub(super) fn short(duration: Duration) -> String {
+/// Formats a duration in the largest unit that fits twice, such as `90s` or `4h`.
+pub(super) fn short_duration(duration: Duration) -> String {
     match duration.0.max(0) / 1_000_000_000 {
         seconds @ ..120 => format!("{seconds}s"),
         seconds @ 120..7_200 => format!("{}m", seconds / 60),
@@ -39,7 +39,7 @@ pub(super) struct RootCause {
     pub(super) outcome: Outcome,
     pub(super) title: Message,
     pub(super) evidence: Vec<Message>,
-    /// Finalizers to look up in the table.
+    /// Finalizers to look up in the table of known finalizers.
     pub(super) finalizers: Vec<Name>,
     /// Indexes of findings, those nearest to the cause first.
     pub(super) findings: Vec<usize>,
@@ -48,7 +48,7 @@ pub(super) struct RootCause {
     pub(super) checks: Vec<String>,
     /// In the order in which to try them.
     pub(super) remedies: Vec<Remedy>,
-    /// Edits that end the cause, for simulating the remedies of related causes. They are never printed.
+    /// Edits that resolve the cause, for simulating the remedies of related causes. They are never printed.
     pub(super) resolution: Vec<Edit>,
 }
 
@@ -68,14 +68,16 @@ impl RootCause {
         }
     }
 
-    pub(super) fn because(mut self, evidence: impl IntoIterator<Item = Message>) -> Self {
+    pub(super) fn with_evidence(mut self, evidence: impl IntoIterator<Item = Message>) -> Self {
         self.evidence.extend(evidence);
         self
     }
 
     pub(super) fn then(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
         if let Some(remedy) = remedy.into() {
-            if remedy.aim == Aim::Frees && (self.remedies.is_empty() || remedy.stand_in.is_some()) {
+            if remedy.aim == Aim::Frees
+                && (self.remedies.is_empty() || remedy.simulated_only_deletion.is_some())
+            {
                 self.resolution = remedy.fix().edits;
             }
             self.remedies.push(remedy);
@@ -86,50 +88,52 @@ impl RootCause {
 
 #[derive(Clone, Debug)]
 pub(super) struct Remedy {
-    pub(super) what: Message,
+    pub(super) instruction: Message,
     pub(super) forces: bool,
     pub(super) risk: Option<Message>,
     pub(super) aim: Aim,
-    /// Edits that stand for a manual repair or an earlier step. They are simulated, and not printed.
+    /// Edits that represent a manual repair or an earlier step. They are simulated, but not printed.
     pub(super) assumed: Vec<Edit>,
     /// Edits that are printed as commands.
     pub(super) edits: Vec<Edit>,
     /// The remedy is withheld unless the simulation removes this object.
     pub(super) must_free: Option<ObjectKey>,
-    /// An object that `assumed` deletes only to end a hold. The real repair keeps it.
-    pub(super) stand_in: Option<ObjectKey>,
+    /// An object that `assumed` deletes only to simulate a repair, such as a webhook configuration. The real repair
+    /// keeps it.
+    pub(super) simulated_only_deletion: Option<ObjectKey>,
     pub(super) trial: Option<TrialResult>,
 }
 
 impl Remedy {
     /// A repair that no kubectl command performs.
-    pub(super) fn manual(what: Message, assumed: Vec<Edit>) -> Self {
+    pub(super) fn manual(instruction: Message, assumed: Vec<Edit>) -> Self {
         Remedy {
-            what,
+            instruction,
             forces: false,
             risk: None,
             aim: Aim::Frees,
             assumed,
             edits: Vec::new(),
             must_free: None,
-            stand_in: None,
+            simulated_only_deletion: None,
             trial: None,
         }
     }
 
-    /// `None` if there are no edits.
-    pub(super) fn commands(what: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
+    /// A repair that consists of commands. Returns `None` if there are no edits.
+    pub(super) fn commands(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         (!edits.is_empty()).then(|| Remedy {
             risk: Some(risk),
             edits,
-            ..Remedy::manual(what, Vec::new())
+            ..Remedy::manual(instruction, Vec::new())
         })
     }
 
-    pub(super) fn force(what: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
+    /// Like [`Self::commands`], for edits that bypass the cause instead of repairing it.
+    pub(super) fn force(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         Some(Remedy {
             forces: true,
-            ..Remedy::commands(what, risk, edits)?
+            ..Remedy::commands(instruction, risk, edits)?
         })
     }
 

@@ -2,7 +2,7 @@
 
 use super::cause::{Remedy, RootCause};
 use super::command::command;
-use super::words::outcome_word;
+use super::ids::outcome_id;
 use super::{Findings, known_finalizer};
 use crate::reference::reference;
 use crate::text::Lang;
@@ -12,8 +12,8 @@ use kubeloupe_core::object::Object;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// How many objects a sentence names.
-const NAMED: usize = 12;
+/// The number of objects that a sentence names; the rest are counted.
+const MAX_NAMED: usize = 12;
 
 /// The root cause of one or more findings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -105,7 +105,7 @@ impl Findings {
         let finalizers: Set<&str> = cause
             .finalizers
             .iter()
-            .map(|one| self.cluster.names.text(*one))
+            .map(|finalizer| self.cluster.names.text(*finalizer))
             .collect();
         let known = finalizers.into_iter().filter_map(|name| {
             let known = known_finalizer(name)?;
@@ -133,30 +133,30 @@ impl Findings {
             .findings
             .iter()
             .map(|index| &self.diagnosis.findings[*index]);
-        let pending = findings.filter(|one| {
-            matches!(one.outcome, Outcome::WillBeDeleted | Outcome::Slow)
-                || one.outcome == Outcome::Stuck && cause.remedies.is_empty()
+        let pending = findings.filter(|finding| {
+            matches!(finding.outcome, Outcome::WillBeDeleted | Outcome::Slow)
+                || finding.outcome == Outcome::Stuck && cause.remedies.is_empty()
         });
         self.warn(
             &mut confirm,
-            &pending.map(|one| &one.object).collect::<Vec<_>>(),
+            &pending.map(|finding| &finding.object).collect::<Vec<_>>(),
             &[],
             lang,
         );
         CauseReport {
             id: cause.id,
-            outcome: outcome_word(cause.outcome),
+            outcome: outcome_id(cause.outcome),
             what: cause.title.text(lang),
             evidence: cause
                 .evidence
                 .iter()
-                .map(|one| one.text(lang))
+                .map(|message| message.text(lang))
                 .chain(known)
                 .collect(),
             findings: cause.findings.clone(),
             steps: [confirm]
                 .into_iter()
-                .chain(cause.remedies.iter().map(|one| self.step_report(one, lang)))
+                .chain(cause.remedies.iter().map(|remedy| self.step_report(remedy, lang)))
                 .collect(),
         }
     }
@@ -164,7 +164,7 @@ impl Findings {
     fn step_report(&self, remedy: &Remedy, lang: Lang) -> StepReport {
         let mut step = StepReport {
             step: if remedy.forces { "force" } else { "fix" },
-            what: remedy.what.text(lang),
+            what: remedy.instruction.text(lang),
             commands: remedy
                 .edits
                 .iter()
@@ -200,17 +200,17 @@ impl Findings {
         let distinct = |names: Set<String>| Vec::from_iter(names);
         let volumes = deleted
             .iter()
-            .filter_map(|one| self.at_stake.volumes.get(&one.key()))
+            .filter_map(|object| self.at_risk.volumes.get(&object.key()))
             .cloned();
         let volumes = distinct(
             volumes
-                .chain(destroyed.iter().map(|one| reference(&self.cluster, one)))
+                .chain(destroyed.iter().map(|volume| reference(&self.cluster, volume)))
                 .collect(),
         );
         let claims = distinct(
             deleted
                 .iter()
-                .filter_map(|one| self.at_stake.claims.get(&one.key()))
+                .filter_map(|object| self.at_risk.claims.get(&object.key()))
                 .flatten()
                 .cloned()
                 .collect(),
@@ -225,29 +225,28 @@ impl Findings {
     fn add_effects(&self, step: &mut StepReport, remedy: &Remedy, trial: &TrialResult, lang: Lang) {
         let names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
             objects
-                .filter(|one| Some(one.key()) != remedy.stand_in)
-                .map(|one| reference(&self.cluster, one))
+                .filter(|object| Some(object.key()) != remedy.simulated_only_deletion)
+                .map(|object| reference(&self.cluster, object))
                 .collect()
         };
-        let stuck = self
-            .diagnosis
-            .findings
-            .iter()
-            .filter(|one| one.outcome == Outcome::Stuck || one.problem == Problem::Terminating);
+        let stuck =
+            self.diagnosis.findings.iter().filter(|finding| {
+                finding.outcome == Outcome::Stuck || finding.problem == Problem::Terminating
+            });
         let stuck: Set<_> = stuck.map(|finding| finding.object.key()).collect();
         let now = || trial.removed.values().chain(trial.terminating.values());
         let deleted: Vec<_> = now().chain(trial.later.values()).collect();
         let data_loss = self.warn(step, &deleted, &trial.destroyed, lang);
         let effects = EffectsReport {
-            frees: names(&mut now().filter(|one| stuck.contains(&one.key()))),
-            deletes: names(&mut now().filter(|one| !stuck.contains(&one.key()))),
+            frees: names(&mut now().filter(|object| stuck.contains(&object.key()))),
+            deletes: names(&mut now().filter(|object| !stuck.contains(&object.key()))),
             deletes_later: names(&mut trial.later.values()),
             data_loss,
         };
 
         step.notes
             .extend(list(&effects.frees, lang).map(|list| tr!(lang, diagnosis_effect_frees, objects = list)));
-        let nothing = if effects.frees.is_empty() {
+        let no_deletions = if effects.frees.is_empty() {
             tr!(lang, diagnosis_effect_nothing)
         } else {
             tr!(lang, diagnosis_effect_nothing_else)
@@ -255,11 +254,16 @@ impl Findings {
         step.notes.push(
             list(&effects.deletes, lang)
                 .map(|list| tr!(lang, diagnosis_effect_deletes, objects = list))
-                .unwrap_or_else(|| nothing.to_owned()),
+                .unwrap_or_else(|| no_deletions.to_owned()),
         );
         step.notes.extend(
             list(
-                &names(&mut trial.later.values().filter(|one| !stuck.contains(&one.key()))),
+                &names(
+                    &mut trial
+                        .later
+                        .values()
+                        .filter(|object| !stuck.contains(&object.key())),
+                ),
                 lang,
             )
             .map(|list| tr!(lang, diagnosis_effect_deletes_later, objects = list)),
@@ -268,15 +272,15 @@ impl Findings {
     }
 }
 
-/// `None` if there are no objects.
+/// Formats a list of objects. Returns `None` if it is empty.
 fn list(objects: &[String], lang: Lang) -> Option<String> {
-    let mut list = objects[..objects.len().min(NAMED)].join(lang.comma());
-    if objects.len() > NAMED {
+    let mut list = objects[..objects.len().min(MAX_NAMED)].join(lang.comma());
+    if objects.len() > MAX_NAMED {
         list = tr!(
             lang,
             common_and_more,
             names = list,
-            count = (objects.len() - NAMED).to_string()
+            count = (objects.len() - MAX_NAMED).to_string()
         );
     }
     (!objects.is_empty()).then_some(list)

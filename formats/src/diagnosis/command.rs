@@ -1,4 +1,6 @@
-use crate::forecast::harmless;
+//! Builds shell-safe kubectl commands for edits and checks.
+
+use crate::forecast::sanitize;
 use crate::json::to_json;
 use crate::reference::{qualified, resource};
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};
@@ -6,23 +8,30 @@ use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference};
 use serde_json::{Value, json};
 
-/// The command that makes an edit; `None` if there is none. A patch tests the object's uid and what it changes, so it
-/// fails if the object was replaced or modified. `kubectl delete` has no such precondition.
+/// Returns the command that applies an edit, if there is one. A patch tests the object's UID and the values that it
+/// changes, so it fails if the object was replaced or modified. `kubectl delete` has no such precondition.
 pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
     Some(match edit {
-        Edit::RemoveFinalizers { object, finalizers } => {
-            patch(cluster, object, &without_finalizers(cluster, object, finalizers))
-        }
-        Edit::References { object, changes } => {
-            patch(cluster, object, &changed_references(cluster, object, changes))
-        }
+        Edit::RemoveFinalizers { object, finalizers } => patch(
+            cluster,
+            object,
+            &remove_finalizer_operations(cluster, object, finalizers),
+        ),
+        Edit::References { object, changes } => patch(
+            cluster,
+            object,
+            &change_reference_operations(cluster, object, changes),
+        ),
         Edit::Finalize { namespace, token } => {
             let Facts::Namespace(facts) = &namespace.facts else {
                 return None;
             };
             let path = format!(
                 "/spec/finalizers/{}",
-                facts.spec_finalizers.iter().position(|one| one == token)?
+                facts
+                    .spec_finalizers
+                    .iter()
+                    .position(|finalizer| finalizer == token)?
             );
             let removal = [
                 json!({"op": "test", "path": path, "value": text(cluster, *token)}),
@@ -31,7 +40,7 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
             // The finalize subresource accepts only PUT.
             format!(
                 "kubectl get {} -o json | kubectl patch --local -f - {} -o json | kubectl replace --raw {} -f -",
-                place(cluster, namespace.key()),
+                object_args(cluster, namespace.key()),
                 patch_flags(cluster, namespace, &removal),
                 quoted(&format!(
                     "/api/v1/namespaces/{}/finalize",
@@ -52,13 +61,13 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
             let force = if *force { " --grace-period=0 --force" } else { "" };
             format!(
                 "kubectl delete {} --cascade={cascade}{force} --wait=false",
-                place(cluster, object.key())
+                object_args(cluster, object.key())
             )
         }
         Edit::RepairDiscovery(failure) => {
             format!(
                 "kubectl delete {}",
-                word(&format!(
+                shell_word(&format!(
                     "apiservice/{}",
                     api_service(cluster.names.text(failure.group_version))
                 ))
@@ -69,12 +78,12 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
     })
 }
 
-/// The read-only command that gets what a finding lacks.
+/// Returns the read-only command that fetches the input needed to verify a finding.
 pub(super) fn missing_command(cluster: &Cluster, finding: &Finding) -> Option<String> {
     let arguments = match finding.missing.as_ref()? {
-        Missing::Kind(kind) => format!("{} -A", word(&resource(cluster, *kind))),
+        Missing::Kind(kind) => format!("{} -A", shell_word(&resource(cluster, *kind))),
         Missing::Definitions => "crd,apiservice".to_owned(),
-        Missing::GroupVersion(version) => word(&format!(
+        Missing::GroupVersion(version) => shell_word(&format!(
             "apiservice/{}",
             api_service(cluster.names.text(*version))
         )),
@@ -85,11 +94,11 @@ pub(super) fn missing_command(cluster: &Cluster, finding: &Finding) -> Option<St
                 .collect();
             format!(
                 "{} -n {}",
-                word(&resources.join(",")),
-                word(cluster.names.text(finding.object.meta.name))
+                shell_word(&resources.join(",")),
+                shell_word(cluster.names.text(finding.object.meta.name))
             )
         }
-        Missing::Later => place(cluster, finding.object.key()),
+        Missing::Later => object_args(cluster, finding.object.key()),
     };
     Some(format!("kubectl get {arguments}"))
 }
@@ -97,7 +106,7 @@ pub(super) fn missing_command(cluster: &Cluster, finding: &Finding) -> Option<St
 fn patch(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
     format!(
         "kubectl patch {} {}",
-        place(cluster, object.key()),
+        object_args(cluster, object.key()),
         patch_flags(cluster, object, operations)
     )
 }
@@ -116,25 +125,25 @@ pub(super) fn api_service(group_version: &str) -> String {
     format!("{version}.{group}")
 }
 
-/// `RESOURCE.GROUP/NAME -n NAMESPACE`.
-pub(super) fn place(cluster: &Cluster, key: ObjectKey) -> String {
-    let what = word(&format!(
+/// The kubectl arguments that address an object: `RESOURCE.GROUP/NAME -n NAMESPACE`.
+pub(super) fn object_args(cluster: &Cluster, key: ObjectKey) -> String {
+    let target = shell_word(&format!(
         "{}/{}",
         resource(cluster, key.kind),
         text(cluster, key.name)
     ));
     match key.namespace {
-        Name::EMPTY => what,
-        namespace => format!("{what} -n {}", word(cluster.names.text(namespace))),
+        Name::EMPTY => target,
+        namespace => format!("{target} -n {}", shell_word(cluster.names.text(namespace))),
     }
 }
 
-/// From the last to the first, so that the places of those before stay the same.
-fn without_finalizers(cluster: &Cluster, object: &Object, finalizers: &[Name]) -> Vec<Value> {
+/// JSON patch operations that remove `finalizers`, last first, so that the remaining indexes stay valid.
+fn remove_finalizer_operations(cluster: &Cluster, object: &Object, finalizers: &[Name]) -> Vec<Value> {
     let mut operations = Vec::new();
-    for (place, finalizer) in object.meta.finalizers.iter().enumerate().rev() {
+    for (index, finalizer) in object.meta.finalizers.iter().enumerate().rev() {
         if finalizers.contains(finalizer) {
-            let path = format!("/metadata/finalizers/{place}");
+            let path = format!("/metadata/finalizers/{index}");
             operations.push(json!({"op": "test", "path": path, "value": text(cluster, *finalizer)}));
             operations.push(json!({"op": "remove", "path": path}));
         }
@@ -142,23 +151,23 @@ fn without_finalizers(cluster: &Cluster, object: &Object, finalizers: &[Name]) -
     operations
 }
 
-fn changed_references(
+fn change_reference_operations(
     cluster: &Cluster,
     object: &Object,
     changes: &[(OwnerReference, ReferenceChange)],
 ) -> Vec<Value> {
     let mut operations = Vec::new();
-    for (place, reference) in object.meta.owner_references.iter().enumerate().rev() {
+    for (index, reference) in object.meta.owner_references.iter().enumerate().rev() {
         let Some((_, change)) = changes.iter().find(|(changed, _)| changed == reference) else {
             continue;
         };
-        let path = format!("/metadata/ownerReferences/{place}");
-        let (member, value) = match reference.uid {
+        let path = format!("/metadata/ownerReferences/{index}");
+        let (field, value) = match reference.uid {
             Name::EMPTY => ("name", reference.name),
             uid => ("uid", uid),
         };
         operations
-            .push(json!({"op": "test", "path": format!("{path}/{member}"), "value": text(cluster, value)}));
+            .push(json!({"op": "test", "path": format!("{path}/{field}"), "value": text(cluster, value)}));
         operations.push(match change {
             ReferenceChange::Remove => json!({"op": "remove", "path": path}),
             ReferenceChange::Unblock => {
@@ -167,49 +176,50 @@ fn changed_references(
             ReferenceChange::Uncontrol => {
                 json!({"op": "replace", "path": format!("{path}/controller"), "value": false})
             }
-            ReferenceChange::Correct(right) => {
-                json!({"op": "replace", "path": path, "value": written(cluster, right)})
+            ReferenceChange::Correct(corrected) => {
+                json!({"op": "replace", "path": path, "value": owner_reference_json(cluster, corrected)})
             }
         });
     }
     operations
 }
 
-fn written(cluster: &Cluster, reference: &OwnerReference) -> Value {
-    let mut members = json!({
+fn owner_reference_json(cluster: &Cluster, reference: &OwnerReference) -> Value {
+    let mut fields = json!({
         "apiVersion": text(cluster, reference.api_version),
         "kind": text(cluster, reference.kind),
         "name": text(cluster, reference.name),
         "uid": text(cluster, reference.uid),
     });
-    for (member, value) in [
+    for (field, value) in [
         ("controller", reference.controller),
         ("blockOwnerDeletion", reference.block_owner_deletion),
     ] {
         if let Some(value) = value {
-            members[member] = Value::from(value);
+            fields[field] = Value::from(value);
         }
     }
-    members
+    fields
 }
 
 fn text(cluster: &Cluster, name: Name) -> String {
-    harmless(cluster.names.text(name))
+    sanitize(cluster.names.text(name))
 }
 
-/// Text from the input as one argument. No valid name starts with a hyphen, which kubectl would read as a flag.
-pub fn word(text: &str) -> String {
-    quoted(&harmless(
+/// Quotes untrusted text as one shell argument. A leading hyphen is replaced, because kubectl would read it as a flag
+/// and no valid name has one.
+pub fn shell_word(text: &str) -> String {
+    quoted(&sanitize(
         &text
             .strip_prefix('-')
             .map_or_else(|| text.to_owned(), |rest| format!("\u{fffd}{rest}")),
     ))
 }
 
-/// A text as one word of a shell: names in a dump may hold anything.
+/// Quotes `text` for a POSIX shell unless it has only safe characters.
 fn quoted(text: &str) -> String {
-    let plain = |one: char| one.is_ascii_alphanumeric() || "-_./:@%+=,".contains(one);
-    if !text.is_empty() && !text.starts_with('-') && text.chars().all(plain) {
+    let is_safe = |c: char| c.is_ascii_alphanumeric() || "-_./:@%+=,".contains(c);
+    if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_safe) {
         return text.to_owned();
     }
     format!("'{}'", text.replace('\'', "'\\''"))
@@ -220,7 +230,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_cannot_leave_its_word() {
+    fn shell_metacharacters_are_quoted() {
         assert_eq!(quoted("pods/web-1"), "pods/web-1");
         assert_eq!(quoted("a b"), "'a b'");
         assert_eq!(quoted("x';rm -rf ~;'"), "'x'\\'';rm -rf ~;'\\'''");

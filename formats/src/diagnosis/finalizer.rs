@@ -1,3 +1,5 @@
+//! The table of well-known finalizers in `data/finalizers.json`.
+
 use crate::text::Lang;
 use serde::Deserialize;
 use std::sync::OnceLock;
@@ -40,10 +42,10 @@ impl KnownFinalizer {
         in_language(&self.obstacle, lang)
     }
 
-    fn fits(&self, finalizer: &str) -> bool {
+    fn matches(&self, finalizer: &str) -> bool {
         match (self.pattern.strip_prefix('*'), self.pattern.strip_suffix('*')) {
-            (Some(end), _) => finalizer.ends_with(end),
-            (None, Some(begin)) => finalizer.starts_with(begin),
+            (Some(suffix), _) => finalizer.ends_with(suffix),
+            (None, Some(prefix)) => finalizer.starts_with(prefix),
             (None, None) => finalizer == self.pattern,
         }
     }
@@ -56,15 +58,15 @@ fn in_language(texts: &[String; 2], lang: Lang) -> &str {
     }
 }
 
-/// Every finalizer that is known.
+/// All entries of the table.
 pub fn known_finalizers() -> &'static [KnownFinalizer] {
     static KNOWN: OnceLock<Vec<KnownFinalizer>> = OnceLock::new();
-    KNOWN.get_or_init(|| serde_json::from_str(DATA).expect("a test reads the data file"))
+    KNOWN.get_or_init(|| serde_json::from_str(DATA).expect("data/finalizers.json is valid"))
 }
 
 /// Returns the first entry that matches `finalizer`.
 pub fn known_finalizer(finalizer: &str) -> Option<&'static KnownFinalizer> {
-    known_finalizers().iter().find(|known| known.fits(finalizer))
+    known_finalizers().iter().find(|known| known.matches(finalizer))
 }
 
 #[cfg(test)]
@@ -174,9 +176,9 @@ mod tests {
     }
 
     #[test]
-    fn families_are_known_by_their_pattern() {
+    fn patterns_match_finalizer_families() {
         let owner = |finalizer| known_finalizer(finalizer).map(|known| known.owner.as_str());
-        for (finalizer, wanted) in [
+        for (finalizer, expected) in [
             ("kubernetes.io/pvc-protection", "Kubernetes"),
             ("external-attacher/disk-csi-azure-com", "Kubernetes CSI"),
             (
@@ -192,7 +194,7 @@ mod tests {
             ("kubevirt.io/foregroundDeleteVirtualMachine", "KubeVirt"),
             ("postgres-operator.acid.zalan.do", "Zalando Postgres Operator"),
         ] {
-            assert_eq!(owner(finalizer), Some(wanted), "{finalizer}");
+            assert_eq!(owner(finalizer), Some(expected), "{finalizer}");
         }
         for finalizer in [
             "",

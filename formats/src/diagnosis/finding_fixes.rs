@@ -11,10 +11,10 @@ pub(super) type Origins = Vec<(usize, usize)>;
 
 /// Replaces the fixes of every finding, and returns their origins.
 pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
-    // Edits of something that is in no chain, such as an APIService, are under the empty uid.
+    // Edits of an object that is in no chain of blockers, such as an APIService, are keyed by the empty UID.
     let mut edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
     let mut causes_of = vec![Vec::new(); findings.len()];
-    for (number, cause) in causes.iter().enumerate() {
+    for (cause_index, cause) in causes.iter().enumerate() {
         for (step, remedy) in cause.remedies.iter().enumerate() {
             for edit in &remedy.edits {
                 let uid = edit
@@ -22,13 +22,13 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
                     .filter(|_| cause.id != "webhook")
                     .map(|object| object.meta.uid);
                 edits
-                    .entry(((number, step), uid.unwrap_or_default()))
+                    .entry(((cause_index, step), uid.unwrap_or_default()))
                     .or_default()
                     .push(edit);
             }
         }
         for &index in &cause.findings {
-            causes_of[index].push(number);
+            causes_of[index].push(cause_index);
         }
     }
     let origins = findings.iter_mut().zip(causes_of).map(|(finding, own)| {
@@ -47,12 +47,12 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
             Origins::new(),
         );
         let mut frees = finding.more_links == 0;
-        for number in own {
-            let mut remedies = causes[number].remedies.iter().enumerate();
-            if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[number].id) {
+        for cause_index in own {
+            let mut remedies = causes[cause_index].remedies.iter().enumerate();
+            if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[cause_index].id) {
                 fixes.extend(remedies.filter_map(|(step, remedy)| {
                     let edits = edits
-                        .get(&((number, step), uid))?
+                        .get(&((cause_index, step), uid))?
                         .iter()
                         .map(|&edit| edit.clone())
                         .collect();
@@ -61,7 +61,7 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
                             aim: remedy.aim,
                             edits,
                         },
-                        vec![(number, step)],
+                        vec![(cause_index, step)],
                     ))
                 }));
                 continue;
@@ -70,7 +70,7 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
                 let trial = remedy.trial.as_ref()?;
                 let own: Vec<_> = involved
                     .iter()
-                    .filter_map(|uid| edits.get(&((number, step), *uid)))
+                    .filter_map(|uid| edits.get(&((cause_index, step), *uid)))
                     .flatten()
                     .collect();
                 (!own.is_empty() && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
@@ -78,8 +78,9 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
             });
             frees &= chosen.is_some();
             if let Some((step, own)) = chosen {
-                own.into_iter().for_each(|edit| join(&mut freeing.0.edits, edit));
-                freeing.1.push((number, step));
+                own.into_iter()
+                    .for_each(|edit| merge_edit(&mut freeing.0.edits, edit));
+                freeing.1.push((cause_index, step));
             }
         }
         if frees && !freeing.1.is_empty() {
@@ -90,7 +91,7 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
                 .iter()
                 .filter(|edit| !matches!(edit, Edit::Delete { .. }))
                 .filter_map(Edit::object)
-                .map(|one| one.key())
+                .map(|object| object.key())
                 .collect();
             sort_by_key(
                 &mut freeing.0.edits,
@@ -105,16 +106,16 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
     origins.collect()
 }
 
-/// Finalizers of one object are removed by one patch, because a patch addresses them by index.
-fn join(edits: &mut Vec<Edit>, edit: &Edit) {
-    for known in edits.iter_mut() {
+/// Appends `edit`, merging finalizer removals of the same object, because a patch addresses finalizers by index.
+fn merge_edit(edits: &mut Vec<Edit>, edit: &Edit) {
+    for existing in edits.iter_mut() {
         if let (
             Edit::RemoveFinalizers { object, finalizers },
             Edit::RemoveFinalizers {
                 object: other,
                 finalizers: more,
             },
-        ) = (known, edit)
+        ) = (existing, edit)
             && object.key() == other.key()
         {
             return finalizers.extend(more);

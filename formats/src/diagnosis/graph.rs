@@ -66,33 +66,33 @@ impl<'a> WaitGraph<'a> {
         };
         // The depth of an object on the current path, or `None` once it is finished.
         let mut depths: Map<ObjectKey, Option<usize>> = Map::default();
-        let mut found = Vec::new();
+        let mut cycles = Vec::new();
         for &start in self.outgoing.keys() {
             let mut path: Vec<(ObjectKey, usize)> =
                 Vec::from_iter((!depths.contains_key(&start)).then_some((start, 0)));
-            while let Some((from, taken)) = path.pop() {
-                let edge = self.outgoing.get(&from).and_then(|edges| edges.get(taken));
+            while let Some((from, next_edge)) = path.pop() {
+                let edge = self.outgoing.get(&from).and_then(|edges| edges.get(next_edge));
                 depths.insert(from, edge.map(|_| path.len()));
                 let Some(&(to, wait)) = edge else { continue };
-                path.push((from, taken + 1));
+                path.push((from, next_edge + 1));
                 // An ephemeral claim waits for its pod only until the kubelet has stopped the pod.
                 if !is_reference(&wait) && wait.target.as_ref().is_some_and(|pod| !pod.meta.grace_is_over()) {
                     continue;
                 }
                 match depths.get(&to) {
                     None => path.push((to, 0)),
-                    Some(Some(depth)) => found.extend(
+                    Some(Some(depth)) => cycles.extend(
                         path[*depth..]
                             .iter()
                             .rev()
-                            .map(|(key, taken)| self.outgoing[key][taken - 1].1)
+                            .map(|(key, next_edge)| self.outgoing[key][next_edge - 1].1)
                             .find(is_reference),
                     ),
                     Some(None) => {}
                 }
             }
         }
-        found
+        cycles
     }
 }
 

@@ -5,8 +5,8 @@ use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
 use super::command::missing_command;
 use super::graph::WaitGraph;
+use super::ids::problem_id;
 use super::roots;
-use super::words::problem_word;
 use crate::dump::is_redacted;
 use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age, conditions};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcome, Problem};
@@ -48,7 +48,7 @@ pub(super) async fn group(cx: &Context<'_>, findings: &mut Vec<Finding>, pace: &
         waits.retain(|wait| scope.contains(&wait.object.key()));
         stranded
             .values_mut()
-            .for_each(|pods| pods.retain(|one| is_inside(&one.pod)));
+            .for_each(|pods| pods.retain(|stranded| is_inside(&stranded.pod)));
     }
     let blocking = roots::causes(cx, &waits, &stranded);
     correct_outcomes(cx, findings, &blocking);
@@ -81,7 +81,7 @@ pub(super) async fn group(cx: &Context<'_>, findings: &mut Vec<Finding>, pace: &
         stranded: stranded
             .into_values()
             .flatten()
-            .map(|one| (one.pod.key(), one.why))
+            .map(|stranded| (stranded.pod.key(), stranded.why))
             .collect(),
         hidden: total - findings.len(),
     }
@@ -123,7 +123,8 @@ fn stranded_finding(stranded: &Stranded) -> Finding {
     }
 }
 
-/// The simulated namespace controller overwrites the conditions that explain an obstacle, so chains lack them.
+/// Adds the input's Namespace conditions to the chains of blockers. The simulated namespace controller overwrites the
+/// conditions that explain an obstacle, so the chains lack them.
 fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
     let holds = cx.active_obstacles().flat_map(|(_, obstacle)| {
         obstacle
@@ -148,44 +149,48 @@ fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
             )
         });
         let of = Identity::of(namespace, Name::V1, Name::NAMESPACE);
-        let links = conditions(namespace).map(|one| Link {
+        let links = conditions(namespace).map(|condition| Link {
             of,
             depth: 0,
-            blocker: Blocker::Condition(one.clone()),
+            blocker: Blocker::Condition(condition.clone()),
             is_cause: true,
             at: None,
         });
         finding.chain.splice(..0, links);
         if let ObstacleKind::UnseenContent(resources) = kind {
             finding.missing = Some(Missing::Content(
-                resources.iter().map(|one| (one.group, one.resource)).collect(),
+                resources
+                    .iter()
+                    .map(|count| (count.group, count.resource))
+                    .collect(),
             ));
         }
     }
 }
 
-/// An object is stuck only if one of its causes is, and nothing follows from a uid that was overwritten.
+/// Corrects the simulated outcomes. An object is stuck only if one of its causes is, and a finding that depends on a
+/// redacted UID cannot be verified.
 fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(RootCause, Set<ObjectKey>)]) {
-    let mut gravest: Map<ObjectKey, Outcome> = Map::default();
+    let mut most_severe: Map<ObjectKey, Outcome> = Map::default();
     for (cause, objects) in blocking {
         for key in objects {
-            let outcome = gravest.entry(*key).or_insert(cause.outcome);
+            let outcome = most_severe.entry(*key).or_insert(cause.outcome);
             *outcome = cause.outcome.min(*outcome);
         }
     }
     let redacted = |uid| is_redacted(&cx.view.cluster.names, uid);
     for finding in findings {
-        if let Some(&outcome) = gravest
+        if let Some(&outcome) = most_severe
             .get(&finding.object.key())
-            .filter(|one| **one != Outcome::Stuck)
+            .filter(|outcome| **outcome != Outcome::Stuck)
             && finding.outcome == Outcome::Stuck
         {
             finding.outcome = outcome;
             finding
                 .assumes
-                .retain(|one| !matches!(one, Assumption::FinalizerStays(_)));
+                .retain(|assumption| !matches!(assumption, Assumption::FinalizerStays(_)));
         }
-        // The real controllers have had minutes for what the simulated ones do in seconds.
+        // The real controllers have had minutes to do what the simulated ones do in seconds, so the object is stuck.
         let in_grace = finding
             .chain
             .iter()
@@ -216,7 +221,7 @@ fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(Roo
 enum Group {
     /// The problem's id, the outcome, and the owner's kind.
     Reference(&'static str, Outcome, Name),
-    /// The command that gets what is missing.
+    /// The command that fetches the missing input.
     Unverified(Option<String>),
     Unexplained,
     InProgress,
@@ -231,7 +236,7 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
             _ => Name::EMPTY,
         };
         (finding.outcome != Outcome::CannotVerify)
-            .then(|| Group::Reference(problem_word(&finding.problem), finding.outcome, kind))
+            .then(|| Group::Reference(problem_id(&finding.problem), finding.outcome, kind))
     };
     let mut groups: Map<Group, Vec<usize>> = Map::default();
     let mut invalid: Map<Name, Group> = Map::default();
@@ -244,13 +249,13 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
     for (index, finding) in findings
         .iter()
         .enumerate()
-        .filter(|(index, one)| !assigned.contains(index) && reference(one).is_none())
+        .filter(|(index, finding)| !assigned.contains(index) && reference(finding).is_none())
     {
         let mut related = finding
             .why
             .iter()
             .flat_map(|because| because.of.iter().chain(&because.refs));
-        let ancestor = related.find_map(|one| invalid.get(&one.uid));
+        let ancestor = related.find_map(|identity| invalid.get(&identity.uid));
         let group = match finding.outcome {
             Outcome::CannotVerify => Group::Unverified(missing_command(cx.view.cluster, finding)),
             Outcome::Stuck => Group::Unexplained,
@@ -259,14 +264,14 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
         groups.entry(group).or_default().push(index);
     }
     let causes = groups.into_iter().map(|(group, indexes)| {
-        let mut own: Vec<&Finding> = indexes.iter().map(|index| &findings[*index]).collect();
-        let objects: Vec<_> = own.iter().map(|finding| finding.object.clone()).collect();
+        let mut grouped: Vec<&Finding> = indexes.iter().map(|index| &findings[*index]).collect();
+        let objects: Vec<_> = grouped.iter().map(|finding| finding.object.clone()).collect();
         let cause = match group {
             Group::Reference(..) => {
-                own.retain(|finding| reference(finding).is_some());
-                references::invalid(cx, &own)
+                grouped.retain(|finding| reference(finding).is_some());
+                references::invalid(cx, &grouped)
             }
-            Group::Unverified(_) => references::unverified(cx, &own),
+            Group::Unverified(_) => references::unverified(cx, &grouped),
             Group::Unexplained => finalizers::unexplained(cx, &objects),
             Group::InProgress => finalizers::in_progress(cx, &objects),
         };

@@ -1,7 +1,7 @@
 //! Diagnoses a cluster: findings, their root causes, and advice that has been simulated.
 //!
-//! The core reports what each object waits for. `roots` and `grouping` turn that into causes, `advice` adds evidence and
-//! remedies, `run` simulates the remedies, and `vetting` removes those that are not justified or do not work.
+//! The core reports what each object waits for. `roots` and `grouping` turn that into causes, `advice` adds evidence
+//! and remedies, `run` simulates the remedies, and `vetting` removes those that are not justified or do not work.
 
 mod advice;
 mod cause;
@@ -12,15 +12,15 @@ mod finalizer;
 mod finding_fixes;
 mod graph;
 mod grouping;
-mod page;
+mod ids;
+mod render;
 mod report;
 mod roots;
 mod run;
 mod vetting;
-mod words;
 
 pub use cause_report::{CauseReport, EffectsReport, StepReport};
-pub use command::word as shell_word;
+pub use command::shell_word;
 pub use finalizer::{KnownFinalizer, known_finalizer, known_finalizers};
 pub use report::{AdvisedFix, FullReport};
 pub use report::{EditReport, FinalizerReport, FindingReport, FixReport, LinkReport, OwnerReport, Report};
@@ -35,23 +35,23 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 
-/// A diagnosis with the words for it.
+/// The result of a diagnosis, with its root causes and advice.
 #[derive(Clone, Debug)]
 pub struct Findings {
     cluster: Cluster,
     diagnosis: Diagnosis,
     grouping: grouping::Grouping,
-    /// For each fix of each finding.
+    /// The origins of each fix of each finding.
     origins: Vec<Vec<finding_fixes::Origins>>,
-    at_stake: data_loss::DataAtStake,
+    at_risk: data_loss::DataAtRisk,
     /// Whether the input has timestamps after the time of the snapshot.
-    is_early: bool,
+    has_future_timestamps: bool,
     obstacles: Vec<crate::snapshot::obstacles::Obstacle>,
     options: DiagnosisOptions,
 }
 
 impl Findings {
-    /// Looks for what is wrong in a dump.
+    /// Diagnoses a dump.
     pub fn new(forecaster: &Forecaster) -> Self {
         DiagnosisRun::new(
             forecaster.settled(),
@@ -60,48 +60,47 @@ impl Findings {
         .finish()
     }
 
-    /// The same for a world, as it is now.
+    /// Diagnoses the current state of a simulated cluster.
     pub fn of_world(world: &World) -> Self {
-        let nothing = Question {
+        let no_deletion = Question {
             delete: Vec::new(),
             cascade: Cascade::ApiDefault,
         };
-        let mut run = ForecastRun::new(world, nothing, Set::default(), ForecastLimits::default());
+        let mut run = ForecastRun::new(world, no_deletion, Set::default(), ForecastLimits::default());
         while !run.advance(u64::MAX) {}
         Self::of_run(&run, Coverage::Cluster)
     }
 
-    /// The same from a run in which nothing was asked and that is over.
+    /// Diagnoses a finished run in which no deletion was requested.
     pub fn of_run(run: &ForecastRun, coverage: Coverage) -> Self {
         DiagnosisRun::new(run.clone(), DiagnosisOptions::new(coverage, None)).finish()
     }
 
-    /// Strings, kinds, version.
+    /// The interned strings, kinds and version that the findings refer to.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// The diagnosis.
     pub fn diagnosis(&self) -> &Diagnosis {
         &self.diagnosis
     }
 
-    /// Whether anything is wrong, rather than unknown.
+    /// Whether any finding is a problem, as opposed to one that cannot be verified.
     pub fn is_anything_wrong(&self) -> bool {
         self.diagnosis.findings.iter().any(Finding::is_wrong)
     }
 
-    /// Plain text, grouped by root cause.
+    /// The report as plain text, grouped by root cause.
     pub fn text(&self, lang: Lang) -> String {
-        page::render(self, false, lang)
+        render::render(self, false, lang)
     }
 
-    /// The same as Markdown.
+    /// The report as Markdown, grouped by root cause.
     pub fn markdown(&self, lang: Lang) -> String {
-        page::render(self, true, lang)
+        render::render(self, true, lang)
     }
 
-    /// What is wrong with the object of a finding.
+    /// Describes a finding's problem in one sentence.
     pub fn describe(&self, finding: &Finding, lang: Lang) -> String {
         let stranded = self
             .grouping
@@ -122,7 +121,8 @@ impl Findings {
             .position(|cause| cause.findings.contains(&finding))
     }
 
-    /// The edits that play a step of a cause in a simulation; `None` if the step cannot be played.
+    /// The edits that simulate a step of a cause. Returns `None` if the step cannot be simulated, as is the case for
+    /// step 0, the read-only confirmation.
     pub fn fix(&self, cause: usize, step: usize) -> Option<Fix> {
         let remedy = self
             .grouping
@@ -130,15 +130,15 @@ impl Findings {
             .get(cause)?
             .remedies
             .get(step.checked_sub(1)?)?;
-        (remedy.trial.is_some() && remedy.stand_in.is_none()).then(|| remedy.fix())
+        (remedy.trial.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.fix())
     }
 
     fn now(&self) -> Option<String> {
         Some(self.options.epoch?.timestamp(Time::START))
     }
 
-    /// The command that makes an edit, or what to do where none does.
+    /// The command that applies an edit, or instructions if there is no such command.
     pub fn command(&self, edit: &Edit, lang: Lang) -> String {
-        report::what_to_do(&self.cluster, edit, lang)
+        report::command_or_instructions(&self.cluster, edit, lang)
     }
 }

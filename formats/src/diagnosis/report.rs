@@ -1,13 +1,15 @@
+//! The JSON report of a diagnosis.
+
 use super::command::{command, missing_command};
 use super::finalizer::{KnownFinalizer, known_finalizer};
-use super::words::{aim_word, blocker_word, edit_word, outcome_word, problem_word};
+use super::ids::{aim_id, blocker_id, edit_id, outcome_id, problem_id};
 use super::{CauseReport, Findings};
 use crate::forecast::{WhyReport, why_report};
 use crate::json::in_order;
 use crate::json::to_json;
-use crate::left_out::LeftOut;
 use crate::reference::qualified;
 use crate::reference::{identity_reference, reference};
+use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, edit_without_command, link_text};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Diagnosis, Edit, Finding, Fix, Link, Problem};
 use kubeloupe_core::apiserver::Cluster;
@@ -95,13 +97,9 @@ pub struct FindingReport<F = FixReport> {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OwnerCoordinates"))]
 pub struct OwnerReport {
-    /// `apiVersion`.
     pub api_version: String,
-    /// `kind`.
     pub kind: String,
-    /// `name`.
     pub name: String,
-    /// `uid`.
     pub uid: String,
 }
 
@@ -179,7 +177,6 @@ pub struct AdvisedFix {
     pub risks: Vec<String>,
     /// Indexes into `causes`, whose steps list what else is deleted.
     pub causes: Vec<usize>,
-    /// The edits.
     #[serde(flatten)]
     pub fix: FixReport,
 }
@@ -189,7 +186,6 @@ pub struct AdvisedFix {
 #[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Diagnosis"))]
 pub struct FullReport {
-    /// The findings.
     #[serde(flatten)]
     pub report: Report<AdvisedFix>,
     /// The time of the snapshot, in RFC 3339 format.
@@ -200,23 +196,23 @@ pub struct FullReport {
     pub causes: Vec<CauseReport>,
     /// The parts of the input that were skipped.
     #[serde(rename = "leftOut")]
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<SkippedInput>,
 }
 
 impl FullReport {
-    /// One JSON document in one line.
+    /// Serializes the report as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
 }
 
 impl Findings {
-    /// The findings alone, with sentences in `lang`.
+    /// The findings without their root causes.
     pub fn report(&self, lang: Lang) -> Report {
         report(self, lang, |fix, _| fix)
     }
 
-    /// The findings and their root causes. The caller adds what the reader skipped.
+    /// The findings and their root causes. `left_out` is empty; the caller fills it in.
     pub fn full_report(&self, lang: Lang) -> FullReport {
         let causes: Vec<CauseReport> = self.causes(lang).collect();
         let report = report(self, lang, |fix, origins| {
@@ -246,7 +242,7 @@ impl Findings {
     }
 }
 
-/// The resources whose lists the garbage collector waits for.
+/// The resources that the garbage collector is waiting to list.
 pub(super) fn monitors(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> {
     let kinds = diagnosis
         .waits_for_monitors
@@ -258,13 +254,13 @@ pub(super) fn monitors(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> 
 }
 
 impl Report {
-    /// One JSON document in one line.
+    /// Serializes the report as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
 }
 
-/// The report of a diagnosis; its sentences are in `lang`.
+/// Builds the report. `extend` receives each fix with the indexes of the causes and remedies that it comes from.
 fn report<F>(
     findings: &Findings,
     lang: Lang,
@@ -273,7 +269,7 @@ fn report<F>(
     let (cluster, diagnosis) = (&findings.cluster, &findings.diagnosis);
     let mut counts = SortedMap::new();
     for finding in &diagnosis.findings {
-        *counts.entry(outcome_word(finding.outcome)).or_default() += 1;
+        *counts.entry(outcome_id(finding.outcome)).or_default() += 1;
     }
     let reports = diagnosis
         .findings
@@ -304,7 +300,7 @@ fn report<F>(
     }
 }
 
-/// The finalizers that findings name and that are known.
+/// The well-known finalizers that the findings mention.
 fn finalizers(findings: &Findings) -> impl Iterator<Item = (&str, &'static KnownFinalizer)> {
     let links = findings
         .diagnosis
@@ -344,8 +340,8 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
     let cluster = &findings.cluster;
     let names = &cluster.names;
     FindingReport {
-        id: problem_word(&finding.problem),
-        outcome: outcome_word(finding.outcome),
+        id: problem_id(&finding.problem),
+        outcome: outcome_id(finding.outcome),
         reference: reference(cluster, &finding.object),
         uid: names.text(finding.object.meta.uid).to_owned(),
         rule: finding.rule.0,
@@ -355,7 +351,7 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
         others: finding
             .others
             .iter()
-            .map(|one| identity_reference(cluster, one))
+            .map(|identity| identity_reference(cluster, identity))
             .collect(),
         owner_reference: match &finding.problem {
             Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => {
@@ -378,14 +374,14 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
         assumes: finding
             .assumes
             .iter()
-            .map(|one| assumption(one, names, &cluster.kinds, lang))
+            .map(|assumed| assumption(assumed, names, &cluster.kinds, lang))
             .collect(),
         missing: missing_command(cluster, finding)
             .map(|command| tr!(lang, finding_missing_command, command = command)),
     }
 }
 
-/// How many seconds ago the deletion of an object was asked for. A pod's deletionTimestamp is when its grace ends.
+/// Seconds since the object's deletion was requested. A pod's deletionTimestamp is the end of its grace period.
 pub(super) fn deleted_for_s(object: &Object) -> Option<i64> {
     let at = object.meta.deletion_timestamp?;
     let grace_s = object.meta.deletion_grace_period_s.unwrap_or(0);
@@ -414,7 +410,7 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
     LinkReport {
         of: identity_reference(cluster, &link.of),
         depth: link.depth,
-        blocker: blocker_word(&link.blocker),
+        blocker: blocker_id(&link.blocker),
         reference: object.map(|object| identity_reference(cluster, object)),
         finalizer,
         what: link_text(link, cluster, lang),
@@ -425,7 +421,7 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
 
 fn fix_report(cluster: &Cluster, fix: &Fix, lang: Lang) -> FixReport {
     FixReport {
-        aim: aim_word(fix.aim),
+        aim: aim_id(fix.aim),
         edits: fix
             .edits
             .iter()
@@ -436,13 +432,13 @@ fn fix_report(cluster: &Cluster, fix: &Fix, lang: Lang) -> FixReport {
 
 fn edit_report(cluster: &Cluster, edit: &Edit, lang: Lang) -> EditReport {
     EditReport {
-        edit: edit_word(edit),
+        edit: edit_id(edit),
         reference: edit.object().map(|object| reference(cluster, object)),
-        command: what_to_do(cluster, edit, lang),
+        command: command_or_instructions(cluster, edit, lang),
     }
 }
 
-/// The command that makes an edit, or what to do where none does.
-pub(super) fn what_to_do(cluster: &Cluster, edit: &Edit, lang: Lang) -> String {
+/// The command that applies an edit, or instructions if there is no such command.
+pub(super) fn command_or_instructions(cluster: &Cluster, edit: &Edit, lang: Lang) -> String {
     command(cluster, edit).unwrap_or_else(|| edit_without_command(edit, lang).unwrap_or_default().to_owned())
 }

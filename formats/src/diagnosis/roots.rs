@@ -55,16 +55,21 @@ pub(super) fn causes(
         }
     }
     let mut roots: Map<Root, Vec<&Wait>> = Map::default();
-    for own in waits.chunk_by(|one, next| one.object.key() == next.object.key()) {
-        let holds = holds.get(&own[0].object.key()).map_or(&[][..], Vec::as_slice);
+    for object_waits in waits.chunk_by(|wait, next| wait.object.key() == next.object.key()) {
+        let holds = holds
+            .get(&object_waits[0].object.key())
+            .map_or(&[][..], Vec::as_slice);
         for (index, _) in holds {
-            roots.entry(Root::Obstacle(*index)).or_default().push(&own[0]);
+            roots
+                .entry(Root::Obstacle(*index))
+                .or_default()
+                .push(&object_waits[0]);
         }
-        for wait in own
+        for wait in object_waits
             .iter()
             .filter(|wait| successor(wait).is_none() && !holds.iter().any(|(_, held)| explains(*held, wait)))
         {
-            if let Some(root) = classify(cx, wait, own) {
+            if let Some(root) = classify(cx, wait, object_waits) {
                 roots.entry(root).or_default().push(wait);
             }
         }
@@ -85,13 +90,13 @@ pub(super) fn causes(
             _ => &[],
         };
         let mut blocked = graph.blocked_by(waits.iter().map(|wait| wait.object.key()));
-        blocked.extend(stranded.iter().map(|one| one.pod.key()));
+        blocked.extend(stranded.iter().map(|stranded| stranded.pod.key()));
         (advise(cx, root, &waits, stranded), blocked)
     });
     causes.collect()
 }
 
-/// Whether the wait is only a symptom of the hold.
+/// Whether the wait is only a symptom of the requests that an obstacle blocks.
 fn explains(held: Held, wait: &Wait) -> bool {
     match wait.blocker {
         Blocker::Finalizer(_) => held == Held::Update,
@@ -101,10 +106,11 @@ fn explains(held: Held, wait: &Wait) -> bool {
     }
 }
 
-/// `own` has all waits of the same object. Returns `None` for a wait that ends when another one does.
-fn classify(cx: &Context<'_>, wait: &Wait, own: &[Wait]) -> Option<Root> {
+/// Finds the root of `wait`. `object_waits` has all waits of the same object. Returns `None` for a wait that ends when
+/// another one does.
+fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root> {
     let object = &wait.object;
-    let mut pods = own
+    let mut pods = object_waits
         .iter()
         .filter_map(|wait| wait.target.as_ref())
         .filter(|target| cx.view.is(target, POD));
@@ -113,7 +119,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, own: &[Wait]) -> Option<Root> {
             .meta
             .finalizers
             .iter()
-            .any(|one| cx.view.text(*one) == VOLUME_FINALIZER)
+            .any(|finalizer| cx.view.text(*finalizer) == VOLUME_FINALIZER)
     };
     Some(match wait.blocker {
         Blocker::Finalizer(finalizer) => match cx.view.text(finalizer) {
@@ -121,7 +127,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, own: &[Wait]) -> Option<Root> {
             CLAIM_FINALIZER => Root::ClaimUsersUnknown {
                 overdue: age(object) >= OVERDUE,
             },
-            VOLUME_FINALIZER if own.iter().any(|wait| wait.target.is_some()) => return None,
+            VOLUME_FINALIZER if object_waits.iter().any(|wait| wait.target.is_some()) => return None,
             VOLUME_FINALIZER
                 if cx.view.fields(object)["status"]["phase"]
                     .as_str()
@@ -136,8 +142,8 @@ fn classify(cx: &Context<'_>, wait: &Wait, own: &[Wait]) -> Option<Root> {
             _ if cx.is_finalizing(object) => Root::Finalizing(finalizer),
             _ => Root::Finalizer(finalizer),
         },
-        Blocker::SpecFinalizer(token) if cx.is_finalizing(object) => Root::Finalizing(token),
-        Blocker::SpecFinalizer(token) => Root::SpecFinalizer(token),
+        Blocker::SpecFinalizer(finalizer) if cx.is_finalizing(object) => Root::Finalizing(finalizer),
+        Blocker::SpecFinalizer(finalizer) => Root::SpecFinalizer(finalizer),
         Blocker::Dependent(_) if cx.view.is(object, CLAIM) => {
             Root::ClaimInUse(pods.find(|pod| !pod.meta.is_deleting())?.key())
         }
@@ -183,7 +189,7 @@ fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) 
         }
         Root::Finalizer(finalizer) => finalizers::abandoned(cx, finalizer, &objects),
         Root::Finalizing(finalizer) => finalizers::finalizing(cx, finalizer, &objects),
-        Root::SpecFinalizer(token) => namespaces::spec_finalizer(cx, token, &objects),
+        Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer(cx, finalizer, &objects),
         Root::Node(node) => nodes::failed(cx, node, &objects, stranded),
         Root::ClaimInUse(pod) => storage::claim_in_use(
             cx,

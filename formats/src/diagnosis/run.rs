@@ -3,7 +3,7 @@
 use super::advice::Context;
 use super::advice::nodes::LEASE;
 use super::cause::{Remedy, RootCause};
-use super::data_loss::DataAtStake;
+use super::data_loss::DataAtRisk;
 use super::{Findings, finding_fixes, grouping, vetting};
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::forecast::Forecaster;
@@ -69,7 +69,7 @@ pub struct DiagnosisRun {
 }
 
 impl DiagnosisRun {
-    /// `baseline` is a run without a question, finished or not.
+    /// `baseline` is a run, finished or not, in which no deletion is requested.
     pub fn new(baseline: ForecastRun, options: DiagnosisOptions) -> Self {
         DiagnosisRun {
             baseline,
@@ -126,16 +126,25 @@ impl DiagnosisRun {
 async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace: &mut Pace) {
     let (causes, api) = (&mut findings.grouping.causes, baseline.world().api());
     let is_untried = |remedy: &&Remedy| remedy.trial.is_none() && !remedy.fix().edits.is_empty();
-    for number in 0..causes.len() {
-        while let Some(fix) = causes[number].remedies.iter().find(is_untried).map(Remedy::fix) {
-            let related = related(causes, number, &findings.diagnosis.findings);
+    for cause_index in 0..causes.len() {
+        while let Some(fix) = causes[cause_index]
+            .remedies
+            .iter()
+            .find(is_untried)
+            .map(Remedy::fix)
+        {
+            let related = related(causes, cause_index, &findings.diagnosis.findings);
             let result = trial(baseline, &fix, &related, pace).await;
             // Forcing often makes the same requests as the controller that it replaces.
-            for same in causes[number].remedies.iter_mut().filter(|one| one.fix() == fix) {
-                same.trial = Some(result.clone());
+            for remedy in causes[cause_index]
+                .remedies
+                .iter_mut()
+                .filter(|remedy| remedy.fix() == fix)
+            {
+                remedy.trial = Some(result.clone());
             }
-            vetting::after_trial(&mut causes[number], |key| {
-                api.get(&key).is_some_and(|one| !one.meta.is_deleting())
+            vetting::after_trial(&mut causes[cause_index], |key| {
+                api.get(&key).is_some_and(|object| !object.meta.is_deleting())
             });
             pace.end_slice().await;
         }
@@ -159,7 +168,8 @@ async fn analyse(
         .unwrap_or_default();
     let view = View::new(&cluster, run.objects(), &listed);
     pace.spend(count).await;
-    // Kubelets and leaders renew their Leases every few seconds. An older Lease is abandoned, and is no clock.
+    // Kubelets and leaders renew their Leases every few seconds. An older Lease is abandoned and does not indicate the
+    // time.
     options.time_is_known |= view
         .list(LEASE)
         .filter_map(|lease| options.since(&view.fields(lease)["spec"]["renewTime"]))
@@ -186,30 +196,32 @@ async fn analyse(
     pace.spend(count).await;
     let view = &cx.view;
     vetting::before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
-    let at_stake = DataAtStake::new(view, pace).await;
-    let is_early = is_input
-        && view.objects().any(|one| {
-            one.meta
-                .creation_timestamp
-                .max(one.meta.deletion_timestamp.filter(|_| one.meta.grace_is_over()))
-                > Some(Time::from_secs(5))
+    let at_risk = DataAtRisk::new(view, pace).await;
+    let has_future_timestamps = is_input
+        && view.objects().any(|object| {
+            object.meta.creation_timestamp.max(
+                object
+                    .meta
+                    .deletion_timestamp
+                    .filter(|_| object.meta.grace_is_over()),
+            ) > Some(Time::from_secs(5))
         });
     Findings {
         cluster: cluster.clone(),
         diagnosis,
         grouping,
         origins: Vec::new(),
-        at_stake,
-        is_early,
+        at_risk,
+        has_future_timestamps,
         obstacles,
         options,
     }
 }
 
-/// The edits that end the other causes that block the same objects, including the finalizers of operators that are
+/// The edits that resolve the other causes that block the same objects, including the finalizers of operators that are
 /// still working.
-fn related(causes: &[RootCause], own: usize, findings: &[Finding]) -> Vec<Edit> {
-    let shared: Set<_> = causes[own]
+fn related(causes: &[RootCause], cause_index: usize, findings: &[Finding]) -> Vec<Edit> {
+    let shared: Set<_> = causes[cause_index]
         .findings
         .iter()
         .map(|index| findings[*index].object.key())
@@ -221,9 +233,9 @@ fn related(causes: &[RootCause], own: usize, findings: &[Finding]) -> Vec<Edit> 
             .any(|index| shared.contains(&findings[*index].object.key()))
     });
     let mut related: Vec<&RootCause> = related.collect();
-    // A webhook refuses the other edits.
+    // Webhooks come first, because they would reject the other edits.
     kubeloupe_core::sorted::sort_by_key(&mut related, |cause| cause.id != "webhook");
-    let is_own = |cause: &RootCause| std::ptr::eq(cause, &causes[own]) && cause.id != "webhook";
+    let is_own = |cause: &RootCause| std::ptr::eq(cause, &causes[cause_index]) && cause.id != "webhook";
     related
         .into_iter()
         .filter(|cause| !is_own(cause))

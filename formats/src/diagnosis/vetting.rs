@@ -46,11 +46,11 @@ pub(super) fn before_trials(
                 is_verified && !(changes_owners && unverified.contains(&found.key()))
             })
         });
-        // In a snapshot, a deletion that has not started may follow from nothing but an incomplete input.
+        // In a snapshot, a deletion that has not started may be an artefact of incomplete input.
         let has_started = |key| !is_snapshot || view.get(key).is_some_and(|found| found.meta.is_deleting());
         let mut affected = cause.findings.iter().map(|index| &findings[*index]);
         let (is_real, is_webhook) = (
-            affected.any(|one| one.problem == STRANDED || has_started(one.object.key())),
+            affected.any(|finding| finding.problem == STRANDED || has_started(finding.object.key())),
             cause.id == "webhook",
         );
         retain_edits(cause, message!(advice_withheld_not_started), |remedy, edit| {
@@ -76,7 +76,7 @@ pub(super) fn before_trials(
     }
 }
 
-/// Removes the commands that did not work in the simulation. The others of their remedy must be simulated again.
+/// Removes the commands that failed in the simulation. The rest of their remedy must then be simulated again.
 pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
     retain_edits(cause, message!(advice_withheld_failed), |remedy, edit| {
         let Some(trial) = &remedy.trial else { return true };

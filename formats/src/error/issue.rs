@@ -27,7 +27,7 @@ pub(crate) enum Issue {
     ListCutOff,
     /// A repeated key in a scenario or lesson. The detail is the key.
     RepeatedKey,
-    /// The detail of these two is the limit in MiB.
+    /// For this variant and the next, the detail is the limit in MiB.
     PieceTooLarge,
     ZipTooLarge,
     /// Warning: a repeated key in a dump. The detail is the key.
@@ -90,7 +90,7 @@ impl Issue {
         self as usize >= Issue::DuplicateKey as usize
     }
 
-    /// Whether objects may be missing because of it.
+    /// Whether the issue means that objects may be missing.
     pub(crate) fn is_missing_input(self) -> bool {
         use Issue::{Description, DuplicateKey, NoResources, Table, WatchEvents};
         !matches!(
@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_issue_survives_being_stored() {
+    fn every_issue_round_trips() {
         for (issue, _) in IDS {
             assert_eq!(Issue::of(&issue.with("x")), Some((issue, "x")));
         }

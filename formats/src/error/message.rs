@@ -1,3 +1,5 @@
+//! Formats a [`LoadError`] in English or Simplified Chinese.
+
 use crate::catalogue::Lang;
 use crate::error::issue::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
@@ -14,7 +16,7 @@ pub fn describe_error(error: &LoadError, lang: Lang) -> String {
         })
 }
 
-/// `dump.yaml, document 2, line 10, column 3`, as far as it is known.
+/// Formats a location such as `dump.yaml, document 2, line 10, column 3`, omitting the unknown parts.
 pub(crate) fn place(place: &Place, lang: Lang) -> String {
     let mut parts = Vec::new();
     if !place.source.is_empty() {
@@ -36,7 +38,7 @@ pub(crate) fn place(place: &Place, lang: Lang) -> String {
     parts.join(lang.comma())
 }
 
-/// The cause and the remedy.
+/// Formats the cause and the remedy.
 fn problem(problem: &Problem, lang: Lang) -> String {
     if let Some((issue, detail)) = Issue::of(problem) {
         return issue.describe(detail, lang);
@@ -80,7 +82,7 @@ fn problem(problem: &Problem, lang: Lang) -> String {
             lang,
             error_unknown_field,
             name = name,
-            hint = proposal(*nearest, known, lang)
+            hint = suggestion(*nearest, known, lang)
         ),
         // `Vocabulary` cannot gain a variant for kinds.
         Problem::UnknownWord { word, known, .. } if known.contains(&"ReplicaSet") => {
@@ -95,7 +97,7 @@ fn problem(problem: &Problem, lang: Lang) -> String {
             let hint = match (vocabulary, nearest) {
                 // There are too many switches to list.
                 (Vocabulary::Switch, None) => tr!(lang, error_hint_switches).to_owned(),
-                _ => proposal(*nearest, known, lang),
+                _ => suggestion(*nearest, known, lang),
             };
             tr!(
                 lang,
@@ -151,10 +153,10 @@ fn problem(problem: &Problem, lang: Lang) -> String {
     }
 }
 
-/// Why a feature gate cannot be set, and what does the same.
+/// Explains why a feature gate cannot be set, and what to do instead.
 fn gate(gate: Gate, minor: u32, why: GateRefused, lang: Lang) -> String {
     let version = minor.to_string();
-    let what = match why {
+    let cause = match why {
         GateRefused::MinorNotCompared => tr!(lang, error_gate_minor_not_compared, minor = version),
         GateRefused::NotThere { since: None } => tr!(lang, error_gate_unknown, minor = version),
         GateRefused::NotThere { since: Some(since) } => {
@@ -180,10 +182,10 @@ fn gate(gate: Gate, minor: u32, why: GateRefused, lang: Lang) -> String {
         (_, Some(switch)) => tr!(lang, error_remedy_gate_switch, name = switch.name()),
         (_, None) => tr!(lang, error_remedy_gate_remove).to_owned(),
     };
-    tr!(lang, common_sentences, first = what, second = remedy)
+    tr!(lang, common_sentences, first = cause, second = remedy)
 }
 
-fn proposal(nearest: Option<&str>, known: &[&str], lang: Lang) -> String {
+fn suggestion(nearest: Option<&str>, known: &[&str], lang: Lang) -> String {
     match nearest {
         Some(nearest) => tr!(lang, error_hint_nearest, name = nearest),
         None => tr!(lang, error_hint_known, names = known.join(lang.comma())),
@@ -268,7 +270,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_say_where_what_and_what_to_do() {
+    fn errors_state_location_cause_and_remedy() {
         let error = LoadError::of_field(
             Place {
                 source: "dump.yaml".to_owned(),

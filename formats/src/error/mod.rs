@@ -1,4 +1,4 @@
-//! Why an input is not read.
+//! Errors in the input.
 
 pub(crate) mod issue;
 pub(crate) mod message;
@@ -9,24 +9,22 @@ use kubeloupe_core::versions::{Gate, GateRefused};
 use message::describe_error;
 use std::fmt;
 
-/// Why an input was not read. Nothing of it was loaded.
+/// An error that prevented an input from being loaded. No part of that input was loaded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LoadError {
-    /// Where in the input.
     pub place: Box<Place>,
-    /// The member, such as `items[3].metadata.finalizers`; empty for the document itself.
+    /// The field path, such as `items[3].metadata.finalizers`. Empty if the error concerns the whole document.
     pub field: String,
-    /// What is wrong there.
     pub problem: Problem,
 }
 
 impl LoadError {
-    /// An error in the document itself.
+    /// An error that concerns a whole document.
     pub(crate) fn of_document(place: Place, problem: Problem) -> Self {
         Self::of_field(place, String::new(), problem)
     }
 
-    /// An error in one of its members.
+    /// An error in the field at the path `field`.
     pub(crate) fn of_field(place: Place, field: String, problem: Problem) -> Self {
         LoadError {
             place: Box::new(place),
@@ -47,237 +45,187 @@ impl Limits {
     }
 }
 
-/// A place in an input. Numbers count from 1, and are 0 where they are not known.
+/// A location in the input. Numbers start at 1; 0 means unknown.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Place {
-    /// The file, as the caller named it.
+    /// The file name that the caller supplied.
     pub source: String,
-    /// The document in it.
+    /// The number of the document in the file.
     pub document: u32,
-    /// The line.
     pub line: u64,
     /// The column, in bytes.
     pub column: u64,
 }
 
-/// What is wrong with an input.
+/// The cause of a [`LoadError`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
-    /// A fault of nodes, though no controller of nodes runs.
-    NodesNotSimulated {
-        /// The fault.
-        fault: &'static str,
-    },
-    /// A fault of a node that is neither among the objects nor created.
-    NoSuchNode {
-        /// Its name.
-        name: String,
-    },
-    /// A fault of a zone in which there is no node and none is created.
-    NoSuchZone {
-        /// The zone as it was written.
-        name: String,
-    },
-    /// Neither JSON nor YAML: the parser's own words.
+    /// A scenario injects a node fault, but runs no node controller.
+    NodesNotSimulated { fault: &'static str },
+    /// A fault names a node that the scenario neither lists nor creates.
+    NoSuchNode { name: String },
+    /// A fault names a zone in which the scenario neither lists nor creates a node.
+    NoSuchZone { name: String },
+    /// The input is neither JSON nor YAML. Holds the parser's message.
     Syntax(String),
-    /// The text ends in the middle of a document.
+    /// The input ends in the middle of a document.
     Truncated,
-    /// A member has another type than it must have.
-    WrongType {
-        /// What it must be.
-        expected: Expected,
-        /// What it is.
-        found: Found,
-    },
-    /// A text that cannot be read as what it must be.
+    /// A field has the wrong type.
+    WrongType { expected: Expected, found: Found },
+    /// A string does not have the expected format.
     Unreadable {
-        /// What it must be.
         expected: Expected,
-        /// The text, cut where it is long.
+        /// The string, truncated if it is long.
         text: String,
     },
-    /// A limit is reached.
+    /// A limit is exceeded.
     Limit {
-        /// Which one.
         limit: Limit,
-        /// Its value.
+        /// The value of the limit.
         value: u64,
     },
-    /// A member that does not exist.
+    /// A field name is not recognised.
     UnknownField {
-        /// The member.
         name: String,
-        /// The one that was probably meant.
+        /// The most similar valid name, if there is one.
         nearest: Option<&'static str>,
-        /// All that exist.
+        /// All valid names.
         known: &'static [&'static str],
     },
-    /// A word where only certain words may be.
+    /// A value is not one of the allowed values.
     UnknownWord {
-        /// What the words are.
         vocabulary: Vocabulary,
-        /// The word.
+        /// The invalid value.
         word: String,
-        /// The one that was probably meant.
+        /// The most similar allowed value, if there is one.
         nearest: Option<&'static str>,
-        /// All that exist.
+        /// All allowed values.
         known: &'static [&'static str],
     },
-    /// A member that must be there is not.
+    /// A required field is missing.
     MissingField(&'static str),
-    /// An action with no verb, or with more than one.
+    /// An action has no verb, or more than one.
     OneVerb,
-    /// A patch that the API server would not be able to read: what is wrong with it.
+    /// The API server could not parse this patch. Holds the reason.
     Patch(String),
-    /// More than one document, where there can be but one.
+    /// The input has several documents where only one is allowed.
     SecondDocument,
-    /// A kind that neither discovery nor the objects know.
+    /// A kind appears neither in discovery nor among the objects.
     UnknownKind {
-        /// apiVersion, or empty.
+        /// Empty if none was given.
         api_version: String,
-        /// The kind.
         kind: String,
     },
-    /// A kind that several groups have, with no apiVersion to choose.
+    /// Several API groups have this kind, and no apiVersion was given.
     AmbiguousKind {
-        /// The kind.
         kind: String,
-        /// The apiVersions.
+        /// The apiVersions that have the kind.
         candidates: Vec<String>,
     },
-    /// A kind whose objects have a namespace, named without one.
-    NamespaceMissing {
-        /// The kind.
-        kind: String,
-    },
-    /// A kind whose objects have no namespace, named with one.
-    NamespaceNotAllowed {
-        /// The kind.
-        kind: String,
-    },
-    /// An object that cannot be used: no kind, or no name.
+    /// An object of a namespaced kind is named without a namespace.
+    NamespaceMissing { kind: String },
+    /// An object of a cluster-scoped kind is named with a namespace.
+    NamespaceNotAllowed { kind: String },
+    /// An object has no kind or no name.
     NotAnObject,
     /// A file that a scenario lists cannot be read. With a name in angle brackets, such as `<table>`, this is instead
     /// the id of a problem that has no variant of its own.
-    File {
-        /// The file.
-        name: String,
-        /// Why not.
-        reason: String,
-    },
-    /// Not a text in UTF-8 or UTF-16.
+    File { name: String, reason: String },
+    /// The input is neither UTF-8 nor UTF-16.
     NotText,
-    /// A compressed file of a kind that is not unpacked here, such as xz, or an encrypted zip archive.
+    /// The input uses an unsupported compression format, such as xz, or is an encrypted zip archive.
     Compressed,
-    /// A gzip file or an archive that is broken or cut off.
+    /// A gzip file or an archive is corrupt or truncated.
     Damaged,
-    /// A whole number that is too small or too large.
+    /// An integer is out of range.
     OutOfRange {
-        /// The smallest that may be.
+        /// The minimum.
         least: u64,
-        /// The largest that may be.
+        /// The maximum.
         most: u64,
-        /// What is there.
         found: String,
     },
-    /// Text that is neither a document nor a message that kubectl is known to print.
+    /// The input has text that is neither a document nor a known kubectl message.
     StrayText,
-    /// YAML, and this build reads JSON alone.
+    /// The input is YAML, but this build has no YAML parser.
     YamlNotBuiltIn,
-    /// Readable, but no Kubernetes object and no list in it.
+    /// The input is well-formed, but contains no Kubernetes object or list.
     NothingFound,
-    /// Readable, but no pod template in it.
+    /// The input is well-formed, but contains no pod template.
     NoTemplate,
-    /// A minor version of Kubernetes of which nothing is known.
+    /// The Kubernetes version is not supported.
     MinorNotKnown {
-        /// The minor: 38 for 1.38.
+        /// For example, 38 for 1.38.
         minor: u32,
-        /// The nearest that can be simulated.
+        /// The nearest supported minor version.
         nearest: u32,
     },
-    /// A feature gate that cannot be set to that.
+    /// A feature gate cannot be set to the requested value.
     Gate {
-        /// Which.
         gate: Gate,
-        /// The minor that is simulated.
+        /// The simulated minor version.
         minor: u32,
-        /// Why not.
         why: GateRefused,
     },
 }
 
-/// What a member must be.
+/// The type or format that a field must have.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Expected {
-    /// A text.
+    /// A string.
     Text,
-    /// `true` or `false`.
     Bool,
-    /// A whole number.
     Integer,
-    /// A list.
     List,
-    /// A mapping.
     Mapping,
-    /// A time as in `2026-01-31T12:00:00Z`.
+    /// A timestamp such as `2026-01-31T12:00:00Z`.
     Timestamp,
-    /// A number of calls a second.
+    /// A number of requests per second.
     Rate,
-    /// A span of time as in `30s`, `5ms`, `1m`.
+    /// A duration such as `30s`, `5ms` or `1m`.
     Duration,
-    /// A reference: `Kind namespace/name`.
+    /// An object reference: `Kind namespace/name`.
     Reference,
     /// A comparison with a time: `<= 40s`.
     Comparison,
-    /// `finalizer NAME`, `kubelet`, or a reference.
+    /// `finalizer NAME`, `kubelet`, or an object reference.
     WaitsFor,
     /// A minor version of Kubernetes: `1.37`.
     Version,
     /// The version of the scenario file's format: `v1`.
     FormatVersion,
-    /// A number.
     Number,
     /// A switch with its value: `NAME=on`.
     Setting,
 }
 
-/// What a member is.
+/// The type that a field actually has.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Found {
-    /// Nothing: `null`.
     Null,
-    /// `true` or `false`.
     Bool,
-    /// A number.
     Number,
-    /// A text.
+    /// A string.
     Text,
-    /// A list.
     List,
-    /// A mapping.
     Mapping,
 }
 
-/// What a word is one of.
+/// The set of allowed values in a [`Problem::UnknownWord`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Vocabulary {
-    /// Controllers.
     Controller,
     /// Flags of kube-controller-manager.
     Flag,
-    /// Fates.
+    /// Outcomes of an object, such as `deleted` or `stuck`.
     Fate,
-    /// Schedules.
     Schedule,
-    /// Propagation policies.
+    /// Deletion propagation policies.
     Policy,
-    /// Faults.
     Fault,
-    /// Types of patches.
     PatchType,
-    /// Subresources.
     Subresource,
-    /// Switches of versions.
+    /// Switches for behaviour that differs between Kubernetes versions.
     Switch,
     /// Feature gates.
     Gate,
@@ -291,9 +239,9 @@ impl fmt::Display for LoadError {
 
 impl std::error::Error for LoadError {}
 
-/// The word of `known` that is nearest to `word`, if any is near.
+/// Returns the entry of `known` with the smallest edit distance from `word`, if `word` could be a typo of it.
 pub(crate) fn nearest<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
-    // Words that long are not a slip of the finger, and the table below grows with them.
+    // Input this long is not a typo, and the cost of the edit distance grows with its length.
     if word.len() > 64 {
         return None;
     }
@@ -303,8 +251,8 @@ pub(crate) fn nearest<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
         .iter()
         .copied()
         .min_by_key(|candidate| distance(candidate))?;
-    let tolerated = (best.len().max(word.len()) / 3).max(1);
-    (distance(best) <= tolerated).then_some(best)
+    let max_distance = (best.len().max(word.len()) / 3).max(1);
+    (distance(best) <= max_distance).then_some(best)
 }
 
 fn edit_distance(left: &str, right: &str) -> usize {
@@ -327,7 +275,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn near_words_are_proposed_and_far_ones_are_not() {
+    fn only_similar_names_are_suggested() {
         const KNOWN: &[&str] = &["propagationPolicy", "namespace", "name"];
         assert_eq!(nearest("propogationPolicy", KNOWN), Some("propagationPolicy"));
         assert_eq!(nearest("NameSpace", KNOWN), Some("namespace"));

@@ -1,6 +1,7 @@
+use super::escape::escape_markdown;
 use std::fmt::Write as _;
 
-/// Rows of text whose cells are set under each other.
+/// A table whose columns are aligned when it is written.
 #[derive(Default)]
 pub(super) struct Columns {
     rows: Vec<Vec<String>>,
@@ -13,7 +14,7 @@ impl Columns {
         self.rows.push(cells);
     }
 
-    /// The rows as lines, without spaces at their ends.
+    /// Appends the table as plain text, without trailing spaces.
     pub(super) fn write_to(&self, text: &mut String) {
         let mut widths: Vec<usize> = Vec::new();
         for cells in &self.rows {
@@ -33,37 +34,22 @@ impl Columns {
         }
     }
 
-    /// The rows as a table in Markdown, the first one its head. The texts are escaped here.
+    /// Appends the table as Markdown, with the first row as its header. Cells are escaped.
     pub(super) fn write_markdown(&self, text: &mut String) {
-        for (number, cells) in self.rows.iter().enumerate() {
-            let cells: Vec<String> = cells.iter().map(|cell| escaped(cell)).collect();
+        for (index, cells) in self.rows.iter().enumerate() {
+            let cells: Vec<String> = cells.iter().map(|cell| escape_markdown(cell)).collect();
             let _ = writeln!(text, "| {} |", cells.join(" | "));
-            if number == 0 {
+            if index == 0 {
                 let _ = writeln!(text, "|{}", " --- |".repeat(cells.len()));
             }
         }
     }
 }
 
-/// A text as it may stand in Markdown: nothing in it is markup.
-pub(super) fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for one in harmless(text).chars() {
-        if matches!(
-            one,
-            '\\' | '`' | '*' | '_' | '[' | ']' | '<' | '>' | '|' | '#' | '~' | '&' | '@' | '$'
-        ) {
-            escaped.push('\\');
-        }
-        escaped.push(one);
-    }
-    escaped
-}
-
-/// How many columns of a terminal a text takes: Chinese characters take two.
+/// The width of `text` in a terminal. CJK characters take two columns.
 fn width(text: &str) -> usize {
-    let columns = |one: char| {
-        if matches!(one, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}' | '\u{fe30}'..='\u{fe6f}' | '\u{ff00}'..='\u{ff60}' | '\u{ffe0}'..='\u{ffe6}')
+    let columns = |c: char| {
+        if matches!(c, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}' | '\u{fe30}'..='\u{fe6f}' | '\u{ff00}'..='\u{ff60}' | '\u{ffe0}'..='\u{ffe6}')
         {
             2
         } else {
@@ -73,23 +59,12 @@ fn width(text: &str) -> usize {
     text.chars().map(columns).sum()
 }
 
-/// A text from a dump as it may be printed: what would move the cursor, or turn the direction of writing, is replaced.
-pub fn harmless(text: &str) -> String {
-    let acts = |one: char| {
-        one.is_control()
-            || matches!(one, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
-    };
-    text.chars()
-        .map(|one| if acts(one) { '\u{fffd}' } else { one })
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn cells_are_set_under_each_other() {
+    fn columns_align_with_wide_characters() {
         let mut columns = Columns::default();
         columns.cells(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
         columns.cells(vec!["Pod x".to_owned(), "b".to_owned()]);
@@ -99,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn in_markdown_names_are_no_markup() {
+    fn markdown_cells_are_escaped() {
         let mut columns = Columns::default();
         columns.cells(vec!["object".to_owned(), "a".to_owned()]);
         columns.cells(vec!["Pod x|y".to_owned(), "<b>".to_owned()]);
@@ -110,14 +85,5 @@ mod tests {
             text,
             "| object | a |\n| --- | --- |\n| Pod x\\|y | \\<b\\> |\n| Pod z |  |\n"
         );
-    }
-
-    #[test]
-    fn a_name_cannot_drive_the_terminal() {
-        assert_eq!(
-            harmless("a\u{1b}[2Jb\u{202e}c\n"),
-            "a\u{fffd}[2Jb\u{fffd}c\u{fffd}"
-        );
-        assert_eq!(harmless("shop/web-é"), "shop/web-é");
     }
 }

@@ -1,3 +1,5 @@
+//! Loads a dump into a simulated cluster on which deletions can be forecast.
+
 use super::target::{TargetError, resolve};
 use crate::LoadError;
 use crate::Source;
@@ -14,15 +16,15 @@ use kubeloupe_core::sim::{Config, World};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
-/// A dump that is ready to be asked what a deletion would do.
+/// A loaded dump, ready to forecast deletions.
 #[derive(Clone, Debug)]
 pub struct Forecaster {
-    /// The dump as it was found.
+    /// The cluster after the informers have synced and before any controller has acted.
     start: World,
-    /// Worked off up to the point at which a question is asked.
+    /// The cluster after the controllers have processed their initial work. Every deletion starts from here.
     settled: ForecastRun,
-    /// Objects that stand for owners which the dump does not hold.
-    outside: Set<Name>,
+    /// The UIDs of placeholder objects for owners that are not in the dump.
+    placeholders: Set<Name>,
     baseline: Baseline,
     short_names: Vec<(Name, KindId)>,
     notes: Vec<Note>,
@@ -30,25 +32,25 @@ pub struct Forecaster {
 }
 
 impl Forecaster {
-    /// Reads dumps of one cluster, and lets its controllers learn what there is.
+    /// Reads the dumps of one cluster and syncs its controllers.
     pub fn read(sources: &[Source<'_>], config: Config, options: &Options) -> Result<Self, LoadError> {
         let mut cluster = built_in(config.minor);
         let dump = read_dump(sources, &mut cluster, options)?;
         Ok(Self::of_dump(cluster, dump, config))
     }
 
-    /// The same for a dump that was read into `cluster`.
+    /// Like [`Self::read`], for a dump that was already read into `cluster`.
     pub fn of_dump(cluster: Cluster, dump: Dump, config: Config) -> Self {
         Preparation::new(cluster, dump, config).finish()
     }
 
-    /// The same for objects at hand.
+    /// Like [`Self::read`], for objects in memory.
     pub fn new(cluster: Cluster, objects: Vec<Arc<Object>>, config: Config) -> Self {
         complete(prepare(cluster, objects, Set::default(), config, Arc::default()))
     }
 
-    /// The object that `text` names (`KIND[.GROUP]/[NAMESPACE/]NAME`); without a namespace it is looked for in
-    /// `namespace`, and in all of them when that is not given either.
+    /// Resolves a target of the form `KIND[.GROUP]/[NAMESPACE/]NAME`. A target without a namespace is looked up in
+    /// `namespace`, or in all namespaces if that is `None`.
     pub fn object(&self, text: &str, namespace: Option<&str>) -> Result<ObjectKey, TargetError> {
         resolve(&self.start, &self.short_names, text, namespace)
     }
@@ -57,35 +59,35 @@ impl Forecaster {
         &self.short_names
     }
 
-    /// Runs the deletion of these objects, in this order, to its end.
+    /// Simulates the deletion of these objects, in this order, to the end.
     pub fn run(&self, delete: &[ObjectKey], cascade: Cascade) -> ForecastRun {
-        let mut run = self.ask(delete, cascade);
+        let mut run = self.start_run(delete, cascade);
         while !run.advance(u64::MAX) {}
         run
     }
 
-    /// The same before its first step.
-    pub fn ask(&self, delete: &[ObjectKey], cascade: Cascade) -> ForecastRun {
+    /// Like [`Self::run`], but returns the run before its first step.
+    pub fn start_run(&self, delete: &[ObjectKey], cascade: Cascade) -> ForecastRun {
         self.settled.with_question(Question {
             delete: delete.to_vec(),
             cascade,
         })
     }
 
-    /// What the deletion of these objects, in this order, does. [`Forecaster::cluster`] does not have the names of
-    /// created objects; [`Answer::cluster`](super::Answer::cluster) does.
+    /// Forecasts the deletion of these objects, in this order. [`Forecaster::cluster`] does not have the names of
+    /// created objects; [`DeletionAnalysis::cluster`](super::DeletionAnalysis::cluster) does.
     pub fn forecast(&self, delete: &[ObjectKey], cascade: Cascade) -> Forecast {
         self.finish(&self.run(delete, cascade))
     }
 
-    /// What happens when nothing is asked, to its end: what a diagnosis is made from.
-    pub fn undisturbed(&self) -> ForecastRun {
+    /// Simulates the cluster to the end without deleting anything. A diagnosis is based on this run.
+    pub fn run_baseline(&self) -> ForecastRun {
         let mut run = self.settled();
         while !run.advance(u64::MAX) {}
         run
     }
 
-    /// The same before its first step.
+    /// Like [`Self::run_baseline`], but returns the run before its first step.
     pub fn settled(&self) -> ForecastRun {
         self.settled.clone()
     }
@@ -104,42 +106,42 @@ impl Forecaster {
         &self.baseline
     }
 
-    /// The answer of a run.
+    /// Returns the forecast of a run, compared with the baseline.
     pub fn finish(&self, run: &ForecastRun) -> Forecast {
         run.finish(Some(&self.baseline))
     }
 
-    /// The world as it was found, with everything that the controllers know, before they have acted.
+    /// The cluster after the informers have synced and before any controller has acted.
     pub fn world(&self) -> &World {
         &self.start
     }
 
-    /// The objects of the dump, without those that only stand for owners outside it.
+    /// The objects of the dump, without the placeholders for missing owners.
     pub fn objects(&self) -> impl Iterator<Item = &Object> {
         let stored = self.start.api().objects();
         stored
             .map(|object| &**object)
-            .filter(|object| !self.outside.contains(&object.meta.uid))
+            .filter(|object| !self.placeholders.contains(&object.meta.uid))
     }
 
-    /// Strings, kinds, version.
+    /// The interned strings, kinds and version of the dump.
     pub fn cluster(&self) -> &Cluster {
         self.start.cluster()
     }
 
-    /// What the reader assumed, made up or left out.
+    /// What was assumed, generated or skipped while the input was read.
     pub fn notes(&self) -> &[Note] {
         &self.notes
     }
 
-    /// Which moment time 0 is.
+    /// The wall-clock time at which the simulation starts.
     pub fn epoch(&self) -> Epoch {
         self.epoch
     }
 }
 
-/// A dump on its way to a [`Forecaster`], in slices: the controllers learn what there is, work off what they find, and
-/// everything is followed to its end once without a question.
+/// Builds a [`Forecaster`] in slices: syncs the informers, lets the controllers process their initial work, and runs
+/// the baseline, in which nothing is deleted.
 ///
 /// The result is deterministic, so clones share one computation.
 #[derive(Clone, Debug)]
@@ -155,12 +157,12 @@ enum State {
 }
 
 impl Preparation {
-    /// Begins with a dump that was read into `cluster`.
+    /// Starts from a dump that was read into `cluster`.
     pub fn new(cluster: Cluster, dump: Dump, config: Config) -> Self {
         Self::with_listed(cluster, dump, &Set::default(), config)
     }
 
-    /// The same where the dump is known to hold every object of the kinds in `listed`.
+    /// Like [`Self::new`], for a dump that is known to contain every object of the kinds in `listed`.
     pub fn with_listed(cluster: Cluster, dump: Dump, listed: &Set<KindId>, config: Config) -> Self {
         let steps = Arc::<AtomicU64>::default();
         let (listed, progress) = (listed.clone(), steps.clone());
@@ -197,12 +199,12 @@ impl Preparation {
         matches!(*state, State::Ready(_))
     }
 
-    /// How many steps were taken.
+    /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
         self.steps.load(Ordering::Relaxed)
     }
 
-    /// The dump, ready; what is left is done now.
+    /// Does all remaining work.
     pub fn finish(mut self) -> Forecaster {
         loop {
             if let State::Ready(forecaster) = &*self.state() {
@@ -229,7 +231,7 @@ async fn prepare(
     let Snapshot {
         mut world,
         objects,
-        assumed: outside,
+        assumed: placeholders,
     } = Snapshot::in_slices(cluster, objects, &listed, config, 1, pace).await;
     if !objects
         .iter()
@@ -244,34 +246,39 @@ async fn prepare(
         progress.store(world.steps(), Ordering::Relaxed);
         pace.spend(4).await;
     }
-    let nothing = Question {
+    let no_deletion = Question {
         delete: Vec::new(),
         cascade: Cascade::ApiDefault,
     };
-    let mut settled = ForecastRun::new(&world, nothing, outside.clone(), ForecastLimits::default());
+    let mut settled = ForecastRun::new(
+        &world,
+        no_deletion,
+        placeholders.clone(),
+        ForecastLimits::default(),
+    );
     let report = |run: &ForecastRun| progress.store(world.steps() + run.steps(), Ordering::Relaxed);
     while settled.unshare() || !settled.settle_for(SLICE_STEPS) {
         report(&settled);
         pace.end_slice().await;
     }
-    let mut undisturbed = settled.clone();
-    while undisturbed.unshare() || !undisturbed.advance(SLICE_STEPS) {
-        report(&undisturbed);
+    let mut baseline = settled.clone();
+    while baseline.unshare() || !baseline.advance(SLICE_STEPS) {
+        report(&baseline);
         pace.end_slice().await;
     }
-    report(&undisturbed);
+    report(&baseline);
     Forecaster {
-        baseline: undisturbed.baseline_in_slices(pace).await,
+        baseline: baseline.baseline_in_slices(pace).await,
         start: world,
         settled,
-        outside,
+        placeholders,
         short_names: Vec::new(),
         notes: Vec::new(),
         epoch: Epoch::DEFAULT,
     }
 }
 
-/// A cluster with the kinds that Kubernetes `1.minor` brings.
+/// Returns a cluster with the built-in kinds of Kubernetes 1.`minor`.
 pub fn built_in(minor: u32) -> Cluster {
     let mut cluster = Cluster {
         minor,

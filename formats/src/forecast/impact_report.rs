@@ -4,7 +4,7 @@ use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy
 use super::summary::{Summary, assumptions, warnings};
 use crate::json::in_order;
 use crate::json::to_json;
-use crate::left_out::LeftOut;
+use crate::skipped_input::SkippedInput;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Impact, Verdict};
 use kubeloupe_core::apiserver::Cluster;
@@ -25,7 +25,7 @@ struct Document<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    left_out: Vec<LeftOut>,
+    left_out: Vec<SkippedInput>,
 }
 
 /// A forecast with its summary and its second stage.
@@ -39,9 +39,9 @@ pub(super) struct ImpactReport<O = Vec<ObjectReport>> {
     summary: Summary,
     /// The objects whose fate is different once operators remove their finalizers.
     if_finalized: O,
-    /// Dangers of the deletion, a sentence each.
+    /// Risks of the deletion, one sentence each.
     warnings: Vec<String>,
-    /// What the forecast assumes, a sentence each.
+    /// What the forecast assumes, one sentence each.
     assumptions: Vec<String>,
 }
 
@@ -67,7 +67,7 @@ impl<'a> ImpactReport<Objects<'a>> {
     }
 }
 
-/// One entry of `forecasts` in [`Answer::json`](super::Answer::json).
+/// One entry of `forecasts` in [`DeletionAnalysis::json`](super::DeletionAnalysis::json).
 pub fn impact_json(impact: &Impact) -> String {
     to_json(&ImpactReport::new(&[], impact))
 }

@@ -1,14 +1,14 @@
-//! A dump and a question, to an answer: what `kubectl delete` would do, as a report for programs and a table for
-//! people.
+//! Forecasts what `kubectl delete` would do to a dump, and reports it as JSON, plain text or Markdown.
 
-mod answer;
+mod analysis;
 mod columns;
+mod escape;
 mod forecaster;
 mod impact_report;
-mod kind_word;
+mod kind_lookup;
 mod manifest;
 mod mark;
-mod page;
+mod render;
 mod report;
 mod selection;
 mod selector;
@@ -17,13 +17,16 @@ mod summary;
 mod target;
 mod tree;
 
-pub use answer::{Answer, Asking, forecast_markdown, impact_markdown, parse_cascade};
-pub use columns::harmless;
+pub use crate::compat::renamed::forecast::*;
+pub use analysis::{
+    DeletionAnalysis, DeletionAnalysisRun, forecast_markdown, impact_markdown, parse_cascade,
+};
+pub use escape::sanitize;
 pub use forecaster::{Forecaster, Preparation, built_in};
 pub use impact_report::impact_json;
-pub use kind_word::kinds_named;
+pub use kind_lookup::kinds_named;
 pub use report::{ForecastReport, ObjectReport, Report, WhyReport, forecast_report};
-pub(crate) use report::{fate_word, why_report};
+pub(crate) use report::{fate_id, why_report};
 pub use selection::{Selection, SelectionError};
 pub use selector::Selector;
 pub use summary::{Summary, Totals, assumptions, headline, warnings};

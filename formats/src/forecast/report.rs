@@ -1,10 +1,12 @@
+//! The JSON report of a forecast.
+
 use crate::dump::Note;
 use crate::json::in_order;
 use crate::json::to_json;
-use crate::left_out::LeftOut;
 use crate::reference::{identity_reference, reference};
+use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
-use crate::versions::switches_set;
+use crate::versions::overridden_switches;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
@@ -39,7 +41,7 @@ pub struct Report {
     pub notes: Vec<String>,
     /// The parts of the input that were skipped.
     #[serde(rename = "leftOut", default, skip_serializing_if = "Vec::is_empty")]
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<SkippedInput>,
 }
 
 /// The forecast for one cascading policy.
@@ -96,30 +98,30 @@ pub struct ObjectReport {
     pub anyway: bool,
 }
 
-/// One link of the chain of reasons.
+/// One entry in a chain of causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct WhyReport {
-    /// Whose reason it is: an owner further up, or nothing for the object itself.
+    /// The owner that this entry describes, or `None` for the object itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<String>,
     /// The rule id.
     pub rule: &'static str,
-    /// What happened, in words.
+    /// A description of the cause.
     pub because: &'static str,
-    /// The other objects that it is about.
+    /// Related objects.
     pub refs: Vec<String>,
-    /// When, counted from the question.
+    /// The time since the delete request.
     pub at: String,
 }
 
 impl Report {
-    /// One JSON document in one line.
+    /// Serializes the report as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
 }
 
-/// The report of forecasts that were made for one question with different policies.
+/// Builds the report of one deletion under several policies.
 pub(super) fn report(
     cluster: &Cluster,
     delete: &[Arc<Object>],
@@ -129,7 +131,7 @@ pub(super) fn report(
     Report {
         kubeloupe: "v1",
         kubernetes: format!("1.{}", cluster.minor),
-        switches: switches_set(cluster),
+        switches: overridden_switches(cluster),
         delete: delete.iter().map(|object| reference(cluster, object)).collect(),
         forecasts: impacts
             .iter()
@@ -142,28 +144,28 @@ pub(super) fn report(
             .iter()
             .map(|note| describe_note(note, cluster, Lang::En))
             .collect(),
-        left_out: LeftOut::of_notes(notes, cluster),
+        left_out: SkippedInput::of_notes(notes, cluster),
     }
 }
 
-/// What was to be deleted and is as before: the API server refused. What is gone
-/// before has a verdict, and so has what was being deleted already.
+/// The targets whose deletion the API server rejected. These have no verdict, unlike targets that were already
+/// terminating or had been removed.
 pub(super) fn refused<'a>(
     delete: &'a [Arc<Object>],
     forecast: &'a Forecast,
 ) -> impl Iterator<Item = &'a Arc<Object>> {
     let identity = |object: &Object| (object.key(), object.meta.uid);
-    let moved: kubeloupe_core::Set<_> = forecast
+    let with_verdict: kubeloupe_core::Set<_> = forecast
         .verdicts
         .iter()
         .map(|verdict| identity(&verdict.object))
         .collect();
     delete
         .iter()
-        .filter(move |object| !moved.contains(&identity(object)))
+        .filter(move |object| !with_verdict.contains(&identity(object)))
 }
 
-/// A forecast as programs read it.
+/// Builds the structured report of a forecast.
 pub fn forecast_report(cluster: &Cluster, forecast: &Forecast) -> ForecastReport {
     policy_report(
         cluster,
@@ -182,10 +184,10 @@ pub(super) fn policy_report<O>(
 ) -> ForecastReport<O> {
     let mut counts = SortedMap::new();
     for verdict in &forecast.verdicts {
-        *counts.entry(fate_word(verdict.fate)).or_default() += 1;
+        *counts.entry(fate_id(verdict.fate)).or_default() += 1;
     }
     ForecastReport {
-        cascade: cascade_word(forecast.question.cascade),
+        cascade: cascade_id(forecast.question.cascade),
         quiescent: forecast.quiescent,
         time: forecast.end.to_string(),
         steps: forecast.steps,
@@ -218,14 +220,14 @@ fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) 
     ObjectReport {
         reference: references.text(cluster, &verdict.object),
         uid: cluster.names.text(verdict.object.meta.uid).to_owned(),
-        fate: fate_word(verdict.fate),
+        fate: fate_id(verdict.fate),
         at: verdict.at.map(|at| at.to_string()),
         why: why.collect(),
         waits_for: blockers(cluster, verdict, Lang::En),
         assumes: verdict
             .assumes
             .iter()
-            .map(|one| assumption(one, &cluster.names, &cluster.kinds, Lang::En))
+            .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, Lang::En))
             .collect(),
         anyway: verdict.anyway,
     }
@@ -236,7 +238,7 @@ pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<
     let mut blockers: Vec<String> = verdict
         .waits_for
         .iter()
-        .map(|one| waits_for(one, &cluster.names, lang))
+        .map(|blocker| waits_for(blocker, &cluster.names, lang))
         .collect();
     if let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure
         && verdict.waits_for.contains(&WaitsFor::NamespaceContent)
@@ -252,7 +254,6 @@ pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<
     blockers
 }
 
-/// One link of a chain of reasons, in words of `lang`.
 pub(crate) fn why_report(cluster: &Cluster, because: &Because, lang: Lang) -> WhyReport {
     WhyReport {
         of: because
@@ -264,13 +265,13 @@ pub(crate) fn why_report(cluster: &Cluster, because: &Because, lang: Lang) -> Wh
         refs: because
             .refs
             .iter()
-            .map(|one| identity_reference(cluster, one))
+            .map(|identity| identity_reference(cluster, identity))
             .collect(),
         at: because.at.to_string(),
     }
 }
 
-/// What objects are called, with the uid where two of a forecast would be called the same.
+/// Formats object references, adding the UID where two objects of a forecast have the same reference.
 pub(super) struct References {
     ambiguous: Map<String, usize>,
 }
@@ -281,7 +282,7 @@ impl References {
         for verdict in verdicts {
             *ambiguous.entry(reference(cluster, &verdict.object)).or_default() += 1;
         }
-        ambiguous.retain(|_, times| *times > 1);
+        ambiguous.retain(|_, count| *count > 1);
         References { ambiguous }
     }
 
@@ -295,8 +296,8 @@ impl References {
     }
 }
 
-/// The word for a fate in results and scenarios.
-pub(crate) fn fate_word(fate: Fate) -> &'static str {
+/// The id of a fate in reports and scenario files.
+pub(crate) fn fate_id(fate: Fate) -> &'static str {
     match fate {
         Fate::Deleted => "deleted",
         Fate::Orphaned => "orphaned",
@@ -310,8 +311,8 @@ pub(crate) fn fate_word(fate: Fate) -> &'static str {
     }
 }
 
-/// The word for a policy on the command line.
-pub(super) fn cascade_word(cascade: Cascade) -> &'static str {
+/// The value of `--cascade` for a policy.
+pub(super) fn cascade_id(cascade: Cascade) -> &'static str {
     match cascade {
         Cascade::Background => "background",
         Cascade::Foreground => "foreground",

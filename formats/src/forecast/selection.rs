@@ -34,11 +34,10 @@ pub struct Selection<'a> {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum SelectionError {
-    /// A target names no object, or several.
+    /// A target matches no object, or several.
     Target(TargetError),
     /// The label selector is invalid.
     Selector {
-        /// The selector.
         text: String,
         /// The position of the first invalid token, from 1.
         column: usize,
@@ -49,18 +48,16 @@ pub enum SelectionError {
     Unreadable(Box<LoadError>),
     /// A manifest does not identify one of its objects.
     MissingField {
-        /// The manifest.
+        /// The manifest's file name.
         source: String,
-        /// The document in it, from 1.
+        /// The document number, from 1.
         document: u32,
-        /// The field.
         field: &'static str,
     },
     /// An object of a manifest does not exist.
     NotFound {
-        /// The manifest.
+        /// The manifest's file name.
         source: String,
-        /// The object.
         object: String,
     },
     /// No object is selected.
@@ -104,22 +101,22 @@ impl Selection<'_> {
     fn add_matching(
         &self,
         forecaster: &Forecaster,
-        words: &str,
+        kind_list: &str,
         selector: &Selector<'_>,
         keys: &mut Vec<ObjectKey>,
     ) -> Result<(), SelectionError> {
-        if words.contains(['/', ' ']) {
-            return Err(SelectionError::NameWithSelector(words.to_owned()));
+        if kind_list.contains(['/', ' ']) {
+            return Err(SelectionError::NameWithSelector(kind_list.to_owned()));
         }
         let cluster = forecaster.cluster();
         let text = |name| cluster.names.text(name);
-        for word in words.split(',') {
-            if word == "all" {
+        for kind_name in kind_list.split(',') {
+            if kind_name == "all" {
                 self.add_matching(forecaster, CATEGORY_ALL, selector, keys)?;
                 continue;
             }
             let kinds =
-                known_kinds(cluster, forecaster.short_names(), word).map_err(SelectionError::Target)?;
+                known_kinds(cluster, forecaster.short_names(), kind_name).map_err(SelectionError::Target)?;
             // As in kubectl, a built-in kind takes precedence over custom kinds of the same name.
             let built_in = kinds
                 .iter()
@@ -135,7 +132,9 @@ impl Selection<'_> {
                 };
                 kinds.contains(&object.kind)
                     && (meta.namespace == Name::EMPTY
-                        || self.namespace.is_none_or(|wanted| wanted == text(meta.namespace)))
+                        || self
+                            .namespace
+                            .is_none_or(|namespace| namespace == text(meta.namespace)))
                     && selector.matches(label)
             };
             let mut found: Vec<ObjectKey> = forecaster.objects().filter(selected).map(Object::key).collect();

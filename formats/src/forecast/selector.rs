@@ -123,16 +123,16 @@ fn is_key(text: &str) -> bool {
     };
     prefix.len() <= 253
         && !prefix.contains(|c: char| c.is_ascii_uppercase())
-        && prefix.split('.').all(|part| is_word(part, "-"))
+        && prefix.split('.').all(|part| is_alphanumeric_with(part, "-"))
         && is_name(name)
 }
 
 fn is_name(text: &str) -> bool {
-    text.len() <= 63 && is_word(text, "-_.")
+    text.len() <= 63 && is_alphanumeric_with(text, "-_.")
 }
 
 /// Alphanumeric, with `inner` allowed except at the ends.
-fn is_word(text: &str, inner: &str) -> bool {
+fn is_alphanumeric_with(text: &str, inner: &str) -> bool {
     let alphanumeric = |c: char| c.is_ascii_alphanumeric();
     text.starts_with(alphanumeric)
         && text.ends_with(alphanumeric)

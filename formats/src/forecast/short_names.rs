@@ -1,5 +1,4 @@
-/// The short names of the kinds that Kubernetes brings, as `kubectl api-resources` lists them: short name, group,
-/// resource.
+/// The short names of built-in kinds, as `kubectl api-resources` lists them: short name, group, resource.
 pub(super) const SHORT_NAMES: &[(&str, &str, &str)] = &[
     ("cs", "", "componentstatuses"),
     ("cm", "", "configmaps"),

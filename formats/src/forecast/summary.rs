@@ -6,8 +6,8 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Fate, Impact, Verdict};
 use serde::Serialize;
 
-/// How many names a line lists before it only counts.
-const NAMED: usize = 3;
+/// The number of names that a line lists; the rest are counted.
+const MAX_NAMED: usize = 3;
 
 /// What one stage of a forecast causes. Unrelated verdicts are not counted.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -59,8 +59,8 @@ impl Totals {
         let count = |fate| caused().filter(|verdict| verdict.fate == fate).count();
         let volumes = |test: fn(&Verdict) -> bool| {
             caused()
-                .filter(|one| test(one))
-                .map(|one| reference(&impact.cluster, &one.object))
+                .filter(|verdict| test(verdict))
+                .map(|verdict| reference(&impact.cluster, &verdict.object))
                 .collect()
         };
         Totals {
@@ -126,21 +126,25 @@ impl Summary {
 /// The headline as labels and values, data loss first.
 pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     let summary = Summary::of(impact);
-    let place = |reference: &String| reference.split_once(' ').unwrap_or_default().1.to_owned();
-    // People know a volume by its claim.
+    let without_kind = |reference: &String| reference.split_once(' ').unwrap_or_default().1.to_owned();
+    // Users know a volume by the name of its claim.
     let claims = |test: fn(&Verdict) -> bool| -> Vec<String> {
-        let claims = impact.caused().filter(|one| test(one)).filter_map(|one| {
-            one.why
-                .iter()
-                .find(|why| why.rule.is_of_reconciler())?
-                .refs
-                .first()
-        });
+        let claims = impact
+            .caused()
+            .filter(|verdict| test(verdict))
+            .filter_map(|verdict| {
+                verdict
+                    .why
+                    .iter()
+                    .find(|why| why.rule.is_of_reconciler())?
+                    .refs
+                    .first()
+            });
         claims
-            .map(|claim| place(&identity_reference(&impact.cluster, claim)))
+            .map(|claim| without_kind(&identity_reference(&impact.cluster, claim)))
             .collect()
     };
-    let naming = |count: String, names: Vec<String>| {
+    let with_names = |count: String, names: Vec<String>| {
         if names.is_empty() {
             count
         } else {
@@ -148,7 +152,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
                 lang,
                 forecast_count_with_names,
                 count = count,
-                names = some_of(&names, lang)
+                names = abbreviated_list(&names, lang)
             )
         }
     };
@@ -180,15 +184,15 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             Total::VolumesReleased => claims(Verdict::releases_volume),
             _ => Vec::new(),
         };
-        lines.push((label.text(lang), naming(count, names)));
+        lines.push((label.text(lang), with_names(count, names)));
     }
-    let at_risk: Vec<String> = summary.claims_at_risk.iter().map(place).collect();
+    let at_risk: Vec<String> = summary.claims_at_risk.iter().map(without_kind).collect();
     if !at_risk.is_empty() {
         lines.insert(
             1,
             (
                 tr!(lang, forecast_volumes_at_risk),
-                naming(at_risk.len().to_string(), at_risk),
+                with_names(at_risk.len().to_string(), at_risk),
             ),
         );
     }
@@ -199,49 +203,49 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
 pub(super) fn finally_stuck(impact: &Impact) -> usize {
     let fates: kubeloupe_core::Map<_, _> = impact
         .caused()
-        .map(|one| (one.object.meta.uid, one.fate))
+        .map(|verdict| (verdict.object.meta.uid, verdict.fate))
         .collect();
     fates.values().filter(|fate| **fate == Fate::Stuck).count()
 }
 
-/// The warnings, a sentence each.
+/// The warnings, one sentence each.
 pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
     impact
         .caveats
         .iter()
-        .filter(|one| one.is_warning())
-        .filter_map(|one| describe(impact, one, lang))
+        .filter(|caveat| caveat.is_warning())
+        .filter_map(|caveat| describe(impact, caveat, lang))
         .collect()
 }
 
-/// The assumptions behind what the deletion causes, a sentence each.
+/// The assumptions behind the effects of the deletion, one sentence each.
 pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
     let cluster = &impact.cluster;
     let finalized: Set<_> = impact
         .if_finalized
         .iter()
-        .map(|one| one.object.meta.uid)
+        .map(|verdict| verdict.object.meta.uid)
         .collect();
     let first_stage = impact
         .forecast
         .verdicts
         .iter()
-        .filter(|one| impact.concerns(one) && !finalized.contains(&one.object.meta.uid));
+        .filter(|verdict| impact.concerns(verdict) && !finalized.contains(&verdict.object.meta.uid));
     let assumed: Set<&Assumption> = first_stage
         .chain(&impact.if_finalized)
-        .flat_map(|one| &one.assumes)
-        .filter(|one| **one != Assumption::PodUsesGrace(0))
+        .flat_map(|verdict| &verdict.assumes)
+        .filter(|assumed| **assumed != Assumption::PodUsesGrace(0))
         .collect();
     let caveats = impact
         .caveats
         .iter()
-        .filter(|one| !one.is_warning())
-        .filter_map(|one| describe(impact, one, lang));
+        .filter(|caveat| !caveat.is_warning())
+        .filter_map(|caveat| describe(impact, caveat, lang));
     caveats
         .chain(
             assumed
                 .iter()
-                .map(|one| assumption(one, &cluster.names, &cluster.kinds, lang)),
+                .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, lang)),
         )
         .collect()
 }
@@ -282,15 +286,15 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
     })
 }
 
-/// The first few names, and the number of the others.
-pub(super) fn some_of(names: &[String], lang: Lang) -> String {
-    if names.len() <= NAMED {
+/// Lists the first few names and counts the rest.
+pub(super) fn abbreviated_list(names: &[String], lang: Lang) -> String {
+    if names.len() <= MAX_NAMED {
         return names.join(lang.comma());
     }
     tr!(
         lang,
         common_and_more,
-        names = names[..NAMED].join(lang.comma()),
-        count = (names.len() - NAMED).to_string()
+        names = names[..MAX_NAMED].join(lang.comma()),
+        count = (names.len() - MAX_NAMED).to_string()
     )
 }

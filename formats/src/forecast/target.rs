@@ -1,4 +1,6 @@
-use super::kind_word::{kind_words, kinds_named};
+//! Resolves a target such as `deploy/web` to an object of the dump.
+
+use super::kind_lookup::{kind_names, kinds_named};
 use crate::error::nearest;
 use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
@@ -6,54 +8,47 @@ use kubeloupe_core::object::{KindId, KnownFrom, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::{dedup, sort};
 
-/// How many proposals an error makes.
-const PROPOSALS: usize = 3;
+/// The maximum number of suggestions in an error.
+const MAX_SUGGESTIONS: usize = 3;
 
-/// Why a text names no object of the dump. The texts in it are as the user wrote them, or as objects are named in
-/// `kind/name` form.
+/// Why a target does not identify exactly one object of the dump.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TargetError {
-    /// Not `KIND/NAME` or `KIND/NAMESPACE/NAME`.
+    /// The target is neither `KIND/NAME` nor `KIND/NAMESPACE/NAME`.
     Malformed(String),
     /// No kind has this name.
     UnknownKind {
-        /// The word.
+        /// The kind as the user wrote it.
         word: String,
-        /// Words that were perhaps meant.
+        /// Similar names of kinds.
         near: Vec<String>,
     },
-    /// The kind's objects have no namespace.
-    NotNamespaced {
-        /// The kind.
-        kind: String,
-        /// The namespace given.
-        namespace: String,
-    },
-    /// The dump holds no such object.
+    /// The target has a namespace, but its kind is cluster-scoped.
+    NotNamespaced { kind: String, namespace: String },
+    /// The dump has no such object.
     NotFound {
-        /// What was asked for.
+        /// The target as the user wrote it.
         text: String,
-        /// Objects that were perhaps meant.
+        /// Similar objects, in the syntax of a target.
         near: Vec<String>,
     },
-    /// Several objects have this name.
+    /// Several objects match.
     Ambiguous {
-        /// What was asked for.
+        /// The target as the user wrote it.
         text: String,
-        /// The objects.
+        /// The matching objects, in the syntax of a target.
         candidates: Vec<String>,
     },
 }
 
-/// A place as the user names it.
 struct Target<'t> {
     kind: &'t str,
     namespace: Option<&'t str>,
     name: &'t str,
 }
 
-/// The object that `text` names: `KIND[.GROUP]/[NAMESPACE/]NAME`, or `KIND [NAMESPACE/]NAME` as results write it.
-/// Without a namespace it is looked for in `namespace`, and in all of them when that is not given either.
+/// Resolves `KIND[.GROUP]/[NAMESPACE/]NAME`, or `KIND [NAMESPACE/]NAME` as reports print it. A target without a
+/// namespace is looked up in `namespace`, or in all namespaces if that is `None`.
 pub(super) fn resolve(
     world: &World,
     short_names: &[(Name, KindId)],
@@ -71,25 +66,26 @@ pub(super) fn resolve(
             namespace: namespace.to_owned(),
         });
     }
-    let wanted = target.namespace.or(namespace);
+    let expected = target.namespace.or(namespace);
     let mut found: Vec<&Object> = Vec::new();
     for &kind in &kinds {
         let namespaced = cluster.kinds.get(kind).is_namespaced();
         let of_kind = world.api().of_kind(kind).filter(|object| {
-            let inside = wanted.is_none_or(|wanted| cluster.names.text(object.meta.namespace) == wanted);
+            let inside =
+                expected.is_none_or(|expected| cluster.names.text(object.meta.namespace) == expected);
             cluster.names.text(object.meta.name) == target.name && (inside || !namespaced)
         });
         found.extend(of_kind.map(|object| &**object));
-        // As kubectl does, a kind that Kubernetes brings goes before a custom one of the same name.
+        // As in kubectl, a built-in kind takes precedence over a custom kind of the same name.
         if !found.is_empty() && cluster.kinds.get(kind).known_from == KnownFrom::BuiltIn {
             break;
         }
     }
     match found.as_slice() {
-        [one] => Ok(one.key()),
+        [object] => Ok(object.key()),
         [] => Err(TargetError::NotFound {
             text: text.to_owned(),
-            near: near_objects(world, &kinds, target.name),
+            near: similar_objects(world, &kinds, target.name),
         }),
         several => Err(TargetError::Ambiguous {
             text: text.to_owned(),
@@ -98,7 +94,7 @@ pub(super) fn resolve(
     }
 }
 
-/// The kinds that `word` names; at least one.
+/// Like [`kinds_named`], but fails with suggestions if no kind matches.
 pub(super) fn known_kinds(
     cluster: &Cluster,
     short_names: &[(Name, KindId)],
@@ -108,7 +104,7 @@ pub(super) fn known_kinds(
     if kinds.is_empty() {
         return Err(TargetError::UnknownKind {
             word: word.to_owned(),
-            near: near_words(word, kind_words(cluster, short_names)),
+            near: similar_names(word, kind_names(cluster, short_names)),
         });
     }
     Ok(kinds)
@@ -116,10 +112,10 @@ pub(super) fn known_kinds(
 
 impl<'t> Target<'t> {
     fn parse(text: &'t str) -> Option<Self> {
-        let (kind, place) = text.split_once([' ', '/'])?;
-        let (namespace, name) = match place.split_once('/') {
+        let (kind, path) = text.split_once([' ', '/'])?;
+        let (namespace, name) = match path.split_once('/') {
             Some((namespace, name)) => (Some(namespace), name),
-            None => (None, place),
+            None => (None, path),
         };
         let complete = !kind.is_empty() && namespace != Some("") && !name.is_empty() && !name.contains('/');
         complete.then_some(Target {
@@ -130,7 +126,7 @@ impl<'t> Target<'t> {
     }
 }
 
-/// An object as it may be asked for.
+/// Formats an object in the syntax of a target.
 fn written(world: &World, object: &Object) -> String {
     let cluster = world.cluster();
     let kind = cluster.kinds.get(object.kind);
@@ -145,14 +141,14 @@ fn written(world: &World, object: &Object) -> String {
     format!("{written}/{}", text(object.meta.name))
 }
 
-/// Objects of these kinds with a similar name; failing that, objects of other kinds with this very name; failing that,
-/// any of these kinds.
-fn near_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
+/// Suggests objects of `kinds` with a similar name, or else objects of other kinds with this exact name, or else any
+/// objects of `kinds`.
+fn similar_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
     let names = &world.cluster().names;
     let of_kinds = || kinds.iter().flat_map(|&kind| world.api().of_kind(kind));
-    let named = |object: &Object, wanted: &str| names.text(object.meta.name) == wanted;
+    let named = |object: &Object, expected: &str| names.text(object.meta.name) == expected;
     let mut near: Vec<String> = Vec::new();
-    for word in near_words(name, of_kinds().map(|object| names.text(object.meta.name))) {
+    for word in similar_names(name, of_kinds().map(|object| names.text(object.meta.name))) {
         near.extend(
             of_kinds()
                 .filter(|object| named(object, &word))
@@ -169,21 +165,25 @@ fn near_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
         );
     }
     if near.is_empty() {
-        near.extend(of_kinds().take(PROPOSALS).map(|object| written(world, object)));
+        near.extend(
+            of_kinds()
+                .take(MAX_SUGGESTIONS)
+                .map(|object| written(world, object)),
+        );
     }
-    near.truncate(PROPOSALS);
+    near.truncate(MAX_SUGGESTIONS);
     near
 }
 
-fn near_words<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut left: Vec<&str> = known.collect();
-    sort(&mut left);
-    dedup(&mut left);
+fn similar_names<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let mut candidates: Vec<&str> = known.collect();
+    sort(&mut candidates);
+    dedup(&mut candidates);
     let mut near = Vec::new();
-    while let Some(best) = nearest(word, &left) {
+    while let Some(best) = nearest(word, &candidates) {
         near.push(best.to_owned());
-        left.retain(|one| *one != best);
-        if near.len() == PROPOSALS {
+        candidates.retain(|candidate| *candidate != best);
+        if near.len() == MAX_SUGGESTIONS {
             break;
         }
     }

@@ -1,7 +1,7 @@
 //! Arranges verdicts by what caused them, with replicas folded into one row.
 
 use super::report::blockers;
-use super::summary::some_of;
+use super::summary::abbreviated_list;
 use crate::reference::{identity_reference, reference};
 use crate::text::{Lang, explanation, fate};
 use kubeloupe_core::Map;
@@ -11,7 +11,7 @@ use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
 use kubeloupe_core::workloads::controller_of;
 
 /// Siblings that are not replicas are folded when there are more of them than this.
-const LISTED: usize = 20;
+const MAX_UNFOLDED: usize = 20;
 
 /// Deeper rows are not indented further.
 const MAX_DEPTH: usize = 12;
@@ -22,7 +22,7 @@ pub(super) struct Row {
     pub(super) label: String,
     /// The fate and its time.
     pub(super) outcome: String,
-    /// Empty if the row's place in the tree is the explanation.
+    /// Empty if the row's position in the tree explains it.
     pub(super) explanation: String,
 }
 
@@ -45,7 +45,7 @@ pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row
     });
     let mut shown = vec![false; verdicts.len()];
     let mut rows = Vec::new();
-    // What the roots do not reach is in a cycle.
+    // Verdicts that the roots do not reach are in an ownership cycle.
     for start in [roots]
         .into_iter()
         .chain((0..verdicts.len()).map(|index| vec![index]))
@@ -81,7 +81,7 @@ fn has_reason(verdict: &Verdict, reason: Reason) -> bool {
         .any(|because| because.of.is_none() && because.reason == reason)
 }
 
-/// For each verdict, the index of its owner, or else of the object, Namespace or CRD that it goes with.
+/// For each verdict, the index of its owner, or else of the object, Namespace or CRD that caused it.
 fn parents(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
     let (mut uids, mut namespaces, mut crds) = (Map::new(), Map::new(), Map::new());
     for (index, Verdict { object, .. }) in verdicts.iter().enumerate() {
@@ -122,7 +122,7 @@ fn fold(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
         let replica_of =
             controller_of(&verdict.object).filter(|_| matches!(verdict.object.facts, Facts::Pod(_)));
         let replica_of = replica_of.map(|owner| {
-            if siblings.len() > LISTED * LISTED {
+            if siblings.len() > MAX_UNFOLDED * MAX_UNFOLDED {
                 Name::EMPTY
             } else {
                 owner.uid
@@ -140,7 +140,7 @@ fn fold(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
             .push(index);
     }
     let split = groups.drain().flat_map(|((replica_of, ..), group)| {
-        if replica_of.is_some() || group.len() > LISTED {
+        if replica_of.is_some() || group.len() > MAX_UNFOLDED {
             vec![group]
         } else {
             group.into_iter().map(|index| vec![index]).collect()
@@ -161,15 +161,20 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
         }
         label = format!("{label}* ×{}", group.len());
     }
-    let word = fate(first.fate, lang);
+    let fate_text = fate(first.fate, lang);
     let outcome = match group
         .iter()
-        .filter_map(|one| one.at)
+        .filter_map(|verdict| verdict.at)
         .max()
         .filter(|at| *at >= Time::from_secs(1))
     {
-        Some(at) => tr!(lang, forecast_fate_after, outcome = word, duration = rounded(at)),
-        None => word.to_owned(),
+        Some(at) => tr!(
+            lang,
+            forecast_fate_after,
+            outcome = fate_text,
+            duration = rounded(at)
+        ),
+        None => fate_text.to_owned(),
     };
     Row {
         depth,
@@ -183,18 +188,22 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
 fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
         let waits = blockers(cluster, verdict, lang);
-        return Some(tr!(lang, forecast_row_waits, blockers = some_of(&waits, lang)));
+        return Some(tr!(
+            lang,
+            forecast_row_waits,
+            blockers = abbreviated_list(&waits, lang)
+        ));
     }
     let mut own = verdict.why.iter().filter(|because| because.of.is_none());
     let because = if verdict.destroys_data() {
-        own.find(|one| matches!(one.rule.0, "CTL-15" | "CTL-16"))
+        own.find(|because| matches!(because.rule.0, "CTL-15" | "CTL-16"))
     } else if verdict.fate == Fate::Changed {
         own.next_back()
     } else if matches!(verdict.fate, Fate::Deleted | Fate::Orphaned) {
-        // These reasons explain why the collector had left the object alone until then.
-        own.min_by_key(|one| {
+        // Rank these reasons last: they explain only why the garbage collector had not acted earlier.
+        own.min_by_key(|because| {
             matches!(
-                one.reason,
+                because.reason,
                 Reason::UnmappedOwner | Reason::ScopeMismatch | Reason::SolidOwner
             )
         })
@@ -215,19 +224,24 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
     let refs: Vec<String> = because
         .refs
         .iter()
-        .map(|one| identity_reference(cluster, one))
+        .map(|identity| identity_reference(cluster, identity))
         .collect();
-    let words = explanation(because, lang);
+    let reason = explanation(because, lang);
     Some(
         if refs.is_empty() || nested && verdict.fate == Fate::Deleted || verdict.releases_volume() {
-            words.to_owned()
+            reason.to_owned()
         } else {
-            tr!(lang, common_labelled, label = words, text = some_of(&refs, lang))
+            tr!(
+                lang,
+                common_labelled,
+                label = reason,
+                text = abbreviated_list(&refs, lang)
+            )
         },
     )
 }
 
-/// A time rounded to seconds, or to minutes from one hour on: `30s`, `1m2s`, `2h5m`.
+/// Formats a time in seconds, or in minutes from one hour on: `30s`, `1m2s`, `2h5m`.
 pub fn rounded(time: Time) -> String {
     match time.0.saturating_add(500_000_000) / 1_000_000_000 {
         ..=0 => "<1s".to_owned(),

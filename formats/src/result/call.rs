@@ -50,14 +50,14 @@ pub struct Preconditions {
 }
 
 impl CallResult {
-    /// A call that was answered at `at`.
+    /// Describes a request whose response arrived at `at`.
     pub fn of(cluster: &Cluster, call: &Call, at: Time) -> Self {
         let verb = &call.request.verb;
         let options = match verb {
             Verb::Delete(options) | Verb::DeleteCollection(options) => Some(options),
             _ => None,
         };
-        let pinned = match verb {
+        let required = match verb {
             Verb::Patch(patch) => (patch.uid, patch.resource_version),
             _ => options.map_or((None, None), |options| (options.uid, options.resource_version)),
         };
@@ -67,13 +67,13 @@ impl CallResult {
             verb: wire::verb(verb),
             reference: reference(cluster, call),
             policy: options.and_then(|options| policy(cluster, options)),
-            preconditions: preconditions(cluster, pinned),
+            preconditions: preconditions(cluster, required),
             code: call.response.code,
             reason: call.response.reason().map(wire::reason),
         }
     }
 
-    /// One JSON document.
+    /// Serializes the result as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
@@ -85,8 +85,8 @@ fn policy(cluster: &Cluster, options: &DeleteOptions) -> Option<String> {
         .map(|policy| wire::policy(&cluster.names, policy).to_owned())
 }
 
-fn preconditions(cluster: &Cluster, pinned: (Option<Name>, Option<u64>)) -> Option<Preconditions> {
-    let (uid, resource_version) = pinned;
+fn preconditions(cluster: &Cluster, required: (Option<Name>, Option<u64>)) -> Option<Preconditions> {
+    let (uid, resource_version) = required;
     (uid.is_some() || resource_version.is_some()).then(|| Preconditions {
         uid: uid.map(|uid| cluster.names.text(uid).to_owned()),
         resource_version: resource_version.map(|version| version.to_string()),
@@ -97,7 +97,7 @@ fn reference(cluster: &Cluster, call: &Call) -> String {
     let target = &call.request.target;
     let kind = cluster.kinds.get(target.kind);
     let name = match &call.request.verb {
-        // The API server completes a name that was left to it.
+        // The API server generates the name from `generateName`.
         Verb::Create(create) if create.object.meta.name == Name::EMPTY => call
             .response
             .as_object()
@@ -122,7 +122,7 @@ fn reference(cluster: &Cluster, call: &Call) -> String {
     identity_reference(cluster, &identity)
 }
 
-/// The word for who asks.
+/// The id of an actor in results.
 pub(super) fn actor(actor: Actor) -> &'static str {
     match actor {
         Actor::Client => "client",

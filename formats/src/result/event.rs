@@ -27,7 +27,7 @@ pub struct EventResult {
 }
 
 impl EventResult {
-    /// An Event that was recorded at `at`.
+    /// Describes an Event that was recorded at `at`.
     pub fn of(cluster: &Cluster, record: &EventRecord, at: Time) -> Self {
         let (event_type, reason) = match record.reason {
             EventReason::OwnerRefInvalidNamespace { .. } => ("Warning", "OwnerRefInvalidNamespace"),
@@ -48,7 +48,7 @@ impl EventResult {
         }
     }
 
-    /// An Event of a controller of workloads; `None` for everything else that they do.
+    /// Describes the Event that a workload controller recorded. Returns `None` if `effect` is not an Event.
     pub fn of_workload(cluster: &Cluster, effect: &WorkloadEffect, at: Time) -> Option<Self> {
         match &effect.what {
             WorkloadWhat::Event(event) => Some(Self::of_workload_event(cluster, effect, event, at)),
@@ -56,7 +56,7 @@ impl EventResult {
         }
     }
 
-    /// An Event that a controller of workloads recorded with `effect`.
+    /// Describes `event`, which is the Event in `effect`.
     pub fn of_workload_event(
         cluster: &Cluster,
         effect: &WorkloadEffect,
@@ -79,7 +79,7 @@ impl EventResult {
         }
     }
 
-    /// One JSON document.
+    /// Serializes the result as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }

@@ -1,4 +1,4 @@
-use crate::forecast::fate_word;
+use crate::forecast::fate_id;
 use crate::scenario::Expectation;
 use crate::text::{Lang, waits_for};
 use kubeloupe_core::analyse::{Fate, Observer, Verdict};
@@ -20,9 +20,9 @@ pub struct ExpectationResult {
     pub actual: String,
 }
 
-/// Compares what is expected with the verdicts. Where several objects have the name (one gone, its namesake made), one
-/// of them has to be as expected.
-pub(super) fn judge(
+/// Checks an expectation against the verdicts. If several objects have the name, because one was deleted and
+/// re-created, it is enough that one of them matches.
+pub(super) fn check_expectation(
     cluster: &Cluster,
     observer: &Observer,
     verdicts: &[Verdict],
@@ -30,13 +30,13 @@ pub(super) fn judge(
 ) -> ExpectationResult {
     let named: Vec<&Verdict> = verdicts
         .iter()
-        .filter(|verdict| expectation.object.names(cluster, &verdict.object))
+        .filter(|verdict| expectation.object.matches(cluster, &verdict.object))
         .collect();
     let untouched = || {
         observer
             .start()
             .iter()
-            .any(|object| expectation.object.names(cluster, object))
+            .any(|object| expectation.object.matches(cluster, object))
     };
     let (ok, actual) = match named.iter().find(|verdict| holds(cluster, verdict, expectation)) {
         Some(verdict) => (true, describe(cluster, verdict)),
@@ -48,14 +48,14 @@ pub(super) fn judge(
             let ok = matches!(expectation.fate, None | Some(Fate::Untouched))
                 && expectation.at.is_none()
                 && expectation.waits_for.is_empty();
-            (ok, fate_word(Fate::Untouched).to_owned())
+            (ok, fate_id(Fate::Untouched).to_owned())
         }
         None => (false, "no such object".to_owned()),
     };
     ExpectationResult {
         ok,
         reference: expectation.object.to_string(),
-        expected: wanted(expectation),
+        expected: expected(expectation),
         actual,
     }
 }
@@ -64,19 +64,19 @@ fn holds(cluster: &Cluster, verdict: &Verdict, expectation: &Expectation) -> boo
     let fate = expectation.fate.is_none_or(|fate| fate == verdict.fate);
     let at = expectation
         .at
-        .is_none_or(|wanted| verdict.at.is_some_and(|at| wanted.holds(at)));
-    let waits = expectation.waits_for.iter().all(|wanted| {
+        .is_none_or(|expected| verdict.at.is_some_and(|at| expected.holds(at)));
+    let waits = expectation.waits_for.iter().all(|expected| {
         verdict
             .waits_for
             .iter()
-            .any(|waits| wanted.is(waits, &cluster.names))
+            .any(|waits| expected.is(waits, &cluster.names))
     });
     fate && at && waits
 }
 
-fn wanted(expectation: &Expectation) -> String {
+fn expected(expectation: &Expectation) -> String {
     let mut parts: Vec<String> = Vec::new();
-    parts.extend(expectation.fate.map(|fate| fate_word(fate).to_owned()));
+    parts.extend(expectation.fate.map(|fate| fate_id(fate).to_owned()));
     parts.extend(expectation.at.map(|at| format!("at {at}")));
     parts.extend(
         expectation
@@ -88,7 +88,7 @@ fn wanted(expectation: &Expectation) -> String {
 }
 
 fn describe(cluster: &Cluster, verdict: &Verdict) -> String {
-    let mut parts = vec![fate_word(verdict.fate).to_owned()];
+    let mut parts = vec![fate_id(verdict.fate).to_owned()];
     parts.extend(verdict.at.map(|at| format!("at {at}")));
     let waits = verdict.waits_for.iter();
     parts.extend(waits.map(|waits| format!("waits for {}", waits_for(waits, &cluster.names, Lang::En))));

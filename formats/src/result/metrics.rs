@@ -104,7 +104,7 @@ pub struct ClientResult {
 }
 
 impl MetricsResult {
-    /// The metrics of a world at present.
+    /// The current metrics of a simulated cluster.
     pub fn of(world: &World) -> Self {
         let metrics = Self::without_nodes(world.metrics());
         let Some(nodes) = world.nodes() else {
@@ -117,7 +117,7 @@ impl MetricsResult {
         }
     }
 
-    /// One JSON document.
+    /// Serializes the metrics as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
@@ -161,12 +161,12 @@ impl From<QueueMetrics> for QueueResult {
 
 fn zones(nodes: &Nodes, names: &Names) -> Option<Vec<ZoneMetricsResult>> {
     let zones = nodes.lifecycle()?.zones().iter();
-    let shown = zones.map(|zone| ZoneMetricsResult {
+    let results = zones.map(|zone| ZoneMetricsResult {
         zone: zone_text(zone.key, names),
         zone_size: zone.metrics.size,
         zone_health: zone.metrics.health(),
         unhealthy_nodes_in_zone: zone.metrics.unhealthy,
         evictions_total: zone.metrics.evictions,
     });
-    Some(shown.collect())
+    Some(results.collect())
 }

@@ -1,5 +1,6 @@
-//! The result of a scenario as JSON. Keys never change their meaning within v1; new ones may come.
+//! The JSON result of a scenario. Within v1, keys never change their meaning, but new ones may be added.
 
+mod action;
 mod call;
 mod event;
 mod expectation;
@@ -12,7 +13,9 @@ pub(crate) mod run;
 mod scenario;
 mod step;
 
-pub use crate::left_out::LeftOut;
+pub use crate::compat::renamed::result::*;
+pub use crate::skipped_input::SkippedInput;
+pub use action::choice_subject;
 pub use call::{CallResult, Preconditions};
 pub use event::EventResult;
 pub use expectation::ExpectationResult;
@@ -20,11 +23,11 @@ pub use metrics::{CacheResult, ClientResult, GraphResult, MetricsResult, QueueRe
 pub use namespace::{ConditionResult, NamespaceResult, PassResult};
 pub use refusal::RefusalResult;
 
-pub(crate) use namespace::Passes;
+pub(crate) use namespace::PassRecorder;
 pub use nodes::{NodeResult, ZoneResult};
 pub use object::{ObjectResult, ReasonResult};
 pub use scenario::ScenarioResult;
-pub use step::{EffectResult, StepResult, chosen_thing};
+pub use step::{EffectResult, StepResult};
 
 pub(crate) use nodes::{node_results, zone_result};
 pub(crate) use scenario::scenario_result;

@@ -64,15 +64,15 @@ pub struct PassResult {
     pub next: Option<String>,
 }
 
-/// More passes over one namespace are not listed.
-const PASSES: usize = 100;
+/// The maximum number of syncs that are listed per namespace.
+const MAX_PASSES: usize = 100;
 
-/// The passes over each namespace, as they happen.
+/// Records the namespace controller's syncs, by namespace.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Passes(Vec<(Name, Vec<PassResult>)>);
+pub(crate) struct PassRecorder(Vec<(Name, Vec<PassResult>)>);
 
-impl Passes {
-    /// Takes in what happened in one step that ended at `at`.
+impl PassRecorder {
+    /// Records the effects of a step that ended at `at`.
     pub(crate) fn record(&mut self, effects: &[Effect], at: Time) {
         for effect in effects {
             match effect {
@@ -114,18 +114,18 @@ impl Passes {
             estimate_seconds,
             next: None,
         };
-        let place = self.0.iter().position(|(known, _)| *known == item.name);
-        let place = place.unwrap_or_else(|| {
+        let index = self.0.iter().position(|(known, _)| *known == item.name);
+        let index = index.unwrap_or_else(|| {
             self.0.push((item.name, Vec::new()));
             self.0.len() - 1
         });
-        let passes = &mut self.0[place].1;
-        if passes.len() < PASSES {
+        let passes = &mut self.0[index].1;
+        if passes.len() < MAX_PASSES {
             passes.push(pass);
         }
     }
 
-    /// Every namespace that had a pass, or is being deleted at the end.
+    /// Returns a result for every namespace that was synced or is terminating at the end.
     pub(crate) fn finish(&self, world: &World) -> Vec<NamespaceResult> {
         let cluster = world.cluster();
         let stored = |name: Name| {
@@ -139,9 +139,10 @@ impl Passes {
             .map(|(name, passes)| result(cluster, *name, stored(*name).map(AsRef::as_ref), passes.clone()))
             .collect();
         let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE);
-        let dying = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
-        let dying = dying.filter(|object| object.meta.is_deleting());
-        for object in dying.filter(|object| self.0.iter().all(|(known, _)| *known != object.meta.name)) {
+        let terminating = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
+        let terminating = terminating.filter(|object| object.meta.is_deleting());
+        for object in terminating.filter(|object| self.0.iter().all(|(known, _)| *known != object.meta.name))
+        {
             results.push(result(cluster, object.meta.name, Some(object), Vec::new()));
         }
         results
@@ -160,14 +161,16 @@ fn result(
         _ => None,
     });
     let conditions = facts.into_iter().flat_map(|facts| &facts.conditions);
-    let tokens = facts.into_iter().flat_map(|facts| &facts.spec_finalizers);
+    let finalizers = facts.into_iter().flat_map(|facts| &facts.spec_finalizers);
     NamespaceResult {
         reference: format!("Namespace {}", names.text(name)),
         phase: facts.map(|facts| match facts.phase {
             NamespacePhase::Active => "Active",
             NamespacePhase::Terminating => "Terminating",
         }),
-        spec_finalizers: tokens.map(|&token| names.text(token).to_owned()).collect(),
+        spec_finalizers: finalizers
+            .map(|&finalizer| names.text(finalizer).to_owned())
+            .collect(),
         conditions: conditions
             .map(|condition| ConditionResult {
                 condition: names.text(condition.kind).to_owned(),

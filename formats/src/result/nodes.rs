@@ -1,4 +1,4 @@
-//! What happened to nodes and zones, gathered while a scenario runs.
+//! The changes to nodes and zones during a scenario.
 
 use crate::json::number_of;
 use crate::text::taint_text;
@@ -49,7 +49,7 @@ pub struct ZoneResult {
     pub size: Option<u32>,
 }
 
-/// The changes of a node that an effect tells of.
+/// The changes to a node's Ready condition and taints that `effect` makes.
 pub(crate) fn node_results(cluster: &Cluster, effect: &Effect, at: Time) -> Vec<NodeResult> {
     let Effect::Written {
         change: Change::Added | Change::Modified,
@@ -63,8 +63,8 @@ pub(crate) fn node_results(cluster: &Cluster, effect: &Effect, at: Time) -> Vec<
     let Some(new) = facts(after) else {
         return Vec::new();
     };
-    let none = NodeFacts::default();
-    let old = before.as_deref().and_then(facts).unwrap_or(&none);
+    let empty = NodeFacts::default();
+    let old = before.as_deref().and_then(facts).unwrap_or(&empty);
     let names = &cluster.names;
     let result = |change, taint, status| NodeResult {
         at: at.to_string(),
@@ -78,27 +78,27 @@ pub(crate) fn node_results(cluster: &Cluster, effect: &Effect, at: Time) -> Vec<
     if let Some(status) = ready(new).filter(|_| ready(old) != ready(new)) {
         results.push(result("ready", None, Some(ConditionStatus::text(status))));
     }
-    let only = |one: &NodeFacts, other: &NodeFacts| -> Vec<String> {
-        let taints = one
+    let taints_only_in = |facts: &NodeFacts, other: &NodeFacts| -> Vec<String> {
+        let taints = facts
             .taints
             .iter()
             .filter(|taint| !other.has_taint(taint.key, taint.effect));
         taints.map(|taint| taint_text(names, taint)).collect()
     };
     results.extend(
-        only(old, new)
+        taints_only_in(old, new)
             .into_iter()
             .map(|taint| result("untaint", Some(taint), None)),
     );
     results.extend(
-        only(new, old)
+        taints_only_in(new, old)
             .into_iter()
             .map(|taint| result("taint", Some(taint), None)),
     );
     results
 }
 
-/// The change of a zone that an effect tells of.
+/// The change to a zone's state that `effect` reports, if any.
 pub(crate) fn zone_result(cluster: &Cluster, effect: &Effect, at: Time) -> Option<ZoneResult> {
     let Effect::Nodes { effect, .. } = effect else {
         return None;
@@ -128,7 +128,7 @@ pub(crate) fn zone_result(cluster: &Cluster, effect: &Effect, at: Time) -> Optio
     })
 }
 
-/// A zone as results write it: the controller's key without its NUL.
+/// Formats a zone as the controller's zone key without the NUL separator.
 pub(super) fn zone_text(zone: ZoneKey, names: &Names) -> String {
     zone.text(names).replace('\0', "")
 }

@@ -29,7 +29,7 @@ pub struct RefusalResult {
 }
 
 impl RefusalResult {
-    /// The refusal of `call`, which was answered at `at`; `None` if it was not refused.
+    /// Describes a request whose response arrived at `at`. Returns `None` if the API server accepted it.
     pub fn of(cluster: &Cluster, call: &Call, at: Time) -> Option<Self> {
         let status = call.response.as_status().filter(|status| status.code >= 400)?;
         let CallResult {
@@ -51,7 +51,7 @@ impl RefusalResult {
         })
     }
 
-    /// The same in a sentence.
+    /// Describes the rejection in one sentence.
     pub fn note(&self, lang: Lang) -> String {
         let reason = self
             .reason
@@ -67,7 +67,7 @@ impl RefusalResult {
     }
 }
 
-/// The rule by which the API server refuses so.
+/// The id of the rule under which the API server rejected the request.
 fn rule_of(request: &Request, status: &Status) -> &'static str {
     let is_create = matches!(request.verb, Verb::Create(_));
     let is_delete = matches!(request.verb, Verb::Delete(_) | Verb::DeleteCollection(_));

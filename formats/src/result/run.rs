@@ -1,5 +1,7 @@
+//! Runs a scenario and records its result.
+
 use super::{
-    CallResult, EventResult, NodeResult, Passes, RefusalResult, ScenarioResult, StepResult, ZoneResult,
+    CallResult, EventResult, NodeResult, PassRecorder, RefusalResult, ScenarioResult, StepResult, ZoneResult,
     node_results, scenario_result, zone_result,
 };
 use crate::dump::Note;
@@ -12,20 +14,19 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule, World};
 use std::borrow::Cow;
 
-/// How a scenario is run.
+/// Options for running a scenario.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RunOptions {
-    /// Every step is told with its effects.
+    /// Whether to record every step with its effects.
     pub trace: bool,
-    /// Another schedule than the file's.
+    /// Overrides the scenario's schedule.
     pub schedule: Option<Schedule>,
-    /// Another seed than the file's.
+    /// Overrides the scenario's seed.
     pub seed: Option<u64>,
-    /// The limits.
     pub limits: Limits,
 }
 
-/// A scenario under way. It can be run in slices, so that whoever shows progress stays in charge.
+/// A running scenario. It advances in slices, so that the caller can report progress.
 #[derive(Clone, Debug)]
 pub struct ScenarioRun<'s> {
     scenario: Cow<'s, Scenario>,
@@ -35,39 +36,39 @@ pub struct ScenarioRun<'s> {
     course: Course,
     steps: u64,
     end: Option<End>,
-    /// When the last of the file's actions was taken.
+    /// The time of the most recent action from the scenario file.
     acted_at: Time,
-    calls: Recorded<CallResult>,
-    refused: Recorded<RefusalResult>,
-    passes: Passes,
-    events: Recorded<EventResult>,
-    nodes: Recorded<NodeResult>,
-    zones: Recorded<ZoneResult>,
-    trace: Option<Recorded<StepResult>>,
+    calls: CappedList<CallResult>,
+    refused: CappedList<RefusalResult>,
+    passes: PassRecorder,
+    events: CappedList<EventResult>,
+    nodes: CappedList<NodeResult>,
+    zones: CappedList<ZoneResult>,
+    trace: Option<CappedList<StepResult>>,
 }
 
-/// What is listed, as far as the limit goes, and how much was not.
+/// A list that stops growing at [`Limit::Recorded`] and counts the omitted entries.
 #[derive(Clone, Debug)]
-struct Recorded<T> {
+struct CappedList<T> {
     list: Vec<T>,
     limit: u64,
-    left_out: u64,
+    omitted: u64,
 }
 
-impl<T> Recorded<T> {
+impl<T> CappedList<T> {
     fn new(limits: &Limits) -> Self {
-        Recorded {
+        CappedList {
             list: Vec::new(),
             limit: limits.get(Limit::Recorded),
-            left_out: 0,
+            omitted: 0,
         }
     }
 
-    fn push(&mut self, one: impl FnOnce() -> T) {
+    fn push(&mut self, entry: impl FnOnce() -> T) {
         if (self.list.len() as u64) < self.limit {
-            self.list.push(one());
+            self.list.push(entry());
         } else {
-            self.left_out += 1;
+            self.omitted += 1;
         }
     }
 }
@@ -75,19 +76,19 @@ impl<T> Recorded<T> {
 /// How a run ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum End {
-    /// Nothing will change any more.
+    /// The cluster reached a steady state.
     Quiescent,
-    /// Its time or its steps are up.
-    Cut,
+    /// The run reached its time limit or step limit.
+    CutOff,
 }
 
 impl<'s> ScenarioRun<'s> {
-    /// A run that stands before its first step.
+    /// Creates a run without taking a step.
     pub fn new(scenario: &'s Scenario, options: RunOptions) -> Self {
         Self::of(Cow::Borrowed(scenario), options)
     }
 
-    /// The same of a scenario that nobody else needs.
+    /// Like [`Self::new`], but takes ownership of the scenario.
     pub fn owned(scenario: Scenario, options: RunOptions) -> ScenarioRun<'static> {
         ScenarioRun::of(Cow::Owned(scenario), options)
     }
@@ -103,17 +104,17 @@ impl<'s> ScenarioRun<'s> {
             steps: 0,
             end: None,
             acted_at: Time::START,
-            calls: Recorded::new(&options.limits),
-            refused: Recorded::new(&options.limits),
-            passes: Passes::default(),
-            events: Recorded::new(&options.limits),
-            nodes: Recorded::new(&options.limits),
-            zones: Recorded::new(&options.limits),
-            trace: options.trace.then(|| Recorded::new(&options.limits)),
+            calls: CappedList::new(&options.limits),
+            refused: CappedList::new(&options.limits),
+            passes: PassRecorder::default(),
+            events: CappedList::new(&options.limits),
+            nodes: CappedList::new(&options.limits),
+            zones: CappedList::new(&options.limits),
+            trace: options.trace.then(|| CappedList::new(&options.limits)),
         }
     }
 
-    /// Takes up to `steps` steps. Returns whether the run is over.
+    /// Takes up to `steps` steps. Returns whether the run has ended.
     pub fn advance(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
             if self.end.is_some() {
@@ -124,17 +125,17 @@ impl<'s> ScenarioRun<'s> {
         self.end.is_some()
     }
 
-    /// How many steps were taken.
+    /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// The world as far as the run has come.
+    /// The current state of the simulated cluster.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// The result, for a run that is over (one that is not counts as cut off).
+    /// Returns the result. A run that has not ended is reported as not quiescent.
     pub fn finish(&self) -> ScenarioResult {
         let mut result = scenario_result(&self.scenario, &self.world, &self.observer, &self.forecast());
         let refused = self.refused.list.iter();
@@ -147,10 +148,10 @@ impl<'s> ScenarioRun<'s> {
         result.zones.clone_from(&self.zones.list);
         result.trace = self.trace.as_ref().map(|trace| trace.list.clone());
         let omitted = Note::Omitted {
-            calls: self.calls.left_out,
-            events: self.events.left_out,
-            steps: self.trace.as_ref().map_or(0, |trace| trace.left_out),
-            nodes: self.nodes.left_out + self.zones.left_out,
+            calls: self.calls.omitted,
+            events: self.events.omitted,
+            steps: self.trace.as_ref().map_or(0, |trace| trace.omitted),
+            nodes: self.nodes.omitted + self.zones.omitted,
         };
         if !matches!(
             omitted,
@@ -167,7 +168,7 @@ impl<'s> ScenarioRun<'s> {
         result
     }
 
-    /// What became of every object so far, as the answer to a question that asks nothing.
+    /// The outcome for every object so far, as a forecast without deletion targets.
     pub fn forecast(&self) -> Forecast {
         let quiescent = self.end == Some(End::Quiescent);
         Forecast {
@@ -176,7 +177,7 @@ impl<'s> ScenarioRun<'s> {
                 cascade: Cascade::ApiDefault,
             },
             verdicts: self.observer.verdicts(&self.world, quiescent, None),
-            // A request that wrote nothing happened all the same.
+            // A request counts towards the end time even if it wrote nothing.
             end: if quiescent {
                 self.world.last_write().max(self.acted_at)
             } else {
@@ -191,7 +192,7 @@ impl<'s> ScenarioRun<'s> {
 
     fn step(&mut self) {
         if self.steps >= self.scenario.max_steps {
-            self.end = Some(End::Cut);
+            self.end = Some(End::CutOff);
             return;
         }
         match next_step(
@@ -210,24 +211,24 @@ impl<'s> ScenarioRun<'s> {
                 if let Some(action) = sleep {
                     self.apply(&action);
                 }
-                self.end = Some(if quiescent { End::Quiescent } else { End::Cut });
+                self.end = Some(if quiescent { End::Quiescent } else { End::CutOff });
             }
         }
     }
 
     fn apply(&mut self, action: &Action) {
-        let mut fx = Effects::default();
-        if self.world.apply_with(action, &mut fx).is_err() {
-            // Only a schedule that contradicts its world gets here; what it reached is told as it is.
-            self.end = Some(End::Cut);
+        let mut effects = Effects::default();
+        if self.world.apply_with(action, &mut effects).is_err() {
+            // Only a schedule that chooses an impossible action gets here. Report the state reached so far.
+            self.end = Some(End::CutOff);
             return;
         }
         let at = self.world.now();
-        self.observer.record(&self.world, fx.as_slice());
+        self.observer.record(&self.world, effects.as_slice());
         self.steps += 1;
-        self.passes.record(fx.as_slice(), at);
+        self.passes.record(effects.as_slice(), at);
         let cluster = self.world.cluster();
-        for effect in fx.as_slice() {
+        for effect in effects.as_slice() {
             match effect {
                 Effect::Call(call) => {
                     self.calls.push(|| {
@@ -259,7 +260,7 @@ impl<'s> ScenarioRun<'s> {
             }
         }
         if let Some(trace) = &mut self.trace {
-            trace.push(|| StepResult::of(cluster, self.steps - 1, at, action, fx.as_slice()));
+            trace.push(|| StepResult::of(cluster, self.steps - 1, at, action, effects.as_slice()));
         }
     }
 }

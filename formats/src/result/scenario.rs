@@ -1,4 +1,4 @@
-use super::expectation::judge;
+use super::expectation::check_expectation;
 use super::{
     CallResult, EventResult, ExpectationResult, MetricsResult, NamespaceResult, NodeResult, ObjectResult,
     RefusalResult, StepResult, ZoneResult,
@@ -6,10 +6,10 @@ use super::{
 use crate::forecast::forecast_report;
 use crate::json::in_order;
 use crate::json::to_json;
-use crate::left_out::LeftOut;
 use crate::scenario::Scenario;
+use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_note};
-use crate::versions::switches_set;
+use crate::versions::overridden_switches;
 use crate::wire;
 use kubeloupe_core::analyse::{Forecast, Observer};
 use kubeloupe_core::sim::World;
@@ -69,25 +69,25 @@ pub struct ScenarioResult {
     pub notes: Vec<String>,
     /// The parts of the input that were skipped.
     #[serde(rename = "leftOut")]
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<SkippedInput>,
     /// Every step, if a trace was requested.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace: Option<Vec<StepResult>>,
 }
 
 impl ScenarioResult {
-    /// Everything is as expected.
+    /// Whether every expectation is met.
     pub fn is_ok(&self) -> bool {
         self.expectations.iter().all(|expectation| expectation.ok)
     }
 
-    /// One JSON document in one line.
+    /// Serializes the result as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
 }
 
-/// The result of a run, without what was gathered on its way.
+/// Builds the result from the final state. The lists that are recorded during the run are left empty.
 pub(crate) fn scenario_result(
     scenario: &Scenario,
     world: &World,
@@ -98,13 +98,13 @@ pub(crate) fn scenario_result(
     let expectations = scenario
         .expectations
         .iter()
-        .map(|one| judge(cluster, observer, &forecast.verdicts, one))
+        .map(|expectation| check_expectation(cluster, observer, &forecast.verdicts, expectation))
         .collect();
     let report = forecast_report(cluster, forecast);
     ScenarioResult {
         kubeloupe: "v1",
         kubernetes: format!("1.{}", cluster.minor),
-        switches: switches_set(cluster),
+        switches: overridden_switches(cluster),
         title: scenario.title.clone(),
         quiescent: forecast.quiescent,
         time: report.time,
@@ -129,7 +129,7 @@ pub(crate) fn scenario_result(
             .iter()
             .map(|note| describe_note(note, cluster, Lang::En))
             .collect(),
-        left_out: LeftOut::of_notes(&scenario.notes, cluster),
+        left_out: SkippedInput::of_notes(&scenario.notes, cluster),
         trace: None,
     }
 }

@@ -14,7 +14,7 @@ use kubeloupe_core::sorted::sort_by_key;
 #[derive(Debug, Default)]
 pub struct Templates {
     objects: Vec<TemplateObject>,
-    /// One for each object.
+    /// Parallel to `objects`.
     lineages: Vec<Lineage>,
     newest_kubelet: Option<u32>,
     notes: Vec<Note>,
@@ -48,8 +48,8 @@ impl Templates {
         InferredVersion::from_evidence(self.newest_kubelet, replica_sets, OLDEST_MINOR..=NEWEST_MINOR)
     }
 
-    /// For each object that is a Deployment, the oldest of its ReplicaSets with an equal template, which is the one that
-    /// the Deployment controller treats as new.
+    /// For each object that is a Deployment, the oldest of its ReplicaSets with an equal template, which is the one
+    /// that the Deployment controller treats as new.
     pub(super) fn current_replica_sets(&self) -> Vec<Option<&str>> {
         let mut current = vec![None; self.objects.len()];
         for mut group in owner_groups(&self.with_lineages()) {
@@ -91,7 +91,10 @@ impl Templates {
         if events.is_empty() {
             return;
         }
-        let keys = self.objects.iter().map(|one| (one.reference(), &one.uid));
+        let keys = self
+            .objects
+            .iter()
+            .map(|object| (object.reference(), &object.uid));
         let remains = remaining_after(&keys.collect::<Vec<_>>(), events);
         let all = self.objects.drain(..).zip(self.lineages.drain(..)).zip(remains);
         (self.objects, self.lineages) = all

@@ -1,3 +1,5 @@
+//! Constructs a pod template whose hash collides with a given one.
+
 use super::object::TemplateObject;
 use super::report::version;
 use crate::json::to_json;
@@ -7,8 +9,8 @@ use kubeloupe_core::hash::{
 };
 use serde::Serialize;
 
-/// Two templates with one hash, and what a Deployment's ReplicaSets are called because of it. Keys never change their
-/// meaning; new ones may come.
+/// Two templates with the same hash, and the names that a Deployment gives their ReplicaSets. Later releases may add
+/// keys.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CollisionReport {
@@ -16,25 +18,25 @@ pub struct CollisionReport {
     pub(super) kubernetes: String,
     #[serde(rename = "ref")]
     pub(super) reference: String,
-    /// The hash of both without a collisionCount.
+    /// The hash of both templates without a collisionCount.
     pub(super) hash: String,
-    /// What the second template has that makes it collide.
+    /// The annotation that makes the second template collide.
     pub(super) annotation: &'static str,
     pub(super) value: String,
     pub(super) image: String,
-    /// The ReplicaSet of the first template, whose name the second one's would be.
+    /// The ReplicaSet name of the first template, which the second would also get.
     pub(super) first: String,
-    /// The ReplicaSet of the second template, with collisionCount 1 (HS-9).
+    /// The ReplicaSet name of the second template, with collisionCount 1 (HS-9).
     pub(super) second: String,
     pub(super) template: serde_json::Value,
 }
 
 impl CollisionReport {
-    /// Looks for a template with `image` in its first container and the hash that `1.minor` computes of the object's.
-    /// `None`: there is none, which one search in 10^40 comes to.
+    /// Searches for a template that has `image` in its first container and, in Kubernetes 1.`minor`, the same hash as
+    /// `object`'s template. Returns `None` if there is none, which happens in about one search in 10^40.
     ///
     /// # Errors
-    /// Where the template cannot be read.
+    /// Fails if the template is invalid.
     pub fn find(
         object: &TemplateObject,
         image: &str,
@@ -48,7 +50,7 @@ impl CollisionReport {
             SearchState::Searching { .. } | SearchState::Exhausted => return Ok(None),
         };
         let name = |hash: &str| replica_set_name(object.deployment(), hash, names_are_cut(minor));
-        let counted = prepare(&found.template, object.form, minor)?.hash(Some(1));
+        let second_hash = prepare(&found.template, object.form, minor)?.hash(Some(1));
         let json = go_json(found.template.value(), Integers::Exact);
         Ok(Some(CollisionReport {
             kubeloupe: "v1",
@@ -59,21 +61,21 @@ impl CollisionReport {
             value: found.value,
             image: image.to_owned(),
             first: name(&found.hash.encoded()),
-            second: name(&counted.encoded()),
+            second: name(&second_hash.encoded()),
             template: serde_json::from_str(&json).unwrap_or_default(),
         }))
     }
 
-    /// One JSON document in one line.
+    /// Serializes the report as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
 }
 
-/// The template with another image in its first container.
+/// Returns the template with the image of its first container replaced.
 ///
 /// # Errors
-/// Where it becomes larger than a limit allows.
+/// Fails if the result exceeds a size limit.
 pub fn with_image(template: &Template, image: &str) -> Result<Template, HashError> {
     template.changed(|root| {
         let containers = root.get_mut("spec").and_then(|spec| spec.get_mut("containers"));

@@ -14,9 +14,9 @@ use kubeloupe_core::hash::Value;
 use serde::Deserializer;
 use serde::de::Error;
 
-/// The fields that a template, its owner or its label can be in, and those of watch events and errors. All others are
-/// skipped, including the contents of Secrets.
-const WANTED: [&str; 8] = [
+/// The top-level fields that are read: those that can hold a template, its owner or its label, and those of watch
+/// events and errors. All others are skipped, including the contents of Secrets.
+const READ_FIELDS: [&str; 8] = [
     "apiVersion",
     "kind",
     "metadata",
@@ -27,8 +27,8 @@ const WANTED: [&str; 8] = [
     "message",
 ];
 
-/// The kinds in a support bundle that are of interest.
-const KINDS: [&str; 8] = [
+/// The kinds that are recognised from the file paths of a support bundle.
+const BUNDLE_KINDS: [&str; 8] = [
     "Deployment",
     "ReplicaSet",
     "DaemonSet",
@@ -41,24 +41,25 @@ const KINDS: [&str; 8] = [
 
 type Fields = Vec<(Box<str>, Value)>;
 
-/// What was read so far.
+/// What has been read so far.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct ReaderState {
     pub(super) templates: Templates,
-    /// The notes. Its objects stay empty.
+    /// Collects only notes, never objects.
     pub(super) log: Collector,
-    /// The document that is read in pieces.
-    open: Option<Open>,
+    /// The document that is being streamed field by field.
+    open: Option<PartialDocument>,
     /// Items without a kind, in a list whose own kind may follow them.
     untyped: Vec<Fields>,
 }
 
-pub(super) struct Pieces<'c, 'n> {
+/// Receives the documents of the input.
+pub(super) struct TemplateSink<'c, 'n> {
     pub(super) context: &'c mut Context<'n>,
-    pub(super) found: &'c mut Found,
+    pub(super) found: &'c mut ReaderState,
 }
 
-impl<'n> Documents<'n> for Pieces<'_, 'n> {
+impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
     fn context(&mut self) -> &mut Context<'n> {
         self.context
     }
@@ -70,7 +71,7 @@ impl<'n> Documents<'n> for Pieces<'_, 'n> {
 
     fn begin(&mut self, number: u32, _: bool) -> bool {
         self.found.log.begin_document(number);
-        self.found.open = Some(Open::new(self.context, self.found));
+        self.found.open = Some(PartialDocument::new(self.context, self.found));
         true
     }
 
@@ -137,24 +138,24 @@ impl<'n> Documents<'n> for Pieces<'_, 'n> {
     }
 }
 
-/// An object or a list whose end has not been reached.
-struct Open {
+/// An object or a list that has not been read to its end.
+struct PartialDocument {
     fields: Fields,
-    /// How many values it may still have.
-    values: u64,
-    /// How many items it has, if it has any.
+    /// The remaining budget under [`Limit::TemplateValues`].
+    value_budget: u64,
+    /// The number of items, if this is a list.
     items: Option<u64>,
-    /// It has the field `object`, like a watch event.
+    /// Whether it has an `object` field, as a watch event does.
     has_object: bool,
     first_template: usize,
     first_untyped: usize,
 }
 
-impl Open {
-    fn new(context: &Context<'_>, found: &Found) -> Self {
-        Open {
+impl PartialDocument {
+    fn new(context: &Context<'_>, found: &ReaderState) -> Self {
+        PartialDocument {
             fields: Vec::new(),
-            values: context.limits.get(Limit::TemplateValues),
+            value_budget: context.limits.get(Limit::TemplateValues),
             items: None,
             has_object: false,
             first_template: found.templates.objects().len(),
@@ -179,7 +180,7 @@ impl Open {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
-        found: &mut Found,
+        found: &mut ReaderState,
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
@@ -189,21 +190,26 @@ impl Open {
         } else if key == "object" && self.get("apiVersion").is_none() {
             self.has_object = true;
             map.read(Document::new(context, found, None))?;
-        } else if WANTED.contains(&key) {
-            let values = &mut self.values;
-            self.fields
-                .push((key.into(), map.read(Tree { context, values })?));
+        } else if READ_FIELDS.contains(&key) {
+            let value_budget = &mut self.value_budget;
+            self.fields.push((
+                key.into(),
+                map.read(ValueSeed {
+                    context,
+                    value_budget,
+                })?,
+            ));
         } else {
             map.ignore()?;
         }
         Ok(())
     }
 
-    /// `presumed` is `Some` for an item of a list.
+    /// Finishes the document. `presumed` is as in [`Document`].
     fn close(
         mut self,
         context: &mut Context<'_>,
-        found: &mut Found,
+        found: &mut ReaderState,
         presumed: Option<String>,
     ) -> Result<(), Failed> {
         if let Some(event) = WatchEvent::of_type(self.text("type")).filter(|_| self.has_object) {
@@ -237,7 +243,7 @@ impl Open {
         )
     }
 
-    fn close_list(&self, found: &mut Found, items: u64) {
+    fn close_list(&self, found: &mut ReaderState, items: u64) {
         let metadata = |name| self.get("metadata").and_then(|metadata| metadata.get(name));
         let text = |name| metadata(name).and_then(Value::as_text).unwrap_or_default();
         let remaining = match metadata("remainingItemCount") {
@@ -252,7 +258,7 @@ impl Open {
     }
 }
 
-impl Found {
+impl ReaderState {
     fn add(&mut self, fields: Fields) {
         let object = Value::from(fields);
         let before = self.templates.objects().len();
@@ -266,7 +272,9 @@ impl Found {
     fn type_items(&mut self, first: usize, kind: &str) {
         let resource = bundle_resource(self.log.source_name()).unwrap_or_default();
         let singular = resource.strip_suffix('s').unwrap_or_default();
-        let of_path = KINDS.into_iter().find(|kind| kind.eq_ignore_ascii_case(singular));
+        let of_path = BUNDLE_KINDS
+            .into_iter()
+            .find(|kind| kind.eq_ignore_ascii_case(singular));
         let kind = Some(kind).filter(|kind| !kind.is_empty()).or(of_path);
         for mut fields in self.untyped.split_off(first) {
             fields.extend(kind.map(|kind| ("kind".into(), Value::text(kind))));
@@ -275,16 +283,16 @@ impl Found {
     }
 }
 
-/// An object, or a list of them.
+/// Deserializes an object or a list of objects.
 struct Document<'c, 'n> {
     context: &'c mut Context<'n>,
-    found: &'c mut Found,
-    /// For an item of a list: its kind if it has none, or empty.
+    found: &'c mut ReaderState,
+    /// `Some` for an item of a list: the kind to assume if the item has none, or empty if that is unknown.
     presumed: Option<String>,
 }
 
 impl<'c, 'n> Document<'c, 'n> {
-    fn new(context: &'c mut Context<'n>, found: &'c mut Found, presumed: Option<String>) -> Self {
+    fn new(context: &'c mut Context<'n>, found: &'c mut ReaderState, presumed: Option<String>) -> Self {
         Document {
             context,
             found,
@@ -301,7 +309,7 @@ impl Seed for Document<'_, '_> {
     }
 
     fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
-        let mut open = Open::new(self.context, self.found);
+        let mut open = PartialDocument::new(self.context, self.found);
         while let Some(key) = map.key()? {
             if let Err(error) = open.field(self.context, self.found, &key, &mut map) {
                 self.context.passed(Segment::Field(key.into()));
@@ -320,7 +328,7 @@ impl Seed for Document<'_, '_> {
     }
 }
 
-/// Reads each item like this document, and counts them.
+/// Deserializes each item of a list with the given seed, and returns the number of items.
 struct Items<'c, 'n>(Document<'c, 'n>);
 
 impl Seed for Items<'_, '_> {
@@ -346,20 +354,20 @@ impl Seed for Items<'_, '_> {
     }
 }
 
-/// Any value, as it is.
-struct Tree<'c, 'n> {
+/// Deserializes an arbitrary value.
+struct ValueSeed<'c, 'n> {
     context: &'c mut Context<'n>,
-    /// How many values the object may still have.
-    values: &'c mut u64,
+    /// The enclosing object's remaining budget under [`Limit::TemplateValues`].
+    value_budget: &'c mut u64,
 }
 
-impl Seed for Tree<'_, '_> {
+impl Seed for ValueSeed<'_, '_> {
     type Value = Value;
 
     fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Value, Failed> {
         let context = &mut *self.context;
-        match self.values.checked_sub(1) {
-            Some(left) => *self.values = left,
+        match self.value_budget.checked_sub(1) {
+            Some(remaining) => *self.value_budget = remaining,
             None => {
                 let (limit, value) = (Limit::TemplateValues, context.limits.get(Limit::TemplateValues));
                 return Err(context.fail(Problem::Limit { limit, value }));
@@ -395,10 +403,16 @@ impl Seed for Tree<'_, '_> {
     }
 
     fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Value, Failed> {
-        let Tree { context, values } = self;
+        let ValueSeed {
+            context,
+            value_budget,
+        } = self;
         let mut elements = Vec::new();
         loop {
-            match list.read(Tree { context, values }) {
+            match list.read(ValueSeed {
+                context,
+                value_budget,
+            }) {
                 Ok(Some(value)) => elements.push(value),
                 Ok(None) => return Ok(Value::List(elements)),
                 Err(error) => {
@@ -410,17 +424,23 @@ impl Seed for Tree<'_, '_> {
     }
 
     fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
-        let Tree { context, values } = self;
-        let mut members: Vec<(Box<str>, Value)> = Vec::new();
+        let ValueSeed {
+            context,
+            value_budget,
+        } = self;
+        let mut fields: Vec<(Box<str>, Value)> = Vec::new();
         while let Some(key) = map.key()? {
-            match map.read(Tree { context, values }) {
-                Ok(value) => members.push((Box::from(&*key), value)),
+            match map.read(ValueSeed {
+                context,
+                value_budget,
+            }) {
+                Ok(value) => fields.push((Box::from(&*key), value)),
                 Err(error) => {
                     context.passed(Segment::Field(key.into()));
                     return Err(error);
                 }
             }
         }
-        Ok(Value::from(members))
+        Ok(Value::from(fields))
     }
 }

@@ -59,11 +59,11 @@ impl Lineage {
         if object.kind == "Deployment" {
             lineage.owner = Some(owner(&object.kind, &object.name, &object.uid));
         } else if object.kind == "ReplicaSet" {
-            lineage.owner = controller(value).map(|found| {
+            lineage.owner = controller(value).map(|controller| {
                 owner(
-                    text(found, &["kind"]),
-                    text(found, &["name"]),
-                    text(found, &["uid"]),
+                    text(controller, &["kind"]),
+                    text(controller, &["name"]),
+                    text(controller, &["uid"]),
                 )
             });
             lineage.revision = text(value, &["metadata", "annotations", REVISION_ANNOTATION])
@@ -88,7 +88,7 @@ fn controller(object: &Value) -> Option<&Value> {
 /// The objects of one controller, as indexes into the input.
 pub(super) struct OwnerGroup<'a> {
     pub(super) owner: &'a Owner,
-    /// The stored Deployment and manifests of it, as far as the input has them.
+    /// The stored Deployment and its manifests, if the input has them.
     pub(super) deployments: Vec<usize>,
     /// Newest first; never empty.
     pub(super) replica_sets: Vec<usize>,
@@ -132,7 +132,7 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
             sort_by(&mut replica_sets, |&a, &b| order(b).cmp(&order(a)));
             let deployments = deployments
                 .iter()
-                .filter(|(own, ..)| own.uid.is_empty() || own.uid == owner.uid);
+                .filter(|(deployment, ..)| deployment.uid.is_empty() || deployment.uid == owner.uid);
             groups.push(OwnerGroup {
                 owner,
                 deployments: deployments.map(|&(.., index)| index).collect(),

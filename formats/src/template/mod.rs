@@ -1,22 +1,24 @@
-//! Pod templates: from JSON and YAML to the values that the core hashes, and what is told about their hashes.
+//! Reads pod templates from JSON and YAML, and reports their hashes.
 
 mod collection;
 mod collision;
 mod documents;
+mod error_text;
 mod lineage;
 mod object;
 mod reader;
 mod report;
-mod revision_words;
+mod report_text;
+mod revision_text;
 mod revisions;
-mod words;
 
+pub use crate::compat::renamed::template::*;
 pub use crate::wire::number::go_float;
 pub use collection::Templates;
 pub use collision::{CollisionReport, with_image};
+pub use error_text::describe_hash_error;
 pub use lineage::Lineage;
 pub use object::TemplateObject;
 pub use reader::{TemplateReader, read_templates};
-pub use report::{HashQuestion, HashReport, minors_of};
+pub use report::{HashOptions, HashReport, minors_of};
 pub use revisions::{RevisionComparison, TemplateChange, TemplateRevision};
-pub use words::describe_hash_error;

@@ -3,29 +3,28 @@ use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, form_of
 /// An object with a pod template, or a bare template.
 #[derive(Clone, Debug)]
 pub struct TemplateObject {
-    /// The source that it is from.
+    /// The name of the file that contains it.
     pub source: String,
-    /// Its kind; empty for a bare template.
+    /// Empty for a bare template.
     pub kind: String,
-    /// Its namespace; empty where none is written.
+    /// Empty if not set.
     pub namespace: String,
-    /// Its name.
     pub name: String,
-    /// Its uid; empty where none is written.
+    /// Empty if not set.
     pub uid: String,
-    /// Its template, or why it is none.
+    /// The pod template, or the reason why it is invalid.
     pub template: Result<Template, HashError>,
-    /// What the template is taken for: stored where the API server's traces are on the object, or where nothing is left
-    /// to be defaulted.
+    /// Whether the template is treated as a manifest or as stored. It is stored if the object has a UID or a
+    /// resourceVersion, or if no field needs a default.
     pub form: Form,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,
-    /// The label `pod-template-hash` of the object.
+    /// The `pod-template-hash` label, if the object is a ReplicaSet.
     pub hash_label: Option<String>,
 }
 
 impl TemplateObject {
-    /// The template in an object; `None` where there is none.
+    /// Returns `None` if `object` has no pod template.
     pub(super) fn of(object: &Value, source: &str) -> Option<TemplateObject> {
         let kind = object.get("kind").and_then(Value::as_text).unwrap_or_default();
         let template = match kind {
@@ -34,11 +33,11 @@ impl TemplateObject {
             }
             "CronJob" => object.at(&["spec", "jobTemplate", "spec", "template"])?.clone(),
             "PodTemplate" => object.get("template")?.clone(),
-            // A bare template has containers, and nothing that says what it is.
+            // A bare template has containers, but no kind or apiVersion.
             "" if object.get("apiVersion").is_none() => {
                 object.at(&["spec", "containers"])?;
-                let members = ["metadata", "spec"].map(|name| Some((name.into(), object.get(name)?.clone())));
-                Value::from(members.into_iter().flatten().collect::<Vec<_>>())
+                let fields = ["metadata", "spec"].map(|name| Some((name.into(), object.get(name)?.clone())));
+                Value::from(fields.into_iter().flatten().collect::<Vec<_>>())
             }
             _ => return None,
         };
@@ -80,7 +79,7 @@ impl TemplateObject {
         })
     }
 
-    /// The Deployment that the template is one of: of a ReplicaSet, its name without the hash.
+    /// The name of the Deployment that the template belongs to. For a ReplicaSet, this is its name without the hash.
     pub fn deployment(&self) -> &str {
         let label = self.hash_label.as_deref().unwrap_or_default();
         let parent = self
@@ -94,7 +93,7 @@ impl TemplateObject {
         }
     }
 
-    /// `Deployment shop/web`; the source for a bare template.
+    /// For example, `Deployment shop/web`. For a bare template, the file name.
     pub fn reference(&self) -> String {
         match (self.kind.as_str(), self.namespace.as_str()) {
             ("", _) => self.source.clone(),

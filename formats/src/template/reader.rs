@@ -1,5 +1,7 @@
+//! Reads the objects with pod templates from files.
+
 use super::collection::Templates;
-use super::documents::{Found, Pieces};
+use super::documents::{ReaderState, TemplateSink};
 use super::object::TemplateObject;
 use crate::dump::{Note, PassedOver};
 use crate::error::{LoadError, Problem};
@@ -12,34 +14,34 @@ use std::borrow::Cow;
 /// ReplicationControllers, Jobs, CronJobs, PodTemplates, and bare templates.
 ///
 /// # Errors
-/// Where a source cannot be read, is beyond a limit, or holds no template.
+/// Fails if a source is invalid, exceeds a limit, or contains no template.
 pub fn read_templates(sources: &[Source<'_>], limits: Limits) -> Result<Vec<TemplateObject>, LoadError> {
     let mut found = Vec::new();
     for source in sources {
         found.extend(TemplateReader::new(source.name, source.bytes, limits)?.finish()?);
-        let within = limits.check(crate::limits::Limit::Objects, found.len() as u64);
-        within.map_err(|problem| of_source(source.name, problem))?;
+        let within_limit = limits.check(crate::limits::Limit::Objects, found.len() as u64);
+        within_limit.map_err(|problem| of_source(source.name, problem))?;
     }
     Ok(found)
 }
 
-/// Reads pod templates in slices. It accepts the same input as a [`DumpReader`](crate::dump::DumpReader), and its
-/// methods work like those of that name.
+/// Reads pod templates in slices. It accepts the same input as a [`DumpReader`](crate::dump::DumpReader) and has the
+/// same methods.
 pub struct TemplateReader<'a> {
     /// The name of the first source.
     name: Option<String>,
     names: Names,
     limits: Limits,
     feed: Feed<'a>,
-    found: Found,
+    found: ReaderState,
     failed: Option<LoadError>,
 }
 
 impl<'a> TemplateReader<'a> {
-    /// A reader of one source.
+    /// Creates a reader with one source.
     ///
     /// # Errors
-    /// None; errors are reported while it is read.
+    /// Never fails; errors are reported during reading.
     pub fn new(
         name: impl Into<String>,
         bytes: impl Into<Cow<'a, [u8]>>,
@@ -50,69 +52,69 @@ impl<'a> TemplateReader<'a> {
         Ok(reader)
     }
 
-    /// A reader without sources.
+    /// Creates a reader without sources.
     pub fn with_limits(limits: Limits) -> Self {
         TemplateReader {
             name: None,
             names: Names::default(),
             limits,
             feed: Feed::default(),
-            found: Found::default(),
+            found: ReaderState::default(),
             failed: None,
         }
     }
 
     /// Adds a source. It is an error if it is invalid or has no Kubernetes objects.
     pub fn add(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
-        let name = self.remember(name.into());
+        let name = self.remember_first_name(name.into());
         self.feed.add(name, bytes.into(), false);
     }
 
     /// Adds a source from a folder. If it is invalid, it is skipped with a note.
     pub fn add_found(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
-        let name = self.remember(name.into());
+        let name = self.remember_first_name(name.into());
         self.feed.add(name, bytes.into(), true);
     }
 
     /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown.
     pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, found: bool) {
-        let name = self.remember(name.into());
+        let name = self.remember_first_name(name.into());
         self.feed.add_streamed(name, size, found);
     }
 
-    /// Notes a file of a folder that is not read.
-    pub fn pass_over(&mut self, name: impl Into<String>, why: PassedOver) {
+    /// Records that a file in a folder was skipped.
+    pub fn note_skipped_file(&mut self, name: impl Into<String>, why: PassedOver) {
         self.found.log.pass_over(name.into(), why);
     }
 
-    /// The number of the streamed source whose next chunk is needed to continue.
-    pub fn wanted(&self) -> Option<usize> {
+    /// The index of the streamed source whose next chunk is needed to continue.
+    pub fn awaited_source(&self) -> Option<usize> {
         self.feed.wanted()
     }
 
-    /// Passes the next chunk of the wanted source. An empty chunk ends it.
+    /// Passes the next chunk of the source that the reader is waiting for. An empty chunk ends the source.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.feed.supply(chunk);
     }
 
-    /// Bytes read so far, of how many.
+    /// The number of bytes read so far, and the total.
     pub fn progress(&self) -> (u64, u64) {
         self.feed.progress()
     }
 
-    /// Reads about `bytes` bytes. Returns whether that was all.
+    /// Reads about `bytes` bytes. Returns whether all input has been read.
     ///
     /// # Errors
-    /// Where it cannot be read, or is beyond a limit. After [`Problem::YamlNotBuiltIn`], reading continues once there is
-    /// a parser.
+    /// Fails if the input is invalid or exceeds a limit. After [`Problem::YamlNotBuiltIn`], reading can continue once a
+    /// parser is loaded.
     pub fn advance(&mut self, bytes: usize) -> Result<bool, LoadError> {
-        self.read(|feed, pieces| feed.advance(pieces, bytes))
+        self.read(|feed, sink| feed.advance(sink, bytes))
     }
 
-    /// The objects; it is read to its end if it was not.
+    /// Reads to the end and returns the objects.
     ///
     /// # Errors
-    /// As [`Self::advance`], and where there is no template.
+    /// As [`Self::advance`]. Also fails if there is no template.
     pub fn finish(self) -> Result<Vec<TemplateObject>, LoadError> {
         let mut templates = Templates::default();
         self.finish_into(&mut templates)?;
@@ -124,14 +126,14 @@ impl<'a> TemplateReader<'a> {
     /// # Errors
     /// As [`Self::finish`]. A source without templates still adds its kubelet versions.
     pub fn finish_into(mut self, templates: &mut Templates) -> Result<(), LoadError> {
-        self.read(|feed, pieces| feed.finish(pieces))?;
+        self.read(|feed, sink| feed.finish(sink))?;
         let (mut found, mut log) = (self.found.templates, self.found.log);
         found.replay(&log.watch_events);
         let is_empty = found.objects().is_empty();
         let damaged = log.first_damaged(0);
         log.note_missing_pages();
         log.note_uncounted();
-        // A folder may hold anything, so only the files that may have had templates are worth a note.
+        // A folder may contain unrelated files, so report only those that may have had templates.
         let is_other_file =
             |note: &Note| matches!(note, Note::FileSkipped(error) if error.problem == Problem::NothingFound);
         log.notes.retain(|note| !is_other_file(note));
@@ -143,23 +145,23 @@ impl<'a> TemplateReader<'a> {
         Ok(())
     }
 
-    fn remember(&mut self, name: String) -> String {
+    fn remember_first_name(&mut self, name: String) -> String {
         self.name.get_or_insert_with(|| name.clone());
         name
     }
 
     fn read<T>(
         &mut self,
-        read: impl FnOnce(&mut Feed<'a>, &mut Pieces<'_, '_>) -> Result<T, LoadError>,
+        read: impl FnOnce(&mut Feed<'a>, &mut TemplateSink<'_, '_>) -> Result<T, LoadError>,
     ) -> Result<T, LoadError> {
         if let Some(error) = &self.failed {
             return Err(error.clone());
         }
-        let mut pieces = Pieces {
+        let mut sink = TemplateSink {
             context: &mut Context::new(&mut self.names, self.limits),
             found: &mut self.found,
         };
-        read(&mut self.feed, &mut pieces).map_err(|mut error| {
+        read(&mut self.feed, &mut sink).map_err(|mut error| {
             if error.problem == Problem::NothingFound {
                 error.problem = Problem::NoTemplate;
             }

@@ -1,3 +1,5 @@
+//! The JSON report of pod template hashes.
+
 use super::collection::Templates;
 use super::object::TemplateObject;
 use super::revisions::{RevisionHistory, histories};
@@ -12,16 +14,16 @@ use kubeloupe_core::hash::{
 };
 use serde::Serialize;
 
-/// What is asked about templates.
+/// What a [`HashReport`] computes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct HashQuestion {
+pub struct HashOptions {
     /// The minor versions, the newest first.
     pub minors: Vec<u32>,
-    /// The collisionCount; without one that of each object's status.
+    /// The collisionCount to use. `None` takes it from each object's status.
     pub collision_count: Option<i32>,
-    /// Which field contributes what, and what tells two templates or two versions apart.
+    /// Whether to report each field's part of the hashed text, and the differences between templates or versions.
     pub explain: bool,
-    /// The largest collisionCount with which labels of ReplicaSets are explained.
+    /// The largest collisionCount to try when reproducing a ReplicaSet's hash label.
     pub most: i32,
 }
 
@@ -101,14 +103,14 @@ pub(super) struct HashRow {
 pub(super) struct LabelReport {
     pub(super) label: String,
     pub(super) tried_counts: i32,
-    pub(super) made_by: Vec<MakerRow>,
+    pub(super) made_by: Vec<LabelMatch>,
 }
 
 /// A version and a collisionCount.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HashMaker"))]
-pub(super) struct MakerRow {
+pub(super) struct LabelMatch {
     pub(super) kubernetes: String,
     pub(super) collision_count: Option<i32>,
     #[serde(skip)]
@@ -167,17 +169,17 @@ pub(super) struct DifferenceRow {
 }
 
 impl HashReport {
-    /// Answers `question` about `objects`. `describe` puts errors into words, for the JSON.
+    /// Hashes the templates of `objects`. `describe` formats errors for the JSON.
     pub fn new(
         objects: &[TemplateObject],
-        question: &HashQuestion,
+        options: &HashOptions,
         describe: impl Fn(&HashError) -> String,
     ) -> HashReport {
         let templates: Vec<TemplateReport> = objects
             .iter()
             .map(|object| {
-                let mut report = TemplateReport::new(object, question);
-                if let Err(error) = report.fill(object, question) {
+                let mut report = TemplateReport::new(object, options);
+                if let Err(error) = report.fill(object, options) {
                     report.error_text = Some(describe(&error));
                     report.error = Some(error);
                 }
@@ -185,7 +187,7 @@ impl HashReport {
             })
             .collect();
         let comparison = match objects {
-            [first, second] if question.explain => compare_templates(first, second, question).ok(),
+            [first, second] if options.explain => compare_templates(first, second, options).ok(),
             _ => None,
         };
         HashReport {
@@ -199,20 +201,20 @@ impl HashReport {
     /// Like [`Self::new`], and names each Deployment's current ReplicaSet. With `explain`, it also compares revisions.
     pub fn of_templates(
         templates: &Templates,
-        question: &HashQuestion,
+        options: &HashOptions,
         describe: impl Fn(&HashError) -> String,
     ) -> HashReport {
-        let mut report = Self::new(templates.objects(), question, describe);
+        let mut report = Self::new(templates.objects(), options, describe);
         for (template, current) in report.templates.iter_mut().zip(templates.current_replica_sets()) {
             template.current_replica_set = current.map(str::to_owned);
         }
-        if question.explain {
+        if options.explain {
             report.histories = histories(&templates.with_lineages());
         }
         report
     }
 
-    /// Whether every template could be hashed, and every label of a ReplicaSet is explained.
+    /// Whether every template could be hashed, and every ReplicaSet's hash label was reproduced.
     pub fn is_explained(&self) -> bool {
         self.templates.iter().all(|template| {
             template.error.is_none()
@@ -223,12 +225,12 @@ impl HashReport {
         })
     }
 
-    /// Whether some template could not be hashed.
+    /// Whether any template could not be hashed.
     pub fn has_errors(&self) -> bool {
         self.templates.iter().any(|template| template.error.is_some())
     }
 
-    /// One JSON document in one line.
+    /// Serializes the report as single-line JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
@@ -239,7 +241,7 @@ pub(super) fn version(minor: u32) -> String {
 }
 
 impl TemplateReport {
-    fn new(object: &TemplateObject, question: &HashQuestion) -> TemplateReport {
+    fn new(object: &TemplateObject, options: &HashOptions) -> TemplateReport {
         TemplateReport {
             reference: object.reference(),
             source: object.source.clone(),
@@ -247,7 +249,7 @@ impl TemplateReport {
                 Form::Manifest => "manifest",
                 Form::Stored | Form::Decoded => "stored",
             },
-            collision_count: question.collision_count.or(object.collision_count),
+            collision_count: options.collision_count.or(object.collision_count),
             error: None,
             error_text: None,
             hashes: Vec::new(),
@@ -258,17 +260,17 @@ impl TemplateReport {
         }
     }
 
-    fn fill(&mut self, object: &TemplateObject, question: &HashQuestion) -> Result<(), HashError> {
+    fn fill(&mut self, object: &TemplateObject, options: &HashOptions) -> Result<(), HashError> {
         let template = object.template.clone()?.without_hash_label();
         let misspelt = unknown_fields(&template)?;
         if !misspelt.is_empty() {
             return Err(HashError::UnknownFields(misspelt));
         }
         let mut explained: Vec<(u32, Explained)> = Vec::new();
-        for &minor in &question.minors {
+        for &minor in &options.minors {
             let prepared = prepare(&template, object.form, minor)?;
             self.hashes.push(row(object, &prepared, self.collision_count));
-            if question.explain {
+            if options.explain {
                 explained.push((minor, explain(&prepared, &template)?));
             }
         }
@@ -291,10 +293,10 @@ impl TemplateReport {
             self.dump = Some(dump(minor, explained));
         }
         if let Some(label) = &object.hash_label {
-            let makers = makers_of(&template, Form::Stored, label, question.most)?;
+            let makers = makers_of(&template, Form::Stored, label, options.most)?;
             self.label = Some(LabelReport {
                 label: label.clone(),
-                tried_counts: question.most,
+                tried_counts: options.most,
                 made_by: makers.into_iter().map(maker).collect(),
             });
         }
@@ -312,7 +314,7 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
             names_are_cut(prepared.minor),
         )),
         "DaemonSet" => Some(format!("{}-{encoded}", object.name)),
-        // Named by its revision's data; one without a count starts with 0 (HS-17, HS-18, HS-22).
+        // The ControllerRevision's name hashes its data. The collisionCount defaults to 0 (HS-17, HS-18, HS-22).
         "StatefulSet" => {
             let data = revision_data(prepared, Integers::Float64);
             let hash = revision_hash(&data, Some(count.unwrap_or(0)));
@@ -334,8 +336,8 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
     }
 }
 
-fn maker(maker: Maker) -> MakerRow {
-    MakerRow {
+fn maker(maker: Maker) -> LabelMatch {
+    LabelMatch {
         kubernetes: version(maker.minor),
         collision_count: maker.collision_count,
         minor: maker.minor,
@@ -380,30 +382,31 @@ fn difference(difference: Difference) -> DifferenceRow {
     }
 }
 
-/// Two templates in the newest of the versions asked about.
+/// Compares two templates in the newest of the selected versions.
 fn compare_templates(
     first: &TemplateObject,
     second: &TemplateObject,
-    question: &HashQuestion,
+    options: &HashOptions,
 ) -> Result<Comparison, HashError> {
-    let minor = question.minors.first().copied().unwrap_or(NEWEST_MINOR);
-    let ready = |object: &TemplateObject| -> Result<(Prepared, Explained), HashError> {
+    let minor = options.minors.first().copied().unwrap_or(NEWEST_MINOR);
+    let prepare_and_explain = |object: &TemplateObject| -> Result<(Prepared, Explained), HashError> {
         let template = object.template.clone()?.without_hash_label();
         let prepared = prepare(&template, object.form, minor)?;
         let explained = explain(&prepared, &template)?;
         Ok((prepared, explained))
     };
-    let (ours, theirs) = (ready(first)?, ready(second)?);
+    let (left, right) = (prepare_and_explain(first)?, prepare_and_explain(second)?);
     Ok(Comparison {
         first: first.reference(),
         second: second.reference(),
-        same_hash: Some(ours.0.hash(None) == theirs.0.hash(None)),
-        equal_for_api: Some(ours.0.equals_ignoring_hash(&theirs.0)),
-        differences: compare(&ours.1, &theirs.1).into_iter().map(difference).collect(),
+        same_hash: Some(left.0.hash(None) == right.0.hash(None)),
+        equal_for_api: Some(left.0.equals_ignoring_hash(&right.0)),
+        differences: compare(&left.1, &right.1).into_iter().map(difference).collect(),
     })
 }
 
-/// The minor versions that a text names: `all`, or one as in `1.37`; without a text the newest.
+/// Parses a version option: `all`, or one version such as `1.37`. No value selects the newest version, and an
+/// unsupported value returns `None`.
 pub fn minors_of(text: Option<&str>) -> Option<Vec<u32>> {
     match text {
         None => Some(vec![NEWEST_MINOR]),

@@ -1,58 +1,22 @@
+//! Reproduces the API server's error messages.
+
+use super::validation_message::{
+    DNS_LABEL_PATTERN, label_key_errors, label_value_errors, regex_error, subdomain_error, too_long,
+};
 use crate::json::to_json;
 use crate::wire;
 use kubeloupe_core::apiserver::{
     Cause, CauseReason, Cluster, DeleteOptions, Field, NameForm, OwnerPatch, Reason, Request, Status, Verb,
 };
-use kubeloupe_core::object::{Kind, Name, Names, OwnerReference};
-use kubeloupe_core::sim::{EventReason, EventRecord};
+use kubeloupe_core::object::{Kind, Name, OwnerReference};
 use kubeloupe_core::versions::Switch;
 
-/// The message of an Event, in the words of the controller that records it.
-pub fn event_message(names: &Names, record: &EventRecord) -> String {
-    match record.reason {
-        EventReason::OwnerRefInvalidNamespace { owner } => {
-            let text = |name: Name| names.text(name);
-            format!(
-                "ownerRef [{}/{}, namespace: {}, name: {}, uid: {}] does not exist in namespace \"{}\"",
-                text(owner.api_version),
-                text(owner.kind),
-                text(owner.namespace),
-                text(owner.name),
-                text(owner.uid),
-                text(record.regarding.namespace),
-            )
-        }
-        EventReason::RegisteredNode => {
-            let node = names.text(record.regarding.name);
-            format!("Node {node} event: Registered Node {node} in Controller")
-        }
-        EventReason::RemovingNode => {
-            let node = names.text(record.regarding.name);
-            format!("Node {node} event: Removing Node {node} from Controller")
-        }
-        EventReason::NodeNotReady => {
-            format!(
-                "Node {} status is now: NodeNotReady",
-                names.text(record.regarding.name)
-            )
-        }
-        EventReason::PodNodeNotReady => "Node is not ready".to_owned(),
-        EventReason::MarkingForDeletion => format!("Marking for deletion {}", pod_of(names, record)),
-        EventReason::CancellingDeletion => format!("Cancelling deletion of {}", pod_of(names, record)),
-    }
-}
-
-fn pod_of(names: &Names, record: &EventRecord) -> String {
-    let pod = record.regarding;
-    format!("Pod {}/{}", names.text(pod.namespace), names.text(pod.name))
-}
-
-/// The message of a refusal, in the API server's words. Values that only the stored object shows are left out.
+/// The API server's message for a failed request. Values that only the stored object has are omitted.
 pub fn status_message(cluster: &Cluster, request: &Request, status: &Status) -> String {
     if status.message != Name::EMPTY {
         return cluster.names.text(status.message).to_owned();
     }
-    let message = Message {
+    let message = StatusFormatter {
         cluster,
         request,
         kind: cluster.kinds.get(request.target.kind),
@@ -60,109 +24,21 @@ pub fn status_message(cluster: &Cluster, request: &Request, status: &Status) -> 
     match status.reason {
         None if status.code < 400 => String::new(),
         None => "the server could not find the requested resource".to_owned(),
-        Some(reason) => message.refusal(reason, status),
+        Some(reason) => message.failure(reason, status),
     }
 }
 
-const LABEL: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
-const PART: &str = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
-
-/// Names are counted in what the API server calls characters, labels in bytes; it means the same.
-fn too_long(most: usize, of: &str) -> String {
-    format!("must be no more than {most} {of}")
-}
-
-/// What a text has to look like, with examples and the expression that says so, as the API server tells it.
-fn shape(rule: &str, examples: &[&str], expression: &str) -> String {
-    let examples: Vec<String> = examples.iter().map(|example| format!("'{example}', ")).collect();
-    format!(
-        "{rule} (e.g. {}regex used for validation is '{expression}')",
-        examples.join(" or ")
-    )
-}
-
-fn wrong_subdomain() -> String {
-    shape(
-        "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start \
-         and end with an alphanumeric character",
-        &["example.com"],
-        &format!("{LABEL}(\\.{LABEL})*"),
-    )
-}
-
-/// Everything that is wrong with a label's key, in the order in which the API server looks.
-fn wrong_label_key(key: &str) -> Vec<String> {
-    let shape = shape(
-        "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
-        &["MyName", "my.name", "123-abc"],
-        PART,
-    );
-    let mut wrong = Vec::new();
-    let name = match key.split_once('/') {
-        None => key,
-        Some((_, rest)) if rest.contains('/') => {
-            return vec![format!(
-                "a valid label key {shape} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"
-            )];
-        }
-        Some((prefix, name)) => {
-            if prefix.is_empty() {
-                wrong.push("prefix part must be non-empty".to_owned());
-            } else {
-                if prefix.len() > 253 {
-                    wrong.push(format!("prefix part {}", too_long(253, "bytes")));
-                }
-                if !NameForm::Subdomain.accepts(prefix) {
-                    wrong.push(format!("prefix part {}", wrong_subdomain()));
-                }
-            }
-            name
-        }
-    };
-    if name.is_empty() {
-        wrong.push("name part must be non-empty".to_owned());
-    } else if name.len() > 63 {
-        wrong.push(format!("name part {}", too_long(63, "bytes")));
-    }
-    if !is_part(name) {
-        wrong.push(format!("name part {shape}"));
-    }
-    wrong
-}
-
-fn wrong_label_value(value: &str) -> Vec<String> {
-    let mut wrong = Vec::new();
-    if value.len() > 63 {
-        wrong.push(too_long(63, "bytes"));
-    }
-    if !value.is_empty() && !is_part(value) {
-        wrong.push(shape(
-            "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start \
-             and end with an alphanumeric character",
-            &["MyValue", "my_value", "12345"],
-            &format!("({PART})?"),
-        ));
-    }
-    wrong
-}
-
-fn is_part(text: &str) -> bool {
-    let inner = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_' | '.');
-    let outer = |letter: Option<char>| letter.is_some_and(|letter| letter.is_ascii_alphanumeric());
-    outer(text.chars().next()) && outer(text.chars().next_back()) && text.chars().all(inner)
-}
-
-struct Message<'a> {
+struct StatusFormatter<'a> {
     cluster: &'a Cluster,
     request: &'a Request,
     kind: &'a Kind,
 }
 
-impl Message<'_> {
-    fn refusal(&self, reason: Reason, status: &Status) -> String {
+impl StatusFormatter<'_> {
+    fn failure(&self, reason: Reason, status: &Status) -> String {
         let object = self.object();
         match reason {
-            // What is not found where something is created is its namespace.
+            // A create request can fail with NotFound only if its namespace is missing.
             Reason::NotFound if matches!(self.request.verb, Verb::Create(_)) => {
                 let namespace = self.text(self.request.target.namespace);
                 format!("namespaces \"{namespace}\" not found")
@@ -239,7 +115,7 @@ impl Message<'_> {
         }
     }
 
-    /// `widgets.example.com "x"`.
+    /// For example, `widgets.example.com "x"`.
     fn object(&self) -> String {
         let resource = self.qualified(self.kind.resource);
         format!("{resource} \"{}\"", self.text(self.name()))
@@ -252,10 +128,10 @@ impl Message<'_> {
         }
     }
 
-    fn qualified(&self, word: Name) -> String {
+    fn qualified(&self, name: Name) -> String {
         match self.text(self.kind.group) {
-            "" => self.text(word).to_owned(),
-            group => format!("{}.{group}", self.text(word)),
+            "" => self.text(name).to_owned(),
+            group => format!("{}.{group}", self.text(name)),
         }
     }
 
@@ -280,31 +156,31 @@ impl Message<'_> {
         };
         let mut causes: Vec<String> = Vec::new();
         for cause in &status.causes {
-            // A cause that is repeated (API-8) is told once.
-            for wrong in self.all_of(cause) {
-                let cause = format!("{}: {wrong}", wire::field(cause.field));
+            // A repeated cause (API-8) is listed once.
+            for error in self.cause_messages(cause) {
+                let cause = format!("{}: {error}", wire::field(cause.field));
                 if !causes.contains(&cause) {
                     causes.push(cause);
                 }
             }
         }
         match causes.as_slice() {
-            [one] => format!("{subject} is invalid: {one}"),
+            [single] => format!("{subject} is invalid: {single}"),
             several => format!("{subject} is invalid: [{}]", several.join(", ")),
         }
     }
 
-    /// What a cause says; those of a label are told together.
-    fn all_of(&self, cause: &Cause) -> Vec<String> {
-        let (label, wrong) = match cause.field {
-            Field::LabelKey(key) => (key, wrong_label_key(self.text(key))),
-            Field::LabelValue(value) => (value, wrong_label_value(self.text(value))),
+    /// The messages for a cause. An invalid label can have several.
+    fn cause_messages(&self, cause: &Cause) -> Vec<String> {
+        let (label, errors) = match cause.field {
+            Field::LabelKey(key) => (key, label_key_errors(self.text(key))),
+            Field::LabelValue(value) => (value, label_value_errors(self.text(value))),
             _ => return vec![self.cause(cause)],
         };
         let label = self.quoted(label);
-        wrong
+        errors
             .into_iter()
-            .map(|wrong| format!("Invalid value: {label}: {wrong}"))
+            .map(|error| format!("Invalid value: {label}: {error}"))
             .collect()
     }
 
@@ -376,15 +252,15 @@ impl Message<'_> {
                 )
             }
             Field::AnyOwnerApiVersion => (Some("\"\"".to_owned()), "version must not be empty".to_owned()),
-            Field::AnyOwnerKind => (Some("\"\"".to_owned()), self.empty_member("kind")),
-            Field::AnyOwnerName => (Some("\"\"".to_owned()), self.empty_member("name")),
-            Field::AnyOwnerUid => (Some("\"\"".to_owned()), self.empty_member("uid")),
+            Field::AnyOwnerKind => (Some("\"\"".to_owned()), self.empty_field_error("kind")),
+            Field::AnyOwnerName => (Some("\"\"".to_owned()), self.empty_field_error("name")),
+            Field::AnyOwnerUid => (Some("\"\"".to_owned()), self.empty_field_error("uid")),
             Field::PropagationPolicy => (
                 Some(self.policy()),
                 "orphanDependents and deletionPropagation cannot be both set".to_owned(),
             ),
             Field::Uid => (self.patched_uid(), "field is immutable".to_owned()),
-            Field::Name | Field::NameLength => (Some(self.quoted(self.name())), self.wrong_name(field)),
+            Field::Name | Field::NameLength => (Some(self.quoted(self.name())), self.name_error(field)),
             Field::LabelKey(label) | Field::LabelValue(label) => (Some(self.quoted(label)), String::new()),
             Field::Namespace
             | Field::DeletionTimestamp
@@ -399,35 +275,35 @@ impl Message<'_> {
         }
     }
 
-    fn wrong_name(&self, field: Field) -> String {
+    fn name_error(&self, field: Field) -> String {
         let form = NameForm::of(&self.cluster.names, self.kind);
         let name = self.text(self.name());
         match form {
             NameForm::Label if field == Field::NameLength => too_long(63, "characters"),
             _ if field == Field::NameLength => too_long(253, "characters"),
-            // What is a subdomain and no label has dots.
+            // A valid subdomain that is not a valid label must contain dots.
             NameForm::Label if NameForm::Subdomain.accepts(name) => "must not contain dots".to_owned(),
-            NameForm::Label => shape(
+            NameForm::Label => regex_error(
                 "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and \
                  end with an alphanumeric character",
                 &["my-name", "123-abc"],
-                LABEL,
+                DNS_LABEL_PATTERN,
             ),
             NameForm::PathSegment | NameForm::Unchecked => match name {
                 "." | ".." => format!("may not be '{name}'"),
                 _ if name.contains('/') => "may not contain '/'".to_owned(),
                 _ => "may not contain '%'".to_owned(),
             },
-            NameForm::Subdomain => wrong_subdomain(),
+            NameForm::Subdomain => subdomain_error(),
         }
     }
 
-    /// Minors before 1.34 name the member once more.
-    fn empty_member(&self, member: &str) -> String {
+    /// Versions before 1.34 repeat the field name in the message.
+    fn empty_field_error(&self, field: &str) -> String {
         if self.cluster.has(Switch::ApiOwnerReferencePlainTexts) {
             "must not be empty".to_owned()
         } else {
-            format!("{member} must not be empty")
+            format!("{field} must not be empty")
         }
     }
 
@@ -445,7 +321,7 @@ impl Message<'_> {
         )
     }
 
-    /// The references as sent, without the repetitions that the API server drops (API-2).
+    /// The owner references in the request, without the duplicates that the API server drops (API-2).
     fn owners(&self) -> Vec<OwnerReference> {
         let sent: &[OwnerReference] = match &self.request.verb {
             Verb::Create(create) => &create.object.meta.owner_references,
@@ -496,7 +372,7 @@ impl Message<'_> {
             flag.map_or_else(String::new, |flag| format!(",\"{name}\":{flag}"))
         };
         let text = |name: Name| self.quoted(name);
-        // Written by hand, because the API server writes the members in this order.
+        // Formatted manually to keep the API server's field order.
         format!(
             "{{\"apiVersion\":{},\"kind\":{},\"name\":{},\"uid\":{}{}{}}}",
             text(owner.api_version),

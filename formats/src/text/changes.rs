@@ -1,11 +1,13 @@
+//! Describes how an object or a garbage collector node changed.
+
 use super::Lang;
-use super::part::{Part, listed, owner, parts, word};
+use super::part::{Part, identifier, owner, parts, separated};
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Name, Names, NamespaceFacts, NamespacePhase, NodeFacts, Object, OwnerReference,
     PodFacts, PodPhase, Taint,
 };
 
-/// What differs between two states of an object, as far as it is kept.
+/// Describes the differences between two states of an object, in the fields that are simulated.
 pub(super) fn object_changes(names: &Names, before: &Object, after: &Object, lang: Lang) -> Vec<Part> {
     let mut changes = Changes {
         names,
@@ -14,23 +16,27 @@ pub(super) fn object_changes(names: &Names, before: &Object, after: &Object, lan
     };
     changes.deletion(before, after);
     let (old, new) = (&before.meta, &after.meta);
-    changes.words(
+    changes.identifiers(
         |list| parts!(lang, step_change_finalizers_added, [finalizers = list]),
-        new.finalizers.iter().filter(|one| !old.finalizers.contains(one)),
+        new.finalizers
+            .iter()
+            .filter(|finalizer| !old.finalizers.contains(finalizer)),
     );
-    changes.words(
+    changes.identifiers(
         |list| parts!(lang, step_change_finalizers_removed, [finalizers = list]),
-        old.finalizers.iter().filter(|one| !new.finalizers.contains(one)),
+        old.finalizers
+            .iter()
+            .filter(|finalizer| !new.finalizers.contains(finalizer)),
     );
     changes.owners(&old.owner_references, &new.owner_references, new.namespace);
     if old.labels != new.labels {
         changes.list.push(parts!(lang, step_change_labels, []));
     }
     changes.facts(&before.facts, &after.facts);
-    listed(changes.list, lang.semicolon())
+    separated(changes.list, lang.semicolon())
 }
 
-/// What a node of the graph gained and lost.
+/// Describes the changes to a node of the garbage collector's graph.
 pub(super) fn node_changes(
     names: &Names,
     namespace: Name,
@@ -62,7 +68,7 @@ pub(super) fn node_changes(
             .list
             .push(parts!(lang, step_change_deleting_dependents, []));
     }
-    listed(changes.list, lang.semicolon())
+    separated(changes.list, lang.semicolon())
 }
 
 struct Changes<'a> {
@@ -75,13 +81,13 @@ impl Changes<'_> {
     /// Adds one change that lists `items`, unless there are none.
     fn add(&mut self, message: impl Fn(&[Part]) -> Vec<Part>, items: Vec<Vec<Part>>) {
         if !items.is_empty() {
-            self.list.push(message(&listed(items, self.lang.comma())));
+            self.list.push(message(&separated(items, self.lang.comma())));
         }
     }
 
     fn deletion(&mut self, before: &Object, after: &Object) {
         let grace = after.meta.deletion_grace_period_s.unwrap_or(0);
-        let seconds = [word(grace.to_string())];
+        let seconds = [identifier(grace.to_string())];
         if after.meta.is_deleting() && !before.meta.is_deleting() {
             if grace > 0 {
                 self.list.push(parts!(
@@ -98,9 +104,15 @@ impl Changes<'_> {
         }
     }
 
-    fn words<'n>(&mut self, message: impl Fn(&[Part]) -> Vec<Part>, words: impl Iterator<Item = &'n Name>) {
-        let words: Vec<Vec<Part>> = words.map(|&name| vec![word(self.names.text(name))]).collect();
-        self.add(message, words);
+    fn identifiers<'n>(
+        &mut self,
+        message: impl Fn(&[Part]) -> Vec<Part>,
+        identifiers: impl Iterator<Item = &'n Name>,
+    ) {
+        let identifiers: Vec<Vec<Part>> = identifiers
+            .map(|&name| vec![identifier(self.names.text(name))])
+            .collect();
+        self.add(message, identifiers);
     }
 
     fn references<'r>(
@@ -117,34 +129,39 @@ impl Changes<'_> {
 
     fn owners(&mut self, old: &[OwnerReference], new: &[OwnerReference], namespace: Name) {
         let lang = self.lang;
-        let of_uid = |list: &[OwnerReference], uid: Name| list.iter().find(|one| one.uid == uid).copied();
+        let of_uid =
+            |list: &[OwnerReference], uid: Name| list.iter().find(|reference| reference.uid == uid).copied();
         self.references(
             |list| parts!(lang, step_change_owners_added, [owners = list]),
-            new.iter().filter(|one| of_uid(old, one.uid).is_none()),
+            new.iter()
+                .filter(|reference| of_uid(old, reference.uid).is_none()),
             namespace,
         );
         self.references(
             |list| parts!(lang, step_change_owners_removed, [owners = list]),
-            old.iter().filter(|one| of_uid(new, one.uid).is_none()),
+            old.iter()
+                .filter(|reference| of_uid(new, reference.uid).is_none()),
             namespace,
         );
-        let changed = |wanted: fn(&OwnerReference, &OwnerReference) -> bool| {
-            new.iter()
-                .filter(move |one| of_uid(old, one.uid).is_some_and(|was| was != **one && wanted(&was, one)))
+        let changed = |predicate: fn(&OwnerReference, &OwnerReference) -> bool| {
+            new.iter().filter(move |reference| {
+                of_uid(old, reference.uid)
+                    .is_some_and(|before| before != **reference && predicate(&before, reference))
+            })
         };
         self.references(
             |list| parts!(lang, step_change_owners_block, [owners = list]),
-            changed(|was, is| !was.blocks() && is.blocks()),
+            changed(|before, after| !before.blocks() && after.blocks()),
             namespace,
         );
         self.references(
             |list| parts!(lang, step_change_owners_unblocked, [owners = list]),
-            changed(|was, is| was.blocks() && !is.blocks()),
+            changed(|before, after| before.blocks() && !after.blocks()),
             namespace,
         );
         self.references(
             |list| parts!(lang, step_change_owners_other, [owners = list]),
-            changed(|was, is| was.blocks() == is.blocks()),
+            changed(|before, after| before.blocks() == after.blocks()),
             namespace,
         );
     }
@@ -155,8 +172,11 @@ impl Changes<'_> {
             (Facts::Node(old), Facts::Node(new)) => self.node(old, new),
             (Facts::Lease(old), Facts::Lease(new)) if old != new => {
                 let renewed = new.renew_time.map_or("-".to_owned(), |time| time.to_string());
-                self.list
-                    .push(parts!(self.lang, step_change_renewed, [time = [word(renewed)]]));
+                self.list.push(parts!(
+                    self.lang,
+                    step_change_renewed,
+                    [time = [identifier(renewed)]]
+                ));
             }
             (Facts::Namespace(old), Facts::Namespace(new)) => self.namespace(old, new),
             _ => {}
@@ -168,7 +188,7 @@ impl Changes<'_> {
             self.list.push(parts!(
                 self.lang,
                 step_change_phase,
-                [phase = [word(pod_phase(new.phase))]]
+                [phase = [identifier(pod_phase(new.phase))]]
             ));
         }
         let ready = |facts: &PodFacts| {
@@ -188,17 +208,17 @@ impl Changes<'_> {
         if ready(old) == ready(new) && old.conditions != new.conditions {
             self.list.push(parts!(self.lang, step_change_conditions, []));
         }
-        let only = |one: &NodeFacts, other: &NodeFacts| -> Vec<Vec<Part>> {
-            let taints = one
+        let taints_only_in = |facts: &NodeFacts, other: &NodeFacts| -> Vec<Vec<Part>> {
+            let taints = facts
                 .taints
                 .iter()
                 .filter(|taint| !other.has_taint(taint.key, taint.effect));
             taints
-                .map(|taint| vec![word(taint_text(self.names, taint))])
+                .map(|taint| vec![identifier(taint_text(self.names, taint))])
                 .collect()
         };
         let lang = self.lang;
-        let (added, removed) = (only(new, old), only(old, new));
+        let (added, removed) = (taints_only_in(new, old), taints_only_in(old, new));
         self.add(
             |list| parts!(lang, step_change_taint_added, [taints = list]),
             added,
@@ -214,7 +234,7 @@ impl Changes<'_> {
             self.list.push(parts!(
                 self.lang,
                 step_change_ready,
-                [status = [word(new.text())]]
+                [status = [identifier(new.text())]]
             ));
         }
     }
@@ -227,13 +247,13 @@ impl Changes<'_> {
                 NamespacePhase::Terminating => "Terminating",
             };
             self.list
-                .push(parts!(lang, step_change_phase, [phase = [word(phase)]]));
+                .push(parts!(lang, step_change_phase, [phase = [identifier(phase)]]));
         }
         if old.spec_finalizers != new.spec_finalizers {
             if new.spec_finalizers.is_empty() {
                 self.list.push(parts!(lang, step_change_no_spec_finalizers, []));
             } else {
-                self.words(
+                self.identifiers(
                     |list| parts!(lang, step_change_spec_finalizers, [finalizers = list]),
                     new.spec_finalizers.iter(),
                 );
@@ -245,7 +265,7 @@ impl Changes<'_> {
     }
 }
 
-/// A taint as people write it: `key:Effect`, or `key=value:Effect`.
+/// Formats a taint as kubectl does: `key:Effect` or `key=value:Effect`.
 pub fn taint_text(names: &Names, taint: &Taint) -> String {
     let (key, effect) = (names.text(taint.key), names.text(taint.effect));
     match names.text(taint.value) {

@@ -1,3 +1,5 @@
+//! Describes the findings, blockers and fixes of a diagnosis.
+
 use super::Lang;
 use super::part::{join, object};
 use crate::condition;
@@ -9,7 +11,7 @@ use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{GroupError, Name};
 
-/// An outcome in words.
+/// The display name of an outcome.
 pub fn outcome(outcome: Outcome, lang: Lang) -> &'static str {
     match outcome {
         Outcome::Stuck => tr!(lang, finding_outcome_stuck),
@@ -22,9 +24,9 @@ pub fn outcome(outcome: Outcome, lang: Lang) -> &'static str {
     }
 }
 
-/// What is wrong, in one sentence without the object itself.
+/// Describes a finding's problem in one sentence, without naming the object.
 pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
-    let others = some(&finding.others, cluster, lang);
+    let others = identity_list(&finding.others, cluster, lang);
     match &finding.problem {
         Problem::Terminating => {
             let waits: Vec<String> = finding
@@ -74,8 +76,8 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
         }
         Problem::SharedUid => tr!(lang, finding_problem_shared_uid, objects = others),
         Problem::Circle { blocking } => {
-            let alone = finding.others.is_empty();
-            match (alone, blocking) {
+            let owns_itself = finding.others.is_empty();
+            match (owns_itself, blocking) {
                 (true, _) => tr!(lang, finding_problem_owns_itself).to_owned(),
                 (false, false) => tr!(lang, finding_problem_cycle, objects = others),
                 (false, true) => tr!(lang, finding_problem_blocking_cycle, objects = others),
@@ -117,7 +119,7 @@ fn fault_text(fault: ReferenceFault, owner: &str, actual: &str, kind: &str, lang
     }
 }
 
-/// What the object of a link waits for.
+/// Describes what the object of `link` waits for.
 pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     match &link.blocker {
@@ -133,15 +135,15 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
     }
 }
 
-/// What something waits for, in words.
+/// Describes what blocks a deletion.
 pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
-    let of = |identity: &Identity| join(&[object(names, *identity)]);
+    let name_of = |identity: &Identity| join(&[object(names, *identity)]);
     match blocker {
         Blocker::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
         }
-        Blocker::Dependent(dependent) => tr!(lang, finding_blocker_dependent, object = of(dependent)),
+        Blocker::Dependent(dependent) => tr!(lang, finding_blocker_dependent, object = name_of(dependent)),
         Blocker::UnmappedKind {
             dependent,
             api_version,
@@ -149,38 +151,34 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
         } => tr!(
             lang,
             finding_blocker_unmapped_kind,
-            object = of(dependent),
+            object = name_of(dependent),
             kind = kind_text(cluster, *api_version, *kind)
         ),
         Blocker::ScopeMismatch(dependent) => {
-            tr!(lang, finding_blocker_scope_mismatch, object = of(dependent))
+            tr!(lang, finding_blocker_scope_mismatch, object = name_of(dependent))
         }
-        Blocker::Deadlock(members) => {
-            let members: Vec<String> = members.iter().map(of).collect();
-            tr!(
-                lang,
-                finding_blocker_deadlock,
-                objects = members.join(lang.comma())
-            )
+        Blocker::Deadlock(cycle) => {
+            let cycle: Vec<String> = cycle.iter().map(name_of).collect();
+            tr!(lang, finding_blocker_deadlock, objects = cycle.join(lang.comma()))
         }
         Blocker::Refusal { dependent, causes } => {
             let causes: Vec<&str> = causes.iter().map(|cause| cause_text(cause, lang)).collect();
             tr!(
                 lang,
                 finding_blocker_refusal,
-                object = of(dependent),
+                object = name_of(dependent),
                 reason = causes.join(lang.comma())
             )
         }
-        Blocker::Instance(instance) => tr!(lang, finding_blocker_instance, object = of(instance)),
+        Blocker::Instance(instance) => tr!(lang, finding_blocker_instance, object = name_of(instance)),
         Blocker::Content {
             object,
             after_pods: false,
-        } => of(object),
+        } => name_of(object),
         Blocker::Content {
             object,
             after_pods: true,
-        } => tr!(lang, finding_blocker_content_after_pods, object = of(object)),
+        } => tr!(lang, finding_blocker_content_after_pods, object = name_of(object)),
         Blocker::Discovery(failure) => {
             let group_version = names.text(failure.group_version);
             let error = match failure.error {
@@ -207,10 +205,10 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
                 message = message
             )
         }
-        Blocker::SpecFinalizer(token) => tr!(
+        Blocker::SpecFinalizer(finalizer) => tr!(
             lang,
             finding_blocker_spec_finalizer,
-            finalizer = names.text(*token)
+            finalizer = names.text(*finalizer)
         ),
         Blocker::Grace { node } => tr!(lang, finding_blocker_grace, node = names.text(*node)),
         Blocker::SilentNode(node) => tr!(lang, verdict_waits_unreachable_node, node = names.text(*node)),
@@ -237,7 +235,7 @@ fn cause_text(cause: &Cause, lang: Lang) -> &'static str {
     }
 }
 
-/// What the dump would have to hold, in words.
+/// Describes what the dump lacks.
 pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     let resource = |group: Name, resource: Name| match group {
@@ -269,7 +267,7 @@ pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
     }
 }
 
-/// What a fix is good for, in words.
+/// Describes the purpose of a fix.
 pub fn aim(aim: Aim, lang: Lang) -> &'static str {
     match aim {
         Aim::Frees => tr!(lang, fix_aim_frees),
@@ -278,7 +276,7 @@ pub fn aim(aim: Aim, lang: Lang) -> &'static str {
     }
 }
 
-/// What an edit that no command makes consists in.
+/// Instructions for an edit that has no kubectl command.
 pub fn edit_without_command(edit: &Edit, lang: Lang) -> Option<&'static str> {
     match edit {
         Edit::RepairWholeDiscovery => Some(tr!(lang, advice_fix_discovery)),
@@ -294,7 +292,7 @@ fn kind_text(cluster: &Cluster, api_version: Name, kind: Name) -> String {
     }
 }
 
-fn some(identities: &[Identity], cluster: &Cluster, lang: Lang) -> String {
+fn identity_list(identities: &[Identity], cluster: &Cluster, lang: Lang) -> String {
     let texts: Vec<String> = identities
         .iter()
         .map(|identity| crate::reference::identity_reference(cluster, identity))
@@ -302,11 +300,11 @@ fn some(identities: &[Identity], cluster: &Cluster, lang: Lang) -> String {
     shortened(&texts, lang.comma(), lang)
 }
 
-/// More than three things are only counted.
+/// Lists the first three items and counts the rest.
 fn shortened(texts: &[String], separator: &str, lang: Lang) -> String {
-    const NAMED: usize = 3;
-    let named = texts[..texts.len().min(NAMED)].join(separator);
-    match texts.len().saturating_sub(NAMED) {
+    const MAX_NAMED: usize = 3;
+    let named = texts[..texts.len().min(MAX_NAMED)].join(separator);
+    match texts.len().saturating_sub(MAX_NAMED) {
         0 => named,
         more => tr!(lang, common_and_more, names = named, count = more.to_string()),
     }

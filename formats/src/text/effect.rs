@@ -1,22 +1,22 @@
+//! Describes the effects of a simulation step.
+
 use super::Lang;
-use super::api_message::event_message;
 use super::changes::{node_changes, object_changes};
+use super::event_message::event_message;
 use super::node_effect::node_effect;
-use super::part::{Part, join, object, owner, parts, text, time, word};
-use super::request::{answer, request};
-use kubeloupe_core::apiserver::{Change, Policy};
+use super::part::{Part, identifier, join, object, owner, parts, text, time};
+use super::request::{request_parts, response_parts};
+use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::gc::{GraphChangeKind, Identity, Round};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
-use kubeloupe_core::sim::{
-    Actor, ClassReason, Decision, Effect, Item, NamespaceDecision, QueueName, ReferenceClass, Watcher, Why,
-};
+use kubeloupe_core::sim::{Actor, ClassReason, Effect, Item, QueueName, ReferenceClass, Watcher, Why};
 
-/// What happened, as a sentence.
+/// Describes an effect in one sentence.
 pub fn sentence(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> String {
     join(&sentence_parts(effect, names, kinds, lang))
 }
 
-/// The same in pieces, so that objects can be made links.
+/// Like [`sentence`], but split into parts so that objects can be rendered as links.
 pub fn sentence_parts(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> Vec<Part> {
     Formatter { names, kinds, lang }.effect(effect)
 }
@@ -54,8 +54,8 @@ impl Formatter<'_> {
                 }
             }
             Effect::Call(call) => {
-                let request = request(self.names, self.kinds, &call.request);
-                let response = answer(&call.response, self.lang);
+                let request = request_parts(self.names, self.kinds, &call.request);
+                let response = response_parts(&call.response, self.lang);
                 let actor = self.actor(call.by);
                 if call.injected {
                     parts!(
@@ -287,107 +287,11 @@ impl Formatter<'_> {
 
     fn kind(&self, kind: KindId) -> [Part; 1] {
         let kind = self.kinds.get(kind);
-        [word(format!(
+        [identifier(format!(
             "{} {}",
             self.names.text(kind.preferred()),
             self.names.text(kind.kind)
         ))]
-    }
-
-    fn decision(&self, item: &Identity, decision: &Decision) -> Vec<Part> {
-        let object = self.identity(*item);
-
-        match decision {
-            Decision::Keep => parts!(self.lang, step_decided_keep, [object = object]),
-            Decision::StripReferences { uids } => {
-                parts!(
-                    self.lang,
-                    step_decided_strip,
-                    [object = object],
-                    count = uids.len()
-                )
-            }
-            Decision::Delete(policy) => parts!(
-                self.lang,
-                step_decided_delete,
-                [object = object, policy = [word(policy_word(self.names, *policy))]]
-            ),
-            Decision::Unblock => parts!(self.lang, step_decided_unblock, [object = object]),
-            Decision::RemoveFinalizer(finalizer) => parts!(
-                self.lang,
-                step_decided_remove_finalizer,
-                [object = object, finalizer = [word(self.names.text(*finalizer))]]
-            ),
-            Decision::WaitForDependents { blocking } => {
-                parts!(self.lang, step_decided_wait, [object = object], count = blocking)
-            }
-            Decision::NoOwners => parts!(self.lang, step_decided_no_owners, [object = object]),
-            Decision::OrphanDependents { dependents } => {
-                parts!(
-                    self.lang,
-                    step_decided_orphan,
-                    [object = object],
-                    count = dependents
-                )
-            }
-            Decision::UnmappedKind { reference } => {
-                let kind = format!(
-                    "{} {}",
-                    self.names.text(reference.api_version),
-                    self.names.text(reference.kind)
-                );
-                let owner = [owner(self.names, reference, item.namespace)];
-                parts!(
-                    self.lang,
-                    step_decided_unmapped,
-                    [object = object, kind = [word(kind)], owner = owner]
-                )
-            }
-            Decision::ScopeMismatch { reference } => {
-                let owner = [owner(self.names, reference, item.namespace)];
-                parts!(self.lang, step_decided_scope, [object = object, owner = owner])
-            }
-            Decision::Unreadable => parts!(self.lang, step_decided_unreadable, [object = object]),
-            Decision::RetryWithUidOnly => parts!(self.lang, step_decided_retry, [object = object]),
-            Decision::Namespace(decision) => {
-                let namespace = Part::Object {
-                    text: self.names.text(item.name).to_owned(),
-                    identity: *item,
-                };
-                let namespace = [namespace];
-                match decision {
-                    NamespaceDecision::PodsFirst { pods } => {
-                        parts!(
-                            self.lang,
-                            step_decided_pods_first,
-                            [namespace = namespace],
-                            count = pods
-                        )
-                    }
-                    NamespaceDecision::ContentRemains { objects, estimate_s } => parts!(
-                        self.lang,
-                        step_decided_content_remains,
-                        [namespace = namespace],
-                        count = objects,
-                        seconds = estimate_s
-                    ),
-                    NamespaceDecision::ContentFails { resources } => {
-                        parts!(
-                            self.lang,
-                            step_decided_content_fails,
-                            [namespace = namespace],
-                            count = resources
-                        )
-                    }
-                    NamespaceDecision::DiscoveryIncomplete => {
-                        parts!(self.lang, step_decided_discovery, [namespace = namespace])
-                    }
-                    NamespaceDecision::Finalize => {
-                        parts!(self.lang, step_decided_finalize, [namespace = namespace])
-                    }
-                }
-            }
-        }
     }
 
     pub(super) fn actor(&self, actor: Actor) -> [Part; 1] {
@@ -405,7 +309,7 @@ impl Formatter<'_> {
     }
 
     fn queue(&self, queue: QueueName) -> [Part; 1] {
-        [word(match queue {
+        [identifier(match queue {
             QueueName::GraphChanges => "graphChanges",
             QueueName::AttemptToDelete => "attemptToDelete",
             QueueName::AttemptToOrphan => "attemptToOrphan",
@@ -417,7 +321,7 @@ impl Formatter<'_> {
         })]
     }
 
-    fn identity(&self, identity: Identity) -> [Part; 1] {
+    pub(super) fn identity(&self, identity: Identity) -> [Part; 1] {
         [object(self.names, identity)]
     }
 
@@ -489,10 +393,6 @@ pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
         Actor::StatefulSetController => tr!(lang, step_stateful_set_controller),
         Actor::DaemonSetController => tr!(lang, step_daemon_set_controller),
     }
-}
-
-pub(super) fn policy_word(names: &Names, policy: Policy) -> &str {
-    crate::wire::policy(names, policy)
 }
 
 fn why_text(why: Why, lang: Lang) -> &'static str {

@@ -3,30 +3,34 @@
 
 mod api_message;
 mod changes;
+mod decision;
 mod diagnosis;
 mod effect;
+mod event_message;
 mod node_effect;
 mod note;
 mod part;
-
 mod request;
 mod rule;
 mod switch;
+mod validation_message;
 mod verdict;
 mod workload_effect;
 
 pub use crate::catalogue::Lang;
+pub use crate::compat::renamed::text::*;
 pub use crate::error::message::describe_error;
 pub use crate::wire::workload_message::{Words, condition_message, sync_error};
-pub use api_message::{event_message, status_message};
+pub use api_message::status_message;
 pub use changes::taint_text;
 pub use diagnosis::{aim, blocker, edit_without_command, link_text, missing, outcome, problem};
 pub use effect::{sentence, sentence_parts};
-pub use node_effect::{node_effect_word, zone_name};
+pub use event_message::{event_message, workload_event};
+pub use node_effect::{node_effect_id, zone_name};
 pub use note::{describe_note, describe_notes, refusal_note};
 pub use part::{Part, join};
 pub use request::describe_request;
 pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::switch;
 pub use verdict::{assumption, explanation, fate, reason, reason_sentence, waits_for};
-pub use workload_effect::{workload_event, workload_key};
+pub use workload_effect::workload_key;

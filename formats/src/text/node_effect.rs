@@ -1,16 +1,22 @@
+//! Describes the effects of the node lifecycle and taint eviction controllers.
+
 use super::Lang;
-use super::part::{Part, parts, text, time, word};
+use super::part::{Part, identifier, parts, text, time};
 use kubeloupe_core::nodes::{NodeEffect, Rate, SkipReason, ZoneKey, ZoneState};
 use kubeloupe_core::object::{Name, Names};
 
-/// What happened in the nodes' controllers, as a sentence.
 pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec<Part> {
-    let node = |name: &Name| [word(names.text(*name))];
-    let zone = |key: &ZoneKey| [word(zone_name(*key, names))];
+    let node = |name: &Name| [identifier(names.text(*name))];
+    let zone = |key: &ZoneKey| [identifier(zone_name(*key, names))];
     let state = |state: ZoneState| state_text(state, lang);
     let number = |number: &dyn ToString| [text(number.to_string())];
-    let pod =
-        |namespace: &Name, name: &Name| [word(format!("{}/{}", names.text(*namespace), names.text(*name)))];
+    let pod = |namespace: &Name, name: &Name| {
+        [identifier(format!(
+            "{}/{}",
+            names.text(*namespace),
+            names.text(*name)
+        ))]
+    };
     match effect {
         NodeEffect::Passed { nodes, skipped: 0 } => parts!(lang, node_checked, [], count = nodes),
         NodeEffect::Passed { nodes, skipped } => {
@@ -111,7 +117,7 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
     }
 }
 
-/// A zone as people write it: `region/zone`, or the one that is there. Nodes without labels are in the zone `-`.
+/// Formats a zone as `region/zone`, omitting an empty part. The zone of nodes without labels is `-`.
 pub fn zone_name(zone: ZoneKey, names: &Names) -> String {
     match (names.text(zone.region), names.text(zone.zone)) {
         ("", "") => "-".to_owned(),
@@ -148,8 +154,8 @@ fn skip_text(why: SkipReason, lang: Lang) -> &'static str {
     }
 }
 
-/// The word for a kind of effect in traces.
-pub fn node_effect_word(effect: &NodeEffect) -> &'static str {
+/// The id of an effect's type in traces.
+pub fn node_effect_id(effect: &NodeEffect) -> &'static str {
     match effect {
         NodeEffect::Passed { .. } => "nodesPassed",
         NodeEffect::Silent { .. } => "nodeSilent",

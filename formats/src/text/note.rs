@@ -1,3 +1,5 @@
+//! Describes the notes about an input.
+
 use super::Lang;
 use super::switch::switch;
 use crate::dump::note::NotListed;
@@ -10,24 +12,24 @@ use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sorted::{SortedMap, SortedSet};
 use kubeloupe_core::versions::{COMPARED, what_changes};
 
-/// More objects than these are only counted.
-const NAMED: usize = 3;
+/// The number of objects or files that are named; the rest are counted.
+const MAX_NAMED: usize = 3;
 
-/// That an action of the scenario was refused, as a sentence.
-pub fn refusal_note(lang: Lang, at: &str, asked: &str, code: &str, message: &str, rule: &str) -> String {
+/// Describes a scenario action that the API server rejected.
+pub fn refusal_note(lang: Lang, at: &str, request: &str, code: &str, message: &str, rule: &str) -> String {
     let message = message.trim_end_matches('.');
     tr!(
         lang,
         note_action_refused,
         time = at,
-        request = asked,
+        request = request,
         status = code,
         message = message,
         rule = rule
     )
 }
 
-/// A note of the reader as a sentence.
+/// Describes a note in one sentence.
 pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
     let (names, kinds) = (&cluster.names, &cluster.kinds);
     match note {
@@ -221,7 +223,7 @@ fn not_listed(why: NotListed, lang: Lang) -> String {
     text.to_owned()
 }
 
-/// What is certain of a minor that was not compared.
+/// Lists the known differences of a version that was not compared with upstream.
 fn older_minor(minor: u32, lang: Lang) -> String {
     let known = what_changes(*COMPARED.start(), minor)
         .into_iter()
@@ -234,12 +236,12 @@ fn older_minor(minor: u32, lang: Lang) -> String {
     }
 }
 
-/// Notes as sentences, folded: of many things that were left out for one reason the first is named, and the others are
-/// counted.
+/// Describes notes, one sentence each. If many parts of the input were skipped for the same reason, only the first
+/// are named and the rest are counted.
 pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
     let mut files: usize = 0;
-    let mut told: SortedSet<(&str, &str)> = SortedSet::new();
+    let mut reported: SortedSet<(&str, &str)> = SortedSet::new();
     let mut counts: SortedMap<(&str, &str), u64> = SortedMap::new();
     for note in notes {
         if let Note::Skipped { place, why, .. } = note {
@@ -253,16 +255,16 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
         match note {
             Note::FileSkipped(_) if note.issue() == Some(Issue::DuplicateKey) => {
                 with_duplicates += 1;
-                if with_duplicates <= NAMED {
+                if with_duplicates <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));
                 }
             }
             Note::Skipped { place: at, why, .. } => {
                 let key = (at.source.as_str(), why.word());
                 let count = counts.get(&key).copied().unwrap_or(1);
-                if count <= NAMED as u64 {
+                if count <= MAX_NAMED as u64 {
                     lines.push(describe_note(note, cluster, lang));
-                } else if told.insert(key) {
+                } else if reported.insert(key) {
                     lines.push(tr!(
                         lang,
                         note_skipped_more,
@@ -274,22 +276,22 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
             }
             Note::FileSkipped(_) if !note.is_warning() => {
                 files += 1;
-                if files <= NAMED {
+                if files <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));
                 }
             }
             note => lines.push(describe_note(note, cluster, lang)),
         }
     }
-    if with_duplicates > NAMED {
+    if with_duplicates > MAX_NAMED {
         lines.push(tr!(
             lang,
             note_duplicate_keys_more,
-            count = with_duplicates - NAMED
+            count = with_duplicates - MAX_NAMED
         ));
     }
-    if files > NAMED {
-        let more = files - NAMED;
+    if files > MAX_NAMED {
+        let more = files - MAX_NAMED;
         lines.push(tr!(lang, note_files_skipped_more, count = more));
     }
     lines
@@ -306,9 +308,13 @@ fn skipped(why: Skipped, lang: Lang) -> &'static str {
 }
 
 fn objects(cluster: &Cluster, keys: &[ObjectKey], lang: Lang) -> String {
-    let named: Vec<String> = keys.iter().take(NAMED).map(|key| object(cluster, key)).collect();
+    let named: Vec<String> = keys
+        .iter()
+        .take(MAX_NAMED)
+        .map(|key| object(cluster, key))
+        .collect();
     let named = named.join(lang.comma());
-    match keys.len().checked_sub(NAMED) {
+    match keys.len().checked_sub(MAX_NAMED) {
         None | Some(0) => named,
         Some(more) => tr!(lang, common_and_more, names = named, count = more.to_string()),
     }

@@ -1,25 +1,25 @@
+//! Sentences that are split into parts, so that a user interface can format identifiers and link objects.
+
 use crate::catalogue::Piece;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Duration, Name, Names, OwnerReference};
 
-/// A piece of a sentence. Put together, the pieces are the sentence.
+/// A part of a sentence. [`join`] concatenates the parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// Words.
+    /// Plain text.
     Text(String),
-    /// A word of Kubernetes: a finalizer, a queue, a policy.
+    /// A Kubernetes identifier, such as a finalizer, a queue or a policy.
     Word(String),
-    /// An object, to be made a link.
+    /// An object, which can be rendered as a link.
     Object {
-        /// How it is written.
         text: String,
-        /// Which one it is; the namespace of an owner is that of the dependent.
+        /// An owner has the namespace of its dependent.
         identity: Identity,
     },
 }
 
 impl Part {
-    /// How it is written.
     pub fn text(&self) -> &str {
         match self {
             Part::Text(text) | Part::Word(text) | Part::Object { text, .. } => text,
@@ -27,7 +27,7 @@ impl Part {
     }
 }
 
-/// The sentence that the parts are.
+/// Concatenates the parts into plain text.
 pub fn join(parts: &[Part]) -> String {
     parts.iter().map(Part::text).collect()
 }
@@ -42,7 +42,8 @@ pub(super) fn object(names: &Names, identity: Identity) -> Part {
     Part::Object { text, identity }
 }
 
-/// The owner that a reference in an object of `namespace` names: `Kind name`, since references have no namespace.
+/// The owner that `reference` names, for a dependent in `namespace`. It is shown as `Kind name`, because an owner
+/// reference has no namespace.
 pub(super) fn owner(names: &Names, reference: &OwnerReference, namespace: Name) -> Part {
     let text = format!("{} {}", names.text(reference.kind), names.text(reference.name));
     Part::Object {
@@ -51,7 +52,7 @@ pub(super) fn owner(names: &Names, reference: &OwnerReference, namespace: Name) 
     }
 }
 
-pub(super) fn word(text: impl Into<String>) -> Part {
+pub(super) fn identifier(text: impl Into<String>) -> Part {
     Part::Word(text.into())
 }
 
@@ -59,8 +60,8 @@ pub(super) fn text(text: impl Into<String>) -> Part {
     Part::Text(text.into())
 }
 
-/// `parts` with the separators of an enumeration between them.
-pub(super) fn listed(parts: impl IntoIterator<Item = Vec<Part>>, separator: &str) -> Vec<Part> {
+/// Concatenates `parts` with `separator` between them.
+pub(super) fn separated(parts: impl IntoIterator<Item = Vec<Part>>, separator: &str) -> Vec<Part> {
     let mut all = Vec::new();
     for (index, part) in parts.into_iter().enumerate() {
         if index > 0 {
@@ -115,7 +116,8 @@ mod tests {
 
     #[test]
     fn times_are_rounded_to_milliseconds() {
-        let times = [0, 1_000, 49_999_999, 999_999_999, 30_050_000_001].map(|one| join(&time(one)));
+        let times =
+            [0, 1_000, 49_999_999, 999_999_999, 30_050_000_001].map(|nanoseconds| join(&time(nanoseconds)));
         assert_eq!(times, ["0s", "0.000001s", "50ms", "1s", "30.05s"]);
     }
 }

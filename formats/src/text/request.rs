@@ -1,26 +1,27 @@
+//! Describes API requests and responses.
+
 use super::Lang;
-use super::effect::policy_word;
-use super::part::{Part, join, object, parts, text, word};
+use super::part::{Part, identifier, join, object, parts, text};
 use crate::wire;
 use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Kinds, Name, Names};
 
-/// A request in one line: `DELETE Pod shop/web-1 (Background, uid …)`. It is the same in every language.
-pub fn describe_request(names: &Names, kinds: &Kinds, asked: &Request) -> String {
-    join(&request(names, kinds, asked))
+/// Describes a request in one line: `DELETE Pod shop/web-1 (Background, uid …)`. It is not translated.
+pub fn describe_request(names: &Names, kinds: &Kinds, request: &Request) -> String {
+    join(&request_parts(names, kinds, request))
 }
 
-pub(super) fn request(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Part> {
+pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Part> {
     let (target, kind) = (&request.target, kinds.get(request.target.kind));
-    let mut parts = vec![word(method(&request.verb)), text(" ")];
+    let mut parts = vec![identifier(method(&request.verb)), text(" ")];
     let name = match &request.verb {
         Verb::Create(create) => create.object.meta.name,
         _ => target.name,
     };
     if name == Name::EMPTY {
         let resource = names.text(kind.resource);
-        parts.push(word(match target.namespace {
+        parts.push(identifier(match target.namespace {
             Name::EMPTY => resource.to_owned(),
             namespace => format!("{resource} {}", names.text(namespace)),
         }));
@@ -44,11 +45,15 @@ pub(super) fn request(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Pa
                 .map(|version| format!("resourceVersion {version}"));
             let uid = patch.uid.map(|uid| format!("uid {}", names.text(uid)));
             let condition = patch.pod_condition.map(|condition| {
-                let of = match condition.observed_generation {
+                let generation_text = match condition.observed_generation {
                     0 => String::new(),
                     generation => format!(" of generation {generation}"),
                 };
-                format!("{}={}{of}", names.text(condition.kind), condition.status.text())
+                format!(
+                    "{}={}{generation_text}",
+                    names.text(condition.kind),
+                    condition.status.text()
+                )
             });
             condition.into_iter().chain(uid).chain(version).collect()
         }
@@ -75,7 +80,7 @@ fn method(verb: &Verb) -> &'static str {
 fn delete_details(names: &Names, options: &DeleteOptions) -> Vec<String> {
     let mut details = Vec::new();
     if let Some(policy) = options.policy {
-        details.push(policy_word(names, policy).to_owned());
+        details.push(wire::policy(names, policy).to_owned());
     }
     if let Some(orphan) = options.orphan_dependents {
         details.push(format!("orphanDependents {orphan}"));
@@ -95,8 +100,8 @@ fn delete_details(names: &Names, options: &DeleteOptions) -> Vec<String> {
     details
 }
 
-/// Code and reason of an answer.
-pub(super) fn answer(response: &Response, lang: Lang) -> Vec<Part> {
+/// The status code and reason of a response.
+pub(super) fn response_parts(response: &Response, lang: Lang) -> Vec<Part> {
     let code = match response.reason() {
         Some(reason) => format!("{} {}", response.code, wire::reason(reason)),
         None => response.code.to_string(),
@@ -105,9 +110,9 @@ pub(super) fn answer(response: &Response, lang: Lang) -> Vec<Part> {
         Body::List(objects) => parts!(
             lang,
             step_list_response,
-            [status = [word(code)]],
+            [status = [identifier(code)]],
             count = objects.len()
         ),
-        Body::Object(_) | Body::Status(_) => vec![word(code)],
+        Body::Object(_) | Body::Status(_) => vec![identifier(code)],
     }
 }

@@ -1,9 +1,11 @@
+//! Describes the fates, reasons and assumptions of a forecast.
+
 use super::Lang;
-use super::part::{Part, join, listed, object, parts, text};
+use super::part::{Part, join, object, parts, separated, text};
 use kubeloupe_core::analyse::{Assumption, Because, Fate, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
-/// A fate in words.
+/// The display name of a fate.
 pub fn fate(fate: Fate, lang: Lang) -> &'static str {
     match fate {
         Fate::Deleted => tr!(lang, verdict_fate_deleted),
@@ -18,7 +20,7 @@ pub fn fate(fate: Fate, lang: Lang) -> &'static str {
     }
 }
 
-/// A reason in words, without the objects that it is about.
+/// Describes a reason, without naming the related objects.
 pub fn reason(reason: Reason, lang: Lang) -> &'static str {
     match reason {
         Reason::Requested => tr!(lang, verdict_reason_requested),
@@ -51,27 +53,27 @@ pub fn explanation(because: &Because, lang: Lang) -> &'static str {
     super::rule::forecast_reason(because.rule.0, lang).unwrap_or_else(|| reason(because.reason, lang))
 }
 
-/// A link of the chain of reasons, with the objects that it is about.
+/// Describes one entry in a chain of causes, with the related objects.
 pub fn reason_sentence(because: &Because, names: &Names, lang: Lang) -> Vec<Part> {
-    let words = text(explanation(because, lang));
+    let description = text(explanation(because, lang));
     if because.refs.is_empty() {
-        return vec![words];
+        return vec![description];
     }
     let objects = because.refs.iter().map(|&identity| vec![object(names, identity)]);
     parts!(
         lang,
         common_labelled,
-        [label = [words], text = listed(objects, lang.comma())]
+        [label = [description], text = separated(objects, lang.comma())]
     )
 }
 
-/// What an object waits for, in words. In English this is also how scenario files and results write it.
+/// Describes what an object waits for. The English text is also the syntax of scenario files and results.
 pub fn waits_for(waits: &WaitsFor, names: &Names, lang: Lang) -> String {
     match waits {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
         }
-        WaitsFor::Dependent(one) | WaitsFor::Instance(one) => join(&[object(names, *one)]),
+        WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) => join(&[object(names, *identity)]),
         WaitsFor::Refusal(dependent) => {
             tr!(
                 lang,
@@ -91,7 +93,7 @@ pub fn waits_for(waits: &WaitsFor, names: &Names, lang: Lang) -> String {
     }
 }
 
-/// What a verdict takes for granted, in words.
+/// Describes an assumption behind a verdict.
 pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: Lang) -> String {
     let named = |kind: Name, name: Name| format!("{} {}", names.text(kind), names.text(name));
     match assumption {

@@ -1,18 +1,19 @@
+//! Describes the effects of the workload controllers.
+
 use super::effect::Formatter;
-use super::part::{Part, listed, object, parts, text, word};
+use super::event_message::workload_event;
+use super::part::{Part, identifier, object, parts, separated, text};
 use crate::epoch::Epoch;
 use crate::wire::workload_message::{Words, sync_error};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;
-use kubeloupe_core::workloads::deployment::DeploymentEvent;
-use kubeloupe_core::workloads::replica_set::PodEvent;
-use kubeloupe_core::workloads::{Expected, PodKey, Verdict, WorkloadEffect, WorkloadEvent, WorkloadWhat};
+use kubeloupe_core::workloads::{Expected, PodKey, Verdict, WorkloadEffect, WorkloadWhat};
 
-/// Most pods that are named in a sentence.
-const NAMED_PODS: usize = 5;
+/// The maximum number of pods that a sentence names.
+const MAX_NAMED_PODS: usize = 5;
 
-/// `ReplicaSet shop/web`: the object that a key of a queue means.
+/// Formats a work queue key as an object reference, such as `ReplicaSet shop/web`.
 pub fn workload_key(names: &Names, queue: QueueName, key: Name) -> String {
     let kind = match queue {
         QueueName::Deployment => "Deployment",
@@ -23,88 +24,11 @@ pub fn workload_key(names: &Names, queue: QueueName, key: Name) -> String {
     format!("{kind} {}", names.text(key))
 }
 
-/// Type, reason and message of an Event, in the controller's own words; `name` is that of the object it is about.
-pub fn workload_event(
-    words: Words<'_>,
-    name: &str,
-    event: &WorkloadEvent,
-) -> (&'static str, &'static str, String) {
-    let named = |name: Name| words.names.text(name);
-    let error = |error| sync_error(words, Epoch::DEFAULT, error);
-    match event {
-        WorkloadEvent::Pod(PodEvent::Created(pod)) => (
-            "Normal",
-            "SuccessfulCreate",
-            format!("Created pod: {}", named(*pod)),
-        ),
-        WorkloadEvent::Pod(PodEvent::Deleted(pod)) => (
-            "Normal",
-            "SuccessfulDelete",
-            format!("Deleted pod: {}", named(*pod)),
-        ),
-        WorkloadEvent::Pod(PodEvent::CreateFailed(why)) => (
-            "Warning",
-            "FailedCreate",
-            format!("Error creating: {}", error(why)),
-        ),
-        WorkloadEvent::Pod(PodEvent::DeleteFailed(why)) => (
-            "Warning",
-            "FailedDelete",
-            format!("Error deleting: {}", error(why)),
-        ),
-        WorkloadEvent::Deployment(event) => match event {
-            DeploymentEvent::Scaled { set, from, to } => (
-                "Normal",
-                "ScalingReplicaSet",
-                format!(
-                    "Scaled {} replica set {} from {from} to {to}",
-                    if from < to { "up" } else { "down" },
-                    named(*set)
-                ),
-            ),
-            DeploymentEvent::CreateFailed(set, why) => (
-                "Warning",
-                "ReplicaSetCreateError",
-                format!(
-                    "Failed to create new replica set {:?}: {}",
-                    named(*set),
-                    error(why)
-                ),
-            ),
-            DeploymentEvent::SelectingAll => (
-                "Warning",
-                "SelectingAll",
-                "This deployment is selecting all pods. A non-empty selector is required.".to_owned(),
-            ),
-            DeploymentEvent::RolledBack(revision) => (
-                "Normal",
-                "DeploymentRollback",
-                format!("Rolled back deployment {name:?} to revision {revision}"),
-            ),
-            DeploymentEvent::RollbackUnchanged => (
-                "Warning",
-                "DeploymentRollbackTemplateUnchanged",
-                format!("The rollback revision contains the same template as current deployment {name:?}"),
-            ),
-            DeploymentEvent::NoLastRevision => (
-                "Warning",
-                "DeploymentRollbackRevisionNotFound",
-                "Unable to find last revision.".to_owned(),
-            ),
-            DeploymentEvent::NoSuchRevision => (
-                "Warning",
-                "DeploymentRollbackRevisionNotFound",
-                "Unable to find the revision to rollback to.".to_owned(),
-            ),
-        },
-    }
-}
-
 impl Formatter<'_> {
     pub(super) fn workload(&self, effect: &WorkloadEffect) -> Vec<Part> {
         let key = self.key(effect.queue, effect.key);
         let number = |number: &dyn ToString| [text(number.to_string())];
-        let error = |error| [text(sync_error(self.words(), Epoch::DEFAULT, error))];
+        let error = |error| [text(sync_error(self.context(), Epoch::DEFAULT, error))];
         match &effect.what {
             WorkloadWhat::Gate { verdict, expected } => {
                 let left = self.counters(expected.as_ref());
@@ -146,13 +70,13 @@ impl Formatter<'_> {
             WorkloadWhat::ExpectsDeletions(pods) => {
                 let mut shown: Vec<Vec<Part>> = pods
                     .iter()
-                    .take(NAMED_PODS)
+                    .take(MAX_NAMED_PODS)
                     .map(|pod| self.pod(*pod).to_vec())
                     .collect();
-                if pods.len() > NAMED_PODS {
+                if pods.len() > MAX_NAMED_PODS {
                     shown.push(vec![text("…")]);
                 }
-                let shown = listed(shown, self.lang.comma());
+                let shown = separated(shown, self.lang.comma());
                 parts!(
                     self.lang,
                     workload_deletions_expected,
@@ -222,7 +146,11 @@ impl Formatter<'_> {
                 parts!(
                     self.lang,
                     workload_name_computed,
-                    [object = key, name = [word(self.names.text(*name))], count = count]
+                    [
+                        object = key,
+                        name = [identifier(self.names.text(*name))],
+                        count = count
+                    ]
                 )
             }
             WorkloadWhat::Collided {
@@ -231,7 +159,7 @@ impl Formatter<'_> {
             } => parts!(
                 self.lang,
                 workload_name_collided,
-                [object = key, name = [word(self.names.text(*name))]],
+                [object = key, name = [identifier(self.names.text(*name))]],
                 count = collision_count
             ),
             WorkloadWhat::RevisionChosen { name, number: count } => parts!(
@@ -239,13 +167,13 @@ impl Formatter<'_> {
                 workload_revision_chosen,
                 [
                     object = key,
-                    name = [word(self.names.text(*name))],
+                    name = [identifier(self.names.text(*name))],
                     revision = number(count)
                 ]
             ),
             WorkloadWhat::Event(event) => {
                 let name = self.names.text(effect.key).rsplit('/').next().unwrap_or_default();
-                let (_, reason, message) = workload_event(self.words(), name, event);
+                let (_, reason, message) = workload_event(self.context(), name, event);
                 parts!(
                     self.lang,
                     workload_event,
@@ -265,7 +193,7 @@ impl Formatter<'_> {
         }
     }
 
-    fn words(&self) -> Words<'_> {
+    fn context(&self) -> Words<'_> {
         Words {
             names: self.names,
             kinds: self.kinds,
@@ -297,8 +225,7 @@ impl Formatter<'_> {
         )]
     }
 
-    /// The object that a key means.
     pub(super) fn key(&self, queue: QueueName, key: Name) -> [Part; 1] {
-        [word(workload_key(self.names, queue, key))]
+        [identifier(workload_key(self.names, queue, key))]
     }
 }

@@ -1,47 +1,48 @@
-//! What differs between the minors of Kubernetes, for programs and for people.
+//! Reports the differences between Kubernetes minor versions, as JSON or text.
 
 mod table;
 
+pub use crate::compat::renamed::versions::*;
 pub use crate::dump::inference::InferredVersion;
 pub use crate::minor::parse_minor;
 pub use crate::version_choice::VersionChoice;
 pub use table::{changes_text, table_text};
 
 use crate::json::to_json;
-use crate::text::{Lang, switch};
+use crate::text::{Lang, switch as describe_switch};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::SortedMap;
 use kubeloupe_core::versions::{self, Evidence, OnIn, Part, Switch};
 use serde::Serialize;
 
-/// One behaviour that is different in another minor.
+/// A behaviour that differs between two minor versions.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct VersionChange {
     /// The name of the switch.
     pub switch: &'static str,
-    /// How it stands in the new minor.
+    /// Whether the switch is on in the target version.
     pub on: bool,
-    /// 1 where it changes which objects live, what is evicted or when; 2 where only requests, retries, codes, events or
-    /// texts change.
+    /// 1 if the change affects which objects survive, or what is evicted and when. 2 if it affects only requests,
+    /// retries, status codes, Events or messages.
     pub priority: u32,
-    /// Whose behaviour it is.
+    /// The affected component; see [`part_id`].
     pub part: &'static str,
-    /// The rules that it changes.
+    /// The ids of the affected rules.
     pub rules: &'static [&'static str],
-    /// The feature gate that switches it.
+    /// The feature gate that controls it.
     pub gate: Option<&'static str>,
-    /// The first patch release that has it, where that is not the minor's first.
+    /// The first patch release with the behaviour, unless that is the `.0` release.
     pub patch: Option<&'static str>,
-    /// Whether the mechanism is simulated, so that the change can be seen.
+    /// Whether the behaviour is simulated.
     pub simulated: bool,
-    /// What the old minor does.
+    /// The behaviour in the source version.
     pub before: &'static str,
-    /// What the new minor does.
+    /// The behaviour in the target version.
     pub after: &'static str,
 }
 
-/// What is different in 1.`to` for whoever comes from 1.`from`: outcomes before requests.
+/// Lists the changes from 1.`from` to 1.`to`, ordered by priority.
 pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
     versions::what_changes(from, to)
         .into_iter()
@@ -49,13 +50,13 @@ pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
             switch: change.switch.name(),
             on: change.on,
             priority: change.switch.priority().number(),
-            part: part_word(change.switch.part()),
+            part: part_id(change.switch.part()),
             rules: change.switch.rules(),
             gate: change.switch.gate().map(|gate| gate.name()),
             patch: change.switch.patch(),
             simulated: change.switch.is_simulated(),
-            before: switch(change.switch, !change.on, lang),
-            after: switch(change.switch, change.on, lang),
+            before: describe_switch(change.switch, !change.on, lang),
+            after: describe_switch(change.switch, change.on, lang),
         })
         .collect()
 }
@@ -64,82 +65,82 @@ pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SwitchReport {
-    /// Its name.
+    /// The name of the switch.
     pub switch: &'static str,
-    /// The first minor in which it is on, such as `1.34`.
+    /// The first version in which it is on, such as `1.34`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
-    /// The last minor in which it is on.
+    /// The last version in which it is on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
-    /// 1 for outcomes, 2 for requests.
+    /// See [`VersionChange::priority`].
     pub priority: u32,
-    /// Whose behaviour it is.
+    /// The affected component; see [`part_id`].
     pub part: &'static str,
-    /// The rules that it changes.
+    /// The ids of the affected rules.
     pub rules: &'static [&'static str],
-    /// The feature gate that switches it.
+    /// The feature gate that controls it.
     pub gate: Option<&'static str>,
-    /// The first patch release that has it, where that is not the minor's first.
+    /// The first patch release with the behaviour, unless that is the `.0` release.
     pub patch: Option<&'static str>,
-    /// Whether the mechanism is simulated.
+    /// Whether the behaviour is simulated.
     pub simulated: bool,
-    /// Whether it is known from releases older than 1.29 alone.
+    /// Whether the only evidence for it comes from releases older than 1.29.
     pub older: bool,
-    /// What holds while it is off.
+    /// The behaviour while the switch is off.
     pub off: &'static str,
-    /// What holds while it is on.
+    /// The behaviour while the switch is on.
     pub on: &'static str,
 }
 
-/// The table of switches.
+/// Describes every switch.
 pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
     let minor = |minor: u32| Some(format!("1.{minor}"));
     Switch::ALL
         .iter()
-        .map(|&one| SwitchReport {
-            switch: one.name(),
-            since: match one.on_in() {
+        .map(|&switch| SwitchReport {
+            switch: switch.name(),
+            since: match switch.on_in() {
                 OnIn::Since(first) => minor(first),
                 OnIn::Until(_) | OnIn::None => None,
             },
-            until: match one.on_in() {
+            until: match switch.on_in() {
                 OnIn::Until(last) => minor(last),
                 OnIn::Since(_) | OnIn::None => None,
             },
-            priority: one.priority().number(),
-            part: part_word(one.part()),
-            rules: one.rules(),
-            gate: one.gate().map(|gate| gate.name()),
-            patch: one.patch(),
-            simulated: one.is_simulated(),
-            older: one.evidence() == Evidence::Older,
-            off: switch(one, false, lang),
-            on: switch(one, true, lang),
+            priority: switch.priority().number(),
+            part: part_id(switch.part()),
+            rules: switch.rules(),
+            gate: switch.gate().map(|gate| gate.name()),
+            patch: switch.patch(),
+            simulated: switch.is_simulated(),
+            older: switch.evidence() == Evidence::Older,
+            off: describe_switch(switch, false, lang),
+            on: describe_switch(switch, true, lang),
         })
         .collect()
 }
 
-/// [`what_changes`] as one JSON document in one line.
+/// [`what_changes`] as single-line JSON.
 pub fn changes_json(from: u32, to: u32, lang: Lang) -> String {
     to_json(&what_changes(from, to, lang))
 }
 
-/// [`switch_table`] as one JSON document in one line.
+/// [`switch_table`] as single-line JSON.
 pub fn table_json(lang: Lang) -> String {
     to_json(&switch_table(lang))
 }
 
-/// The switches that stand otherwise than the version has them.
-pub(crate) fn switches_set(cluster: &Cluster) -> SortedMap<&'static str, bool> {
+/// The switches that differ from the defaults of the cluster's version.
+pub(crate) fn overridden_switches(cluster: &Cluster) -> SortedMap<&'static str, bool> {
     let differences = cluster.overrides.differences(cluster.minor);
     differences
         .map(|setting| (setting.switch.name(), setting.on))
         .collect()
 }
 
-/// The word for a part in tables and JSON.
-pub fn part_word(part: Part) -> &'static str {
+/// The id of a component in text and JSON reports.
+pub fn part_id(part: Part) -> &'static str {
     match part {
         Part::GarbageCollector => "garbagecollector",
         Part::Namespaces => "namespace",
@@ -156,26 +157,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_change_says_what_was_and_what_is() {
-        let [forth] = &what_changes(32, 33, Lang::En)
+    fn downgrade_swaps_before_and_after() {
+        let [upgrade] = &what_changes(32, 33, Lang::En)
             .into_iter()
             .filter(|change| change.switch == "namespace_pods_first")
             .collect::<Vec<_>>()[..]
         else {
-            panic!("one change")
+            panic!("expected exactly one change")
         };
-        assert!(forth.on && forth.simulated && forth.priority == 1);
-        assert_eq!(forth.gate, Some("OrderedNamespaceDeletion"));
-        assert!(forth.after.contains("pods are deleted first"), "{}", forth.after);
-        let back = what_changes(33, 32, Lang::En);
-        let back = back.iter().find(|change| change.switch == forth.switch);
-        let back = back.expect("it is there both ways");
-        assert_eq!((back.before, back.after), (forth.after, forth.before));
+        assert!(upgrade.on && upgrade.simulated && upgrade.priority == 1);
+        assert_eq!(upgrade.gate, Some("OrderedNamespaceDeletion"));
+        assert!(
+            upgrade.after.contains("pods are deleted first"),
+            "{}",
+            upgrade.after
+        );
+        let downgrade = what_changes(33, 32, Lang::En);
+        let downgrade = downgrade.iter().find(|change| change.switch == upgrade.switch);
+        let downgrade = downgrade.expect("the downgrade has the same change");
+        assert_eq!(
+            (downgrade.before, downgrade.after),
+            (upgrade.after, upgrade.before)
+        );
         assert!(what_changes(37, 37, Lang::Zh).is_empty());
     }
 
     #[test]
-    fn every_switch_is_told_in_both_languages() {
+    fn every_switch_is_described_in_both_languages() {
         for (english, chinese) in switch_table(Lang::En).iter().zip(switch_table(Lang::Zh)) {
             assert_ne!(english.on, english.off, "{}", english.switch);
             assert_ne!(chinese.on, chinese.off, "{}", english.switch);

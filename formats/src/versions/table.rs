@@ -1,10 +1,12 @@
-use crate::text::{Lang, describe_note, switch};
+//! The plain-text reports of switches and version changes.
+
+use crate::text::{Lang, describe_note, switch as describe_switch};
 use crate::version_choice::minor_note;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::{COMPARED, KNOWN, OnIn, Priority, Switch, SwitchChange, what_changes};
 
-/// Every switch, the newest first, for people.
+/// Lists every switch as plain text, the newest first.
 pub fn table_text(lang: Lang) -> String {
     let mut lines = vec![tr!(
         lang,
@@ -14,33 +16,33 @@ pub fn table_text(lang: Lang) -> String {
         first = COMPARED.start(),
         last = COMPARED.end()
     )];
-    let mut ways: Vec<OnIn> = Vec::new();
-    for &one in Switch::ALL {
-        if !ways.contains(&one.on_in()) {
-            ways.push(one.on_in());
+    let mut ranges: Vec<OnIn> = Vec::new();
+    for &switch in Switch::ALL {
+        if !ranges.contains(&switch.on_in()) {
+            ranges.push(switch.on_in());
         }
     }
-    sort_by_key(&mut ways, |way| match *way {
+    sort_by_key(&mut ranges, |range| match *range {
         OnIn::Since(first) => (0, u32::MAX - first),
         OnIn::Until(last) => (1, u32::MAX - last),
         OnIn::None => (2, 0),
     });
-    for way in ways {
+    for range in ranges {
         lines.push(String::new());
-        lines.push(match way {
+        lines.push(match range {
             OnIn::Since(first) => tr!(lang, versions_since, minor = first),
             OnIn::Until(last) => tr!(lang, versions_until, minor = last),
             OnIn::None => tr!(lang, versions_never).to_owned(),
         });
-        for &one in Switch::ALL.iter().filter(|one| one.on_in() == way) {
-            lines.push(format!("  {}", head(one, lang)));
-            lines.push(format!("    {}", switch(one, true, lang)));
+        for &switch in Switch::ALL.iter().filter(|switch| switch.on_in() == range) {
+            lines.push(format!("  {}", heading(switch, lang)));
+            lines.push(format!("    {}", describe_switch(switch, true, lang)));
         }
     }
     lines.join("\n")
 }
 
-/// What is different in 1.`to` for whoever comes from 1.`from`, for people.
+/// Lists the changes from 1.`from` to 1.`to` as plain text.
 pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
     let (old, new) = (from.to_string(), to.to_string());
     let changes = what_changes(from, to);
@@ -54,19 +56,22 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
         (Priority::Outcome, tr!(lang, versions_outcomes)),
         (Priority::Requests, tr!(lang, versions_requests)),
     ] {
-        let of_it: Vec<&SwitchChange> = changes
+        let with_priority: Vec<&SwitchChange> = changes
             .iter()
             .filter(|change| change.switch.priority() == priority)
             .collect();
-        if of_it.is_empty() {
+        if with_priority.is_empty() {
             continue;
         }
         lines.push(String::new());
         lines.push(title.to_owned());
-        for change in of_it {
-            lines.push(format!("  {}", head(change.switch, lang)));
-            lines.push(format!("  - {}", switch(change.switch, !change.on, lang)));
-            lines.push(format!("  + {}", switch(change.switch, change.on, lang)));
+        for change in with_priority {
+            lines.push(format!("  {}", heading(change.switch, lang)));
+            lines.push(format!(
+                "  - {}",
+                describe_switch(change.switch, !change.on, lang)
+            ));
+            lines.push(format!("  + {}", describe_switch(change.switch, change.on, lang)));
         }
     }
     for note in [from, to].into_iter().filter_map(minor_note) {
@@ -76,19 +81,19 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
     lines.join("\n")
 }
 
-/// The name of a switch, with what belongs to it.
-fn head(one: Switch, lang: Lang) -> String {
-    let mut remarks = vec![super::part_word(one.part()).to_owned()];
-    if let Some(gate) = one.gate() {
+/// The name of a switch, with its component, feature gate and patch release.
+fn heading(switch: Switch, lang: Lang) -> String {
+    let mut remarks = vec![super::part_id(switch.part()).to_owned()];
+    if let Some(gate) = switch.gate() {
         remarks.push(tr!(lang, versions_gate, name = gate.name()));
     }
-    if let Some(patch) = one.patch() {
+    if let Some(patch) = switch.patch() {
         remarks.push(tr!(lang, versions_patch, version = patch));
     }
-    if !one.is_simulated() {
+    if !switch.is_simulated() {
         remarks.push(tr!(lang, versions_not_simulated).to_owned());
     }
-    format!("{} ({})", one.name(), remarks.join(lang.comma()))
+    format!("{} ({})", switch.name(), remarks.join(lang.comma()))
 }
 
 #[cfg(test)]
@@ -96,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tables_are_for_people() {
+    fn text_reports_list_changes_and_switches() {
         let text = changes_text(33, 34, Lang::En);
         assert!(text.starts_with("From Kubernetes 1.33 to 1.34\n"), "{text}");
         assert!(

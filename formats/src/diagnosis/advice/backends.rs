@@ -1,8 +1,8 @@
-//! Admission webhooks and aggregated APIs whose backends do not answer.
+//! Admission webhooks and aggregated APIs whose backends do not respond.
 
 use super::{Context, delete};
 use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
-use crate::diagnosis::command::{api_service, word};
+use crate::diagnosis::command::{api_service, shell_word};
 use crate::snapshot::obstacles::{Backend, Obstacle, Webhook};
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::apiserver::Held;
@@ -30,11 +30,11 @@ pub(in crate::diagnosis) fn webhook(
     let conditions = holds
         .clone()
         .map(|(object, _)| cx.conditions(object))
-        .find(|one| !one.is_empty());
+        .find(|messages| !messages.is_empty());
     let title = message!(advice_cause_webhook, webhook = webhook.name);
     let list = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'custom-columns=KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name'";
     let mut cause = RootCause::stuck("webhook", title, message!(advice_confirm_backend), Vec::new())
-        .because(conditions.unwrap_or_default());
+        .with_evidence(conditions.unwrap_or_default());
     let Some(configuration) = &webhook.configuration else {
         (cause.confirm, cause.checks) = (message!(advice_confirm_find_webhook), vec![list.to_owned()]);
         return cause.then(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
@@ -55,7 +55,7 @@ pub(in crate::diagnosis) fn webhook(
                 .finalizers
                 .iter()
                 .copied()
-                .filter(|one| is_operator_finalizer(cx.view.text(*one)));
+                .filter(|finalizer| is_operator_finalizer(cx.view.text(*finalizer)));
             let finalizers: Vec<Name> = finalizers.collect();
             cause.finalizers.extend(&finalizers);
             (!finalizers.is_empty()).then(|| Edit::RemoveFinalizers {
@@ -70,7 +70,7 @@ pub(in crate::diagnosis) fn webhook(
     );
     let repaired = |remedy| Remedy {
         assumed: vec![delete(configuration, false)],
-        stand_in: Some(configuration.key()),
+        simulated_only_deletion: Some(configuration.key()),
         ..remedy
     };
     cause
@@ -90,7 +90,10 @@ pub(in crate::diagnosis) fn api(
 ) -> RootCause {
     let group_version = cx.view.text(failure.group_version);
     let name = api_service(group_version);
-    let checks = vec![format!("kubectl get {}", word(&format!("apiservice/{name}")))];
+    let checks = vec![format!(
+        "kubectl get {}",
+        shell_word(&format!("apiservice/{name}"))
+    )];
     let mut cause = RootCause::stuck(
         "api-unavailable",
         message!(advice_cause_api, group = group_version),
@@ -110,7 +113,7 @@ pub(in crate::diagnosis) fn api(
             .cluster
             .discovery_failure
             .as_ref()
-            .is_some_and(|one| one.concerns(failure.group_version));
+            .is_some_and(|current| current.concerns(failure.group_version));
         cause.evidence.push(if failed {
             message!(advice_evidence_api, name = name)
         } else {
@@ -151,8 +154,8 @@ pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCaus
 fn endpoints(namespace: &str, service: &str) -> String {
     format!(
         "kubectl get endpointslices -n {} -l {}",
-        word(namespace),
-        word(&format!("kubernetes.io/service-name={service}"))
+        shell_word(namespace),
+        shell_word(&format!("kubernetes.io/service-name={service}"))
     )
 }
 

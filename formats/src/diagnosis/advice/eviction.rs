@@ -2,7 +2,7 @@
 //! dump, so their defaults are assumed.
 
 use super::Context;
-use crate::diagnosis::cause::{Message, message, short};
+use crate::diagnosis::cause::{Message, message, short_duration};
 use crate::snapshot::view::{PARSING, items, string};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
@@ -43,7 +43,7 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
             failed.insert(node.meta.name, node);
         }
     }
-    let mut found: Map<Name, Vec<Stranded>> = Map::default();
+    let mut by_node: Map<Name, Vec<Stranded>> = Map::default();
     for pod in cx.view.list(POD) {
         pace.spend(1).await;
         if let Facts::Pod(facts) = &pod.facts
@@ -56,13 +56,16 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
                 .world()
                 .api()
                 .get(&pod.key())
-                .is_some_and(|now| now.meta.uid == pod.meta.uid && !now.meta.is_deleting())
+                .is_some_and(|current| current.meta.uid == pod.meta.uid && !current.meta.is_deleting())
         {
-            let (rule, (why, tolerates)) = match tainted(cx, pod, node) {
+            let (rule, (why, tolerates)) = match reason_if_tainted(cx, pod, node) {
                 Some(reason) => ("TE-5", reason),
-                None => ("ZN-3", (untainted(&zones, node, cx.view.text(facts.node)), false)),
+                None => (
+                    "ZN-3",
+                    (reason_if_untainted(&zones, node, cx.view.text(facts.node)), false),
+                ),
             };
-            found.entry(facts.node).or_default().push(Stranded {
+            by_node.entry(facts.node).or_default().push(Stranded {
                 pod: pod.clone(),
                 node: node.clone(),
                 rule,
@@ -71,21 +74,21 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
             });
         }
     }
-    found
+    by_node
 }
 
 /// The reason, and whether the pod tolerates the taint indefinitely.
 /// `None` if the node lifecycle controller has not added its NoExecute taint.
-fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
+fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
     let fields = cx.view.fields(node);
     let is_failure = |key: &str| {
         [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE]
-            .map(|one| cx.view.text(one))
+            .map(|name| cx.view.text(name))
             .contains(&key)
     };
     let taint = items(&fields["spec"]["taints"])
         .iter()
-        .find(|one| one["effect"] == "NoExecute" && is_failure(string(&one["key"])))?;
+        .find(|taint| taint["effect"] == "NoExecute" && is_failure(string(&taint["key"])))?;
     let (name, taint_key) = (cx.view.text(node.meta.name), string(&taint["key"]));
     let (Facts::Pod(facts), Facts::Node(node)) = (&pod.facts, &node.facts) else {
         return Some((
@@ -106,7 +109,7 @@ fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bo
     let taints: Vec<Taint> = node
         .taints
         .iter()
-        .filter(|one| one.effect == Name::NO_EXECUTE)
+        .filter(|taint| taint.effect == Name::NO_EXECUTE)
         .copied()
         .collect();
     let limit = tolerated_for(&detail.tolerations, &taints, comparing(cx.view.cluster)).unwrap_or_default();
@@ -124,28 +127,29 @@ fn tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bo
             message!(advice_stays_tolerates, node = name, taint = taint_key),
             true,
         )),
-        left @ 0.. => Some((
+        remaining @ 0.. => Some((
             message!(
                 advice_stays_timer,
                 node = name,
                 taint = taint_key,
-                duration = short(Duration(left))
+                duration = short_duration(Duration(remaining))
             ),
             false,
         )),
-        left => Some((
+        remaining => Some((
             message!(
                 advice_stays_overdue,
                 node = name,
                 taint = taint_key,
-                duration = short(Duration(left.saturating_neg()))
+                duration = short_duration(Duration(remaining.saturating_neg()))
             ),
             false,
         )),
     }
 }
 
-fn untainted(zones: &Zones, node: &Object, name: &str) -> Message {
+/// Explains why the node lifecycle controller has not tainted the node yet.
+fn reason_if_untainted(zones: &Zones, node: &Object, name: &str) -> Message {
     let flags = NodeFlags::DEFAULT;
     let state = |&[ready, failed]: &[u32; 2]| ZoneState::of(ready, failed, &flags);
     let zone @ [ready, failed] = zones.get(&ZoneKey::of(node)).copied().unwrap_or_default();

@@ -1,8 +1,8 @@
 //! Finalizers that no controller removes, and deletions that are still in progress.
 
-use super::{Context, EXAMPLES, delete};
+use super::{Context, MAX_EXAMPLES, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::diagnosis::command::word;
+use crate::diagnosis::command::shell_word;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::object::{Name, Object};
@@ -45,7 +45,7 @@ pub(in crate::diagnosis) fn abandoned(
         finalizers: vec![finalizer],
         ..cause
     }
-    .because(cx.duration(objects))
+    .with_evidence(cx.terminating_for(objects))
     .then(Remedy {
         risk: Some(risk),
         ..Remedy::manual(message!(advice_fix_operator), cleanup)
@@ -89,11 +89,15 @@ pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>
     }
 }
 
-/// Objects that are terminating although nothing in the input holds them.
+/// Objects that are terminating although nothing in the input blocks them.
 pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
     let mut checks = cx.check("get", objects, &format!("--ignore-not-found {COLUMNS}"));
-    let definitions = objects.iter().filter(|one| cx.view.is(one, CRD)).take(EXAMPLES);
-    checks.extend(definitions.map(|one| format!("kubectl get {} -A", word(cx.view.text(one.meta.name)))));
+    let definitions = objects
+        .iter()
+        .filter(|object| cx.view.is(object, CRD))
+        .take(MAX_EXAMPLES);
+    checks
+        .extend(definitions.map(|crd| format!("kubectl get {} -A", shell_word(cx.view.text(crd.meta.name)))));
     let cause = RootCause::stuck(
         "unexplained",
         message!(advice_cause_unexplained),
@@ -103,12 +107,12 @@ pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>
     RootCause {
         finalizers: objects
             .iter()
-            .flat_map(|one| &one.meta.finalizers)
+            .flat_map(|object| &object.meta.finalizers)
             .copied()
             .collect(),
         ..cause
     }
-    .because(cx.duration(objects))
+    .with_evidence(cx.terminating_for(objects))
 }
 
 /// Objects that only another DELETE request removes.
@@ -123,7 +127,7 @@ pub(in crate::diagnosis) fn interrupted(cx: &Context<'_>, objects: &[Arc<Object>
         message!(advice_confirm_state),
         cx.check("get", objects, COLUMNS),
     )
-    .because(cx.duration(objects))
+    .with_evidence(cx.terminating_for(objects))
     .then(Remedy::force(
         message!(advice_force_delete_again),
         message!(advice_risk_delete_again),

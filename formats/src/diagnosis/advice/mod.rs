@@ -9,8 +9,8 @@ pub(super) mod references;
 pub(super) mod storage;
 
 use super::DiagnosisOptions;
-use super::cause::{Message, message, short};
-use super::command::place;
+use super::cause::{Message, message, short_duration};
+use super::command::object_args;
 use crate::reference::reference;
 use crate::snapshot::obstacles::{Obstacle, age, conditions};
 use crate::snapshot::view::View;
@@ -22,15 +22,15 @@ use kubeloupe_core::{Map, Set};
 use std::sync::{Arc, OnceLock};
 
 /// How long an operator may take to remove its finalizer before the deletion counts as stuck.
-const PATIENCE: Duration = Duration::from_secs(30);
+const FINALIZER_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How many objects of a group the evidence and the read-only commands name.
-const EXAMPLES: usize = 3;
+/// The number of objects per group that the evidence and the read-only commands name.
+const MAX_EXAMPLES: usize = 3;
 
 /// The input of a diagnosis.
 pub(super) struct Context<'a> {
     pub(super) view: View<'a>,
-    /// The finished run in which nothing is done.
+    /// The finished baseline run, in which no deletion is requested.
     pub(super) run: &'a ForecastRun,
     pub(super) options: &'a DiagnosisOptions,
     pub(super) obstacles: &'a [Obstacle],
@@ -48,13 +48,13 @@ impl Context<'_> {
         self.obstacles
             .iter()
             .enumerate()
-            .filter(move |(_, one)| one.source().is_none_or(exists))
+            .filter(move |(_, obstacle)| obstacle.source().is_none_or(exists))
     }
 
     /// Whether an operator is probably still working on a deletion of this age. Without a clock, the age of a deletion
     /// in the input is only a lower bound, and does not count.
     fn is_recent(&self, age: Duration) -> bool {
-        self.is_snapshot() && self.options.time_is_known && age < PATIENCE
+        self.is_snapshot() && self.options.time_is_known && age < FINALIZER_TIMEOUT
     }
 
     /// Like `is_recent`, and also true for a deletion that had not started or was in its grace period.
@@ -81,36 +81,38 @@ impl Context<'_> {
         let distinct = objects
             .into_iter()
             .filter(|object| seen.insert(object.key()))
-            .take(EXAMPLES);
+            .take(MAX_EXAMPLES);
         let commands = distinct.map(|object| {
             format!(
                 "kubectl {verb} {} {flags}",
-                place(self.view.cluster, object.key())
+                object_args(self.view.cluster, object.key())
             )
         });
         commands.map(|command| command.trim_end().to_owned()).collect()
     }
 
     /// How long the oldest of the objects has been terminating.
-    fn duration<'o>(&self, objects: impl IntoIterator<Item = &'o Arc<Object>>) -> Option<Message> {
+    fn terminating_for<'o>(&self, objects: impl IntoIterator<Item = &'o Arc<Object>>) -> Option<Message> {
         let found = objects
             .into_iter()
             .filter_map(|object| self.view.get(object.key()));
         let oldest = found
             .filter(|object| object.meta.is_deleting())
             .min_by_key(|object| object.meta.deletion_timestamp)?;
-        Some(if !self.options.time_is_known && age(oldest) < PATIENCE {
-            message!(advice_evidence_no_clock)
-        } else {
-            message!(
-                advice_evidence_terminating,
-                object = self.name(oldest),
-                duration = short(age(oldest))
-            )
-        })
+        Some(
+            if !self.options.time_is_known && age(oldest) < FINALIZER_TIMEOUT {
+                message!(advice_evidence_no_clock)
+            } else {
+                message!(
+                    advice_evidence_terminating,
+                    object = self.name(oldest),
+                    duration = short_duration(age(oldest))
+                )
+            },
+        )
     }
 
-    /// What a Namespace's conditions report.
+    /// Quotes a Namespace's conditions as evidence.
     fn conditions(&self, namespace: &Object) -> Vec<Message> {
         let quoted = conditions(namespace).map(|condition| {
             let text = crate::condition::message(

@@ -3,7 +3,7 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::diagnosis::command::word;
+use crate::diagnosis::command::shell_word;
 use crate::reference::qualified;
 use crate::snapshot::obstacles::{OVERDUE, age, conditions, remaining_finalizers};
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
@@ -19,15 +19,19 @@ pub(in crate::diagnosis) fn unseen_content(
     let name = cx.view.text(namespace.meta.name);
     let resources: Vec<String> = resources
         .iter()
-        .map(|one| qualified(cx.view.cluster, one.resource, one.group))
+        .map(|count| qualified(cx.view.cluster, count.resource, count.group))
         .collect();
     let finalizers: Vec<Name> = remaining_finalizers(namespace).collect();
-    let names: Vec<&str> = finalizers.iter().map(|one| cx.view.text(*one)).collect();
-    let reported = conditions(namespace).find(|one| one.kind == Name::NAMESPACE_FINALIZERS_REMAINING);
+    let names: Vec<&str> = finalizers
+        .iter()
+        .map(|finalizer| cx.view.text(*finalizer))
+        .collect();
+    let reported =
+        conditions(namespace).find(|condition| condition.kind == Name::NAMESPACE_FINALIZERS_REMAINING);
     let waited = reported
-        .and_then(|one| one.last_transition)
+        .and_then(|condition| condition.last_transition)
         .map_or(age(namespace), |since| Time::START - since);
-    let needs_operator = names.iter().any(|one| is_operator_finalizer(one));
+    let needs_operator = names.iter().any(|finalizer| is_operator_finalizer(finalizer));
     let outcome = match needs_operator {
         true if cx.is_recent(waited) => Outcome::Slow,
         false if waited < OVERDUE => Outcome::Slow,
@@ -50,8 +54,8 @@ pub(in crate::diagnosis) fn unseen_content(
 
     let checks = vec![format!(
         "kubectl get {} -n {}",
-        word(&resources.join(",")),
-        word(name)
+        shell_word(&resources.join(",")),
+        shell_word(name)
     )];
     RootCause {
         outcome,
@@ -63,8 +67,11 @@ pub(in crate::diagnosis) fn unseen_content(
             checks,
         )
     }
-    .because(cx.duration([namespace]).filter(|_| outcome == Outcome::Stuck))
-    .because(cx.conditions(namespace))
+    .with_evidence(
+        cx.terminating_for([namespace])
+            .filter(|_| outcome == Outcome::Stuck),
+    )
+    .with_evidence(cx.conditions(namespace))
     .then(
         (needs_operator && outcome == Outcome::Stuck)
             .then(|| Remedy::manual(message!(advice_fix_operator), Vec::new())),
@@ -90,20 +97,20 @@ pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Obje
         },
         ..cause
     }
-    .because(cx.conditions(namespace))
+    .with_evidence(cx.conditions(namespace))
     .then(Remedy::manual(message!(advice_fix_content_error), Vec::new()))
 }
 
 pub(in crate::diagnosis) fn spec_finalizer(
     cx: &Context<'_>,
-    token: Name,
+    finalizer: Name,
     namespaces: &[Arc<Object>],
 ) -> RootCause {
     let removals: Vec<Edit> = namespaces
         .iter()
-        .map(|one| Edit::Finalize {
-            namespace: one.clone(),
-            token,
+        .map(|namespace| Edit::Finalize {
+            namespace: namespace.clone(),
+            token: finalizer,
         })
         .collect();
     let checks = cx.check(
@@ -111,9 +118,9 @@ pub(in crate::diagnosis) fn spec_finalizer(
         namespaces,
         "-o custom-columns=UID:.metadata.uid,FINALIZERS:.spec.finalizers",
     );
-    let title = message!(advice_cause_spec_finalizer, finalizer = cx.view.text(token));
+    let title = message!(advice_cause_spec_finalizer, finalizer = cx.view.text(finalizer));
     RootCause {
-        finalizers: vec![token],
+        finalizers: vec![finalizer],
         ..RootCause::stuck(
             "namespace-finalizer",
             title,
@@ -121,7 +128,7 @@ pub(in crate::diagnosis) fn spec_finalizer(
             checks,
         )
     }
-    .because(cx.duration(namespaces))
+    .with_evidence(cx.terminating_for(namespaces))
     .then(Remedy::manual(message!(advice_fix_operator), removals.clone()))
     .then(Remedy::force(
         message!(advice_force_finalizer),

@@ -2,8 +2,8 @@
 
 use super::eviction::Stranded;
 use super::{Context, delete};
-use crate::diagnosis::cause::{Remedy, RootCause, message, short};
-use crate::diagnosis::command::word;
+use crate::diagnosis::cause::{Remedy, RootCause, message, short_duration};
+use crate::diagnosis::command::shell_word;
 use crate::snapshot::obstacles::age;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::GroupKind;
@@ -43,7 +43,7 @@ pub(in crate::diagnosis) fn failed(
         (Some(status), Some(since)) => message!(
             advice_evidence_ready_since,
             status = status,
-            duration = short(since)
+            duration = short_duration(since)
         ),
         (Some(status), None) => message!(advice_evidence_ready, status = status),
     };
@@ -51,10 +51,13 @@ pub(in crate::diagnosis) fn failed(
         .iter()
         .max_by_key(|pod| age(pod))
         .filter(|pod| age(pod).0 > 0);
-    let mut checks = vec![format!("kubectl describe {}", word(&format!("nodes/{name}")))];
+    let mut checks = vec![format!(
+        "kubectl describe {}",
+        shell_word(&format!("nodes/{name}"))
+    )];
     checks.extend(cx.check(
         "get",
-        pods.iter().chain(stranded.iter().map(|one| &one.pod)),
+        pods.iter().chain(stranded.iter().map(|stranded| &stranded.pod)),
         "-o wide",
     ));
 
@@ -67,8 +70,8 @@ pub(in crate::diagnosis) fn failed(
         .map(|pod| delete(pod, true));
     let evictions = stranded
         .iter()
-        .filter(|one| one.tolerates)
-        .map(|one| delete(&one.pod, false))
+        .filter(|stranded| stranded.tolerates)
+        .map(|stranded| delete(&stranded.pod, false))
         .collect();
     let cause = RootCause::stuck(id, title, message!(advice_confirm_node), checks);
     RootCause {
@@ -79,13 +82,13 @@ pub(in crate::diagnosis) fn failed(
         },
         ..cause
     }
-    .because(renewed.map(|since| message!(advice_evidence_lease, duration = short(since))))
-    .because([status])
-    .because(overdue.map(|pod| {
+    .with_evidence(renewed.map(|since| message!(advice_evidence_lease, duration = short_duration(since))))
+    .with_evidence([status])
+    .with_evidence(overdue.map(|pod| {
         message!(
             advice_evidence_grace_ended,
             object = cx.name(pod),
-            duration = short(age(pod))
+            duration = short_duration(age(pod))
         )
     }))
     .then(Remedy::manual(

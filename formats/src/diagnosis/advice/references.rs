@@ -2,7 +2,7 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::diagnosis::command::{missing_command, place, word};
+use crate::diagnosis::command::{missing_command, object_args, shell_word};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{
     Aim, Edit, Finding, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
@@ -18,10 +18,12 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
         .meta
         .owner_references
         .iter()
-        .filter(|one| one.uid == owner.meta.uid && one.blocks());
+        .filter(|reference| reference.uid == owner.meta.uid && reference.blocks());
     let edit = Edit::References {
         object: dependent.clone(),
-        changes: blocking.map(|one| (*one, ReferenceChange::Unblock)).collect(),
+        changes: blocking
+            .map(|reference| (*reference, ReferenceChange::Unblock))
+            .collect(),
     };
     let unblock = Remedy::commands(
         message!(advice_fix_unblock),
@@ -35,7 +37,7 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
         message!(advice_confirm_references),
         cx.check("get", [owner, dependent], OWNERS),
     )
-    .because([message!(
+    .with_evidence([message!(
         advice_evidence_blocks,
         dependent = cx.name(dependent),
         owner = cx.name(owner)
@@ -46,7 +48,7 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
     }))
 }
 
-/// Each wait leads to a dependent that the garbage collector cannot process.
+/// Each of `waits` leads to a dependent that the garbage collector cannot process.
 pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
     let checks = cx.check(
         "get",
@@ -88,18 +90,18 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
         Problem::Circle { .. } => ("ownership-cycle", message!(advice_cause_ownership_cycle)),
         _ => ("invalid-reference", message!(advice_cause_two_controllers)),
     };
-    let remedy = |aim, what, risk| {
+    let remedy = |aim, instruction, risk| {
         let fixes = findings
             .iter()
             .flat_map(|finding| &finding.fixes)
             .filter(|fix| fix.aim == aim);
         let edits: Map<_, _> = fixes
             .flat_map(|fix| &fix.edits)
-            .map(|edit| (edit.object().map(|one| one.key()), edit.clone()))
+            .map(|edit| (edit.object().map(|object| object.key()), edit.clone()))
             .collect();
         Some(Remedy {
             aim,
-            ..Remedy::commands(what, risk, edits.into_values().collect())?
+            ..Remedy::commands(instruction, risk, edits.into_values().collect())?
         })
     };
     let cause = RootCause {
@@ -139,14 +141,14 @@ fn owner_check(cx: &Context<'_>, finding: &Finding) -> Option<String> {
             .text(reference.api_version)
             .split_once('/')
             .unwrap_or_default();
-        return Some(format!("kubectl api-resources --api-group {}", word(group)));
+        return Some(format!("kubectl api-resources --api-group {}", shell_word(group)));
     };
     let namespace = if kinds.get(kind).is_namespaced() {
-        Some(finding.object.meta.namespace).filter(|one| *one != Name::EMPTY)?
+        Some(finding.object.meta.namespace).filter(|namespace| *namespace != Name::EMPTY)?
     } else {
         Name::EMPTY
     };
-    let owner = place(
+    let owner = object_args(
         cx.view.cluster,
         ObjectKey {
             kind,

@@ -1,7 +1,7 @@
 //! Claims and volumes that are still in use. Removing their protection finalizers is never offered: it can delete the
 //! storage under a running pod.
 
-use super::{Context, EXAMPLES, delete};
+use super::{Context, MAX_EXAMPLES, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::snapshot::obstacles::{OVERDUE, age};
 use crate::snapshot::view::string;
@@ -21,7 +21,7 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
             .iter()
             .filter_map(|wait| Some((&wait.object, wait.target.as_ref()?)))
     };
-    let mounts = uses().take(EXAMPLES).filter_map(|(claim, pod)| {
+    let mounts = uses().take(MAX_EXAMPLES).filter_map(|(claim, pod)| {
         let Facts::Pod(facts) = &pod.facts else {
             return None;
         };
@@ -61,8 +61,8 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
         finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
         ..cause
     }
-    .because(mounts)
-    .because(owner)
+    .with_evidence(mounts)
+    .with_evidence(owner)
     .then(stop.map(|stop| Remedy {
         must_free: Some(waits[0].object.key()),
         ..stop
@@ -86,7 +86,7 @@ pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object
 }
 
 pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object>]) -> RootCause {
-    let evidence = volumes.iter().take(EXAMPLES).filter_map(|volume| {
+    let evidence = volumes.iter().take(MAX_EXAMPLES).filter_map(|volume| {
         let spec = &cx.view.fields(volume)["spec"];
         let claim = format!(
             "{}/{}",
@@ -107,5 +107,5 @@ pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object
         message!(advice_confirm_volume),
         cx.check("get", volumes, ""),
     )
-    .because(evidence)
+    .with_evidence(evidence)
 }

@@ -1,9 +1,10 @@
-//! A forecast for people, as plain text or Markdown: the headline, then the owner tree, then the assumptions.
+//! Renders a forecast as plain text or Markdown: the headline, then the owner tree, then the assumptions.
 
-use super::columns::{Columns, escaped, harmless};
+use super::columns::Columns;
+use super::escape::{escape_markdown, sanitize};
 use super::mark::mark;
-use super::report::{cascade_word, refused};
-use super::summary::{Summary, Total, assumptions, finally_stuck, headline, some_of, warnings};
+use super::report::{cascade_id, refused};
+use super::summary::{Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings};
 use super::tree::{Row, rounded, rows};
 use crate::reference::reference;
 use crate::text::Lang;
@@ -12,57 +13,60 @@ use kubeloupe_core::analyse::{Fate, Impact};
 use kubeloupe_core::object::Object;
 use std::sync::Arc;
 
-/// The most rows of a tree in Markdown; issue trackers truncate long comments.
-const MARKDOWN_ROWS: usize = 200;
+/// The maximum number of tree rows in Markdown; issue trackers truncate long comments.
+const MAX_MARKDOWN_ROWS: usize = 200;
 
-/// The most warnings or assumptions that are listed.
-const SENTENCES: usize = 20;
+/// The maximum number of warnings or assumptions that are listed.
+const MAX_SENTENCES: usize = 20;
 
 /// Renders the forecasts of one deletion. The headline describes the first.
 pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, markdown: bool) -> String {
-    let mut page = Page {
+    let mut writer = ReportWriter {
         text: String::new(),
         lang,
         markdown,
     };
     let Some(first) = impacts.first() else {
-        return page.text;
+        return writer.text;
     };
     if delete.is_empty() {
-        page.paragraph("", tr!(lang, forecast_no_targets));
-        return page.text;
+        writer.paragraph("", tr!(lang, forecast_no_targets));
+        return writer.text;
     }
     let targets: Vec<String> = delete
         .iter()
         .map(|object| reference(&first.cluster, object))
         .collect();
-    page.paragraph(
+    writer.paragraph(
         "## ",
         &tr!(
             lang,
             forecast_title,
-            objects = some_of(&targets, lang),
+            objects = abbreviated_list(&targets, lang),
             minor = first.cluster.minor.to_string(),
             cascade = policy(first)
         ),
     );
-    page.list(
+    writer.list(
         headline(first, lang)
             .iter()
             .map(|(label, value)| tr!(lang, common_labelled, label = label, text = value)),
     );
-    page.section(
+    writer.section(
         tr!(lang, forecast_warnings),
         impacts
             .iter()
             .flat_map(|impact| [request_problems(delete, impact, lang), warnings(impact, lang)].concat()),
     );
     if impacts.len() > 1 {
-        page.comparison(impacts);
+        writer.comparison(impacts);
     }
     for group in same_outcomes(impacts) {
-        let (impact, policies) = (group[0], group.iter().map(|one| policy(one)).collect::<Vec<_>>());
-        page.tree(
+        let (impact, policies) = (
+            group[0],
+            group.iter().map(|impact| policy(impact)).collect::<Vec<_>>(),
+        );
+        writer.tree(
             &tr!(
                 lang,
                 forecast_tree_built_in,
@@ -70,7 +74,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
             ),
             &rows(impact, &impact.forecast.verdicts, lang),
         );
-        page.tree(
+        writer.tree(
             &tr!(
                 lang,
                 forecast_tree_if_finalized,
@@ -79,7 +83,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
             &rows(impact, &impact.if_finalized, lang),
         );
     }
-    page.section(
+    writer.section(
         tr!(lang, common_assumptions),
         impacts.iter().flat_map(|impact| assumptions(impact, lang)),
     );
@@ -87,26 +91,28 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         .forecast
         .verdicts
         .iter()
-        .filter(|one| !first.concerns(one) && !matches!(one.fate, Fate::Kept | Fate::Created | Fate::Changed))
+        .filter(|verdict| {
+            !first.concerns(verdict) && !matches!(verdict.fate, Fate::Kept | Fate::Created | Fate::Changed)
+        })
         .count();
     if unrelated > 0 {
-        page.paragraph("", &tr!(lang, forecast_unrelated, count = unrelated.to_string()));
+        writer.paragraph("", &tr!(lang, forecast_unrelated, count = unrelated.to_string()));
     }
-    page.text
+    writer.text
 }
 
 fn policy(impact: &Impact) -> &'static str {
-    cascade_word(impact.forecast.question.cascade)
+    cascade_id(impact.forecast.question.cascade)
 }
 
 /// Groups the policies that differ only in timing.
 fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
     let mut groups: kubeloupe_core::Map<_, Vec<&Impact>> = kubeloupe_core::Map::new();
     for impact in impacts {
-        let fates = impact.caused().map(|one| {
+        let fates = impact.caused().map(|verdict| {
             (
-                one.fate,
-                (one.fate != Fate::Created).then_some(one.object.meta.uid),
+                verdict.fate,
+                (verdict.fate != Fate::Created).then_some(verdict.object.meta.uid),
             )
         });
         groups
@@ -145,18 +151,18 @@ fn request_problems(delete: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<
         .collect()
 }
 
-struct Page {
+struct ReportWriter {
     text: String,
     lang: Lang,
     markdown: bool,
 }
 
-impl Page {
+impl ReportWriter {
     fn line(&mut self, markup: &str, indent: &str, line: &str) {
         self.text += &if self.markdown {
-            format!("{markup}{}\n", escaped(line))
+            format!("{markup}{}\n", escape_markdown(line))
         } else {
-            format!("{indent}{}\n", harmless(line))
+            format!("{indent}{}\n", sanitize(line))
         };
     }
 
@@ -192,12 +198,12 @@ impl Page {
         let sentences: Set<String> = sentences.collect();
         if !sentences.is_empty() {
             self.paragraph("### ", title);
-            self.list(sentences.iter().take(SENTENCES).cloned());
-            self.omitted(sentences.len(), SENTENCES);
+            self.list(sentences.iter().take(MAX_SENTENCES).cloned());
+            self.omitted(sentences.len(), MAX_SENTENCES);
         }
     }
 
-    /// The policies side by side, after both stages.
+    /// Adds a table that compares the policies after both stages.
     fn comparison(&mut self, impacts: &[Impact]) {
         let mut columns = Columns::default();
         let mut add =
@@ -209,7 +215,7 @@ impl Page {
         let counts: Vec<_> = impacts
             .iter()
             .map(Summary::of)
-            .map(|one| (one.built_in.counts(), one.if_finalized.counts()))
+            .map(|summary| (summary.built_in.counts(), summary.if_finalized.counts()))
             .collect();
         for (line, &(label, _)) in counts[0].0.iter().enumerate() {
             let cells = counts.iter().zip(impacts).map(|((now, later), impact)| {
@@ -250,7 +256,11 @@ impl Page {
             return;
         }
         self.paragraph("### ", title);
-        let limit = if self.markdown { MARKDOWN_ROWS } else { usize::MAX };
+        let limit = if self.markdown {
+            MAX_MARKDOWN_ROWS
+        } else {
+            usize::MAX
+        };
         for row in rows.iter().take(limit) {
             let indent = "  ".repeat(row.depth);
             let line = if row.explanation.is_empty() {

@@ -1,5 +1,7 @@
-use super::page::render;
-use super::report::{Report, cascade_word, report};
+//! Forecasts a deletion under each requested cascading policy.
+
+use super::render::render;
+use super::report::{Report, cascade_id, report};
 use super::{Forecaster, Summary, TargetError};
 use crate::dump::Note;
 use crate::text::Lang;
@@ -8,32 +10,32 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, ObjectKey};
 use std::sync::{Arc, OnceLock};
 
-/// What a deletion does, under one policy or several.
+/// The forecasts for one deletion, one per cascading policy.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct DeletionAnalysis {
     cluster: Cluster,
     delete: Vec<Arc<Object>>,
     impacts: Vec<Impact>,
-    /// Copies of the first stages, made when they are asked for.
+    /// Copies of the first stages, made on first use.
     forecasts: OnceLock<Vec<Forecast>>,
     notes: Vec<Note>,
 }
 
-impl Answer {
-    /// Asks what the deletion of `targets`, in this order, does under each of the policies. How targets are written
-    /// tells [`Forecaster::object`].
+impl DeletionAnalysis {
+    /// Forecasts the deletion of `targets`, in this order, under each of `cascades`. See [`Forecaster::object`] for the
+    /// syntax of a target.
     pub fn new(
         forecaster: &Forecaster,
         targets: &[String],
         namespace: Option<&str>,
         cascades: &[Cascade],
     ) -> Result<Self, TargetError> {
-        let mut asking = Asking::new(forecaster, targets, namespace, cascades)?;
-        while !asking.advance(forecaster, u64::MAX) {}
-        Ok(asking.finish(forecaster))
+        let mut run = DeletionAnalysisRun::new(forecaster, targets, namespace, cascades)?;
+        while !run.advance(forecaster, u64::MAX) {}
+        Ok(run.finish(forecaster))
     }
 
-    /// Strings, kinds, version.
+    /// The interned strings, kinds and version that the forecasts refer to.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
@@ -63,67 +65,69 @@ impl Answer {
         self.impacts
             .iter()
             .flat_map(Impact::caused)
-            .any(|one| one.fate == Fate::Stuck)
+            .any(|verdict| verdict.fate == Fate::Stuck)
     }
 
-    /// [`Answer::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each forecast.
+    /// [`DeletionAnalysis::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each
+    /// forecast.
     pub fn json(&self) -> String {
         let mut json = String::new();
-        let last = self.json_in_pieces(&mut |piece| json.push_str(piece));
+        let last = self.json_in_pieces(&mut |chunk| json.push_str(chunk));
         json + &last
     }
 
-    /// Produces [`Answer::json`] without holding it in memory. `receive` gets each piece but the last, which is returned.
+    /// Streams [`DeletionAnalysis::json`] without holding it in memory. `receive` gets each chunk but the last, which
+    /// is returned.
     pub fn json_in_pieces(&self, receive: &mut dyn FnMut(&str)) -> String {
-        crate::json::in_pieces(&self.full_report(), receive)
+        crate::json::to_json_chunks(&self.full_report(), receive)
     }
 
-    /// The data of [`Answer::json`], for other serializers.
+    /// The data of [`DeletionAnalysis::json`], for other serializers.
     pub fn full_report(&self) -> impl serde::Serialize {
-        let frame = report(&self.cluster, &self.delete, &[], &self.notes);
-        super::impact_report::document(frame, &self.delete, &self.impacts)
+        let base = report(&self.cluster, &self.delete, &[], &self.notes);
+        super::impact_report::document(base, &self.delete, &self.impacts)
     }
 
-    /// The same with more to say, before what the reader has to say.
+    /// Inserts `notes` before the notes about the input.
     #[must_use]
     pub fn with_notes(mut self, notes: Vec<Note>) -> Self {
         self.notes.splice(0..0, notes);
         self
     }
 
-    /// What the reader assumed, made up or left out.
+    /// What was assumed, generated or skipped while the input was read.
     pub fn notes(&self) -> &[Note] {
         &self.notes
     }
 
-    /// For programs.
+    /// The structured report.
     pub fn report(&self) -> Report {
         report(&self.cluster, &self.delete, &self.impacts, &self.notes)
     }
 
-    /// For people.
+    /// The report as plain text.
     pub fn table(&self, lang: Lang) -> String {
         render(&self.delete, &self.impacts, lang, false)
     }
 
-    /// For a ticket.
+    /// The report as Markdown.
     pub fn markdown(&self, lang: Lang) -> String {
         impact_markdown(&self.delete, &self.impacts, lang)
     }
 }
 
-/// A question under way, in slices.
+/// Computes a [`DeletionAnalysis`] in slices.
 #[derive(Clone, Debug)]
-pub struct Asking {
+pub struct DeletionAnalysisRun {
     keys: Vec<ObjectKey>,
-    /// The policies that are still to be tried.
+    /// The policies that remain to be simulated, in reverse order.
     cascades: Vec<Cascade>,
     run: Option<ImpactRun>,
     impacts: Vec<Impact>,
 }
 
-impl Asking {
-    /// Begins to ask what [`Answer::new`] asks.
+impl DeletionAnalysisRun {
+    /// Takes the same arguments as [`DeletionAnalysis::new`].
     pub fn new(
         forecaster: &Forecaster,
         targets: &[String],
@@ -134,9 +138,9 @@ impl Asking {
         Ok(Self::of_keys(keys.collect::<Result<_, _>>()?, cascades))
     }
 
-    /// The same for objects that are already resolved.
+    /// Like [`Self::new`], for targets that are already resolved.
     pub fn of_keys(keys: Vec<ObjectKey>, cascades: &[Cascade]) -> Self {
-        Asking {
+        DeletionAnalysisRun {
             keys,
             cascades: cascades.iter().rev().copied().collect(),
             run: None,
@@ -144,7 +148,7 @@ impl Asking {
         }
     }
 
-    /// Takes up to `steps` steps. Returns whether every policy is answered.
+    /// Takes up to `steps` steps. Returns whether every policy has been simulated.
     pub fn advance(&mut self, forecaster: &Forecaster, steps: u64) -> bool {
         if let Some(run) = &mut self.run {
             if let Some(impact) = run.advance(steps, Some(forecaster.baseline())) {
@@ -152,11 +156,11 @@ impl Asking {
                 self.run = None;
             }
         } else if let Some(cascade) = self.cascades.pop() {
-            if let Some(impact) = self.repeated(forecaster, cascade) {
+            if let Some(impact) = self.reuse_background(forecaster, cascade) {
                 self.impacts.push(impact);
                 return self.cascades.is_empty();
             }
-            let mut run = forecaster.ask(&self.keys, cascade);
+            let mut run = forecaster.start_run(&self.keys, cascade);
             if let Some(previous) = self.impacts.last() {
                 run = run.with_names(previous.cluster.names.clone());
             }
@@ -165,8 +169,8 @@ impl Asking {
         self.run.is_none() && self.cascades.is_empty()
     }
 
-    /// The result of the API's default policy, if that is the background deletion that has already been simulated.
-    fn repeated(&self, forecaster: &Forecaster, cascade: Cascade) -> Option<Impact> {
+    /// Reuses the background forecast for the API's default policy, if every target defaults to background deletion.
+    fn reuse_background(&self, forecaster: &Forecaster, cascade: Cascade) -> Option<Impact> {
         let is_background = |impact: &&Impact| impact.forecast.question.cascade == Cascade::Background;
         let background = self.impacts.iter().find(is_background)?;
         if cascade != Cascade::ApiDefault
@@ -180,16 +184,16 @@ impl Asking {
         Some(impact)
     }
 
-    /// How many steps were taken, with all policies.
+    /// The number of steps taken so far, over all policies.
     pub fn steps(&self) -> u64 {
         let done: u64 = self.impacts.iter().map(|impact| impact.forecast.steps).sum();
         done + self.run.as_ref().map_or(0, ImpactRun::steps)
     }
 
-    /// The answer, of the policies that were tried.
-    pub fn finish(self, forecaster: &Forecaster) -> Answer {
+    /// Returns the forecasts of the policies that have been simulated.
+    pub fn finish(self, forecaster: &Forecaster) -> DeletionAnalysis {
         let stored = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
-        Answer {
+        DeletionAnalysis {
             delete: self.keys.iter().filter_map(stored).collect(),
             cluster: self
                 .impacts
@@ -203,7 +207,7 @@ impl Asking {
     }
 }
 
-/// What forecasts of one deletion say, in Markdown.
+/// Renders the forecasts of one deletion as Markdown.
 pub fn forecast_markdown(
     cluster: &Cluster,
     delete: &[Arc<Object>],
@@ -212,7 +216,7 @@ pub fn forecast_markdown(
 ) -> String {
     let impacts: Vec<Impact> = forecasts
         .iter()
-        .map(|one| Impact::new(cluster.clone(), one.clone()))
+        .map(|forecast| Impact::new(cluster.clone(), forecast.clone()))
         .collect();
     impact_markdown(delete, &impacts, lang)
 }
@@ -222,14 +226,14 @@ pub fn impact_markdown(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang) -
     render(delete, impacts, lang, true)
 }
 
-/// The policies that a word on the command line means: all without one, none that is unknown.
-pub fn parse_cascade(word: Option<&str>) -> Option<Vec<Cascade>> {
-    match word {
+/// Parses the value of `--cascade`. No value selects all policies; an unknown value returns `None`.
+pub fn parse_cascade(value: Option<&str>) -> Option<Vec<Cascade>> {
+    match value {
         None => Some(Cascade::ALL.to_vec()),
-        Some(word) => {
+        Some(value) => {
             let found = Cascade::ALL
                 .into_iter()
-                .find(|cascade| cascade_word(*cascade) == word)?;
+                .find(|cascade| cascade_id(*cascade) == value)?;
             Some(vec![found])
         }
     }

@@ -1,42 +1,42 @@
-//! A diagnosis as plain text or Markdown.
+//! Renders a diagnosis as plain text or Markdown.
 
-use super::cause::short;
+use super::cause::short_duration;
+use super::ids::{OUTCOMES, outcome_mark};
 use super::report::{deleted_for_s, monitors};
-use super::words::{OUTCOMES, outcome_mark};
 use super::{CauseReport, Findings};
-use crate::forecast::harmless;
+use crate::forecast::sanitize;
 use crate::reference::reference;
 use crate::text::{Lang, assumption, outcome};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::object::{Duration, Time};
 
-/// How many of each are printed. The JSON report has all of them.
-const CAUSES: usize = 50;
-const FINDINGS: usize = 8;
-const COMMANDS: usize = 10;
-const ASSUMPTIONS: usize = 10;
+// How many of each are printed. The JSON report has all of them.
+const MAX_CAUSES: usize = 50;
+const MAX_FINDINGS: usize = 8;
+const MAX_COMMANDS: usize = 10;
+const MAX_ASSUMPTIONS: usize = 10;
 
-/// Text from the input never becomes markup or a terminal control sequence.
-struct Page {
+/// Escapes every line, so that text from the input never becomes markup or a terminal control sequence.
+struct ReportWriter {
     text: String,
     markdown: bool,
     lang: Lang,
 }
 
-impl Page {
+impl ReportWriter {
     fn line(&mut self, (plain, markdown): (&str, &str), line: &str) {
         self.text.push_str(if self.markdown { markdown } else { plain });
-        for one in harmless(line).chars() {
-            if self.markdown && "\\`*_{}[]<>#|~!&".contains(one) {
+        for c in sanitize(line).chars() {
+            if self.markdown && "\\`*_{}[]<>#|~!&".contains(c) {
                 self.text.push('\\');
             }
-            self.text.push(one);
+            self.text.push(c);
         }
         self.text.push('\n');
     }
 
-    fn more(&mut self, style: (&str, &str), total: usize, shown: usize) {
+    fn omitted(&mut self, style: (&str, &str), total: usize, shown: usize) {
         if total > shown {
             self.line(
                 style,
@@ -50,7 +50,7 @@ impl Page {
     }
 
     fn commands(&mut self, commands: &[String]) {
-        let shown = &commands[..commands.len().min(COMMANDS)];
+        let shown = &commands[..commands.len().min(MAX_COMMANDS)];
         if !self.markdown {
             shown
                 .iter()
@@ -60,7 +60,7 @@ impl Page {
             self.text
                 .push_str(&format!("\n```sh\n{}\n```\n", shown.join("\n")));
         }
-        self.more(DETAIL, commands.len(), COMMANDS);
+        self.omitted(DETAIL, commands.len(), MAX_COMMANDS);
     }
 }
 
@@ -74,14 +74,14 @@ const DETAIL: (&str, &str) = ("     ", "\n");
 
 pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String {
     let (cluster, diagnosis) = (&findings.cluster, &findings.diagnosis);
-    let mut page = Page {
+    let mut writer = ReportWriter {
         text: String::new(),
         markdown,
         lang,
     };
     let [minor, objects, deleting] =
-        [cluster.minor as usize, diagnosis.objects, diagnosis.deleting].map(|one| one.to_string());
-    page.line(
+        [cluster.minor as usize, diagnosis.objects, diagnosis.deleting].map(|number| number.to_string());
+    writer.line(
         TITLE,
         &tr!(
             lang,
@@ -92,24 +92,24 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         ),
     );
     for line in findings.summary(lang) {
-        page.line(PARAGRAPH, &line);
+        writer.line(PARAGRAPH, &line);
     }
-    let counts = OUTCOMES.into_iter().filter_map(|one| {
+    let counts = OUTCOMES.into_iter().filter_map(|counted| {
         let count = diagnosis
             .findings
             .iter()
-            .filter(|finding| finding.outcome == one)
+            .filter(|finding| finding.outcome == counted)
             .count();
-        (count > 0).then(|| format!("{} {} {count}", outcome_mark(one), outcome(one, lang)))
+        (count > 0).then(|| format!("{} {} {count}", outcome_mark(counted), outcome(counted, lang)))
     });
     if !diagnosis.findings.is_empty() {
-        page.line(PARAGRAPH, &counts.collect::<Vec<_>>().join("  "));
+        writer.line(PARAGRAPH, &counts.collect::<Vec<_>>().join("  "));
     }
-    for (index, cause) in findings.causes(lang).enumerate().take(CAUSES) {
-        page.line(SECTION, &format!("{}. {}", index + 1, cause.what));
-        add_cause(&mut page, findings, &cause);
+    for (index, cause) in findings.causes(lang).enumerate().take(MAX_CAUSES) {
+        writer.line(SECTION, &format!("{}. {}", index + 1, cause.what));
+        add_cause(&mut writer, findings, &cause);
     }
-    page.more(PARAGRAPH, findings.grouping.causes.len(), CAUSES);
+    writer.omitted(PARAGRAPH, findings.grouping.causes.len(), MAX_CAUSES);
 
     let time = findings
         .now()
@@ -122,31 +122,31 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         .collect();
     let lines = assumed
         .iter()
-        .take(ASSUMPTIONS)
-        .map(|one| assumption(one, &cluster.names, &cluster.kinds, lang));
+        .take(MAX_ASSUMPTIONS)
+        .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, lang));
     for (index, line) in time.into_iter().chain(lines).enumerate() {
         if index == 0 {
-            page.line(SECTION, tr!(lang, common_assumptions));
+            writer.line(SECTION, tr!(lang, common_assumptions));
         }
-        page.line(("   ", "- "), &line);
+        writer.line(("   ", "- "), &line);
     }
-    page.more(STEP, assumed.len(), ASSUMPTIONS);
-    page.text
+    writer.omitted(STEP, assumed.len(), MAX_ASSUMPTIONS);
+    writer.text
 }
 
-fn add_cause(page: &mut Page, findings: &Findings, cause: &CauseReport) {
-    let lang = page.lang;
+fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport) {
+    let lang = writer.lang;
     for line in &cause.evidence {
-        page.line(STEP, line);
+        writer.line(STEP, line);
     }
-    page.line(
+    writer.line(
         STEP,
         &tr!(lang, diagnosis_affected, count = cause.findings.len().to_string()),
     );
     for finding in cause
         .findings
         .iter()
-        .take(FINDINGS)
+        .take(MAX_FINDINGS)
         .map(|index| &findings.diagnosis.findings[*index])
     {
         let mut details = vec![outcome(finding.outcome, lang).to_owned()];
@@ -155,21 +155,21 @@ fn add_cause(page: &mut Page, findings: &Findings, cause: &CauseReport) {
             tr!(
                 lang,
                 diagnosis_terminating_for,
-                duration = short(Duration::from_secs(seconds))
+                duration = short_duration(Duration::from_secs(seconds))
             )
         }));
         details.extend(finding.at.map(|at| {
             tr!(
                 lang,
                 diagnosis_expected_in,
-                duration = short(at + Duration::from_millis(999) - Time::START)
+                duration = short_duration(at + Duration::from_millis(999) - Time::START)
             )
         }));
         let (object, what) = (
             reference(&findings.cluster, &finding.object),
             findings.describe(finding, lang),
         );
-        page.line(
+        writer.line(
             ITEM,
             &format!(
                 "{} {object} ({}): {what}",
@@ -178,17 +178,17 @@ fn add_cause(page: &mut Page, findings: &Findings, cause: &CauseReport) {
             ),
         );
     }
-    page.more(ITEM, cause.findings.len(), FINDINGS);
+    writer.omitted(ITEM, cause.findings.len(), MAX_FINDINGS);
     for step in &cause.steps {
-        page.line(
+        writer.line(
             STEP,
             &tr!(lang, common_labelled, label = step.label(lang), text = step.what),
         );
         // Warnings come before the commands, so that they are read first.
         for line in step.cautions(lang).chain(step.notes.iter().cloned()) {
-            page.line(ITEM, &line);
+            writer.line(ITEM, &line);
         }
-        page.commands(&step.commands);
+        writer.commands(&step.commands);
     }
 }
 
@@ -231,7 +231,7 @@ impl Findings {
             lines.push(tr!(lang, diagnosis_time_unknown).to_owned());
         }
         lines.extend(
-            self.is_early
+            self.has_future_timestamps
                 .then(|| tr!(lang, diagnosis_time_too_early).to_owned()),
         );
         if !diagnosis.waits_for_monitors.is_empty() {

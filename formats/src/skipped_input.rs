@@ -11,8 +11,8 @@ use serde::Serialize;
 
 /// A part of the input that was skipped.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LeftOut {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LeftOut"))]
+pub struct SkippedInput {
     /// The file name. Empty if only a count is known.
     pub source: String,
     /// The document number, from 1.
@@ -26,8 +26,8 @@ pub struct LeftOut {
     pub item: Option<u32>,
     /// For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (stray lines) or `message`
     /// (a kubectl message). For a whole file: `file`, or if it was not opened, `name`, `link`, `special` or
-    /// `unreadable`. `more` counts the parts that are not listed individually. `duplicateKey` is an overridden YAML key,
-    /// and `missing` is input that is forbidden, failed or cut off.
+    /// `unreadable`. `more` counts the parts that are not listed individually. `duplicateKey` is an overridden YAML
+    /// key, and `missing` is input that is forbidden, failed or cut off.
     pub reason: &'static str,
     /// The number of skipped parts that this entry covers.
     pub count: u64,
@@ -43,22 +43,22 @@ fn is_zero_line(number: &u64) -> bool {
     *number == 0
 }
 
-impl LeftOut {
-    /// What `notes` say was left out, in their order.
-    pub fn of_notes(notes: &[Note], cluster: &Cluster) -> Vec<LeftOut> {
+impl SkippedInput {
+    /// Returns an entry for each note that reports skipped input, in order.
+    pub fn of_notes(notes: &[Note], cluster: &Cluster) -> Vec<SkippedInput> {
         notes
             .iter()
             .filter_map(|note| Self::of_note(note, cluster))
             .collect()
     }
 
-    /// A list of them as one JSON document.
-    pub fn list_json(list: &[LeftOut]) -> String {
+    /// Serializes the entries as a JSON array.
+    pub fn list_json(list: &[SkippedInput]) -> String {
         to_json(list)
     }
 
     fn of_note(note: &Note, cluster: &Cluster) -> Option<Self> {
-        let at = |place: &crate::Place, reason, count| LeftOut {
+        let entry_at = |place: &crate::Place, reason, count| SkippedInput {
             source: place.source.clone(),
             document: place.document,
             line: place.line,
@@ -67,37 +67,37 @@ impl LeftOut {
             count,
             text: String::new(),
         };
-        let nowhere = crate::Place::default();
-        let left_out = match note {
-            Note::Skipped { place, item, why } => LeftOut {
+        let unknown_place = crate::Place::default();
+        let entry = match note {
+            Note::Skipped { place, item, why } => SkippedInput {
                 item: *item,
-                ..at(place, why.word(), 1)
+                ..entry_at(place, why.word(), 1)
             },
-            Note::MoreSkipped(count) => at(&nowhere, "more", *count),
+            Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
             Note::FileSkipped(error) if note.is_warning() => match note.issue() {
                 Some(Issue::WatchEvents) => return None,
-                Some(Issue::DuplicateKey) => at(&error.place, "duplicateKey", 1),
-                _ => at(&error.place, "missing", 1),
+                Some(Issue::DuplicateKey) => entry_at(&error.place, "duplicateKey", 1),
+                _ => entry_at(&error.place, "missing", 1),
             },
-            Note::NotRead { .. } => at(&nowhere, "missing", 1),
+            Note::NotRead { .. } => entry_at(&unknown_place, "missing", 1),
             Note::FileSkipped(error) => {
                 let text = describe_error(error, Lang::En);
-                return Some(LeftOut {
+                return Some(SkippedInput {
                     text,
-                    ..at(&error.place, "file", 1)
+                    ..entry_at(&error.place, "file", 1)
                 });
             }
-            Note::FilesPassedOver { why, first, count } => LeftOut {
+            Note::FilesPassedOver { why, first, count } => SkippedInput {
                 source: first.clone(),
-                ..at(&nowhere, why.word(), *count)
+                ..entry_at(&unknown_place, why.word(), *count)
             },
-            Note::StrayText { place, count } => at(place, "text", *count),
-            Note::TextPassedOver { place, count } => at(place, "message", u64::from(*count)),
+            Note::StrayText { place, count } => entry_at(place, "text", *count),
+            Note::TextPassedOver { place, count } => entry_at(place, "message", u64::from(*count)),
             _ => return None,
         };
-        Some(LeftOut {
+        Some(SkippedInput {
             text: describe_note(note, cluster, Lang::En),
-            ..left_out
+            ..entry
         })
     }
 }

@@ -1,8 +1,10 @@
+//! The stable ids and symbols that diagnosis reports use for the core's enums.
+
 use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{Aim, Blocker, Edit, Outcome, Problem, ReferenceFault};
 
-/// The id of a problem in reports; it never changes its meaning.
-pub(super) fn problem_word(problem: &Problem) -> &'static str {
+/// The id of a problem. An id never changes its meaning.
+pub(super) fn problem_id(problem: &Problem) -> &'static str {
     match problem {
         Problem::Terminating => "terminating",
         Problem::Follows(Reason::NamespaceDeleted) => "follows-namespace",
@@ -10,7 +12,7 @@ pub(super) fn problem_word(problem: &Problem) -> &'static str {
         Problem::Follows(Reason::ServiceRemoved) => "follows-service",
         Problem::Follows(Reason::Evicted) => "pod-on-failed-node",
         Problem::Follows(_) => "follows-owner",
-        Problem::Reference { fault, .. } => fault_word(*fault),
+        Problem::Reference { fault, .. } => fault_id(*fault),
         Problem::TwoControllers => "two-controllers",
         Problem::UidNamedTwice(_) => "uid-named-twice",
         Problem::SharedUid => "shared-uid",
@@ -19,7 +21,7 @@ pub(super) fn problem_word(problem: &Problem) -> &'static str {
     }
 }
 
-fn fault_word(fault: ReferenceFault) -> &'static str {
+fn fault_id(fault: ReferenceFault) -> &'static str {
     match fault {
         ReferenceFault::OtherNamespace => "owner-in-other-namespace",
         ReferenceFault::NamespacedOwner => "namespaced-owner",
@@ -35,8 +37,7 @@ fn fault_word(fault: ReferenceFault) -> &'static str {
     }
 }
 
-/// The word for an outcome in reports.
-pub(super) fn outcome_word(outcome: Outcome) -> &'static str {
+pub(super) fn outcome_id(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Stuck => "stuck",
         Outcome::WillBeDeleted => "will be deleted",
@@ -48,7 +49,7 @@ pub(super) fn outcome_word(outcome: Outcome) -> &'static str {
     }
 }
 
-/// Outcomes in the order in which they are told.
+/// All outcomes, in the order of the report.
 pub(super) const OUTCOMES: [Outcome; 7] = [
     Outcome::Stuck,
     Outcome::WillBeDeleted,
@@ -59,7 +60,7 @@ pub(super) const OUTCOMES: [Outcome; 7] = [
     Outcome::CannotVerify,
 ];
 
-/// The sign of an outcome: told apart by shape, as the signs of fates are.
+/// The symbol for an outcome. Symbols differ in shape, so that they work without colour.
 pub(super) fn outcome_mark(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Stuck => "■",
@@ -72,8 +73,7 @@ pub(super) fn outcome_mark(outcome: Outcome) -> &'static str {
     }
 }
 
-/// The word for what something waits for in reports.
-pub(super) fn blocker_word(blocker: &Blocker) -> &'static str {
+pub(super) fn blocker_id(blocker: &Blocker) -> &'static str {
     match blocker {
         Blocker::Finalizer(_) => "finalizer",
         Blocker::Dependent(_) => "dependent",
@@ -96,8 +96,7 @@ pub(super) fn blocker_word(blocker: &Blocker) -> &'static str {
     }
 }
 
-/// The word for what a fix is good for in reports.
-pub(super) fn aim_word(aim: Aim) -> &'static str {
+pub(super) fn aim_id(aim: Aim) -> &'static str {
     match aim {
         Aim::Frees => "frees",
         Aim::Keeps => "keeps",
@@ -105,8 +104,7 @@ pub(super) fn aim_word(aim: Aim) -> &'static str {
     }
 }
 
-/// The word for an edit in reports.
-pub(super) fn edit_word(edit: &Edit) -> &'static str {
+pub(super) fn edit_id(edit: &Edit) -> &'static str {
     match edit {
         Edit::RemoveFinalizers { .. } => "remove-finalizers",
         Edit::References { .. } => "change-references",

@@ -1,21 +1,21 @@
 //! Formats comparisons of revisions.
 
+use super::report_text::{MAX_VALUE_CHARS, truncate_value};
 use super::revisions::{RevisionComparison, RevisionHistory, TemplateChange, TemplateRevision};
-use super::words::{SHOWN, cut};
 use crate::text::Lang;
 
-/// Characters that are kept before the first difference between two long values.
-const CONTEXT: usize = 20;
+/// The number of characters shown before the first difference between two long values.
+const CONTEXT_CHARS: usize = 20;
 
 pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &mut Vec<String>) {
-    let mut single = 0_usize;
+    let mut without_earlier = 0_usize;
     for RevisionHistory {
         reference,
         comparisons,
     } in histories
     {
         if comparisons.is_empty() {
-            single += 1;
+            without_earlier += 1;
             continue;
         }
         lines.push(String::new());
@@ -31,9 +31,9 @@ pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &m
             );
         }
     }
-    if single > 0 {
+    if without_earlier > 0 {
         lines.push(String::new());
-        lines.push(tr!(lang, revision_no_earlier, count = single));
+        lines.push(tr!(lang, revision_no_earlier, count = without_earlier));
     }
 }
 
@@ -98,7 +98,7 @@ impl TemplateChange {
             (Some(before), Some(after)) => {
                 format!("{}  →  {}", excerpt(before, after), excerpt(after, before))
             }
-            (before, after) => cut(before.or(after).unwrap_or_default()),
+            (before, after) => truncate_value(before.or(after).unwrap_or_default()),
         };
         format!("    {:<9} {}  {values}", self.label(lang), self.title())
     }
@@ -111,11 +111,11 @@ fn excerpt(value: &str, other: &str) -> String {
         .zip(other.chars())
         .take_while(|(a, b)| a == b)
         .count();
-    if common + CONTEXT <= SHOWN {
-        return cut(value);
+    if common + CONTEXT_CHARS <= MAX_VALUE_CHARS {
+        return truncate_value(value);
     }
     format!(
         "…{}",
-        cut(&value.chars().skip(common - CONTEXT).collect::<String>())
+        truncate_value(&value.chars().skip(common - CONTEXT_CHARS).collect::<String>())
     )
 }

@@ -1,30 +1,34 @@
+//! Resolves the resource names that kubectl accepts to kinds.
+
 use super::short_names::SHORT_NAMES;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Kind, KindId, Name, Names};
 
-/// The kinds that `word` names, as kubectl would take it: plural, singular, kind or short name, in any case, with the
-/// group or version and group behind a dot. The ones that Kubernetes brings come first.
-pub fn kinds_named(cluster: &Cluster, short_names: &[(Name, KindId)], word: &str) -> Vec<KindId> {
-    let word = word.to_ascii_lowercase();
-    let (name, qualifier) = match word.split_once('.') {
-        None => (word.as_str(), None),
+/// Returns the kinds that `resource_arg` matches, built-in kinds first. As in kubectl, it may be a plural, singular,
+/// kind or short name, in any case, optionally followed by `.GROUP` or `.VERSION.GROUP`.
+pub fn kinds_named(cluster: &Cluster, short_names: &[(Name, KindId)], resource_arg: &str) -> Vec<KindId> {
+    let resource_arg = resource_arg.to_ascii_lowercase();
+    let (name, qualifier) = match resource_arg.split_once('.') {
+        None => (resource_arg.as_str(), None),
         Some((name, qualifier)) => (name, Some(qualifier)),
     };
-    let of_name = |id: &KindId| is_called(cluster, short_names, *id, name);
-    let called: Vec<KindId> = cluster.kinds.ids().filter(of_name).collect();
-    let Some(qualifier) = qualifier else { return called };
+    let matches_name = |id: &KindId| has_name(cluster, short_names, *id, name);
+    let matching: Vec<KindId> = cluster.kinds.ids().filter(matches_name).collect();
+    let Some(qualifier) = qualifier else {
+        return matching;
+    };
     let names = &cluster.names;
-    let exact = |id: &KindId| is_qualified(cluster.kinds.get(*id), names, qualifier);
-    let exactly: Vec<KindId> = called.iter().copied().filter(exact).collect();
-    if !exactly.is_empty() {
-        return exactly;
+    let is_exact = |id: &KindId| is_qualified(cluster.kinds.get(*id), names, qualifier);
+    let exact_matches: Vec<KindId> = matching.iter().copied().filter(is_exact).collect();
+    if !exact_matches.is_empty() {
+        return exact_matches;
     }
-    let begins = |id: &KindId| names.text(cluster.kinds.get(*id).group).starts_with(qualifier);
-    called.into_iter().filter(begins).collect()
+    let has_group_prefix = |id: &KindId| names.text(cluster.kinds.get(*id).group).starts_with(qualifier);
+    matching.into_iter().filter(has_group_prefix).collect()
 }
 
-/// Every word that names a kind, to look for the one that was meant.
-pub(super) fn kind_words<'a>(
+/// Every name of every kind, for suggestions.
+pub(super) fn kind_names<'a>(
     cluster: &'a Cluster,
     short_names: &'a [(Name, KindId)],
 ) -> impl Iterator<Item = &'a str> {
@@ -38,16 +42,16 @@ pub(super) fn kind_words<'a>(
         .chain(short_names.iter().map(|(short, _)| names.text(*short)))
 }
 
-fn is_called(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, word: &str) -> bool {
+fn has_name(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, resource_arg: &str) -> bool {
     let names = &cluster.names;
     let kind = cluster.kinds.get(id);
     let (group, resource) = (names.text(kind.group), names.text(kind.resource));
-    resource == word
-        || names.text(kind.kind).to_ascii_lowercase() == word
+    resource == resource_arg
+        || names.text(kind.kind).to_ascii_lowercase() == resource_arg
         || short_names
             .iter()
-            .any(|&(short, of)| of == id && names.text(short) == word)
-        || SHORT_NAMES.contains(&(word, group, resource))
+            .any(|&(short, of)| of == id && names.text(short) == resource_arg)
+        || SHORT_NAMES.contains(&(resource_arg, group, resource))
 }
 
 /// Whether `qualifier` is the kind's group, or one of its versions and the group.
@@ -56,14 +60,18 @@ fn is_qualified(kind: &Kind, names: &Names, qualifier: &str) -> bool {
     if qualifier == group {
         return true;
     }
-    let Some((version, of_group)) = qualifier.split_once('.') else {
+    let Some((version, qualifier_group)) = qualifier.split_once('.') else {
         return false;
     };
-    let has = |api_version: &str| match api_version.split_once('/') {
+    let has_version = |api_version: &str| match api_version.split_once('/') {
         None => api_version == version,
         Some((_, own)) => own == version,
     };
-    of_group == group && kind.versions.iter().any(|one| has(names.text(one.api_version)))
+    qualifier_group == group
+        && kind
+            .versions
+            .iter()
+            .any(|served| has_version(names.text(served.api_version)))
 }
 
 #[cfg(test)]
@@ -72,7 +80,7 @@ mod tests {
     use kubeloupe_core::object::builtin_kinds;
     use std::sync::Arc;
 
-    fn named(word: &str) -> Vec<String> {
+    fn named(resource_arg: &str) -> Vec<String> {
         let mut cluster = Cluster {
             minor: 37,
             ..Cluster::default()
@@ -86,12 +94,15 @@ mod tests {
                 cluster.names.text(kind.group)
             )
         };
-        kinds_named(&cluster, &[], word).into_iter().map(text).collect()
+        kinds_named(&cluster, &[], resource_arg)
+            .into_iter()
+            .map(text)
+            .collect()
     }
 
     #[test]
-    fn a_kind_is_named_as_kubectl_takes_it() {
-        for word in [
+    fn kubectl_resource_names_are_resolved() {
+        for resource_arg in [
             "deploy",
             "deployments",
             "deployment",
@@ -101,7 +112,7 @@ mod tests {
             "deployments.v1.apps",
             "deploy.app",
         ] {
-            assert_eq!(named(word), ["Deployment.apps"], "{word}");
+            assert_eq!(named(resource_arg), ["Deployment.apps"], "{resource_arg}");
         }
         assert_eq!(named("po"), ["Pod."]);
         assert_eq!(named("pods.v1."), ["Pod."]);
@@ -110,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn another_group_or_version_names_nothing() {
+    fn wrong_group_or_version_matches_nothing() {
         assert_eq!(named("deployments.v2.apps"), [""; 0]);
         assert_eq!(named("pods.apps"), [""; 0]);
         assert_eq!(named("deploymentz"), [""; 0]);

@@ -1,0 +1,303 @@
+//! Formats hash reports as plain text.
+
+use super::collision::CollisionReport;
+use super::error_text::describe_hash_error;
+use super::report::{Comparison, HashReport, HashRow, LabelMatch, LabelReport, TemplateReport, version};
+use super::revision_text::history_lines;
+use crate::text::Lang;
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_core::sorted::sort;
+
+/// The maximum number of characters shown for one field's value.
+pub(super) const MAX_VALUE_CHARS: usize = 100;
+
+impl HashReport {
+    /// The report as plain text.
+    pub fn text(&self, lang: Lang) -> String {
+        let mut lines = Vec::new();
+        let is_dump = self.templates.len() > 1 && !self.histories.is_empty();
+        for template in &self.templates {
+            if !lines.is_empty() {
+                lines.push(String::new());
+            }
+            template.lines(lang, !is_dump, &mut lines);
+        }
+        if let Some(comparison) = &self.comparison
+            && self
+                .histories
+                .iter()
+                .all(|history| history.comparisons.is_empty())
+        {
+            lines.push(String::new());
+            comparison.lines(lang, &mut lines);
+        }
+        if is_dump {
+            history_lines(&self.histories, lang, &mut lines);
+        }
+        lines.join("\n")
+    }
+
+    /// Warnings about the hashes, without duplicates.
+    pub fn remarks(&self, lang: Lang) -> Vec<String> {
+        let mut remarks: Vec<String> = Vec::new();
+        let mut add = |remark: String| {
+            if !remarks.contains(&remark) {
+                remarks.push(remark);
+            }
+        };
+        for template in &self.templates {
+            let reference = &template.reference;
+            let unverified = template.hashes.iter().filter(|row| !row.certain);
+            let unverified = version_ranges(unverified.map(|row| row.minor));
+            if !unverified.is_empty() {
+                add(tr!(
+                    lang,
+                    hash_unverified,
+                    object = reference,
+                    versions = unverified
+                ));
+            }
+            if template.hashes.iter().any(|row| row.depends_on_zone) {
+                add(tr!(lang, hash_time_zone, object = reference));
+            }
+            for row in &template.hashes {
+                if template.hashes.len() > 1 {
+                    continue;
+                }
+                if !row.unknown_fields.is_empty() {
+                    let fields = row.unknown_fields.join(lang.comma());
+                    add(tr!(
+                        lang,
+                        hash_ignored_fields,
+                        object = reference,
+                        version = row.kubernetes,
+                        fields = fields
+                    ));
+                }
+                if !row.dropped_fields.is_empty() {
+                    let fields = row.dropped_fields.join(lang.comma());
+                    add(tr!(
+                        lang,
+                        hash_dropped_fields,
+                        object = reference,
+                        version = row.kubernetes,
+                        fields = fields
+                    ));
+                }
+            }
+        }
+        remarks
+    }
+}
+
+impl CollisionReport {
+    /// The report as plain text.
+    pub fn text(&self, lang: Lang) -> String {
+        tr!(
+            lang,
+            hash_collision,
+            object = self.reference,
+            hash = self.hash,
+            version = self.kubernetes,
+            image = self.image,
+            annotation = self.annotation,
+            value = self.value,
+            first = self.first,
+            second = self.second
+        )
+    }
+}
+
+impl TemplateReport {
+    fn lines(&self, lang: Lang, list_fields: bool, lines: &mut Vec<String>) {
+        lines.push(self.heading(lang));
+        if let Some(error) = &self.error {
+            lines.push(format!("  {}", describe_hash_error(error, lang)));
+            return;
+        }
+        let mut rows = self.hashes.iter().peekable();
+        while let Some(row) = rows.next() {
+            // Versions that agree share a line.
+            let mut oldest = row.minor;
+            while let Some(next) =
+                rows.next_if(|next| next.hash == row.hash && next.label == row.label && next.name == row.name)
+            {
+                oldest = next.minor;
+            }
+            lines.push(hash_line(row, oldest));
+        }
+        if let Some(name) = &self.current_replica_set {
+            lines.push(format!("  {}", tr!(lang, hash_current_replica_set, name = name)));
+        }
+        if let Some(label) = &self.label {
+            label.lines(lang, lines);
+        }
+        for comparison in &self.versions_differ {
+            comparison.lines(lang, lines);
+        }
+        if let Some(dump) = &self.dump
+            && list_fields
+            && self.versions_differ.is_empty()
+        {
+            lines.push(format!(
+                "  {}",
+                tr!(
+                    lang,
+                    hash_input,
+                    version = dump.kubernetes,
+                    bytes = dump.text.len().to_string()
+                )
+            ));
+            for part in dump
+                .parts
+                .iter()
+                .filter(|part| part.is_leaf && part.origin != "zero")
+            {
+                let text = truncate_value(&dump.text[part.start..part.end]);
+                lines.push(format!(
+                    "    {:<9} {}  {text}",
+                    origin(part.origin, lang),
+                    part.field
+                ));
+            }
+        }
+    }
+
+    fn heading(&self, lang: Lang) -> String {
+        let form = match self.form {
+            "manifest" => tr!(lang, hash_manifest),
+            _ => tr!(lang, hash_stored),
+        };
+        match self.collision_count {
+            None => tr!(lang, hash_heading, object = self.reference, form = form),
+            Some(count) => tr!(
+                lang,
+                hash_heading_with_count,
+                object = self.reference,
+                form = form,
+                count = count.to_string()
+            ),
+        }
+    }
+}
+
+fn hash_line(row: &HashRow, oldest: u32) -> String {
+    let versions = if oldest == row.minor {
+        row.kubernetes.clone()
+    } else {
+        format!("{} – {}", version(oldest), row.kubernetes)
+    };
+    let name = row.name.as_deref().unwrap_or_default();
+    let label = if row.label == row.hash { "" } else { &row.label };
+    let line = format!("  {versions:<12} {:<10}  {name}  {label}", row.hash);
+    line.trim_end().to_owned()
+}
+
+impl LabelReport {
+    fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
+        let (label, max_count) = (&self.label, self.tried_counts);
+        if self.made_by.is_empty() {
+            lines.push(format!(
+                "  {}",
+                tr!(
+                    lang,
+                    hash_label_unmatched,
+                    label = label,
+                    oldest = version(OLDEST_MINOR),
+                    newest = version(NEWEST_MINOR),
+                    max = max_count
+                )
+            ));
+            return;
+        }
+        let mut rest: Vec<&LabelMatch> = self.made_by.iter().collect();
+        while let Some(first) = rest.first() {
+            let count = first.collision_count;
+            let (same, others): (Vec<&LabelMatch>, Vec<&LabelMatch>) = rest
+                .iter()
+                .copied()
+                .partition(|maker| maker.collision_count == count);
+            let versions = version_ranges(same.iter().map(|maker| maker.minor));
+            lines.push(format!(
+                "  {}",
+                match count {
+                    None => tr!(lang, hash_label, label = label, versions = versions),
+                    Some(count) => tr!(
+                        lang,
+                        hash_label_with_count,
+                        label = label,
+                        versions = versions,
+                        count = count.to_string()
+                    ),
+                }
+            ));
+            rest = others;
+        }
+    }
+}
+
+impl Comparison {
+    fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
+        let (first, second) = (&self.first, &self.second);
+        let verdict = match self.same_hash.zip(self.equal_for_api) {
+            Some((true, true)) => tr!(lang, hash_pair_equal, first = first, second = second),
+            Some((true, false)) => tr!(lang, hash_pair_collision, first = first, second = second),
+            Some((false, true)) => tr!(lang, hash_pair_equivalent, first = first, second = second),
+            Some((false, false)) => tr!(lang, hash_pair_different, first = first, second = second),
+            None => tr!(lang, hash_pair, first = first, second = second),
+        };
+        lines.push(format!("  {verdict}"));
+        for row in &self.differences {
+            let field = if row.field.is_empty() { &row.go } else { &row.field };
+            match (&row.first, &row.second) {
+                (Some(first), Some(second)) => {
+                    lines.push(format!(
+                        "    ~ {field}  {}  →  {}",
+                        truncate_value(first),
+                        truncate_value(second)
+                    ));
+                }
+                (Some(first), None) => lines.push(format!("    - {field}  {}", truncate_value(first))),
+                (None, Some(second)) => lines.push(format!("    + {field}  {}", truncate_value(second))),
+                (None, None) => {}
+            }
+        }
+    }
+}
+
+/// Formats minor versions as ranges: `1.19 – 1.22, 1.30`.
+fn version_ranges(minors: impl Iterator<Item = u32>) -> String {
+    let mut sorted: Vec<u32> = minors.collect();
+    sort(&mut sorted);
+    let mut ranges: Vec<(u32, u32)> = Vec::new();
+    for minor in sorted {
+        match ranges.last_mut() {
+            Some((_, last)) if *last + 1 == minor => *last = minor,
+            _ => ranges.push((minor, minor)),
+        }
+    }
+    let texts = ranges.into_iter().map(|(first, last)| {
+        if first == last {
+            version(first)
+        } else {
+            format!("{} – {}", version(first), version(last))
+        }
+    });
+    texts.collect::<Vec<_>>().join(", ")
+}
+
+pub(super) fn truncate_value(text: &str) -> String {
+    match text.char_indices().nth(MAX_VALUE_CHARS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+fn origin(origin: &'static str, lang: Lang) -> &'static str {
+    match origin {
+        "given" => tr!(lang, hash_origin_given),
+        "rewritten" => tr!(lang, hash_origin_rewritten),
+        "default" => tr!(lang, hash_origin_default),
+        other => other,
+    }
+}

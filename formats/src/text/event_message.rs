@@ -1,0 +1,126 @@
+//! Reproduces the messages of the Events that controllers record.
+
+use crate::epoch::Epoch;
+use crate::wire::workload_message::{Words, sync_error};
+use kubeloupe_core::object::{Name, Names};
+use kubeloupe_core::sim::{EventReason, EventRecord};
+use kubeloupe_core::workloads::WorkloadEvent;
+use kubeloupe_core::workloads::deployment::DeploymentEvent;
+use kubeloupe_core::workloads::replica_set::PodEvent;
+
+/// The message of an Event, exactly as its controller writes it.
+pub fn event_message(names: &Names, record: &EventRecord) -> String {
+    match record.reason {
+        EventReason::OwnerRefInvalidNamespace { owner } => {
+            let text = |name: Name| names.text(name);
+            format!(
+                "ownerRef [{}/{}, namespace: {}, name: {}, uid: {}] does not exist in namespace \"{}\"",
+                text(owner.api_version),
+                text(owner.kind),
+                text(owner.namespace),
+                text(owner.name),
+                text(owner.uid),
+                text(record.regarding.namespace),
+            )
+        }
+        EventReason::RegisteredNode => {
+            let node = names.text(record.regarding.name);
+            format!("Node {node} event: Registered Node {node} in Controller")
+        }
+        EventReason::RemovingNode => {
+            let node = names.text(record.regarding.name);
+            format!("Node {node} event: Removing Node {node} from Controller")
+        }
+        EventReason::NodeNotReady => {
+            format!(
+                "Node {} status is now: NodeNotReady",
+                names.text(record.regarding.name)
+            )
+        }
+        EventReason::PodNodeNotReady => "Node is not ready".to_owned(),
+        EventReason::MarkingForDeletion => format!("Marking for deletion {}", pod_name(names, record)),
+        EventReason::CancellingDeletion => format!("Cancelling deletion of {}", pod_name(names, record)),
+    }
+}
+
+fn pod_name(names: &Names, record: &EventRecord) -> String {
+    let pod = record.regarding;
+    format!("Pod {}/{}", names.text(pod.namespace), names.text(pod.name))
+}
+
+/// The type, reason and message of an Event, exactly as the controller writes them. `name` is the involved object's.
+pub fn workload_event(
+    context: Words<'_>,
+    name: &str,
+    event: &WorkloadEvent,
+) -> (&'static str, &'static str, String) {
+    let named = |name: Name| context.names.text(name);
+    let error = |error| sync_error(context, Epoch::DEFAULT, error);
+    match event {
+        WorkloadEvent::Pod(PodEvent::Created(pod)) => (
+            "Normal",
+            "SuccessfulCreate",
+            format!("Created pod: {}", named(*pod)),
+        ),
+        WorkloadEvent::Pod(PodEvent::Deleted(pod)) => (
+            "Normal",
+            "SuccessfulDelete",
+            format!("Deleted pod: {}", named(*pod)),
+        ),
+        WorkloadEvent::Pod(PodEvent::CreateFailed(why)) => (
+            "Warning",
+            "FailedCreate",
+            format!("Error creating: {}", error(why)),
+        ),
+        WorkloadEvent::Pod(PodEvent::DeleteFailed(why)) => (
+            "Warning",
+            "FailedDelete",
+            format!("Error deleting: {}", error(why)),
+        ),
+        WorkloadEvent::Deployment(event) => match event {
+            DeploymentEvent::Scaled { set, from, to } => (
+                "Normal",
+                "ScalingReplicaSet",
+                format!(
+                    "Scaled {} replica set {} from {from} to {to}",
+                    if from < to { "up" } else { "down" },
+                    named(*set)
+                ),
+            ),
+            DeploymentEvent::CreateFailed(set, why) => (
+                "Warning",
+                "ReplicaSetCreateError",
+                format!(
+                    "Failed to create new replica set {:?}: {}",
+                    named(*set),
+                    error(why)
+                ),
+            ),
+            DeploymentEvent::SelectingAll => (
+                "Warning",
+                "SelectingAll",
+                "This deployment is selecting all pods. A non-empty selector is required.".to_owned(),
+            ),
+            DeploymentEvent::RolledBack(revision) => (
+                "Normal",
+                "DeploymentRollback",
+                format!("Rolled back deployment {name:?} to revision {revision}"),
+            ),
+            DeploymentEvent::RollbackUnchanged => (
+                "Warning",
+                "DeploymentRollbackTemplateUnchanged",
+                format!("The rollback revision contains the same template as current deployment {name:?}"),
+            ),
+            DeploymentEvent::NoLastRevision => (
+                "Warning",
+                "DeploymentRollbackRevisionNotFound",
+                "Unable to find last revision.".to_owned(),
+            ),
+            DeploymentEvent::NoSuchRevision => (
+                "Warning",
+                "DeploymentRollbackRevisionNotFound",
+                "Unable to find the revision to rollback to.".to_owned(),
+            ),
+        },
+    }
+}
