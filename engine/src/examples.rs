@@ -6,11 +6,11 @@ use crate::scenario_file::ScenarioFile;
 /// A built-in scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Example {
-    /// Its name in links and in the element's `scenario` attribute.
+    /// The name in links and in the element's `scenario` attribute.
     pub name: &'static str,
-    /// The view that it was written for.
+    /// The view that the scenario was written for.
     pub lens: Lens,
-    /// The scenario file.
+    /// The content of the scenario file.
     pub text: &'static str,
 }
 

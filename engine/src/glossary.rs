@@ -9,7 +9,7 @@ pub struct Term {
     pub name: &'static str,
     /// One or two sentences.
     pub definition: &'static str,
-    /// The phrases that mention it, separated by `|`.
+    /// The phrases that refer to the term, separated by `|`.
     phrases: &'static str,
 }
 
@@ -67,17 +67,17 @@ pub fn terms(lang: Lang) -> Vec<Term> {
     }
 }
 
-/// Splits `text` into pieces, of which the first mention of each term carries that term. The longest phrase wins.
+/// Splits `text` into parts, and pairs the first mention of each term with that term. The longest phrase wins.
 pub fn annotate(text: &str, lang: Lang) -> Vec<(&str, Option<Term>)> {
     let phrases = terms(lang)
         .into_iter()
         .flat_map(|term| term.phrases.split('|').map(move |phrase| (phrase, term)));
-    // "Waiting" is also an ordinary word. It is the term when it stands alone, or beside another class of reference.
-    let classifies = lang != Lang::En || text == "waiting" || text.contains("dangling");
+    // "Waiting" is also an ordinary word. It is the term only on its own, or beside another class of reference.
+    let waiting_is_term = lang != Lang::En || text == "waiting" || text.contains("dangling");
     let phrases: Vec<_> = phrases
-        .filter(|(phrase, _)| classifies || *phrase != "waiting")
+        .filter(|(phrase, _)| waiting_is_term || *phrase != "waiting")
         .collect();
-    let (mut pieces, mut emitted, mut matched) = (Vec::new(), 0, 0);
+    let (mut parts, mut emitted, mut matched) = (Vec::new(), 0, 0);
     for (start, first) in text.char_indices() {
         if start < matched || first.is_ascii() && continues_name(text[..start].chars().rev()) {
             continue;
@@ -89,14 +89,14 @@ pub fn annotate(text: &str, lang: Lang) -> Vec<(&str, Option<Term>)> {
             continue;
         };
         matched = start + length;
-        if !pieces.iter().any(|(_, known)| *known == Some(term)) {
-            pieces.extend([(&text[emitted..start], None), (&text[start..matched], Some(term))]);
+        if !parts.iter().any(|(_, known)| *known == Some(term)) {
+            parts.extend([(&text[emitted..start], None), (&text[start..matched], Some(term))]);
             emitted = matched;
         }
     }
-    pieces.push((&text[emitted..], None));
-    pieces.retain(|(piece, _)| !piece.is_empty());
-    pieces
+    parts.push((&text[emitted..], None));
+    parts.retain(|(part, _)| !part.is_empty());
+    parts
 }
 
 /// The length of `phrase` or its plural, if `text` starts with it as a whole word.
@@ -123,9 +123,9 @@ mod tests {
     use super::*;
 
     fn marked(text: &str, lang: Lang) -> String {
-        let pieces = annotate(text, lang).into_iter();
-        pieces
-            .map(|(piece, term)| term.map_or(piece.to_owned(), |_| format!("[{piece}]")))
+        let parts = annotate(text, lang).into_iter();
+        parts
+            .map(|(part, term)| term.map_or(part.to_owned(), |_| format!("[{part}]")))
             .collect()
     }
 

@@ -3,25 +3,25 @@ use kubeloupe_core::sim::Action;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 
-/// A way of looking at a cluster. Each has a place of its own in the page's address, so that it can be linked to.
+/// One of the app's views of a cluster. Each has its own route, such as `#/nodes`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Lens {
-    /// Owners and dependents: what goes with a deletion.
+    /// The ownership graph and the effects of a deletion.
     #[default]
     Deletion,
-    /// Nodes and zones: what an outage does.
+    /// Nodes and zones during an outage.
     Nodes,
-    /// ReplicaSets that wait for their own writes.
+    /// The expectations of the ReplicaSet controller.
     Expectations,
     /// The hash of a pod template.
     Hash,
 }
 
 impl Lens {
-    /// All of them, in the order of the page.
+    /// All lenses, in tab order.
     pub const ALL: [Lens; 4] = [Deletion, Nodes, Expectations, Hash];
 
-    /// What the page's address calls it.
+    /// Returns the lens's name in URLs and in the element's `lens` attribute.
     pub fn slug(self) -> &'static str {
         match self {
             Deletion => "deletion",
@@ -31,26 +31,26 @@ impl Lens {
         }
     }
 
-    /// The lens that a page's address names, as in `#/nodes`.
+    /// Parses a URL fragment such as `#/nodes`.
     pub fn from_fragment(fragment: &str) -> Option<Self> {
-        Self::of_slug(fragment.strip_prefix("#/")?)
+        Self::from_slug(fragment.strip_prefix("#/")?)
     }
 
-    /// The lens with this slug.
-    pub fn of_slug(slug: &str) -> Option<Self> {
+    /// Returns the lens with this slug.
+    pub fn from_slug(slug: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|lens| lens.slug() == slug)
     }
 
     /// Whether the lens has anything to show for a scenario.
-    pub fn plays(self, scenario: &Scenario) -> bool {
+    pub fn applies_to(self, scenario: &Scenario) -> bool {
         let created = scenario.actions.iter().filter_map(|timed| match &timed.action {
             Action::Client(request) => Some(request.target.kind),
             _ => None,
         });
         let mut kinds = scenario.objects.iter().map(|object| object.kind).chain(created);
         let cluster = &scenario.cluster;
-        let mut has = |wanted: &[&str]| {
-            kinds.any(|kind| wanted.contains(&cluster.names.text(cluster.kinds.get(kind).kind)))
+        let mut has = |names: &[&str]| {
+            kinds.any(|kind| names.contains(&cluster.names.text(cluster.kinds.get(kind).kind)))
         };
         match self {
             Deletion => true,
@@ -69,15 +69,15 @@ impl Lens {
         }
     }
 
-    /// The lens that follows in the page, or the one before it.
+    /// Returns the next lens in tab order, or the previous one if `forwards` is false. The order wraps around.
     #[must_use]
-    pub fn beside(self, forwards: bool) -> Self {
+    pub fn adjacent(self, forwards: bool) -> Self {
         let count = Self::ALL.len();
         let step = if forwards { 1 } else { count - 1 };
         Self::ALL[(self as usize + step) % count]
     }
 
-    /// The name of the view.
+    /// Returns the localized name.
     pub fn label(self, lang: Lang) -> &'static str {
         match self {
             Lens::Deletion => tr!(lang, app_view_deletion),
@@ -93,10 +93,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_names_its_lens() {
+    fn fragments_and_tab_order_round_trip() {
         for lens in Lens::ALL {
             assert_eq!(Lens::from_fragment(&format!("#/{}", lens.slug())), Some(lens));
-            assert_eq!(lens.beside(true).beside(false), lens);
+            assert_eq!(lens.adjacent(true).adjacent(false), lens);
         }
         assert_eq!(Lens::from_fragment("#/elsewhere"), None);
         assert_eq!(Lens::from_fragment("#picture"), None);

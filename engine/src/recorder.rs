@@ -18,10 +18,10 @@ pub trait Recorder {
     /// Called before a step that differs from the known one, with the schedule that chose it, if any.
     fn diverging(&mut self, _world: &World, _action: &Action, _schedule: Option<Schedule>) {}
 
-    /// That step created a branch, which shares its first `length` steps with `parent`.
+    /// Called when a diverging step has created a branch, which shares its first `length` steps with `parent`.
     fn branched(&mut self, _parent: BranchId, _length: usize) {}
 
-    /// A branch was removed. The ids of later branches decrease by one.
+    /// Called when a branch was removed. The ids of later branches decrease by one.
     fn removed(&mut self, _branch: BranchId) {}
 }
 
@@ -34,14 +34,11 @@ impl Recorder for () {
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct RecordedStep<'a> {
-    /// Its branch.
     pub branch: BranchId,
-    /// The number of steps up to and including it.
+    /// The number of steps up to and including this one.
     pub position: usize,
-    /// The world after it.
+    /// The world after the step.
     pub world: &'a World,
-    /// Its action.
     pub action: &'a Action,
-    /// Its effects.
     pub effects: &'a [Effect],
 }

@@ -9,7 +9,7 @@ mod view_names;
 pub use deletion::KeySteps;
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
-pub(crate) use timeline::Show;
+pub(crate) use timeline::Importance;
 pub use timeline::Timeline;
 
 use kubeloupe_core::apiserver::Cluster;
@@ -25,13 +25,13 @@ pub fn names() -> impl Iterator<Item = &'static str> {
         .copied()
 }
 
-/// An object as the subject of an event.
+/// Formats an object as the subject of an event.
 pub(crate) fn subject_of(cluster: &Cluster, object: &Object) -> String {
     let kind = cluster.kinds.get(object.kind).kind;
     deletion::full_name(&cluster.names, Identity::of(object, Name::EMPTY, kind))
 }
 
-/// Something that happened in one step.
+/// An event in one step of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct KeyEvent {

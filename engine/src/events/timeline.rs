@@ -1,7 +1,8 @@
-//! The events of the nodes and expectations views, where the same thing can happen to hundreds of objects.
+//! The events of the nodes and expectations views, where hundreds of objects can undergo the same change.
 //!
-//! Every occurrence is an event, so that lessons can count them. Only a few are important: within a *phase*, such as the
-//! time between two faults, events with the same name and detail form a series whose ends stand for all of it.
+//! Every occurrence is an event, so that lessons can count them. Only a few are important: within a *phase*, such as
+//! the time between two faults, events with the same name and detail form a series, which is represented by its first
+//! or last event.
 
 use super::KeyEvent;
 use crate::recorder::RecordedStep;
@@ -11,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Which events of a series are important. Simultaneous events count as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Show {
+pub(crate) enum Importance {
     /// The event starts a phase.
     Phase,
     First,
@@ -29,7 +30,7 @@ struct Entry {
     name: &'static str,
     subject: String,
     detail: String,
-    show: Show,
+    importance: Importance,
     caption: Box<Caption>,
 }
 
@@ -37,18 +38,18 @@ struct Entry {
 #[derive(Default)]
 pub struct Timeline(Vec<Entry>);
 
-/// An event that is added once it has a caption.
+/// Builds an event. [`Self::caption`] adds it to the timeline.
 #[must_use]
-pub(crate) struct Draft<'t>(&'t mut Timeline, Entry);
+pub(crate) struct EventBuilder<'t>(&'t mut Timeline, Entry);
 
-impl Draft<'_> {
+impl EventBuilder<'_> {
     pub(crate) fn detail(mut self, detail: impl ToString) -> Self {
         self.1.detail = detail.to_string();
         self
     }
 
-    pub(crate) fn say(self, caption: impl Fn(Lang, &str, usize) -> String + 'static) {
-        let Draft(timeline, entry) = self;
+    pub(crate) fn caption(self, caption: impl Fn(Lang, &str, usize) -> String + 'static) {
+        let EventBuilder(timeline, entry) = self;
         let caption = Box::new(caption);
         timeline.0.push(Entry { caption, ..entry });
     }
@@ -60,8 +61,8 @@ impl Timeline {
         step: &RecordedStep<'_>,
         name: &'static str,
         subject: &str,
-        show: Show,
-    ) -> Draft<'_> {
+        importance: Importance,
+    ) -> EventBuilder<'_> {
         debug_assert!(super::names().any(|known| known == name), "{name}");
         let entry = Entry {
             position: step.position,
@@ -69,10 +70,10 @@ impl Timeline {
             name,
             subject: subject.to_owned(),
             detail: String::new(),
-            show,
+            importance,
             caption: Box::new(|_, _, _| String::new()),
         };
-        Draft(self, entry)
+        EventBuilder(self, entry)
     }
 
     pub(crate) fn truncate(&mut self, length: usize) {
@@ -86,7 +87,7 @@ impl Timeline {
 
     /// All events.
     pub(crate) fn events(&self) -> impl Iterator<Item = KeyEvent> {
-        self.merged().map(|(entry, (count, important))| {
+        self.with_importance().map(|(entry, (count, important))| {
             let (subject, detail) = (entry.subject.clone(), entry.detail.clone());
             let caption = |lang| entry.caption(lang, count);
             let mut event = KeyEvent::new(entry.position, entry.time, entry.name, subject, detail, caption);
@@ -97,24 +98,24 @@ impl Timeline {
 
     /// The positions of the important events.
     pub fn key_positions(&self) -> impl Iterator<Item = usize> {
-        self.merged()
+        self.with_importance()
             .filter_map(|(entry, (_, important))| important.then_some(entry.position))
     }
 
     /// The caption of the last important event at a position.
     pub fn caption(&self, position: usize, lang: Lang) -> Option<String> {
         let found = self
-            .merged()
+            .with_importance()
             .filter(|(entry, (_, important))| *important && entry.position == position);
         found.last().map(|(entry, (count, _))| entry.caption(lang, count))
     }
 
     /// Each entry with the number of subjects in its series so far, and whether it is important.
-    fn merged(&self) -> impl Iterator<Item = (&Entry, (usize, bool))> {
+    fn with_importance(&self) -> impl Iterator<Item = (&Entry, (usize, bool))> {
         let (mut series, mut phase) = (BTreeMap::new(), None);
-        let mut merged: Vec<(usize, bool)> = Vec::new();
+        let mut results: Vec<(usize, bool)> = Vec::new();
         for (index, entry) in self.0.iter().enumerate() {
-            if entry.show == Show::Phase && phase.replace(entry.time) != Some(entry.time) {
+            if entry.importance == Importance::Phase && phase.replace(entry.time) != Some(entry.time) {
                 series.clear();
             }
             let (start, subjects, shown) = series.entry((entry.name, &entry.detail)).or_insert((
@@ -124,14 +125,16 @@ impl Timeline {
             ));
             subjects.insert(&entry.subject);
             let is_first = entry.time == *start;
-            let important = entry.show != Show::Never && (is_first || entry.show != Show::First);
+            let important =
+                entry.importance != Importance::Never && (is_first || entry.importance != Importance::First);
             if important && let Some(previous) = shown.replace(index) {
-                merged[previous].1 =
-                    entry.show == Show::FirstAndLast && !is_first && self.0[previous].time == *start;
+                results[previous].1 = entry.importance == Importance::FirstAndLast
+                    && !is_first
+                    && self.0[previous].time == *start;
             }
-            merged.push((subjects.len(), important));
+            results.push((subjects.len(), important));
         }
-        self.0.iter().zip(merged)
+        self.0.iter().zip(results)
     }
 }
 

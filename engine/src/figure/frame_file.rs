@@ -20,7 +20,6 @@ pub struct FrameFile {
     /// The language of captions and labels.
     #[cfg_attr(test, ts(type = "'en' | 'zh-Hans'"))]
     pub lang: &'static str,
-    /// The view.
     #[cfg_attr(test, ts(type = "'deletion' | 'nodes' | 'expectations' | 'hash'"))]
     pub lens: &'static str,
     /// The scenario, for the full player.

@@ -1,7 +1,7 @@
 //! Figures: small pictures of a scenario, one for each key event.
 //!
-//! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the key frames, so that a page can show them
-//! without the simulator.
+//! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the key frames, so that a page can show
+//! them without the simulator.
 
 mod deletion;
 mod error;

@@ -19,10 +19,9 @@ impl Width {
     }
 }
 
-/// What a story draws.
+/// Selects the view of a story and its optional parts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoryOptions {
-    /// The view.
     pub lens: Lens,
     /// Whether the deletion view shows the garbage collector's queues.
     pub queues: bool,

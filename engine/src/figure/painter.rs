@@ -6,7 +6,7 @@ use crate::picture::{Drawing, Ink, Line, Pen};
 use crate::recorder::RecordedStep;
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
-use crate::text::moment;
+use crate::text::format_time;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::Scenario;
@@ -27,7 +27,7 @@ pub(super) trait Painter {
 }
 
 /// A finished run, from which a view builds its painter.
-pub(super) struct Played<'a> {
+pub(super) struct FinishedRun<'a> {
     pub file: &'a ScenarioFile,
     pub scenario: &'a Scenario,
     pub options: StoryOptions,
@@ -36,7 +36,7 @@ pub(super) struct Played<'a> {
     pub events: &'a mut Vec<KeyEvent>,
 }
 
-impl Played<'_> {
+impl FinishedRun<'_> {
     /// Passes every step of the run to `record`.
     pub(super) fn replay(&mut self, mut record: impl FnMut(&RecordedStep<'_>)) -> Result<(), FigureError> {
         for position in 1..=self.run.length() {
@@ -98,7 +98,7 @@ impl Played<'_> {
 
 /// Draws the virtual time in the top right corner.
 pub(super) fn clock(drawing: &mut Drawing, time: Time, lang: Lang) {
-    let time = moment(lang, time);
+    let time = format_time(lang, time);
     drawing
         .group("clock", drawing.width - 4.0, 13.0)
         .describe("", tr!(lang, figure_time, time = time))

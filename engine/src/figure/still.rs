@@ -1,7 +1,7 @@
 //! One frame as a standalone SVG file.
 
 use super::{FrameFile, Width};
-use crate::picture::{Group, Ink, Line, Pen, Rect, escaped, svg_file, wrap};
+use crate::picture::{Group, Ink, Line, Pen, Rect, escape_xml, svg_file, wrap};
 
 const MARGIN: f64 = 12.0;
 const CAPTION_SIZE: f64 = 14.0;
@@ -35,7 +35,7 @@ impl FrameFile {
         background.rect(bounds, 8.0, Some(Ink::Panel), None);
         drawing.groups.insert(0, background);
 
-        let mut head = format!("<title>{}</title>", escaped(caption));
+        let mut head = format!("<title>{}</title>", escape_xml(caption));
         let mut colours = Vec::new();
         let mut dark_rules = String::new();
         for ink in Ink::ALL {

@@ -1,4 +1,4 @@
-use super::painter::{Painter, Played};
+use super::painter::{FinishedRun, Painter};
 use super::{FigureError, StoryOptions, Width, deletion, hash, nodes, workloads};
 use crate::events::{EventLog, KeyEvent};
 use crate::lens::Lens;
@@ -13,7 +13,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 const MAX_OBJECTS: usize = 5_000;
-/// The deletion view draws fewer. This limit ends a run early, and allows for hidden Leases and Namespaces.
+/// Ends a run early. It exceeds the deletion view's limit on boxes, to allow for hidden Leases and Namespaces.
 const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
 const MAX_STEPS: u32 = 100_000;
 /// The number of steps between checks of the limits.
@@ -43,7 +43,7 @@ impl Story {
         scenario: Arc<Scenario>,
         options: StoryOptions,
     ) -> Result<Self, FigureError> {
-        if !options.lens.plays(&scenario) {
+        if !options.lens.applies_to(&scenario) {
             return Err(FigureError::NothingToShow(options.lens));
         }
         check_size(scenario.objects.len(), options.lens)?;
@@ -56,7 +56,7 @@ impl Story {
         }
         let mut events = run.recorder.events().to_vec();
         events.push(run.recorder.closing(run.world(), run.length()));
-        let played = Played {
+        let finished = FinishedRun {
             file: &file,
             scenario: &scenario,
             options,
@@ -64,10 +64,10 @@ impl Story {
             events: &mut events,
         };
         let painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::painter(played)?),
-            Lens::Nodes => Rc::new(nodes::painter(played)?),
-            Lens::Expectations => Rc::new(workloads::painter(played)?),
-            Lens::Hash => Rc::new(hash::painter(played)?),
+            Lens::Deletion => Rc::new(deletion::painter(finished)?),
+            Lens::Nodes => Rc::new(nodes::painter(finished)?),
+            Lens::Expectations => Rc::new(workloads::painter(finished)?),
+            Lens::Hash => Rc::new(hash::painter(finished)?),
         };
         run.seek(run.length())?;
         Ok(Story {
@@ -101,7 +101,6 @@ impl Story {
         &self.end
     }
 
-    /// The parsed scenario.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
@@ -111,7 +110,6 @@ impl Story {
         &self.file
     }
 
-    /// The view.
     pub fn lens(&self) -> Lens {
         self.options.lens
     }

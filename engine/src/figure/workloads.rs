@@ -1,8 +1,8 @@
 //! The expectations figure: Pods in the API server, in watch events and in the cache, the counters and the batches.
 
-use super::painter::{Painter, Played, clock};
+use super::painter::{FinishedRun, Painter, clock};
 use super::parts::{
-    BAD, GOOD, NEUTRAL, ROW, Tone, WAITING, WARNING, badge_before, card, field, legend, tile, title,
+    BAD, Colours, GOOD, NEUTRAL, ROW, WAITING, WARNING, badge_before, card, field, legend, tile, title,
 };
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
@@ -17,28 +17,28 @@ use std::collections::BTreeMap;
 
 /// With more Pods, a lane is a bar instead of a tile for each.
 const MAX_TILES: usize = 16;
-const CARD: f64 = 68.0;
+const CARD_HEIGHT: f64 = 68.0;
 
 struct WorkloadPainter {
     /// By position.
     views: BTreeMap<usize, RunView>,
     syncs: Vec<SyncRecord>,
-    /// The most Pods and ReplicaSets at one time.
+    /// The maximum numbers of Pods and ReplicaSets at one time.
     pods: usize,
     sets: usize,
     /// The states that occur.
     states: Vec<PodState>,
 }
 
-pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, FigureError> {
-    played.run.seek(0)?;
-    let mut recording = Recording::new(played.run.world(), String::new());
-    played.replay(|step| recording.record(step))?;
+pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+    finished.run.seek(0)?;
+    let mut recording = Recording::new(finished.run.world(), String::new());
+    finished.replay(|step| recording.record(step))?;
     let (last, created) = (
-        recording.samples[played.run.length()],
+        recording.samples[finished.run.length()],
         recording.timeline.count("created"),
     );
-    played.replace_events(
+    finished.replace_events(
         |lang| tr!(lang, ex_event_start).into(),
         recording.timeline.events(),
         |lang| {
@@ -52,7 +52,7 @@ pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, Fi
         },
     );
     let views =
-        played.sample_positions(|position, world| RunView::of(world, &recording, position, world.now()))?;
+        finished.sample_positions(|position, world| RunView::of(world, &recording, position, world.now()))?;
     let occurs = |state: &PodState| {
         views
             .values()
@@ -99,16 +99,16 @@ impl Painter for WorkloadPainter {
         let states = self
             .states
             .iter()
-            .map(|&state| (pod_look(state).0, pod_look(state).1, state.label(lang)));
+            .map(|&state| (pod_style(state).0, pod_style(state).1, state.label(lang)));
         top = legend(&mut drawing, top + 2.0, states) + 4.0;
         let columns = 1 + usize::from(is_wide);
         let card_width = (drawing.width + 6.0) / columns as f64 - 6.0;
         for index in 0..=self.sets {
             let (x, y) = (
                 (index % columns) as f64 * (card_width + 6.0),
-                top + (index / columns) as f64 * (CARD + 6.0),
+                top + (index / columns) as f64 * (CARD_HEIGHT + 6.0),
             );
-            drawing.height = y + CARD;
+            drawing.height = y + CARD_HEIGHT;
             let pen = drawing.group(format!("card {index}"), x, y);
             if index == self.sets {
                 batches(
@@ -132,7 +132,7 @@ impl Painter for WorkloadPainter {
 }
 
 impl WorkloadPainter {
-    /// Each Pod keeps its column in all lanes. Returns the height.
+    /// Draws a lane and returns its height. Each Pod has the same column in all lanes.
     fn lane(
         &self,
         drawing: &mut Drawing,
@@ -189,7 +189,7 @@ impl WorkloadPainter {
             .chunk_by(|a, b| self.pods > MAX_TILES && a.lanes[lane] == b.lanes[lane])
         {
             let (pod, state, length) = (&pods[0], pods[0].lanes[lane], pods.len() as f64 * pitch);
-            let (sign, tone) = pod_look(state);
+            let (symbol, colours) = pod_style(state);
             // A new Pod's tile moves from the watch lane into the cache.
             let key = if state == PodState::Added && pod.lanes[2] == PodState::Absent {
                 2
@@ -210,16 +210,16 @@ impl WorkloadPainter {
                     (lane != 1).then(|| Stroke::new(Ink::Border, 1.0).dashed(3.0)),
                 );
             } else if self.pods > MAX_TILES {
-                pen.rect(rect, 3.0, Some(tone.1), Some(Stroke::new(tone.0, 1.0)));
-                let label = format!("{sign} {}", pods.len());
-                if let Some(label) = [label.as_str(), sign]
+                pen.rect(rect, 3.0, Some(colours.1), Some(Stroke::new(colours.0, 1.0)));
+                let label = format!("{symbol} {}", pods.len());
+                if let Some(label) = [label.as_str(), symbol]
                     .into_iter()
                     .find(|text| text_width(text, 14.0) + 4.0 < length)
                 {
-                    pen.text(Line::new(label, length / 2.0, 12.0, tone.0).bold().centred());
+                    pen.text(Line::new(label, length / 2.0, 12.0, colours.0).bold().centred());
                 }
             } else {
-                tile(pen, (0.0, 0.0), side, sign, tone);
+                tile(pen, (0.0, 0.0), side, symbol, colours);
             }
             x += length;
         }
@@ -228,14 +228,20 @@ impl WorkloadPainter {
 }
 
 fn counters(pen: &mut impl Pen, heading: &str, set: &SetView, width: f64, lang: Lang) {
-    let tone = match set.verdict {
+    let colours = match set.verdict {
         Some(Verdict::Fulfilled) => GOOD,
         Some(Verdict::Waiting) => WAITING,
         Some(Verdict::Expired) => WARNING,
         _ => NEUTRAL,
     };
-    card(pen, width, CARD, (Ink::Border, Ink::Panel));
-    let left = badge_before(pen, width - 6.0, 6.0, &verdict_label(lang, set.verdict).1, tone);
+    card(pen, width, CARD_HEIGHT, (Ink::Border, Ink::Panel));
+    let left = badge_before(
+        pen,
+        width - 6.0,
+        6.0,
+        &verdict_label(lang, set.verdict).1,
+        colours,
+    );
     title(pen, heading, 8.0, 19.0, left - 12.0);
     for ((label, count), y) in counter_labels(lang)
         .into_iter()
@@ -251,7 +257,7 @@ fn counters(pen: &mut impl Pen, heading: &str, set: &SetView, width: f64, lang: 
 }
 
 fn batches(pen: &mut impl Pen, sync: Option<&SyncRecord>, position: usize, width: f64, lang: Lang) {
-    card(pen, width, CARD, (Ink::Border, Ink::Panel));
+    card(pen, width, CARD_HEIGHT, (Ink::Border, Ink::Panel));
     title(pen, tr!(lang, ex_figure_batches), 8.0, 19.0, width - 16.0);
     let Some(sync) = sync else {
         return pen.text(Line::new(
@@ -292,7 +298,7 @@ fn batches(pen: &mut impl Pen, sync: Option<&SyncRecord>, position: usize, width
 }
 
 /// The sign and tone of a Pod's tile.
-pub(super) fn pod_look(state: PodState) -> (&'static str, Tone) {
+pub(super) fn pod_style(state: PodState) -> (&'static str, Colours) {
     match state {
         PodState::Ready => ("✓", GOOD),
         PodState::Pending => ("○", WARNING),

@@ -46,7 +46,7 @@ pub(super) enum FlagType {
     Bool,
     Integer,
     Text,
-    /// Has this value unless another follows `=`.
+    /// The flag has this value unless another one follows `=`.
     Optional(&'static str),
 }
 
@@ -103,7 +103,7 @@ impl Args {
         let mut parser = Parser::from_args(split(line, lang)?);
         let (mut verb, mut words, mut flags) = (None, Vec::new(), Vec::new());
         while let Some(arg) = parser.next().or_else(|error| invalid(&error.to_string()))? {
-            let (flag, written) = match arg {
+            let (flag, spelling) = match arg {
                 Arg::Short(short) => (
                     FLAGS.iter().find(|flag| flag.short == Some(short)),
                     format!("-{short}"),
@@ -120,8 +120,8 @@ impl Args {
                     continue;
                 }
             };
-            let flag = flag.ok_or_else(|| unsupported(&written, lang))?;
-            let value = flag.read(&mut parser, &written).or_else(|message| {
+            let flag = flag.ok_or_else(|| unsupported(&spelling, lang))?;
+            let value = flag.read(&mut parser, &spelling).or_else(|message| {
                 let verb = verb.map(|verb| format!(" {}", verb.name())).unwrap_or_default();
                 invalid(&format!("{message}\nSee 'kubectl{verb} --help' for usage."))
             })?;
@@ -149,16 +149,16 @@ impl Args {
 }
 
 impl Flag {
-    fn read(&self, parser: &mut Parser, written: &str) -> std::result::Result<String, String> {
+    fn read(&self, parser: &mut Parser, spelling: &str) -> std::result::Result<String, String> {
         let value = match self.value {
-            FlagType::Bool if !written.starts_with("--") => "true".into(),
+            FlagType::Bool if !spelling.starts_with("--") => "true".into(),
             FlagType::Bool => parser.optional_value().unwrap_or("true".into()),
             FlagType::Optional(default) => parser.optional_value().unwrap_or(default.into()),
             FlagType::Integer | FlagType::Text => parser.value().map_err(|_| match self.short {
-                Some(short) if !written.starts_with("--") => {
-                    format!("flag needs an argument: '{short}' in {written}")
+                Some(short) if !spelling.starts_with("--") => {
+                    format!("flag needs an argument: '{short}' in {spelling}")
                 }
-                _ => format!("flag needs an argument: {written}"),
+                _ => format!("flag needs an argument: {spelling}"),
             })?,
         };
         let value = value.to_string_lossy().into_owned();
@@ -168,7 +168,7 @@ impl Flag {
             _ => return Ok(value),
         };
         Err(format!(
-            "invalid argument {value:?} for {written:?} flag: strconv.{function}: parsing {value:?}: invalid syntax"
+            "invalid argument {value:?} for {spelling:?} flag: strconv.{function}: parsing {value:?}: invalid syntax"
         ))
     }
 }
@@ -201,7 +201,7 @@ pub(super) fn parse_bool(text: &str) -> Option<bool> {
     }
 }
 
-/// Lists the supported commands in answer to `what`.
+/// Builds the error for an unsupported command or flag, which lists the supported commands.
 pub(super) fn unsupported(what: &str, lang: Lang) -> Error {
     let is_help = matches!(what, "help" | "--help" | "-h");
     let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, what = what)));

@@ -105,7 +105,7 @@ impl<'a> Client<'a> {
             if let Effect::Call(call) = effect
                 && let Some(status) = call.response.as_status().filter(|_| !call.response.is_success())
             {
-                return Err(Error::Kubectl(refusal(
+                return Err(Error::Kubectl(format_api_error(
                     world.cluster(),
                     object,
                     &call.request,
@@ -136,7 +136,8 @@ fn printable(text: &str) -> String {
     text.lines().map(harmless).collect::<Vec<_>>().join("\n")
 }
 
-fn refusal(cluster: &Cluster, object: &Object, request: &Request, status: &Status) -> String {
+/// Formats an API error as kubectl prints it.
+fn format_api_error(cluster: &Cluster, object: &Object, request: &Request, status: &Status) -> String {
     let mut message = status_message(cluster, request, status);
     if let Verb::Patch(patch) = &request.verb
         && let Some(sent) = &patch.finalizers

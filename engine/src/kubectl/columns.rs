@@ -1,4 +1,4 @@
-//! The columns of `kubectl get` that the simulation can fill, after `pkg/printers/internalversion`.
+//! The columns of `kubectl get` that the simulation can fill (upstream: `pkg/printers/internalversion`).
 
 use super::Context;
 use super::manifest::{items, manifest};

@@ -45,8 +45,8 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
     let Some(args) = parse("") else {
         // Either the last flag lacks its value, or the line lacks a verb.
         if let Some(args) = parse("0").or_else(|| parse("0 get")) {
-            let written = head.split_whitespace().next_back()?;
-            return Some(values(context, &args, find_flag(&args, written)?));
+            let spelling = head.split_whitespace().next_back()?;
+            return Some(values(context, &args, find_flag(&args, spelling)?));
         }
         parse("get")?;
         let program = (head.is_empty() && !partial.is_empty()).then_some("kubectl");
@@ -62,10 +62,10 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
     let prefixed =
         |prefix: String, words: Vec<String>| words.iter().map(|word| format!("{prefix}{word}")).collect();
     let is_named = args.words.len() > 1 || args.words.iter().any(|word| word.contains('/'));
-    Some(if let Some((written, _)) = partial.split_once('=') {
+    Some(if let Some((spelling, _)) = partial.split_once('=') {
         prefixed(
-            format!("{written}="),
-            values(context, &args, find_flag(&args, written)?),
+            format!("{spelling}="),
+            values(context, &args, find_flag(&args, spelling)?),
         )
     } else if partial.starts_with('-') || is_named && partial.is_empty() {
         let unused = args.verb.flags().filter(|flag| args.text(flag.long).is_none());
@@ -94,10 +94,10 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
     })
 }
 
-fn find_flag(args: &Args, written: &str) -> Option<&'static Flag> {
+fn find_flag(args: &Args, spelling: &str) -> Option<&'static Flag> {
     args.verb.flags().find(|flag| {
-        written.strip_prefix("--") == Some(flag.long)
-            || flag.short.is_some_and(|short| written == format!("-{short}"))
+        spelling.strip_prefix("--") == Some(flag.long)
+            || flag.short.is_some_and(|short| spelling == format!("-{short}"))
     })
 }
 

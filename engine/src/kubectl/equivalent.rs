@@ -25,8 +25,8 @@ pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>)
 
 /// The command that removes one finalizer and keeps the others.
 pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
-    let kept = object.meta.finalizers.iter().filter(|one| **one != finalizer);
-    let kept: Value = kept.map(|one| cluster.names.text(*one)).collect();
+    let kept = object.meta.finalizers.iter().filter(|name| **name != finalizer);
+    let kept: Value = kept.map(|name| cluster.names.text(*name)).collect();
     patch_command(
         cluster,
         object.key(),

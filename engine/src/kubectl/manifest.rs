@@ -10,7 +10,7 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::wire::{selector, written};
 use serde_json::{Value, json};
 
-/// Has only the fields that the simulation keeps.
+/// Returns an object as API JSON, with only the fields that the simulation stores.
 pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Object) -> Value {
     let names = &world.cluster().names;
     let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
@@ -29,7 +29,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     let current = match &object.facts {
         Facts::Pod(pod) => {
             let conditions = pod.detail.iter().flat_map(|detail| detail.conditions.iter());
-            let conditions: Value = conditions.map(|one| condition(one.kind, one.status)).collect();
+            let conditions: Value = conditions.map(|item| condition(item.kind, item.status)).collect();
             json!({ "spec": { "nodeName": text(pod.node) }, "status": { "conditions": conditions } })
         }
         Facts::Node(node) => {
@@ -40,7 +40,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
                 current["status"]["conditions"] = node
                     .conditions
                     .iter()
-                    .map(|one| condition(one.kind, one.status))
+                    .map(|item| condition(item.kind, item.status))
                     .collect();
             }
             current
@@ -51,7 +51,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
         Facts::ReplicaSet(set) => json!({
             "spec": {
                 "replicas": set.spec.replicas,
-                "selector": set.spec.selector.as_ref().map(|one| selector(names, one)),
+                "selector": set.spec.selector.as_ref().map(|item| selector(names, item)),
             },
             "status": {
                 "replicas": set.status.replicas,
@@ -130,7 +130,7 @@ pub(super) fn omit_empty(value: &mut Value) {
     }
 }
 
-/// The elements of a list; none for any other value.
+/// Returns the elements of a list, or an empty slice for any other value.
 pub(super) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

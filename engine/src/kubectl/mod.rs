@@ -1,7 +1,7 @@
 //! `kubectl get`, `delete`, `patch`, `scale` and `label` for a simulated cluster.
 //!
-//! [`run`] never changes the world that it is given. It sends the command's requests to a copy, and returns the accepted
-//! ones as scenario actions, which the caller can play, share and export.
+//! [`run`] never changes the world that it is given. It sends the command's requests to a copy, and returns the
+//! accepted ones as scenario actions, which the caller can play, share and export.
 //!
 //! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own remarks are kept separate.
 
@@ -31,12 +31,11 @@ use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-/// What a command runs against.
+/// The cluster and settings that a command runs with.
 #[derive(Clone, Copy)]
 pub struct Context<'a> {
-    /// The cluster.
     pub world: &'a World,
-    /// The date of time 0.
+    /// The wall-clock time at which the simulation starts.
     pub epoch: Epoch,
     /// The namespace of a command without `-n`.
     pub namespace: &'a str,

@@ -1,6 +1,6 @@
 //! A reader's work on a challenge.
 
-use super::overrides::Draft;
+use super::overrides::ScenarioDraft;
 use super::{Challenge, GoalStatus, LessonError};
 use crate::figure::Story;
 use crate::kubectl::{self, Completion, Context, Outcome};
@@ -14,12 +14,13 @@ use std::rc::Rc;
 
 /// The challenge's scenario with the reader's commands and settings.
 ///
-/// Each change edits the scenario and plays it from the start, so the workbench opens exactly the run that was judged.
+/// Each change edits the scenario and plays it from the start, so the workbench opens exactly the run that was
+/// evaluated.
 #[derive(Clone)]
 pub struct Attempt {
     challenge: Rc<Challenge>,
     chosen: Vec<usize>,
-    draft: Draft,
+    draft: ScenarioDraft,
     story: Rc<Story>,
     /// The state that commands see, if they run before the end of the story.
     paused: Option<Rc<World>>,
@@ -33,7 +34,7 @@ impl Attempt {
         Self::play(challenge, chosen, draft)
     }
 
-    fn play(challenge: Rc<Challenge>, chosen: Vec<usize>, draft: Draft) -> Result<Self, LessonError> {
+    fn play(challenge: Rc<Challenge>, chosen: Vec<usize>, draft: ScenarioDraft) -> Result<Self, LessonError> {
         let story = draft.play(challenge.options)?;
         let scenario: &Scenario = story.scenario();
         let paused = challenge.commands_at.map(|time| {
@@ -49,7 +50,7 @@ impl Attempt {
             Rc::new(run.world().clone())
         });
         Ok(Attempt {
-            goals: challenge.goals.iter().map(|goal| goal.judge(&story)).collect(),
+            goals: challenge.goals.iter().map(|goal| goal.evaluate(&story)).collect(),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             story: story.into(),
             challenge,
@@ -104,7 +105,7 @@ impl Attempt {
     pub fn commands(&self, subject: &str) -> Vec<String> {
         let (cluster, api) = (self.world().cluster(), self.world().api());
         let object = ObjectRef::parse(subject)
-            .and_then(|wanted| api.objects().find(|object| wanted.names(cluster, object)));
+            .and_then(|reference| api.objects().find(|object| reference.names(cluster, object)));
         let Some(object) = object else { return Vec::new() };
         let mut policies = vec![None];
         let mut references = api.objects().flat_map(|other| other.meta.owner_references.iter());

@@ -3,7 +3,7 @@
 use super::error::{check_length, check_unique, invalid_value, one_of, unknown_name};
 use super::format::{ChallengeSpec, Overrides, SettingSpec};
 use super::goal::Goal;
-use super::overrides::Draft;
+use super::overrides::ScenarioDraft;
 use super::{Attempt, LessonError, Text};
 use crate::figure::StoryOptions;
 use kubeloupe_core::object::Time;
@@ -17,11 +17,11 @@ const MAX_ENTRIES: usize = 12;
 /// A task that the reader solves with kubectl commands, or by choosing settings.
 #[derive(Clone)]
 pub struct Challenge {
-    /// What to do.
+    /// The instructions.
     pub task: Text,
     /// Shown on request.
     pub hint: Text,
-    /// Shown when it is solved.
+    /// The explanation that is shown once the challenge is solved.
     pub why: Option<Text>,
     /// Empty if the reader uses kubectl.
     pub settings: Vec<Setting>,
@@ -32,13 +32,12 @@ pub struct Challenge {
     pub(super) goals: Vec<Goal>,
     pub(super) commands_at: Option<Time>,
     pub(super) options: StoryOptions,
-    base: Draft,
+    base: ScenarioDraft,
 }
 
 /// A group of options, of which the reader chooses one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Setting {
-    /// What it controls.
     pub label: Text,
     /// The first is the default.
     pub options: Vec<SettingOption>,
@@ -47,9 +46,8 @@ pub struct Setting {
 /// One value of a setting.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SettingOption {
-    /// Its name in solutions.
+    /// The name by which solutions refer to this option.
     pub name: String,
-    /// What the reader sees.
     pub label: Text,
     set: Overrides,
 }
@@ -73,7 +71,7 @@ impl From<SettingSpec> for Setting {
 impl Challenge {
     pub(super) fn new(
         spec: ChallengeSpec,
-        mut base: Draft,
+        mut base: ScenarioDraft,
         options: StoryOptions,
     ) -> Result<Self, LessonError> {
         base.remove("actions");
@@ -153,7 +151,7 @@ impl Challenge {
     }
 
     /// The scenario with the chosen option of each setting.
-    pub(super) fn draft(&self, chosen: &[usize]) -> Result<Draft, LessonError> {
+    pub(super) fn draft(&self, chosen: &[usize]) -> Result<ScenarioDraft, LessonError> {
         let mut draft = self.base.clone();
         for (index, (setting, &option)) in self.settings.iter().zip(chosen).enumerate() {
             draft.apply(

@@ -1,4 +1,4 @@
-//! What `kubeloupe run` reports to the author of a lesson.
+//! Validates a lesson for its author, as `kubeloupe run` does.
 
 use super::challenge::FIELD;
 use super::format::{Outline, parse};
@@ -13,7 +13,6 @@ use serde::Serialize;
 /// The results for a lesson whose captions all have an event.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Report {
-    /// The lesson's title.
     pub title: String,
     /// The captions, the answer to each prediction, and the result of each solution.
     pub checks: Vec<Check>,
@@ -22,13 +21,12 @@ pub struct Report {
 /// One line of a [`Report`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Check {
-    /// Whether it passed.
     pub ok: bool,
     /// The path of the checked field.
     pub field: String,
     /// The field's line.
     pub line: u64,
-    /// What the run showed.
+    /// The result of the check, as a sentence.
     pub message: String,
 }
 

@@ -1,8 +1,8 @@
-//! Judges the goals of a challenge.
+//! Evaluates the goals of a challenge.
 
 use super::error::{check_length, invalid_value, one_of, requires};
 use super::format::GoalSpec;
-use super::overrides::Draft;
+use super::overrides::ScenarioDraft;
 use super::pattern::Pattern;
 use super::{LessonError, Text};
 use crate::figure::Story;
@@ -15,9 +15,8 @@ const MAX_OBJECTS: usize = 100;
 /// Whether an attempt meets a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GoalStatus {
-    /// The goal.
     pub text: Text,
-    /// Whether it holds at the end of the run.
+    /// Whether the goal holds at the end of the run.
     pub met: bool,
 }
 
@@ -61,7 +60,7 @@ impl Goal {
             (Some(objects), None, None, None) => {
                 check_length(&path("expect"), objects.len(), 1..=MAX_OBJECTS)?;
                 Condition::Expect(
-                    Draft::of_expectations(path("expect"), objects.into())
+                    ScenarioDraft::of_expectations(path("expect"), objects.into())
                         .read()?
                         .expectations,
                 )
@@ -70,11 +69,11 @@ impl Goal {
                 check_length(&path("keeps"), objects.len(), 1..=MAX_OBJECTS)?;
                 let find = |name: &String| {
                     ObjectRef::parse(name)
-                        .filter(|wanted| {
+                        .filter(|reference| {
                             scenario
                                 .objects
                                 .iter()
-                                .any(|object| wanted.names(&scenario.cluster, object))
+                                .any(|object| reference.names(&scenario.cluster, object))
                         })
                         .ok_or_else(|| {
                             LessonError::new(path("keeps"), |lang| {
@@ -98,7 +97,7 @@ impl Goal {
         })
     }
 
-    pub(super) fn judge(&self, story: &Story) -> GoalStatus {
+    pub(super) fn evaluate(&self, story: &Story) -> GoalStatus {
         let scenario: &Scenario = story.scenario();
         let met = match &self.condition {
             Condition::Expect(expectations) => {
@@ -111,11 +110,11 @@ impl Goal {
                     .iter()
                     .all(|result| result.ok)
             }
-            Condition::Keeps(objects) => objects.iter().all(|wanted| {
+            Condition::Keeps(objects) => objects.iter().all(|reference| {
                 let original = scenario
                     .objects
                     .iter()
-                    .find(|object| wanted.names(&scenario.cluster, object));
+                    .find(|object| reference.names(&scenario.cluster, object));
                 let uid = original.map(|object| object.meta.uid);
                 story
                     .world()
@@ -139,7 +138,7 @@ impl Goal {
 }
 
 fn parse_times(text: &str) -> Option<RangeInclusive<usize>> {
-    let (operator, number) = text.split_at(text.find(|letter: char| letter.is_ascii_digit())?);
+    let (operator, number) = text.split_at(text.find(|character: char| character.is_ascii_digit())?);
     let number = number.trim().parse().ok()?;
     match operator.trim() {
         "" => Some(number..=number),

@@ -33,7 +33,7 @@ use format::{LessonSpec, VariantSpec};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{files_needed, read_tree};
-use overrides::Draft;
+use overrides::ScenarioDraft;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -43,7 +43,6 @@ const MAX_VARIANTS: usize = 3;
 
 /// A simulated lesson.
 pub struct Lesson {
-    /// The heading.
     pub title: Text,
     /// The question that the lesson answers.
     pub question: Text,
@@ -112,7 +111,7 @@ impl Lesson {
 }
 
 /// Separates the scenario from its `lesson` section.
-fn split(source: Source<'_>) -> Result<(Draft, Value), LessonError> {
+fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), LessonError> {
     if source.bytes.len() > MAX_BYTES {
         return Err(LessonError::new("", |lang| {
             tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)
@@ -122,19 +121,19 @@ fn split(source: Source<'_>) -> Result<(Draft, Value), LessonError> {
     if !files_needed(source, Limits::default())?.is_empty() {
         return Err(overrides::files_refused("files"));
     }
-    let mut draft = Draft::new(source.name, read_tree(source, Limits::default())?);
+    let mut draft = ScenarioDraft::new(source.name, read_tree(source, Limits::default())?);
     let section = draft.remove("lesson").unwrap_or_else(|| serde_json::json!({}));
     Ok((draft, section))
 }
 
 fn play_variants(
-    base: &Draft,
+    base: &ScenarioDraft,
     specs: Vec<VariantSpec>,
     options: StoryOptions,
 ) -> Result<Vec<Variant>, LessonError> {
     check_length("lesson.variants", specs.len(), 0..=MAX_VARIANTS)?;
     check_unique("lesson.variants", specs.iter().map(|spec| &spec.name))?;
-    let play = |name, label, draft: &Draft| {
+    let play = |name, label, draft: &ScenarioDraft| {
         let story = draft.play(options)?;
         Ok(Variant {
             name,

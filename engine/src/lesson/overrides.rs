@@ -9,17 +9,17 @@ use serde_json::{Value, json};
 
 /// A scenario that remembers where its overrides were written, so that errors point to them.
 #[derive(Clone)]
-pub(super) struct Draft {
+pub(super) struct ScenarioDraft {
     name: String,
     tree: Value,
     /// Paths in `tree`, each with its path in the lesson file. Later entries take precedence.
     origins: Vec<(String, String)>,
 }
 
-impl Draft {
+impl ScenarioDraft {
     pub(super) fn new(name: &str, tree: Value) -> Self {
         let tree = if tree.is_object() { tree } else { json!({}) };
-        Draft {
+        ScenarioDraft {
             name: name.to_owned(),
             tree,
             origins: Vec::new(),
@@ -67,7 +67,8 @@ impl Draft {
 
     /// A scenario with only the `expect.objects` that are written at `origin`.
     pub(super) fn of_expectations(origin: String, objects: Value) -> Self {
-        let mut draft = Draft::new("", json!({ "kubeloupe": "v1", "expect": { "objects": objects } }));
+        let mut draft =
+            ScenarioDraft::new("", json!({ "kubeloupe": "v1", "expect": { "objects": objects } }));
         draft.origins.push(("expect.objects".to_owned(), origin));
         draft
     }

@@ -1,4 +1,4 @@
-//! A reader's way through a lesson.
+//! Tracks a reader's progress through a lesson.
 
 use super::{Choice, Lesson, Prediction, Step};
 use kubeloupe_formats::text::Lang;
@@ -51,7 +51,6 @@ impl Player {
         }
     }
 
-    /// The lesson.
     pub fn lesson(&self) -> &Rc<Lesson> {
         &self.lesson
     }
@@ -61,7 +60,6 @@ impl Player {
         self.page
     }
 
-    /// The number of pages.
     pub fn pages(&self) -> usize {
         self.answers.len()
     }
@@ -71,7 +69,6 @@ impl Player {
         self.page = page.min(self.pages() - 1);
     }
 
-    /// Moves to the previous page.
     pub fn back(&mut self) {
         self.go_to(self.page.saturating_sub(1));
     }

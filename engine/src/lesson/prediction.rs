@@ -29,13 +29,12 @@ pub struct Prediction {
 /// A possible answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
-    /// What the reader sees.
     pub label: Text,
     /// The subject that selects this choice in the picture.
     pub subject: Option<String>,
     /// Whether the run confirms it.
     pub correct: bool,
-    /// What happens in the run, for a reader who gets this choice wrong.
+    /// An explanation from the run, for a reader who gets this choice wrong.
     pub(super) reason: Option<Text>,
 }
 

@@ -14,7 +14,6 @@ pub struct Text([Vec<Span>; 2]);
 /// Characters with one style. Render `text` as text, never as markup.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Span {
-    /// The characters.
     pub text: String,
     /// Written as `` `code` ``.
     pub code: bool,
@@ -54,8 +53,8 @@ impl<'de> Deserialize<'de> for Text {
         if let Some(key) = keys.find(|key| !LANGUAGES.contains(&key.as_str())) {
             return Err(Error::unknown_field(key, LANGUAGES));
         }
-        let read = |wanted: &str, fallback: &str| {
-            let text = value.get(wanted).or(value.get(fallback)).unwrap_or(&value);
+        let read = |language: &str, fallback: &str| {
+            let text = value.get(language).or(value.get(fallback)).unwrap_or(&value);
             let text = <&str>::deserialize(text).map_err(D::Error::custom)?;
             match text.trim().chars().count() {
                 1..=MAX_CHARACTERS => Ok(parse(text)),

@@ -1,7 +1,7 @@
 //! The key events of the nodes view.
 
-use super::{Bits, MAX_LISTED, Mark, evicted_from, taint_rate};
-use crate::events::{Show, Timeline, subject_of};
+use super::{MAX_LISTED, Mark, NodeStateFlags, evicted_from, taint_rate};
+use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::{RecordedStep, Recorder};
 use crate::text::format_duration;
 use kubeloupe_core::Map;
@@ -31,15 +31,15 @@ impl Recorder for NodeEvents {
             Action::Fault(Fault::RestartControllers) => {
                 let event = self
                     .timeline
-                    .add(step, "fault", "", Show::Phase)
+                    .add(step, "fault", "", Importance::Phase)
                     .detail("restartControllers");
-                event.say(|lang, _, _| tr!(lang, node_event_restart).into());
+                event.caption(|lang, _, _| tr!(lang, node_event_restart).into());
             }
             Action::Client(request) => {
                 let cluster = step.world.cluster();
                 let text = describe_request(&cluster.names, &cluster.kinds, request);
-                let event = self.timeline.add(step, "request", "", Show::Phase);
-                event.say(move |lang, _, _| tr!(lang, node_event_request, request = text));
+                let event = self.timeline.add(step, "request", "", Importance::Phase);
+                event.caption(move |lang, _, _| tr!(lang, node_event_request, request = text));
             }
             _ => {}
         }
@@ -91,9 +91,9 @@ impl NodeEvents {
             NodeFault::Cache { kind, stalls } => {
                 let kind = cluster.names.text(cluster.kinds.get(kind).kind).to_owned();
                 let name = if stalls { "cacheStalled" } else { "cacheResumed" };
-                let event = self.timeline.add(step, name, "", Show::Phase).detail(&kind);
+                let event = self.timeline.add(step, name, "", Importance::Phase).detail(&kind);
                 return event
-                    .say(move |lang, _, _| tr!(lang, node_event_cache, stalls = stalls, kind = kind));
+                    .caption(move |lang, _, _| tr!(lang, node_event_cache, stalls = stalls, kind = kind));
             }
             NodeFault::Lease { node, stops: true } => (Some(node), "leaseStops"),
             NodeFault::Lease { node, .. } => (Some(node), "leaseResumes"),
@@ -104,8 +104,11 @@ impl NodeEvents {
             NodeFault::Refuse(_) => (None, "apiErrors"),
         };
         let subject = node.map(|node| node_subject(step, node)).unwrap_or_default();
-        let event = self.timeline.add(step, "fault", &subject, Show::Phase).detail(id);
-        event.say(move |lang, name, count| {
+        let event = self
+            .timeline
+            .add(step, "fault", &subject, Importance::Phase)
+            .detail(id);
+        event.caption(move |lang, name, count| {
             let nodes = tr!(lang, node_event_nodes, name = name, count = count);
             tr!(lang, node_event_fault, fault = id, nodes = nodes)
         });
@@ -118,8 +121,8 @@ impl NodeEvents {
         let name = if down { "nodeDown" } else { "nodeUp" };
         let event = self
             .timeline
-            .add(step, name, &node_subject(step, node), Show::Phase);
-        event.say(move |lang, name, count| match down {
+            .add(step, name, &node_subject(step, node), Importance::Phase);
+        event.caption(move |lang, name, count| match down {
             true => tr!(lang, node_event_down, name = name, count = count),
             false => tr!(lang, node_event_up, name = name, count = count),
         });
@@ -139,24 +142,27 @@ impl NodeEvents {
             match (renewed.replace(renews), renews) {
                 (None, true) => {
                     let is_first = self.timeline.count("heartbeat") == 0;
-                    let show = if is_first && self.kubelets.len() <= MAX_LISTED {
-                        Show::First
+                    let importance = if is_first && self.kubelets.len() <= MAX_LISTED {
+                        Importance::First
                     } else {
-                        Show::Never
+                        Importance::Never
                     };
                     let event = self
                         .timeline
-                        .add(step, "heartbeat", &node_subject(step, node), show);
-                    event.say(move |lang, name, _| {
+                        .add(step, "heartbeat", &node_subject(step, node), importance);
+                    event.caption(move |lang, name, _| {
                         let time = format_duration(lang, interval);
                         tr!(lang, node_event_heartbeat, name = name, time = time)
                     });
                 }
                 (None | Some(true), false) => {
-                    let event =
-                        self.timeline
-                            .add(step, "heartbeatMissed", &node_subject(step, node), Show::First);
-                    event.say(move |lang, name, _| {
+                    let event = self.timeline.add(
+                        step,
+                        "heartbeatMissed",
+                        &node_subject(step, node),
+                        Importance::First,
+                    );
+                    event.caption(move |lang, name, _| {
                         let time = format_duration(lang, grace);
                         tr!(lang, node_event_missed, name = name, time = time)
                     });
@@ -189,9 +195,13 @@ impl NodeEvents {
                 let queue = lifecycle.and_then(|lifecycle| lifecycle.zone(zone)?.queue.as_ref());
                 let rate = queue.map_or(0.0, |queue| taint_rate(queue.limiter()));
                 let all_down = lifecycle.is_some_and(|lifecycle| lifecycle.is_in_master_disruption());
-                let show = if all_down { Show::Never } else { Show::First };
-                let event = timeline.add(step, "zoneState", &zone_name(zone, names), show);
-                event.detail(to.text()).say(move |lang, name, _| {
+                let importance = if all_down {
+                    Importance::Never
+                } else {
+                    Importance::First
+                };
+                let event = timeline.add(step, "zoneState", &zone_name(zone, names), importance);
+                event.detail(to.text()).caption(move |lang, name, _| {
                     let rate = tr!(
                         lang,
                         node_event_rate,
@@ -210,25 +220,36 @@ impl NodeEvents {
                 });
             }
             NodeEffect::MasterDisruptionEntered => {
-                let event = timeline.add(step, "allZonesDown", "", Show::First);
-                event.say(|lang, _, _| tr!(lang, node_event_all_down).into());
+                let event = timeline.add(step, "allZonesDown", "", Importance::First);
+                event.caption(|lang, _, _| tr!(lang, node_event_all_down).into());
             }
             NodeEffect::LeaseRecorded { node, .. } if !self.breaker_open => {
                 self.breaker_open = true;
-                let event = timeline.add(step, "breakerOpened", &node_subject(step, node), Show::First);
-                event.say(|lang, name, _| tr!(lang, node_event_breaker_opened, name = name));
+                let event = timeline.add(
+                    step,
+                    "breakerOpened",
+                    &node_subject(step, node),
+                    Importance::First,
+                );
+                event.caption(|lang, name, _| tr!(lang, node_event_breaker_opened, name = name));
             }
             NodeEffect::Passed { .. }
-                if self.breaker_open && lifecycle.is_some_and(|one| one.consistency().is_empty()) =>
+                if self.breaker_open
+                    && lifecycle.is_some_and(|lifecycle| lifecycle.consistency().is_empty()) =>
             {
                 self.breaker_open = false;
-                let event = timeline.add(step, "breakerClosed", "", Show::Last);
-                event.say(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
+                let event = timeline.add(step, "breakerClosed", "", Importance::Last);
+                event.caption(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
             }
             NodeEffect::EvictionSet { namespace, name, at } => {
                 let delay = at - step.world.now();
-                let event = timeline.add(step, "evictionScheduled", &pod(namespace, name), Show::First);
-                event.say(move |lang, name, _| {
+                let event = timeline.add(
+                    step,
+                    "evictionScheduled",
+                    &pod(namespace, name),
+                    Importance::First,
+                );
+                event.caption(move |lang, name, _| {
                     let time = format_duration(lang, delay);
                     tr!(lang, node_event_scheduled, name = name, time = time)
                 });
@@ -244,9 +265,10 @@ impl NodeEvents {
                 if pods.any(|pod| {
                     (pod.meta.namespace, pod.meta.name) == (namespace, name) && !pod.meta.is_deleting()
                 }) {
-                    let event = timeline.add(step, "evictionCancelled", &subject, Show::Never);
-                    event
-                        .say(|lang, name, count| tr!(lang, node_event_cancelled, name = name, count = count));
+                    let event = timeline.add(step, "evictionCancelled", &subject, Importance::Never);
+                    event.caption(|lang, name, count| {
+                        tr!(lang, node_event_cancelled, name = name, count = count)
+                    });
                 }
             }
             _ => {}
@@ -255,29 +277,33 @@ impl NodeEvents {
 
     fn node_written(&mut self, step: &RecordedStep<'_>, before: &Object, after: &Object, by: Actor) {
         let (timeline, subject) = (&mut self.timeline, node_subject(step, after.meta.name));
-        let (old, new) = (Bits::of_node(before), Bits::of_node(after));
+        let (old, new) = (NodeStateFlags::of_node(before), NodeStateFlags::of_node(after));
         if new.status() != old.status() {
             match new.status() {
                 Mark::Ready => timeline
-                    .add(step, "nodeReady", &subject, Show::Last)
-                    .say(|lang, name, count| tr!(lang, node_event_ready, name = name, count = count)),
+                    .add(step, "nodeReady", &subject, Importance::Last)
+                    .caption(|lang, name, count| tr!(lang, node_event_ready, name = name, count = count)),
                 Mark::NotReady => timeline
-                    .add(step, "nodeNotReady", &subject, Show::FirstAndLast)
+                    .add(step, "nodeNotReady", &subject, Importance::FirstAndLast)
                     .detail("False")
-                    .say(|lang, name, count| tr!(lang, node_event_not_ready, name = name, count = count)),
+                    .caption(|lang, name, count| tr!(lang, node_event_not_ready, name = name, count = count)),
                 _ => timeline
-                    .add(step, "nodeNotReady", &subject, Show::FirstAndLast)
+                    .add(step, "nodeNotReady", &subject, Importance::FirstAndLast)
                     .detail("Unknown")
-                    .say(|lang, name, count| tr!(lang, node_event_unknown, name = name, count = count)),
+                    .caption(|lang, name, count| tr!(lang, node_event_unknown, name = name, count = count)),
             }
         }
-        match (by, old.has(Bits::TAINTED), new.has(Bits::TAINTED)) {
+        match (
+            by,
+            old.has(NodeStateFlags::TAINTED),
+            new.has(NodeStateFlags::TAINTED),
+        ) {
             (Actor::NodeLifecycle, false, true) => timeline
-                .add(step, "tainted", &subject, Show::FirstAndLast)
-                .say(|lang, name, count| tr!(lang, node_event_tainted, name = name, count = count)),
+                .add(step, "tainted", &subject, Importance::FirstAndLast)
+                .caption(|lang, name, count| tr!(lang, node_event_tainted, name = name, count = count)),
             (Actor::NodeLifecycle, true, false) => timeline
-                .add(step, "untainted", &subject, Show::Last)
-                .say(|lang, name, count| tr!(lang, node_event_untainted, name = name, count = count)),
+                .add(step, "untainted", &subject, Importance::Last)
+                .caption(|lang, name, count| tr!(lang, node_event_untainted, name = name, count = count)),
             _ => {}
         }
     }
@@ -299,22 +325,22 @@ impl NodeEvents {
         let (timeline, subject) = (&mut self.timeline, subject_of(step.world.cluster(), after));
         if let Some(node) = evicted_from(effect) {
             self.evictions.push((step.position, node));
-            let event = timeline.add(step, "evicted", &subject, Show::FirstAndLast);
-            event.say(|lang, name, count| tr!(lang, node_event_evicted, name = name, count = count));
+            let event = timeline.add(step, "evicted", &subject, Importance::FirstAndLast);
+            event.caption(|lang, name, count| tr!(lang, node_event_evicted, name = name, count = count));
         }
         let was_ready = before
             .as_ref()
             .is_some_and(|pod| ready_since(pod, Name::READY).is_some());
         match (change, by) {
             (Change::Deleted, _) => timeline
-                .add(step, "removed", &subject, Show::Last)
-                .say(|lang, name, count| tr!(lang, node_event_removed, name = name, count = count)),
+                .add(step, "removed", &subject, Importance::Last)
+                .caption(|lang, name, count| tr!(lang, node_event_removed, name = name, count = count)),
             (Change::Added, _) => timeline
-                .add(step, "created", &subject, Show::Last)
-                .say(|lang, name, count| tr!(lang, node_event_created, name = name, count = count)),
+                .add(step, "created", &subject, Importance::Last)
+                .caption(|lang, name, count| tr!(lang, node_event_created, name = name, count = count)),
             (_, Actor::NodeLifecycle) if was_ready => timeline
-                .add(step, "podNotReady", &subject, Show::Never)
-                .say(|lang, name, _| tr!(lang, node_event_pod_not_ready, name = name)),
+                .add(step, "podNotReady", &subject, Importance::Never)
+                .caption(|lang, name, _| tr!(lang, node_event_pod_not_ready, name = name)),
             _ => {}
         }
     }

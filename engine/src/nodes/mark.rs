@@ -1,49 +1,50 @@
+//! A node's state as bit flags, and the mark that represents it in a drawing.
+
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 
-/// What is known of a node at one time.
+/// The state of a node at one time. The lowest two bits hold its Ready status, and the constants name the others.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Bits(pub u16);
+pub struct NodeStateFlags(pub u16);
 
-/// What a node is drawn as. Where several things are true of it, the later one wins.
+/// The one state that is drawn for a node. If several apply, the later variant takes precedence.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Mark {
-    /// Ready.
     Ready,
-    /// Ready, and left out of its zone's count (K-16).
+    /// Ready, but excluded from its zone's health by the `exclude-disruption` label (K-16).
     Excluded,
-    /// Reported as Ready, but no heartbeat comes from it.
+    /// Still Ready in the API server, but the kubelet sends no heartbeats.
     Silent,
-    /// Not looked at in the last pass: the lease cache is stale.
+    /// Skipped by the last health check, because the Lease cache is stale.
     Skipped,
-    /// It says itself that it is not ready.
+    /// The kubelet reports that the node is not ready.
     NotReady,
     /// The controller has set Ready to Unknown.
     Unknown,
-    /// Tainted NoExecute: the time of its pods' tolerations runs.
+    /// Tainted with `NoExecute`, so the `tolerationSeconds` of its Pods are counting down.
     Tainted,
-    /// Its pods are being deleted.
+    /// Pods are being evicted from the node.
     Draining,
-    /// It was deleted, or is created later.
+    /// The Node was deleted, or has not been created yet.
     Absent,
 }
 
-const STATUS: u16 = 0b11;
+const STATUS_MASK: u16 = 0b11;
 
-impl Bits {
-    /// No heartbeat comes from its kubelet.
+impl NodeStateFlags {
+    /// The kubelet sends no heartbeats.
     pub const SILENT: u16 = 1 << 2;
-    /// Tainted NoExecute.
+    /// The node has the `unreachable` or `not-ready` taint with the effect `NoExecute`.
     pub const TAINTED: u16 = 1 << 3;
-    /// Pods of it were evicted.
+    /// Pods were evicted from the node.
     pub const DRAINING: u16 = 1 << 4;
-    /// It is left out of its zone's count.
+    /// The node is excluded from its zone's health.
     pub const EXCLUDED: u16 = 1 << 5;
-    /// It was skipped in the last pass.
+    /// The last health check skipped the node.
     pub const SKIPPED: u16 = 1 << 6;
-    /// Some of its heartbeats are missing or late.
-    pub const LAMED: u16 = 1 << 7;
+    /// The kubelet does not renew its Lease or does not update its status, or its clock is behind.
+    pub const DEGRADED: u16 = 1 << 7;
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;
 
@@ -51,22 +52,28 @@ impl Bits {
     /// last health check skipped it.
     pub fn of(world: &World, name: Name, draining: bool, skipped: bool) -> Option<Self> {
         let (kind, namespace) = (world.nodes()?.kinds().node, Name::EMPTY);
-        let stored = Bits::of_node(world.api().get(&ObjectKey {
+        let stored = NodeStateFlags::of_node(world.api().get(&ObjectKey {
             kind,
             namespace,
             name,
         })?);
         let kubelet = world.nodes()?.kubelets()?.get(name)?;
         let is_degraded = !kubelet.renews || !kubelet.posts || kubelet.behind != Duration::ZERO;
-        let bits = stored
-            .with(Bits::SILENT, kubelet.down || !(kubelet.renews || kubelet.posts))
-            .with(Bits::LAMED, is_degraded)
-            .with(Bits::DRAINING, draining && stored.has(Bits::TAINTED))
-            .with(Bits::SKIPPED, skipped);
-        Some(bits)
+        let flags = stored
+            .with(
+                NodeStateFlags::SILENT,
+                kubelet.down || !(kubelet.renews || kubelet.posts),
+            )
+            .with(NodeStateFlags::DEGRADED, is_degraded)
+            .with(
+                NodeStateFlags::DRAINING,
+                draining && stored.has(NodeStateFlags::TAINTED),
+            )
+            .with(NodeStateFlags::SKIPPED, skipped);
+        Some(flags)
     }
 
-    /// What the Node object alone shows.
+    /// Returns the flags that can be derived from the Node object alone.
     pub(crate) fn of_node(node: &Object) -> Self {
         let excluded = node
             .meta
@@ -74,27 +81,27 @@ impl Bits {
             .iter()
             .any(|label| label.0 == Name::EXCLUDE_DISRUPTION);
         let Facts::Node(facts) = &node.facts else {
-            return Bits::of_status(None).with(Bits::EXCLUDED, excluded);
+            return NodeStateFlags::of_status(None).with(NodeStateFlags::EXCLUDED, excluded);
         };
         let tainted = [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY]
             .into_iter()
             .any(|key| facts.has_taint(key, Name::NO_EXECUTE));
-        Bits::of_status(facts.condition(Name::READY).map(|ready| ready.status))
-            .with(Bits::TAINTED, tainted)
-            .with(Bits::EXCLUDED, excluded)
+        NodeStateFlags::of_status(facts.condition(Name::READY).map(|ready| ready.status))
+            .with(NodeStateFlags::TAINTED, tainted)
+            .with(NodeStateFlags::EXCLUDED, excluded)
     }
 
     /// The mark of the Ready condition alone.
     pub(crate) fn status(self) -> Mark {
-        Bits(self.0 & STATUS).mark()
+        NodeStateFlags(self.0 & STATUS_MASK).mark()
     }
 
     /// The accessible name of a node.
     pub fn describe(self, lang: Lang, name: &str) -> String {
         let hidden = [
-            (Bits::SILENT, Mark::Silent),
-            (Bits::EXCLUDED, Mark::Excluded),
-            (Bits::SKIPPED, Mark::Skipped),
+            (NodeStateFlags::SILENT, Mark::Silent),
+            (NodeStateFlags::EXCLUDED, Mark::Excluded),
+            (NodeStateFlags::SKIPPED, Mark::Skipped),
         ];
         let hidden = hidden
             .into_iter()
@@ -102,14 +109,15 @@ impl Bits {
         let mut labels = vec![self.mark().label(lang)];
         labels.extend(hidden.map(|(_, other)| other.label(lang)));
         labels.extend(
-            (self.has(Bits::LAMED) && !self.has(Bits::SILENT)).then(|| tr!(lang, nodes_mark_degraded)),
+            (self.has(NodeStateFlags::DEGRADED) && !self.has(NodeStateFlags::SILENT))
+                .then(|| tr!(lang, nodes_mark_degraded)),
         );
         tr!(lang, nodes_described, name = name, marks = labels.join(", "))
     }
 
-    /// The bits of this Ready condition alone.
+    /// Returns flags that hold only this Ready status.
     pub fn of_status(status: Option<ConditionStatus>) -> Self {
-        Bits(match status {
+        NodeStateFlags(match status {
             Some(ConditionStatus::True) => 0,
             Some(ConditionStatus::False) => 1,
             Some(ConditionStatus::Unknown) => 2,
@@ -117,10 +125,10 @@ impl Bits {
         })
     }
 
-    /// With this bit set, if `is` so.
+    /// Returns a copy with `bit` set if `condition` is true. A bit that is already set stays set.
     #[must_use]
-    pub fn with(self, bit: u16, is: bool) -> Self {
-        Bits(if is { self.0 | bit } else { self.0 })
+    pub fn with(self, bit: u16, condition: bool) -> Self {
+        NodeStateFlags(if condition { self.0 | bit } else { self.0 })
     }
 
     /// Whether this bit is set.
@@ -130,10 +138,10 @@ impl Bits {
 
     /// Whether Ready is True.
     pub fn is_ready(self) -> bool {
-        self.0 & STATUS == 0
+        self.0 & STATUS_MASK == 0
     }
 
-    /// What it is drawn as.
+    /// Returns the mark with the highest precedence that applies.
     pub fn mark(self) -> Mark {
         if self.has(Self::ABSENT) {
             Mark::Absent
@@ -141,9 +149,9 @@ impl Bits {
             Mark::Draining
         } else if self.has(Self::TAINTED) {
             Mark::Tainted
-        } else if self.0 & STATUS >= 2 {
+        } else if self.0 & STATUS_MASK >= 2 {
             Mark::Unknown
-        } else if self.0 & STATUS == 1 {
+        } else if self.0 & STATUS_MASK == 1 {
             Mark::NotReady
         } else if self.has(Self::SKIPPED) {
             Mark::Skipped
@@ -158,7 +166,7 @@ impl Bits {
 }
 
 impl Mark {
-    /// All of them, from well to unwell.
+    /// All marks, in order of increasing precedence.
     pub const ALL: [Mark; 9] = [
         Mark::Ready,
         Mark::Excluded,
@@ -171,7 +179,7 @@ impl Mark {
         Mark::Absent,
     ];
 
-    /// Its label in legends.
+    /// Returns the label in legends.
     pub fn label(self, lang: Lang) -> &'static str {
         match self {
             Mark::Ready => "Ready",
@@ -186,7 +194,7 @@ impl Mark {
         }
     }
 
-    /// Its class in the style sheet.
+    /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
             Mark::Ready => "ready",
@@ -201,8 +209,8 @@ impl Mark {
         }
     }
 
-    /// The sign in its cell: the shape tells it apart without colour.
-    pub fn sign(self) -> &'static str {
+    /// Returns the symbol in the node's tile, which identifies the mark without colour.
+    pub fn symbol(self) -> &'static str {
         match self {
             Mark::Ready => "",
             Mark::Excluded => "–",

@@ -3,8 +3,9 @@
 mod events;
 mod mark;
 
+pub use crate::compat::renamed::nodes::*;
 pub(crate) use events::NodeEvents;
-pub use mark::{Bits, Mark};
+pub use mark::{Mark, NodeStateFlags};
 
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{Limiter, ZoneState};

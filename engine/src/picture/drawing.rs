@@ -1,16 +1,14 @@
 //! A serializable display list.
 
 use super::svg::path_data;
-use super::{Anchor, Ink, Line, Pen, Piece, Rect, Stroke};
+use super::{Anchor, Ink, Line, PathSegment, Pen, Rect, Stroke};
 use serde::Serialize;
 
 /// A picture in CSS pixels.
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Drawing {
-    /// The width.
     pub width: f64,
-    /// The height.
     pub height: f64,
     /// The content, from back to front.
     pub groups: Vec<Group>,
@@ -38,11 +36,10 @@ pub struct Group {
     opacity: Option<f64>,
 }
 
-/// An SVG element. The `y` of a text is its baseline.
+/// An SVG element. For text, `y` is the baseline.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the names are those of SVG and of `Line`")]
 pub enum Shape {
     Rect {
         x: f64,
@@ -95,7 +92,6 @@ fn round(value: f64) -> f64 {
 }
 
 impl Drawing {
-    /// An empty drawing.
     pub fn new(width: f64, height: f64) -> Self {
         Drawing {
             width,
@@ -133,7 +129,7 @@ impl Group {
             } => Some(Rect { x, y, width, height }),
             _ => None,
         });
-        rects.reduce(|all, rect| all.with(&rect))
+        rects.reduce(|all, rect| all.union(&rect))
     }
 }
 
@@ -151,10 +147,10 @@ impl Pen for Group {
         });
     }
 
-    fn path(&mut self, pieces: &[Piece], fill: Option<Ink>, stroke: Option<Stroke>) {
-        if !pieces.is_empty() {
+    fn path(&mut self, segments: &[PathSegment], fill: Option<Ink>, stroke: Option<Stroke>) {
+        if !segments.is_empty() {
             self.shapes.push(Shape::Path {
-                d: path_data(pieces),
+                d: path_data(segments),
                 fill,
                 stroke,
                 opacity: self.opacity,

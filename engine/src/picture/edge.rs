@@ -1,10 +1,10 @@
 //! Draws an owner reference. A *line* is the list of points from the owner to the dependent.
 
-use super::{Ink, Line, Pen, Piece, Point, READABLE, Rect, SPOT, Stroke, text_width};
+use super::{Ink, Line, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, PathSegment, Pen, Point, Rect, Stroke, text_width};
 
-/// The appearance of an edge.
+/// How an edge is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct EdgeLook {
+pub struct EdgeStyle {
     /// The reference has `blockOwnerDeletion`.
     pub blocks: bool,
     /// The reference or its dependent no longer exists.
@@ -15,39 +15,39 @@ pub struct EdgeLook {
     pub label: Option<(&'static str, Ink)>,
 }
 
-impl EdgeLook {
+impl EdgeStyle {
     /// Draws the edge without its label. `scale` is the zoom factor.
     pub fn draw(&self, line: &[Point], is_loop: bool, scale: f64, pen: &mut dyn Pen) {
         let (Some(&first), Some(&last)) = (line.first(), line.last()) else {
             return;
         };
         let (width, dash, head) = match self {
-            EdgeLook { removed: true, .. } => (1.0, 4.0, 0.0),
-            EdgeLook { dotted: true, .. } => (1.4, 2.0, 7.0),
-            EdgeLook { blocks: true, .. } => (2.8, 0.0, 10.0),
+            EdgeStyle { removed: true, .. } => (1.0, 4.0, 0.0),
+            EdgeStyle { dotted: true, .. } => (1.4, 2.0, 7.0),
+            EdgeStyle { blocks: true, .. } => (2.8, 0.0, 10.0),
             _ => (1.2, 0.0, 7.0),
         };
         let ink = self.label.map_or(Ink::Kind, |(_, ink)| ink);
-        let mut pieces = if scale < SPOT {
-            vec![Piece::Move(last), Piece::Line(first)]
+        let mut segments = if scale < MIN_DETAIL_SCALE {
+            vec![PathSegment::Move(last), PathSegment::Line(first)]
         } else if is_loop {
-            loop_pieces(line)
+            loop_segments(line)
         } else {
-            edge_pieces(line)
+            edge_segments(line)
         };
-        if head > 0.0 && scale >= READABLE / 2.0 {
-            pen.path(&arrow(&pieces, head), Some(ink), None);
+        if head > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
+            pen.path(&arrowhead(&segments, head), Some(ink), None);
             // A thick line would blunt the arrow's tip.
-            if let Some(Piece::Curve(_, control, tip)) = pieces.last_mut() {
-                let share = 3.0 / (control.x - tip.x).hypot(control.y - tip.y).max(3.0);
+            if let Some(PathSegment::Curve(_, control, tip)) = segments.last_mut() {
+                let fraction = 3.0 / (control.x - tip.x).hypot(control.y - tip.y).max(3.0);
                 *tip = Point::new(
-                    tip.x + (control.x - tip.x) * share,
-                    tip.y + (control.y - tip.y) * share,
+                    tip.x + (control.x - tip.x) * fraction,
+                    tip.y + (control.y - tip.y) * fraction,
                 );
             }
         }
         pen.path(
-            &pieces,
+            &segments,
             None,
             Some(Stroke::new(ink, f64::max(width, 0.7 / scale)).dashed(dash)),
         );
@@ -68,7 +68,7 @@ impl EdgeLook {
     }
 }
 
-/// A place for a label: `t`, from 0 to 1, along the curve that starts at the dependent, or beside a loop.
+/// Returns a position for a label: at the fraction `t` of the curve that starts at the dependent, or beside a loop.
 pub fn label_point(line: &[Point], is_loop: bool, t: f64) -> Point {
     let &[.., to, from] = line else {
         return Point::default();
@@ -83,57 +83,60 @@ pub fn label_point(line: &[Point], is_loop: bool, t: f64) -> Point {
     )
 }
 
-/// The path of a reference, drawn from the dependent up to its owner, as the reference points.
-pub(super) fn edge_pieces(from_owner: &[Point]) -> Vec<Piece> {
+/// Builds the path of a reference. It runs from the dependent to its owner, the direction in which the arrow points.
+pub(super) fn edge_segments(from_owner: &[Point]) -> Vec<PathSegment> {
     let mut points = from_owner.iter().rev();
     let Some(&first) = points.next() else {
         return Vec::new();
     };
-    let mut pieces = vec![Piece::Move(first)];
+    let mut segments = vec![PathSegment::Move(first)];
     let mut last = first;
     for &point in points {
         let middle = f64::midpoint(last.y, point.y);
         let control_x = if last.y == point.y { last.x } else { point.x };
-        pieces.push(Piece::Curve(
+        segments.push(PathSegment::Curve(
             Point::new(last.x, middle),
             Point::new(control_x, middle),
             point,
         ));
         last = point;
     }
-    pieces
+    segments
 }
 
-/// The path of a reference to the node itself: one curve, whose ends and pulls were found by the routing.
-fn loop_pieces(from_owner: &[Point]) -> Vec<Piece> {
-    let &[start, up, out, end] = from_owner else {
-        return edge_pieces(from_owner);
+/// Builds the path of a self-reference: one curve, whose endpoints and control points come from `route`.
+fn loop_segments(from_owner: &[Point]) -> Vec<PathSegment> {
+    let &[start, first_control, second_control, end] = from_owner else {
+        return edge_segments(from_owner);
     };
-    vec![Piece::Move(end), Piece::Curve(out, up, start)]
+    vec![
+        PathSegment::Move(end),
+        PathSegment::Curve(second_control, first_control, start),
+    ]
 }
 
-/// The head of an arrow at the end of a path.
-fn arrow(pieces: &[Piece], size: f64) -> Vec<Piece> {
-    let Some(&Piece::Curve(_, pull, tip)) = pieces.last() else {
+/// Builds the arrowhead at the end of a path.
+fn arrowhead(segments: &[PathSegment], size: f64) -> Vec<PathSegment> {
+    let Some(&PathSegment::Curve(_, control, tip)) = segments.last() else {
         return Vec::new();
     };
-    let (x, y) = (tip.x - pull.x, tip.y - pull.y);
-    let long = x.hypot(y).max(1e-9);
-    let (x, y) = (x / long * size, y / long * size);
+    let (x, y) = (tip.x - control.x, tip.y - control.y);
+    let length = x.hypot(y).max(1e-9);
+    let (x, y) = (x / length * size, y / length * size);
     let base = Point {
         x: tip.x - x,
         y: tip.y - y,
     };
     vec![
-        Piece::Move(tip),
-        Piece::Line(Point {
+        PathSegment::Move(tip),
+        PathSegment::Line(Point {
             x: base.x - y / 2.0,
             y: base.y + x / 2.0,
         }),
-        Piece::Line(Point {
+        PathSegment::Line(Point {
             x: base.x + y / 2.0,
             y: base.y - x / 2.0,
         }),
-        Piece::Close,
+        PathSegment::Close,
     ]
 }

@@ -1,4 +1,4 @@
-use super::{Layered, Layout, Placement, Point, Rect, Size, leader, route};
+use super::{Layered, Layout, Placement, Point, Rect, Size, find_root, route};
 
 /// The [`Layered`] layout within a fixed width, for small graphs. Layers that are too wide wrap.
 ///
@@ -21,19 +21,19 @@ const CLEARANCE: f64 = 12.0;
 
 impl Layout for Fitted {
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
-        let mut leaders: Vec<usize> = (0..sizes.len()).collect();
+        let mut parents: Vec<usize> = (0..sizes.len()).collect();
         for &(owner, dependent) in edges {
-            let (a, b) = (leader(&mut leaders, owner), leader(&mut leaders, dependent));
-            leaders[a.max(b)] = a.min(b);
+            let (a, b) = (find_root(&mut parents, owner), find_root(&mut parents, dependent));
+            parents[a.max(b)] = a.min(b);
         }
         let mut components = vec![Vec::new(); sizes.len()];
         for node in 0..sizes.len() {
-            components[leader(&mut leaders, node)].push(node);
+            components[find_root(&mut parents, node)].push(node);
         }
         components.retain(|nodes| !nodes.is_empty());
         components.sort_by_key(|nodes| nodes.len() == 1);
 
-        let mut whole = Placement {
+        let mut placement = Placement {
             nodes: vec![Rect::default(); sizes.len()],
             edges: vec![Vec::new(); edges.len()],
         };
@@ -44,35 +44,35 @@ impl Layout for Fitted {
                 .filter_map(|(index, edge)| Some((index, (local(&edge.0)?, local(&edge.1)?))))
                 .unzip();
             let (mut part, bounds) = self.component(nodes.iter().map(|&node| sizes[node]).collect(), &edges);
-            let place = self.free_place(bounds, &occupied);
+            let place = self.free_position(bounds, &occupied);
             part.shift(Point::new(place.x - bounds.x, place.y - bounds.y));
             if edges.iter().any(|(owner, dependent)| owner == dependent) {
                 occupied.push(place);
             }
             // Later components can use the space beside the boxes and edges.
             occupied.extend(&part.nodes);
-            let spot = |point: Point| Rect::new(point.x, point.y, 0.0, 0.0);
+            let point_rect = |point: Point| Rect::new(point.x, point.y, 0.0, 0.0);
             let segments = part.edges.iter().flat_map(|line| line.windows(2));
-            occupied.extend(segments.map(|ends| spot(ends[0]).with(&spot(ends[1]))));
+            occupied.extend(segments.map(|ends| point_rect(ends[0]).union(&point_rect(ends[1]))));
             for (&node, rect) in nodes.iter().zip(part.nodes) {
-                whole.nodes[node] = rect;
+                placement.nodes[node] = rect;
             }
             for (index, line) in indexes.into_iter().zip(part.edges) {
-                whole.edges[index] = line;
+                placement.edges[index] = line;
             }
         }
         let used = occupied
             .iter()
             .map(|rect| rect.x + rect.width)
             .fold(0.0, f64::max);
-        whole.shift(Point::new(((self.width - used) / 2.0).floor(), 0.0));
-        whole
+        placement.shift(Point::new(((self.width - used) / 2.0).floor(), 0.0));
+        placement
     }
 }
 
 impl Fitted {
-    /// The topmost, then leftmost, free place for a rectangle of this size.
-    fn free_place(&self, rect: Rect, occupied: &[Rect]) -> Rect {
+    /// Finds the topmost, then leftmost, free position for a rectangle of this size.
+    fn free_position(&self, rect: Rect, occupied: &[Rect]) -> Rect {
         let xs = occupied.iter().map(|other| other.x + other.width + COLUMN_GAP);
         let xs = xs.filter(|x| x + rect.width <= self.width).chain([0.0]);
         let ys = occupied
@@ -83,7 +83,7 @@ impl Fitted {
             .filter(|place| {
                 !occupied
                     .iter()
-                    .any(|other| other.expanded(COLUMN_GAP - 1.0).meets(place))
+                    .any(|other| other.expanded(COLUMN_GAP - 1.0).intersects(place))
             })
             .min_by(|a, b| a.y.total_cmp(&b.y).then(a.x.total_cmp(&b.x)))
             .unwrap_or(rect)
@@ -91,12 +91,12 @@ impl Fitted {
 
     /// Places a connected graph, and returns the area that it needs.
     fn component(&self, mut sizes: Vec<Size>, edges: &[(usize, usize)]) -> (Placement, Rect) {
-        let (loops, proper): (Vec<_>, Vec<_>) =
+        let (loops, non_loops): (Vec<_>, Vec<_>) =
             edges.iter().partition(|(owner, dependent)| owner == dependent);
         for &(node, _) in &loops {
             sizes[node].width += LOOP_WIDTH;
         }
-        let mut nodes = Layered.place(&sizes, &proper).nodes;
+        let mut nodes = Layered.place(&sizes, &non_loops).nodes;
         self.fit_rows(&mut nodes);
         let bends = edges.iter().map(|&edge| self.detour(&nodes, edge)).collect();
         let mut placement = Placement { nodes, edges: bends };
@@ -104,7 +104,7 @@ impl Fitted {
         for &(node, _) in &loops {
             let rect = &mut placement.nodes[node];
             rect.width -= LOOP_WIDTH;
-            bounds = bounds.with(&Rect {
+            bounds = bounds.union(&Rect {
                 y: rect.y - COMPONENT_GAP,
                 ..*rect
             });
@@ -118,9 +118,9 @@ impl Fitted {
         let bounds = nodes
             .iter()
             .copied()
-            .reduce(|a, b| a.with(&b))
+            .reduce(|a, b| a.union(&b))
             .unwrap_or_default();
-        let squeeze = (self.width / bounds.width).min(1.0);
+        let x_scale = (self.width / bounds.width).min(1.0);
         let layer_of = |rect: &Rect| (rect.y + rect.height / 2.0).round() as i64;
         let mut nodes: Vec<&mut Rect> = nodes.iter_mut().collect();
         nodes.sort_by_key(|rect| (layer_of(rect), rect.x as i64));
@@ -139,12 +139,12 @@ impl Fitted {
                 let mut left = 0.0;
                 for rect in row {
                     let offset = rect.x + rect.width / 2.0 - bounds.x - bounds.width / 2.0;
-                    let wanted = if wraps {
+                    let preferred_x = if wraps {
                         left + spare
                     } else {
-                        (self.width - rect.width) / 2.0 + offset * squeeze
+                        (self.width - rect.width) / 2.0 + offset * x_scale
                     };
-                    let x = wanted.min(self.width - remaining).max(left).floor();
+                    let x = preferred_x.min(self.width - remaining).max(left).floor();
                     **rect = Rect::new(x, y, rect.width, height);
                     left = x + rect.width + COLUMN_GAP;
                     remaining -= rect.width + COLUMN_GAP;
@@ -154,14 +154,14 @@ impl Fitted {
         }
     }
 
-    /// A line that passes each row between its ends through the nearest gap.
+    /// Routes an edge through the nearest gap in each row between its ends.
     fn detour(&self, nodes: &[Rect], (owner, dependent): (usize, usize)) -> Vec<Point> {
         let [from, to] =
             [nodes[owner], nodes[dependent]].map(|rect| Point::new(rect.x + rect.width / 2.0, rect.y));
         let is_between = |rect: &&Rect| from.y.min(to.y) < rect.y && rect.y < from.y.max(to.y);
         let mut between: Vec<&Rect> = nodes.iter().filter(is_between).collect();
         between.sort_by_key(|rect| (rect.y as i64, rect.x as i64));
-        let wanted = f64::midpoint(from.x, to.x);
+        let preferred_x = f64::midpoint(from.x, to.x);
         let mut bends = Vec::new();
         for row in between.chunk_by(|a, b| a.y == b.y) {
             let starts = [-COLUMN_GAP / 2.0]
@@ -173,9 +173,11 @@ impl Fitted {
                 .chain([self.width + COLUMN_GAP / 2.0]);
             let gaps = starts.zip(ends).map(|(start, end)| {
                 let margin = CLEARANCE.min((end - start) / 2.0);
-                wanted.max(start + margin).min(end - margin)
+                preferred_x.max(start + margin).min(end - margin)
             });
-            let x = gaps.min_by_key(|x| (x - wanted).abs() as i64).unwrap_or(wanted);
+            let x = gaps
+                .min_by_key(|x| (x - preferred_x).abs() as i64)
+                .unwrap_or(preferred_x);
             bends.extend([
                 Point::new(x, row[0].y - 8.0),
                 Point::new(x, row[0].y + row[0].height),
@@ -205,7 +207,7 @@ mod tests {
         );
         for (index, node) in placed.nodes.iter().enumerate() {
             assert!(node.x >= 0.0 && node.x + node.width <= 280.0, "{node:?}");
-            assert!(!placed.nodes[..index].iter().any(|other| other.meets(node)));
+            assert!(!placed.nodes[..index].iter().any(|other| other.intersects(node)));
             for pair in placed.edges[..10].iter().flat_map(|line| line.windows(2)) {
                 let middle = Point::new(pair[0].x.midpoint(pair[1].x), pair[0].y.midpoint(pair[1].y));
                 assert!(!node.contains(middle), "an edge crosses box {index}");

@@ -36,23 +36,23 @@ inks! {
     Heading "ink-soft" "Secondary text."
     Kind "ink-faint" "Faint text and edges."
     Accent "accent" "Selection and highlights."
-    AccentBg "accent-bg" "Its background."
+    AccentBg "accent-bg" "The background for `Accent`."
     OnAccent "on-accent" "Text on a strong colour."
     Deleted "deleted" "Red."
-    DeletedBg "deleted-bg" "Its background."
+    DeletedBg "deleted-bg" "The background for `Deleted`."
     Stuck "stuck" "Amber."
-    StuckBg "stuck-bg" "Its background."
+    StuckBg "stuck-bg" "The background for `Stuck`."
     Waiting "waiting" "Blue."
-    WaitingBg "waiting-bg" "Its background."
+    WaitingBg "waiting-bg" "The background for `Waiting`."
     Orphaned "orphaned" "Purple."
-    OrphanedBg "orphaned-bg" "Its background."
+    OrphanedBg "orphaned-bg" "The background for `Orphaned`."
     Kept "kept" "Green."
-    KeptBg "kept-bg" "Its background."
+    KeptBg "kept-bg" "The background for `Kept`."
     Virtual "virtual" "The border of a missing owner."
 }
 
 impl Ink {
-    /// The app's colour in the light and in the dark theme.
+    /// Returns the colour in the light and in the dark theme, as defined in the app's style sheet.
     pub fn colours(self) -> (&'static str, &'static str) {
         let mut lines = include_str!("../../../www/style/tokens.css").lines();
         let colours = lines.find_map(|line| {

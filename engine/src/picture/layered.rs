@@ -2,32 +2,32 @@ use super::{Layout, Placement, Point, Rect, Size, route};
 use dugong::graphlib::{Graph, GraphOptions};
 use dugong::{EdgeLabel, GraphLabel, NodeLabel, RankDir};
 
-/// Owners above their dependents, in layers, with few crossings.
+/// A layered (Sugiyama) layout, which places owners above their dependents and minimizes edge crossings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Layered;
 
-/// Between nodes of one layer.
-const BETWEEN_NODES: f64 = 22.0;
-/// Between layers.
-const BETWEEN_LAYERS: f64 = 62.0;
+/// The horizontal gap between nodes of one layer.
+const NODE_GAP: f64 = 22.0;
+/// The vertical gap between layers.
+const LAYER_GAP: f64 = 62.0;
 
 impl Layout for Layered {
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
         let mut graph: Graph<NodeLabel, EdgeLabel, GraphLabel> = Graph::new(GraphOptions::default());
         graph.set_graph(GraphLabel {
             rankdir: RankDir::TB,
-            nodesep: BETWEEN_NODES,
-            ranksep: BETWEEN_LAYERS,
-            edgesep: BETWEEN_NODES,
+            nodesep: NODE_GAP,
+            ranksep: LAYER_GAP,
+            edgesep: NODE_GAP,
             ..GraphLabel::default()
         });
-        for (number, size) in sizes.iter().enumerate() {
+        for (index, size) in sizes.iter().enumerate() {
             let label = NodeLabel {
                 width: size.width,
                 height: size.height,
                 ..NodeLabel::default()
             };
-            graph.set_node(number.to_string(), label);
+            graph.set_node(index.to_string(), label);
         }
         for &(owner, dependent) in edges {
             // With the default weight of 0, crossings cost nothing.
@@ -37,19 +37,19 @@ impl Layout for Layered {
             };
             graph.set_edge_with_label(owner.to_string(), dependent.to_string(), label);
         }
-        // A graph that cannot be layered is still shown, in rows.
+        // A graph that cannot be layered falls back to a grid.
         if dugong::layout(&mut graph).is_err() {
-            return in_rows(sizes, edges);
+            return grid_layout(sizes, edges);
         }
         let nodes: Vec<Rect> = sizes
             .iter()
             .enumerate()
-            .map(|(number, size)| {
-                let label = graph.node(&number.to_string());
-                let at = |value: Option<f64>| value.unwrap_or_default();
+            .map(|(index, size)| {
+                let label = graph.node(&index.to_string());
+                let or_zero = |value: Option<f64>| value.unwrap_or_default();
                 Rect {
-                    x: label.map_or(0.0, |label| at(label.x)) - size.width / 2.0,
-                    y: label.map_or(0.0, |label| at(label.y)) - size.height / 2.0,
+                    x: label.map_or(0.0, |label| or_zero(label.x)) - size.width / 2.0,
+                    y: label.map_or(0.0, |label| or_zero(label.y)) - size.height / 2.0,
                     width: size.width,
                     height: size.height,
                 }
@@ -76,21 +76,21 @@ impl Layout for Layered {
     }
 }
 
-/// The number of columns when there are no layers.
+/// The number of columns in the fallback grid.
 const COLUMNS: usize = 6;
 
-fn in_rows(sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
-    let widest = sizes.iter().map(|size| size.width).fold(0.0, f64::max) + BETWEEN_NODES;
-    let highest = sizes.iter().map(|size| size.height).fold(0.0, f64::max) + BETWEEN_LAYERS;
+fn grid_layout(sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
+    let column_width = sizes.iter().map(|size| size.width).fold(0.0, f64::max) + NODE_GAP;
+    let row_height = sizes.iter().map(|size| size.height).fold(0.0, f64::max) + LAYER_GAP;
     let nodes: Vec<Rect> = sizes
         .iter()
         .enumerate()
-        .map(|(number, size)| {
+        .map(|(index, size)| {
             #[expect(clippy::cast_precision_loss, reason = "a picture has few nodes")]
-            let (column, row) = ((number % COLUMNS) as f64, (number / COLUMNS) as f64);
+            let (column, row) = ((index % COLUMNS) as f64, (index / COLUMNS) as f64);
             Rect {
-                x: column * widest,
-                y: row * highest,
+                x: column * column_width,
+                y: row * row_height,
                 width: size.width,
                 height: size.height,
             }
@@ -98,19 +98,19 @@ fn in_rows(sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
         .collect();
     let paths = edges
         .iter()
-        .map(|&(owner, dependent)| vec![below(&nodes[owner]), above(&nodes[dependent])])
+        .map(|&(owner, dependent)| vec![bottom_centre(&nodes[owner]), top_centre(&nodes[dependent])])
         .collect();
     Placement { nodes, edges: paths }
 }
 
-fn below(node: &Rect) -> Point {
+fn bottom_centre(node: &Rect) -> Point {
     Point {
         x: node.x + node.width / 2.0,
         y: node.y + node.height,
     }
 }
 
-fn above(node: &Rect) -> Point {
+fn top_centre(node: &Rect) -> Point {
     Point {
         x: node.x + node.width / 2.0,
         y: node.y,
@@ -127,7 +127,7 @@ mod tests {
     };
 
     #[test]
-    fn owners_stand_above_their_dependents() {
+    fn owners_are_placed_above_their_dependents() {
         let placed = Layered.place(&[SIZE; 4], &[(0, 1), (0, 2), (2, 3)]);
         assert!(placed.nodes[0].y < placed.nodes[1].y);
         assert!(placed.nodes[2].y < placed.nodes[3].y);
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn circles_and_self_references_are_placed_too() {
+    fn cycles_and_self_references_are_placed() {
         let placed = Layered.place(&[SIZE; 2], &[(0, 1), (1, 0), (1, 1)]);
         assert_eq!(placed.nodes.len(), 2);
         assert_ne!(placed.nodes[0], placed.nodes[1]);

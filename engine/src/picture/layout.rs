@@ -1,63 +1,54 @@
-/// A point of a picture.
+//! Geometry types and the [`Layout`] trait.
+
+/// A point in CSS pixels. `x` grows to the right and `y` downwards.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Point {
-    /// To the right.
     pub x: f64,
-    /// Down.
     pub y: f64,
 }
 
-/// How large a node is drawn.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Size {
-    /// Width.
     pub width: f64,
-    /// Height.
     pub height: f64,
 }
 
-/// Where a node stands.
+/// An axis-aligned rectangle whose top left corner is at `x` and `y`.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Rect {
-    /// Left edge.
     pub x: f64,
-    /// Upper edge.
     pub y: f64,
-    /// Width.
     pub width: f64,
-    /// Height.
     pub height: f64,
 }
 
-/// Where everything stands.
+/// The result of a [`Layout`].
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Placement {
-    /// One per node.
+    /// The rectangle of each node, in input order.
     pub nodes: Vec<Rect>,
-    /// One per edge: the points that it passes, from the owner to the dependent.
+    /// The points of each edge, from the owner to the dependent.
     pub edges: Vec<Vec<Point>>,
 }
 
-/// Places nodes and the edges between them.
+/// A graph layout algorithm.
 pub trait Layout {
-    /// Places nodes of these sizes; an edge goes from owner to dependent.
+    /// Places nodes of these sizes. Each edge is a pair of node indexes: the owner, then the dependent.
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement;
 }
 
 impl Point {
-    /// A point with these coordinates.
     pub const fn new(x: f64, y: f64) -> Self {
         Point { x, y }
     }
 }
 
 impl Rect {
-    /// A rectangle from its top left corner and its size.
     pub const fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Rect { x, y, width, height }
     }
 
-    /// The rectangle with a margin on every side.
+    /// Returns the rectangle with a margin added on every side.
     #[must_use]
     pub fn expanded(&self, by: f64) -> Rect {
         Rect::new(
@@ -68,21 +59,21 @@ impl Rect {
         )
     }
 
-    /// Whether a point is in it.
+    /// Whether `point` is inside the rectangle or on its border.
     pub fn contains(&self, point: Point) -> bool {
         (self.x..=self.x + self.width).contains(&point.x)
             && (self.y..=self.y + self.height).contains(&point.y)
     }
 
-    /// Whether it has anything in common with another.
-    pub fn meets(&self, other: &Rect) -> bool {
+    /// Whether the rectangles overlap or touch.
+    pub fn intersects(&self, other: &Rect) -> bool {
         self.x <= other.x + other.width
             && other.x <= self.x + self.width
             && self.y <= other.y + other.height
             && other.y <= self.y + self.height
     }
 
-    /// Whether all of another is in it.
+    /// Whether `other` is entirely inside this rectangle.
     pub fn covers(&self, other: &Rect) -> bool {
         self.x <= other.x
             && self.y <= other.y
@@ -90,9 +81,9 @@ impl Rect {
             && other.y + other.height <= self.y + self.height
     }
 
-    /// The smallest rectangle around it and another.
+    /// Returns the smallest rectangle that contains both.
     #[must_use]
-    pub fn with(&self, other: &Rect) -> Rect {
+    pub fn union(&self, other: &Rect) -> Rect {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         Rect {
             x,
@@ -104,7 +95,7 @@ impl Rect {
 }
 
 impl Placement {
-    /// The smallest rectangle around everything.
+    /// Returns the bounding box of all nodes and edges.
     pub fn bounds(&self) -> Rect {
         let mut corners = self
             .nodes
@@ -122,27 +113,27 @@ impl Placement {
         let Some(first) = corners.next() else {
             return Rect::default();
         };
-        let (low, high) = corners.fold((first, first), |(low, high), point| {
+        let (min_corner, max_corner) = corners.fold((first, first), |(min_corner, max_corner), point| {
             (
                 Point {
-                    x: low.x.min(point.x),
-                    y: low.y.min(point.y),
+                    x: min_corner.x.min(point.x),
+                    y: min_corner.y.min(point.y),
                 },
                 Point {
-                    x: high.x.max(point.x),
-                    y: high.y.max(point.y),
+                    x: max_corner.x.max(point.x),
+                    y: max_corner.y.max(point.y),
                 },
             )
         });
         Rect {
-            x: low.x,
-            y: low.y,
-            width: high.x - low.x,
-            height: high.y - low.y,
+            x: min_corner.x,
+            y: min_corner.y,
+            width: max_corner.x - min_corner.x,
+            height: max_corner.y - min_corner.y,
         }
     }
 
-    /// Moves everything.
+    /// Translates all nodes and edges.
     pub fn shift(&mut self, by: Point) {
         for node in &mut self.nodes {
             node.x += by.x;

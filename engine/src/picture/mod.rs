@@ -19,24 +19,25 @@ mod svg;
 mod tidy;
 mod tone;
 
+pub use crate::compat::renamed::picture::*;
 pub use drawing::{Drawing, Group, Shape};
-pub use edge::{EdgeLook, label_point};
+pub use edge::{EdgeStyle, label_point};
 pub use fitted::Fitted;
 pub use ink::Ink;
 pub use layered::Layered;
 pub use layout::{Layout, Placement, Point, Rect, Size};
 pub use measure::{fit, text_width, wrap};
-pub use node::{Label, NodeLook, Row, badge};
-pub use pack::{good_width, in_grid, in_rows, leader};
-pub use pen::{Anchor, Line, Pen, Piece, Stroke};
+pub use node::{Label, NodeStyle, Row, badge};
+pub use pack::{find_root, pack_grid, pack_rows, preferred_row_width};
+pub use pen::{Anchor, Line, PathSegment, Pen, Stroke};
 pub use route::route;
 pub use status::{ReferenceStatus, grace_percent};
-pub(crate) use svg::escaped;
+pub(crate) use svg::escape_xml;
 pub use svg::svg_file;
 pub use tidy::Tidy;
 pub use tone::Tone;
 
 /// The smallest zoom factor at which text is drawn.
-pub const READABLE: f64 = 0.5;
+pub const MIN_TEXT_SCALE: f64 = 0.5;
 /// Below this zoom factor, boxes are plain rectangles and edges are straight.
-pub const SPOT: f64 = 0.16;
+pub const MIN_DETAIL_SCALE: f64 = 0.16;

@@ -1,6 +1,6 @@
 //! Draws the box of an object.
 
-use super::{Ink, Line, Pen, Point, READABLE, Rect, Size, Stroke, Tone, fit, text_width};
+use super::{Ink, Line, MIN_TEXT_SCALE, Pen, Point, Rect, Size, Stroke, Tone, fit, text_width};
 use crate::text::short_kind;
 
 const HEIGHT: f64 = 44.0;
@@ -10,7 +10,7 @@ const PADDING: f64 = 8.0;
 /// The size at which regular text is as wide as a bold name.
 const NAME_SIZE: f64 = 13.0 * 1.14;
 
-/// The text of a box.
+/// The text in an object's box.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Label {
     /// The first line.
@@ -47,17 +47,16 @@ impl Label {
     }
 }
 
-/// A line below the name.
+/// A line of text below the name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Row {
     /// Plain text.
     Note(String),
-    /// A badge.
+    /// A finalizer's name, drawn as a badge.
     Finalizer(String),
 }
 
 impl Row {
-    /// The text.
     pub fn text(&self) -> &str {
         let (Row::Note(text) | Row::Finalizer(text)) = self;
         text
@@ -69,26 +68,24 @@ impl Row {
     }
 }
 
-/// The appearance of a box.
+/// How an object's box is drawn.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct NodeLook {
-    /// The colours.
+pub struct NodeStyle {
     pub tone: Tone,
     /// The badge on the top border.
     pub tag: Option<&'static str>,
     /// Each row extends the box downwards.
     pub rows: Vec<Row>,
-    /// The elapsed part of the grace period.
+    /// The elapsed percentage of the grace period.
     pub percent: Option<u8>,
-    /// The user selected it.
     pub selected: bool,
-    /// It is a target of the deletion.
+    /// The object is a target of the deletion.
     pub target: bool,
-    /// It is the subject of the current step.
+    /// The object is the subject of the current step.
     pub current: bool,
 }
 
-impl NodeLook {
+impl NodeStyle {
     /// The height that the rows add.
     pub fn extra_height(&self) -> f64 {
         self.rows.len() as f64 * ROW_HEIGHT
@@ -111,14 +108,14 @@ impl NodeLook {
     /// Draws the box. `rect` excludes the rows, and `scale` is the zoom factor.
     pub fn draw(&self, label: &Label, rect: Rect, scale: f64, pen: &mut dyn Pen) {
         let (fill, ink) = self.tone.colours();
-        let whole = Rect {
+        let outline = Rect {
             height: rect.height + self.extra_height(),
             ..rect
         };
-        pen.rect(whole, 8.0, fill, Some(self.border(scale)));
+        pen.rect(outline, 8.0, fill, Some(self.border(scale)));
         if self.current {
             pen.rect(
-                whole.expanded(3.0),
+                outline.expanded(3.0),
                 11.0,
                 None,
                 Some(Stroke::new(Ink::Accent, 2.0 / scale.min(1.0))),
@@ -127,7 +124,7 @@ impl NodeLook {
         if let Some(percent) = self.percent {
             let bar = Rect::new(
                 rect.x + PADDING,
-                rect.y + whole.height - if self.rows.is_empty() { 6.0 } else { 4.5 },
+                rect.y + outline.height - if self.rows.is_empty() { 6.0 } else { 4.5 },
                 rect.width - 2.0 * PADDING,
                 2.5,
             );
@@ -137,7 +134,7 @@ impl NodeLook {
                 pen.rect(Rect { width, ..bar }, 0.0, Some(Ink::Deleted), None);
             }
         }
-        if scale < READABLE {
+        if scale < MIN_TEXT_SCALE {
             return;
         }
         self.draw_text(label, rect, pen);
@@ -157,8 +154,8 @@ impl NodeLook {
 
     fn border(&self, scale: f64) -> Stroke {
         let (ink, width) = match self {
-            NodeLook { selected: true, .. } => (Ink::Accent, 2.4 / scale.min(1.0)),
-            NodeLook { target: true, .. } => (self.tone.colours().1, 2.0),
+            NodeStyle { selected: true, .. } => (Ink::Accent, 2.4 / scale.min(1.0)),
+            NodeStyle { target: true, .. } => (self.tone.colours().1, 2.0),
             _ => (self.tone.colours().1, 1.0),
         };
         let is_absent = matches!(self.tone, Tone::Gone | Tone::Virtual);
@@ -166,8 +163,8 @@ impl NodeLook {
     }
 
     fn draw_text(&self, label: &Label, rect: Rect, pen: &mut dyn Pen) {
-        let (x, room) = (rect.x + PADDING, rect.width - 2.0 * PADDING);
-        let fits = |text: &str| text_width(text, 12.0) <= room;
+        let (x, max_width) = (rect.x + PADDING, rect.width - 2.0 * PADDING);
+        let fits = |text: &str| text_width(text, 12.0) <= max_width;
         let struck = self.tone == Tone::Gone;
         let ink = if struck { Ink::Kind } else { Ink::Text };
         if label.compact {
@@ -179,10 +176,10 @@ impl NodeLook {
         let kind = if fits(&label.kind) {
             &label.kind
         } else {
-            &fit(&short_kind(&label.kind), 12.0, room)
+            &fit(&short_kind(&label.kind), 12.0, max_width)
         };
         pen.text(Line::new(kind, x, rect.y + 18.0, Ink::Kind));
-        let name = fit(&label.name, NAME_SIZE, room);
+        let name = fit(&label.name, NAME_SIZE, max_width);
         pen.text(Line {
             struck,
             bold: !struck,
@@ -191,8 +188,8 @@ impl NodeLook {
         for (index, row) in self.rows.iter().enumerate() {
             let y = rect.y + HEIGHT - 4.0 + index as f64 * ROW_HEIGHT;
             let text = match row.text().split_once('/') {
-                Some((_, name)) if !fits(row.text()) => fit(&format!("…/{name}"), 12.0, room),
-                _ => fit(row.text(), 12.0, room),
+                Some((_, name)) if !fits(row.text()) => fit(&format!("…/{name}"), 12.0, max_width),
+                _ => fit(row.text(), 12.0, max_width),
             };
             match row {
                 Row::Note(_) => pen.text(Line::new(&text, x, y + 12.0, Ink::Heading)),

@@ -1,3 +1,5 @@
+//! The [`Pen`] trait and the primitives that it draws.
+
 use super::{Ink, Point, Rect};
 use serde::Serialize;
 
@@ -5,9 +7,7 @@ use serde::Serialize;
 pub trait Pen {
     /// Draws a rectangle with rounded corners.
     fn rect(&mut self, rect: Rect, radius: f64, fill: Option<Ink>, stroke: Option<Stroke>);
-    /// Draws a path.
-    fn path(&mut self, pieces: &[Piece], fill: Option<Ink>, stroke: Option<Stroke>);
-    /// Draws a line of text.
+    fn path(&mut self, segments: &[PathSegment], fill: Option<Ink>, stroke: Option<Stroke>);
     fn text(&mut self, line: Line<'_>);
     /// Sets the opacity of the shapes that follow.
     fn opacity(&mut self, opacity: f64);
@@ -17,9 +17,7 @@ pub trait Pen {
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Stroke {
-    /// The colour.
     pub ink: Ink,
-    /// The width.
     pub width: f64,
     /// The length of dashes and gaps; 0 for a continuous line.
     #[serde(default, skip_serializing_if = "super::drawing::is_default")]
@@ -36,16 +34,14 @@ impl Stroke {
         }
     }
 
-    /// Sets the dash length.
     #[must_use]
     pub const fn dashed(self, dash: f64) -> Self {
         Stroke { dash, ..self }
     }
 }
 
-/// A path segment.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Piece {
+pub enum PathSegment {
     /// Starts a subpath.
     Move(Point),
     /// A straight line.
@@ -56,7 +52,7 @@ pub enum Piece {
     Close,
 }
 
-/// The part of a text that its position refers to, if not its start.
+/// The alignment of text relative to its position, as in SVG's `text-anchor`. The default is the start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -70,26 +66,23 @@ pub enum Anchor {
 /// A line of text.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Line<'a> {
-    /// The text.
     pub text: &'a str,
     /// A point on the baseline.
     pub at: Point,
-    /// The font size.
+    /// The font size in pixels.
     pub size: f64,
-    /// Whether it is bold.
     pub bold: bool,
-    /// Whether it is monospaced.
+    /// Whether the text is monospaced.
     pub mono: bool,
-    /// The alignment.
+    /// `None` aligns the text to the left.
     pub anchor: Option<Anchor>,
-    /// Whether it is struck through.
+    /// Whether the text is struck through.
     pub struck: bool,
-    /// The colour.
     pub ink: Ink,
 }
 
 impl<'a> Line<'a> {
-    /// Left-aligned text of 12 px.
+    /// Creates left-aligned text of 12 px.
     pub fn new(text: &'a str, x: f64, y: f64, ink: Ink) -> Self {
         Line {
             text,
@@ -103,22 +96,18 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Sets the font size.
     pub fn size(self, size: f64) -> Self {
         Line { size, ..self }
     }
 
-    /// Makes it bold.
     pub fn bold(self) -> Self {
         Line { bold: true, ..self }
     }
 
-    /// Makes it monospaced.
     pub fn mono(self) -> Self {
         Line { mono: true, ..self }
     }
 
-    /// Centres it.
     pub fn centred(self) -> Self {
         Line {
             anchor: Some(Anchor::Middle),
@@ -126,7 +115,6 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Aligns it to the right.
     pub fn right(self) -> Self {
         Line {
             anchor: Some(Anchor::End),

@@ -1,10 +1,14 @@
+//! Edge routing.
+
 use super::{Point, Rect};
 use std::collections::BTreeMap;
 
-/// Where edges touch their nodes: side by side along the lower border of the owner and the upper border of the
-/// dependent, in the order in which the other ends stand, so that they neither cross there nor hide each other.
+/// Attaches edges to their nodes, and returns the points of each edge.
 ///
-/// `bends` are the points that a layout found for each edge, from border to border; those between stay.
+/// The endpoints (ports) are spread along the owner's bottom border and the dependent's top border. They are sorted by
+/// the position of the other end, so that edges neither cross nor overlap at a border.
+///
+/// `bends` has the points that a layout computed for each edge, from border to border. The inner points are kept.
 pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -> Vec<Vec<Point>> {
     // An edge that closes a cycle runs upwards. It is routed like the others, and then reversed.
     let is_upward =
@@ -18,12 +22,12 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
     let edges: Vec<_> = edges.iter().map(downward).collect();
     let mut routed = bends;
     reverse_upward(&mut routed);
-    let below = ports(nodes, &edges, &routed, |&(owner, dependent)| (owner, dependent));
-    let above = ports(nodes, &edges, &routed, |&(owner, dependent)| (dependent, owner));
-    for (number, &(owner, dependent)) in edges.iter().enumerate() {
+    let bottom_ports = ports(nodes, &edges, &routed, |&(owner, dependent)| (owner, dependent));
+    let top_ports = ports(nodes, &edges, &routed, |&(owner, dependent)| (dependent, owner));
+    for (index, &(owner, dependent)) in edges.iter().enumerate() {
         let (upper, lower) = (&nodes[owner], &nodes[dependent]);
         if owner == dependent {
-            routed[number] = around(upper);
+            routed[index] = self_loop(upper);
             continue;
         }
         // Boxes side by side keep the given line.
@@ -31,16 +35,16 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
             continue;
         }
         let start = Point {
-            x: upper.x + below[number],
+            x: upper.x + bottom_ports[index],
             y: upper.y + upper.height,
         };
         let end = Point {
-            x: lower.x + above[number],
+            x: lower.x + top_ports[index],
             y: lower.y,
         };
-        let path = &mut routed[number];
-        // One bend between two layers is only the layout's way of drawing a line.
-        let between = if path.len() > 3 {
+        let path = &mut routed[index];
+        // A layout puts one bend into every edge between adjacent layers. Such an edge needs none.
+        let inner_points = if path.len() > 3 {
             path[1..path.len() - 1].to_vec()
         } else {
             Vec::new()
@@ -48,7 +52,7 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
         path.clear();
         path.push(start);
         path.extend(
-            between
+            inner_points
                 .into_iter()
                 .filter(|point| point.y > start.y + 1.0 && point.y < end.y - 1.0),
         );
@@ -58,29 +62,29 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
     routed
 }
 
-/// A node that owns itself: the ends of the edge at its upper border and its right side, with the points between them
-/// that pull a curve outwards.
-fn around(node: &Rect) -> Vec<Point> {
+/// Returns the curve of a self-reference: an endpoint on the top border, two control points outside the node, and an
+/// endpoint on the right border.
+fn self_loop(node: &Rect) -> Vec<Point> {
     let right = node.x + node.width;
     let middle = node.y + node.height / 2.0;
     [
-        (right - CORNER, node.y),
-        (right - CORNER, node.y - 1.6 * LOOP),
-        (right + 1.6 * LOOP, middle),
+        (right - CORNER_MARGIN, node.y),
+        (right - CORNER_MARGIN, node.y - 1.6 * LOOP_SIZE),
+        (right + 1.6 * LOOP_SIZE, middle),
         (right, middle),
     ]
     .map(|(x, y)| Point { x, y })
     .to_vec()
 }
 
-/// How far such an edge goes out.
-const LOOP: f64 = 22.0;
-/// Most pixels between two ports of a node.
-const SPREAD: f64 = 60.0;
-/// Pixels that stay free at both ends of a border.
-const CORNER: f64 = 16.0;
+/// How far a self-reference extends from its node, in pixels.
+const LOOP_SIZE: f64 = 22.0;
+/// The maximum distance between two ports of a node, in pixels.
+const MAX_PORT_GAP: f64 = 60.0;
+/// The space without ports at each end of a border, in pixels.
+const CORNER_MARGIN: f64 = 16.0;
 
-/// For each edge, how far from the left the port is on the node that `sides` names first.
+/// Returns, for each edge, its port's offset from the left side of the node that `sides` returns first.
 fn ports(
     nodes: &[Rect],
     edges: &[(usize, usize)],
@@ -88,32 +92,32 @@ fn ports(
     sides: impl Fn(&(usize, usize)) -> (usize, usize),
 ) -> Vec<f64> {
     let mut by_node: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-    let between = |(_, edge): &(usize, &(usize, usize))| edge.0 != edge.1;
-    for (number, edge) in edges.iter().enumerate().filter(between) {
-        by_node.entry(sides(edge).0).or_default().push(number);
+    let is_not_loop = |(_, edge): &(usize, &(usize, usize))| edge.0 != edge.1;
+    for (index, edge) in edges.iter().enumerate().filter(is_not_loop) {
+        by_node.entry(sides(edge).0).or_default().push(index);
     }
     let mut ports = vec![0.0; edges.len()];
-    for (node, mut numbers) in by_node {
-        let middle = |number: &usize| {
-            let other = &nodes[sides(&edges[*number]).1];
-            match &bends[*number] {
+    for (node, mut indexes) in by_node {
+        let middle = |index: &usize| {
+            let other = &nodes[sides(&edges[*index]).1];
+            match &bends[*index] {
                 line if line.len() > 3 => line[line.len() / 2].x,
                 _ => other.x + other.width / 2.0,
             }
         };
-        numbers.sort_by(|left, right| middle(left).total_cmp(&middle(right)).then(left.cmp(right)));
+        indexes.sort_by(|left, right| middle(left).total_cmp(&middle(right)).then(left.cmp(right)));
         let width = nodes[node].width;
         #[expect(clippy::cast_precision_loss, reason = "a node has few edges")]
-        let gaps = (numbers.len() - 1) as f64;
+        let gaps = (indexes.len() - 1) as f64;
         let step = if gaps > 0.0 {
-            ((width - 2.0 * CORNER) / gaps).min(SPREAD)
+            ((width - 2.0 * CORNER_MARGIN) / gaps).min(MAX_PORT_GAP)
         } else {
             0.0
         };
-        let mut at = (width - gaps * step) / 2.0;
-        for number in numbers {
-            ports[number] = at;
-            at += step;
+        let mut offset = (width - gaps * step) / 2.0;
+        for index in indexes {
+            ports[index] = offset;
+            offset += step;
         }
     }
     ports
@@ -124,7 +128,7 @@ mod tests {
     use super::{Point, Rect, route};
 
     #[test]
-    fn a_node_that_owns_itself_gets_a_loop_outside_of_it() {
+    fn self_reference_loops_outside_its_node() {
         let node = Rect {
             x: 0.0,
             y: 0.0,
@@ -132,11 +136,11 @@ mod tests {
             height: 40.0,
         };
         let routed = route(&[node], &[(0, 0)], vec![Vec::new()]);
-        let [start, up, out, end] = routed[0][..] else {
+        let [start, first_control, second_control, end] = routed[0][..] else {
             panic!("a curve has four points");
         };
         assert_eq!((start.y, end.x), (0.0, 100.0));
-        assert!(up.y < 0.0 && out.x > 100.0);
+        assert!(first_control.y < 0.0 && second_control.x > 100.0);
     }
 
     #[test]

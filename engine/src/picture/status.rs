@@ -1,12 +1,12 @@
 //! Maps the state of objects and references to their appearance.
 
-use super::{EdgeLook, Ink, NodeLook, Row, Tone};
+use super::{EdgeStyle, Ink, NodeStyle, Row, Tone};
 use crate::events::EdgeState;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectMeta, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 
-/// The elapsed part of a terminating pod's grace period.
+/// Returns the elapsed percentage of a terminating Pod's grace period, or `None` outside a grace period.
 pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
     let end = meta.deletion_timestamp.filter(|_| !meta.grace_is_over())?;
     let grace = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
@@ -16,8 +16,8 @@ pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
     Some(u8::try_from(100 - left.saturating_mul(100) / grace).unwrap_or(100))
 }
 
-impl NodeLook {
-    /// The current state of a stored object.
+impl NodeStyle {
+    /// Derives the style from the current state of a stored object.
     pub fn of(world: &World, object: &Object) -> Self {
         let meta = &object.meta;
         let percent = grace_percent(meta, world.now());
@@ -35,12 +35,12 @@ impl NodeLook {
             Tone::Stuck
         };
         let row = |name| Row::Finalizer(world.cluster().names.text(name).to_owned());
-        NodeLook {
+        NodeStyle {
             tone,
             tag: meta.is_deleting().then_some("Terminating"),
             rows: finalizers.into_iter().map(row).collect(),
             percent,
-            ..NodeLook::default()
+            ..NodeStyle::default()
         }
     }
 }
@@ -61,8 +61,8 @@ pub struct ReferenceStatus<'a> {
 }
 
 impl ReferenceStatus<'_> {
-    /// The appearance of the edge.
-    pub fn look(&self, lang: Lang) -> EdgeLook {
+    /// Returns the style of the reference's edge.
+    pub fn style(&self, lang: Lang) -> EdgeStyle {
         let mut references = self
             .dependent
             .into_iter()
@@ -78,7 +78,7 @@ impl ReferenceStatus<'_> {
             EdgeState::Dangling => Some((tr!(lang, picture_dangling), Ink::Deleted)),
             _ => None,
         };
-        EdgeLook {
+        EdgeStyle {
             blocks: reference.is_some_and(|reference| reference.blocks()),
             removed: reference.is_none(),
             dotted: false,

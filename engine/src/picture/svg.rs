@@ -1,6 +1,6 @@
 //! Writes shapes as SVG.
 
-use super::{Anchor, Group, Ink, Piece, Rect, Shape};
+use super::{Anchor, Group, Ink, PathSegment, Rect, Shape};
 use std::fmt::Write;
 
 impl Shape {
@@ -86,7 +86,7 @@ impl Shape {
     }
 }
 
-/// A standalone SVG file with the part `bounds` of `groups`. `head` is markup that precedes them.
+/// Renders the area `bounds` of `groups` as a standalone SVG file. `head` is markup that precedes the groups.
 pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(Ink) -> &'a str) -> String {
     let Rect { x, y, width, height } = bounds;
     let mut file = format!(
@@ -101,65 +101,65 @@ pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(
             let (tag, text) = shape.element();
             let _ = write!(file, "<{tag}");
             for (name, value) in shape.attributes(colour) {
-                let _ = write!(file, " {name}=\"{}\"", escaped(&value));
+                let _ = write!(file, " {name}=\"{}\"", escape_xml(&value));
             }
-            let _ = write!(file, ">{}</{tag}>", escaped(text));
+            let _ = write!(file, ">{}</{tag}>", escape_xml(text));
         }
         file += "</g>";
     }
     file + "</svg>"
 }
 
-/// A path in SVG's own words.
-pub(super) fn path_data(pieces: &[Piece]) -> String {
+/// Formats a path as the value of SVG's `d` attribute.
+pub(super) fn path_data(segments: &[PathSegment]) -> String {
     let mut data = String::new();
-    for piece in pieces {
+    for segment in segments {
         // Writing into a string cannot fail.
-        let _ = match piece {
-            Piece::Move(to) => write!(data, "M{:.1} {:.1}", to.x, to.y),
-            Piece::Line(to) => write!(data, "L{:.1} {:.1}", to.x, to.y),
-            Piece::Curve(one, two, to) => write!(
+        let _ = match segment {
+            PathSegment::Move(to) => write!(data, "M{:.1} {:.1}", to.x, to.y),
+            PathSegment::Line(to) => write!(data, "L{:.1} {:.1}", to.x, to.y),
+            PathSegment::Curve(first, second, to) => write!(
                 data,
                 "C{:.1} {:.1} {:.1} {:.1} {:.1} {:.1}",
-                one.x, one.y, two.x, two.y, to.x, to.y
+                first.x, first.y, second.x, second.y, to.x, to.y
             ),
-            Piece::Close => write!(data, "z"),
+            PathSegment::Close => write!(data, "z"),
         };
     }
     data
 }
 
-pub(crate) fn escaped(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len());
-    for one in text.chars() {
-        match one {
-            '&' => safe.push_str("&amp;"),
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            '"' => safe.push_str("&quot;"),
-            // XML has no way to write these.
+pub(crate) fn escape_xml(text: &str) -> String {
+    let mut output = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => output.push_str("&amp;"),
+            '<' => output.push_str("&lt;"),
+            '>' => output.push_str("&gt;"),
+            '"' => output.push_str("&quot;"),
+            // XML cannot represent these characters.
             '\0'..='\u{8}' | '\u{b}' | '\u{c}' | '\u{e}'..='\u{1f}' | '\u{fffe}' | '\u{ffff}' => {
-                safe.push('\u{fffd}')
+                output.push('\u{fffd}')
             }
-            _ => safe.push(one),
+            _ => output.push(character),
         }
     }
-    safe
+    output
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Line, Pen, Point, edge::edge_pieces};
+    use super::super::{Line, Pen, Point, edge::edge_segments};
     use super::{Group, Ink, Rect, path_data, svg_file};
 
     #[test]
     fn an_edge_ends_at_the_owner() {
-        let path = edge_pieces(&[Point { x: 0.0, y: 0.0 }, Point { x: 10.0, y: 40.0 }]);
+        let path = edge_segments(&[Point { x: 0.0, y: 0.0 }, Point { x: 10.0, y: 40.0 }]);
         assert_eq!(path_data(&path), "M10.0 40.0C10.0 20.0 0.0 20.0 0.0 0.0");
     }
 
     #[test]
-    fn a_name_is_text_in_the_file_and_never_markup() {
+    fn text_is_escaped() {
         let palette: Vec<String> = Ink::ALL.iter().map(|ink| format!("c{}", *ink as usize)).collect();
         let mut pen = Group::default();
         pen.text(Line {

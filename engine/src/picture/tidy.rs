@@ -1,19 +1,20 @@
-use super::pack::in_rows;
+use super::pack::pack_rows;
 use super::{Layout, Placement, Point, Rect, Size, route};
 
-/// Trees, each dependent below its first owner, in time that grows with the number of boxes alone. Further owners get
-/// edges, and no say in where their dependents stand.
+/// A linear-time tree layout that places each dependent below its first owner.
+///
+/// Additional owners get edges, but do not affect the positions of their dependents.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Tidy;
 
-/// Between boxes side by side.
-const BETWEEN: f64 = 22.0;
-/// Between an owner and its dependents.
-const BELOW: f64 = 54.0;
-/// More dependents in a row than this are wrapped.
-const ROW: f64 = 2_400.0;
+/// The horizontal gap between sibling subtrees.
+const SIBLING_GAP: f64 = 22.0;
+/// The vertical gap between an owner and its dependents.
+const LEVEL_GAP: f64 = 54.0;
+/// A row of dependents wraps at this width.
+const MAX_ROW_WIDTH: f64 = 2_400.0;
 
-const NOBODY: usize = usize::MAX;
+const NO_PARENT: usize = usize::MAX;
 
 impl Layout for Tidy {
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
@@ -25,121 +26,124 @@ impl Layout for Tidy {
 
 fn place(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
     let parents = parents(sizes.len(), edges);
-    let (starts, children) = lists(&parents);
-    let order = from_above(&parents, &starts, &children);
-    // From below: how much room each needs with all that stands below it, and where those are in it.
-    let mut rooms = sizes.to_vec();
-    let mut places = vec![Point::default(); sizes.len()];
-    let mut own = vec![0.0; sizes.len()];
-    for &at in order.iter().rev() {
-        let below = &children[starts[at]..starts[at + 1]];
+    let (starts, children) = child_lists(&parents);
+    let order = breadth_first(&parents, &starts, &children);
+    // Bottom-up: compute the size of each subtree, and its offset within its parent's subtree.
+    let mut subtree_sizes = sizes.to_vec();
+    let mut offsets = vec![Point::default(); sizes.len()];
+    let mut node_indents = vec![0.0; sizes.len()];
+    for &node in order.iter().rev() {
+        let below = &children[starts[node]..starts[node + 1]];
         if below.is_empty() {
             continue;
         }
-        let blocks: Vec<Size> = below.iter().map(|&child| rooms[child]).collect();
-        let (points, _, whole) = in_rows(&blocks, &vec![None; blocks.len()], ROW, BETWEEN);
-        let width = whole.width.max(sizes[at].width);
-        let indent = (width - whole.width) / 2.0;
-        let drop = sizes[at].height + BELOW;
+        let blocks: Vec<Size> = below.iter().map(|&child| subtree_sizes[child]).collect();
+        let (points, _, children_size) =
+            pack_rows(&blocks, &vec![None; blocks.len()], MAX_ROW_WIDTH, SIBLING_GAP);
+        let width = children_size.width.max(sizes[node].width);
+        let indent = (width - children_size.width) / 2.0;
+        let children_top = sizes[node].height + LEVEL_GAP;
         for (&child, point) in below.iter().zip(points) {
-            places[child] = Point {
+            offsets[child] = Point {
                 x: point.x + indent,
-                y: point.y + drop,
+                y: point.y + children_top,
             };
         }
-        own[at] = (width - sizes[at].width) / 2.0;
-        rooms[at] = Size {
+        node_indents[node] = (width - sizes[node].width) / 2.0;
+        subtree_sizes[node] = Size {
             width,
-            height: drop + whole.height,
+            height: children_top + children_size.height,
         };
     }
-    // From above: where that is on the whole.
+    // Top-down: convert the offsets to absolute positions.
     let mut x = 0.0;
-    for &at in &order {
-        if parents[at] == NOBODY {
-            places[at] = Point { x, y: 0.0 };
-            x += rooms[at].width + BETWEEN;
+    for &node in &order {
+        if parents[node] == NO_PARENT {
+            offsets[node] = Point { x, y: 0.0 };
+            x += subtree_sizes[node].width + SIBLING_GAP;
         } else {
-            let above = places[parents[at]];
-            places[at] = Point {
-                x: places[at].x + above.x,
-                y: places[at].y + above.y,
+            let parent_offset = offsets[parents[node]];
+            offsets[node] = Point {
+                x: offsets[node].x + parent_offset.x,
+                y: offsets[node].y + parent_offset.y,
             };
         }
     }
     (0..sizes.len())
-        .map(|at| Rect {
-            x: places[at].x + own[at],
-            y: places[at].y,
-            width: sizes[at].width,
-            height: sizes[at].height,
+        .map(|node| Rect {
+            x: offsets[node].x + node_indents[node],
+            y: offsets[node].y,
+            width: sizes[node].width,
+            height: sizes[node].height,
         })
         .collect()
 }
 
-/// Each box's first owner; of a circle one has none.
+/// Returns each node's first owner. Each cycle is broken by making one of its nodes a root.
 fn parents(count: usize, edges: &[(usize, usize)]) -> Vec<usize> {
-    let mut parents = vec![NOBODY; count];
+    let mut parents = vec![NO_PARENT; count];
     for &(owner, dependent) in edges {
-        if owner != dependent && parents[dependent] == NOBODY {
+        if owner != dependent && parents[dependent] == NO_PARENT {
             parents[dependent] = owner;
         }
     }
-    // 0: not seen, 1: on the way up that is being followed, 2: known to lead to a top.
-    let mut seen = vec![0_u8; count];
-    let mut way = Vec::new();
+    // 0: unvisited, 1: on the current path, 2: known to lead to a root.
+    let mut state = vec![0_u8; count];
+    let mut path = Vec::new();
     for start in 0..count {
-        let mut at = start;
+        let mut node = start;
         loop {
-            match seen[at] {
+            match state[node] {
                 0 => {
-                    seen[at] = 1;
-                    way.push(at);
-                    if parents[at] == NOBODY {
+                    state[node] = 1;
+                    path.push(node);
+                    if parents[node] == NO_PARENT {
                         break;
                     }
-                    at = parents[at];
+                    node = parents[node];
                 }
                 1 => {
-                    parents[at] = NOBODY;
+                    parents[node] = NO_PARENT;
                     break;
                 }
                 _ => break,
             }
         }
-        for passed in way.drain(..) {
-            seen[passed] = 2;
+        for visited in path.drain(..) {
+            state[visited] = 2;
         }
     }
     parents
 }
 
-/// The children of all, one after the other, and where those of each begin.
-fn lists(parents: &[usize]) -> (Vec<usize>, Vec<usize>) {
+/// Returns `(starts, children)`, where the children of node `i` are `children[starts[i]..starts[i + 1]]`.
+fn child_lists(parents: &[usize]) -> (Vec<usize>, Vec<usize>) {
     let mut starts = vec![0_usize; parents.len() + 1];
-    for &parent in parents.iter().filter(|&&parent| parent != NOBODY) {
+    for &parent in parents.iter().filter(|&&parent| parent != NO_PARENT) {
         starts[parent + 1] += 1;
     }
-    for at in 0..parents.len() {
-        starts[at + 1] += starts[at];
+    for node in 0..parents.len() {
+        starts[node + 1] += starts[node];
     }
     let mut next = starts.clone();
     let mut children = vec![0; starts[parents.len()]];
-    for (at, &parent) in parents.iter().enumerate() {
-        if parent != NOBODY {
-            children[next[parent]] = at;
+    for (node, &parent) in parents.iter().enumerate() {
+        if parent != NO_PARENT {
+            children[next[parent]] = node;
             next[parent] += 1;
         }
     }
     (starts, children)
 }
 
-/// Every box after the one it stands below.
-fn from_above(parents: &[usize], starts: &[usize], children: &[usize]) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..parents.len()).filter(|&at| parents[at] == NOBODY).collect();
+/// Returns the nodes in breadth-first order, so that each parent precedes its children.
+fn breadth_first(parents: &[usize], starts: &[usize], children: &[usize]) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..parents.len())
+        .filter(|&node| parents[node] == NO_PARENT)
+        .collect();
     let mut next = 0;
-    while let Some(&at) = order.get(next) {
-        order.extend_from_slice(&children[starts[at]..starts[at + 1]]);
+    while let Some(&node) = order.get(next) {
+        order.extend_from_slice(&children[starts[node]..starts[node + 1]]);
         next += 1;
     }
     order
@@ -154,19 +158,19 @@ mod tests {
         height: 46.0,
     };
 
-    fn overlap(one: &Rect, other: &Rect) -> bool {
-        one.x < other.x + other.width
-            && other.x < one.x + one.width
-            && one.y < other.y + other.height
-            && other.y < one.y + one.height
+    fn overlap(rect: &Rect, other: &Rect) -> bool {
+        rect.x < other.x + other.width
+            && other.x < rect.x + rect.width
+            && rect.y < other.y + other.height
+            && other.y < rect.y + rect.height
     }
 
     #[test]
-    fn owners_stand_above_the_middle_of_their_dependents_and_nothing_overlaps() {
+    fn owners_are_centred_above_their_dependents_without_overlaps() {
         let edges = [(0, 1), (0, 2), (1, 3), (1, 4), (2, 5), (2, 4)];
         let placed = Tidy.place(&[SIZE; 6], &edges);
-        for (at, one) in placed.nodes.iter().enumerate() {
-            assert!(placed.nodes[..at].iter().all(|other| !overlap(one, other)));
+        for (node, rect) in placed.nodes.iter().enumerate() {
+            assert!(placed.nodes[..node].iter().all(|other| !overlap(rect, other)));
         }
         for &(owner, dependent) in &edges {
             assert!(placed.nodes[owner].y < placed.nodes[dependent].y);
@@ -177,18 +181,18 @@ mod tests {
     }
 
     #[test]
-    fn circles_self_references_and_long_chains_are_placed_too() {
+    fn cycles_self_references_and_long_chains_are_placed() {
         let placed = Tidy.place(&[SIZE; 3], &[(0, 1), (1, 2), (2, 0), (1, 1)]);
         assert!(!overlap(&placed.nodes[0], &placed.nodes[1]));
         assert!(!overlap(&placed.nodes[1], &placed.nodes[2]));
-        let chain: Vec<(usize, usize)> = (1..50_000).map(|at| (at - 1, at)).collect();
+        let chain: Vec<(usize, usize)> = (1..50_000).map(|node| (node - 1, node)).collect();
         let placed = Tidy.place(&vec![SIZE; 50_000], &chain);
         assert!(placed.nodes[49_999].y > placed.nodes[0].y);
     }
 
     #[test]
     fn a_long_row_of_dependents_is_wrapped() {
-        let edges: Vec<(usize, usize)> = (1..=100).map(|at| (0, at)).collect();
+        let edges: Vec<(usize, usize)> = (1..=100).map(|node| (0, node)).collect();
         let bounds = Tidy.place(&vec![SIZE; 101], &edges).bounds();
         assert!(bounds.width < 2_600.0, "{}", bounds.width);
     }

@@ -1,32 +1,32 @@
 use super::Ink;
 
-/// How a box is painted.
+/// The state of an object, which selects the colours of its box.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Tone {
-    /// As it is, and nothing will become of it.
+    /// The object is unaffected.
     #[default]
     Plain,
-    /// It will go.
+    /// The object will be deleted.
     Doomed,
-    /// It waits for its dependents.
+    /// The object is waiting for its dependents.
     Waiting,
-    /// A pod in its grace period.
+    /// A Pod in its termination grace period.
     Stopping,
-    /// It will not go though it should, or is never collected.
+    /// The object's deletion cannot finish, or the garbage collector will never collect it.
     Stuck,
-    /// It lost its owner.
+    /// The object was orphaned.
     Orphaned,
-    /// It is gone.
+    /// The object was deleted.
     Gone,
-    /// Only references know of it.
+    /// An owner that is known only from owner references.
     Virtual,
-    /// Several things, counted.
+    /// A box that represents several objects.
     Group,
 }
 
 impl Tone {
-    /// The word for style sheets.
-    pub fn word(self) -> &'static str {
+    /// Returns the class name in style sheets.
+    pub fn css_class(self) -> &'static str {
         match self {
             Tone::Plain => "plain",
             Tone::Doomed => "doomed",
@@ -40,7 +40,7 @@ impl Tone {
         }
     }
 
-    /// The fill and the border.
+    /// Returns the fill and border colours.
     pub fn colours(self) -> (Option<Ink>, Ink) {
         match self {
             Tone::Plain => (Some(Ink::Panel), Ink::Border),

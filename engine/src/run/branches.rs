@@ -1,6 +1,6 @@
 //! Alternative continuations of a run.
 
-use super::{Run, Track};
+use super::{BranchData, Run};
 use crate::recorder::Recorder;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{BranchId, HistoryError, World};
@@ -9,15 +9,14 @@ use kubeloupe_core::sim::{BranchId, HistoryError, World};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Branch {
-    /// Its id.
     pub id: BranchId,
-    /// Its parent, and the number of steps that they share.
+    /// The parent branch, and the number of steps shared with it.
     pub parent: Option<(BranchId, usize)>,
     /// The number of steps, including the shared ones.
     pub length: usize,
-    /// Whether it was simulated to its end.
+    /// Whether the branch was simulated to its end.
     pub complete: bool,
-    /// The time after its last step.
+    /// The virtual time after the last step.
     pub end: Time,
 }
 
@@ -31,20 +30,20 @@ impl<R: Recorder> Run<R> {
     pub fn branches(&self) -> impl Iterator<Item = Branch> {
         self.history
             .branches()
-            .zip(&self.tracks)
-            .map(|((id, parent), track)| Branch {
+            .zip(&self.branch_data)
+            .map(|((id, parent), data)| Branch {
                 id,
                 parent,
-                length: track.times.len() - 1,
-                complete: track.complete,
-                end: track.times[track.times.len() - 1],
+                length: data.times.len() - 1,
+                complete: data.complete,
+                end: data.times[data.times.len() - 1],
             })
     }
 
     /// Moves to another branch, at the same position or at its end.
     pub fn switch(&mut self, branch: BranchId) -> Result<(), HistoryError> {
         self.history.switch(branch, self.position)?;
-        self.ahead = self.length();
+        self.frontier = self.length();
         self.seek(self.position)
     }
 
@@ -52,9 +51,9 @@ impl<R: Recorder> Run<R> {
     pub fn remove(&mut self, branch: BranchId) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
         for removed in self.history.remove(branch)?.into_iter().rev() {
-            self.remove_track(removed);
+            self.remove_branch_data(removed);
         }
-        self.ahead = self.length();
+        self.frontier = self.length();
         self.seek(self.history.position())
     }
 
@@ -76,8 +75,8 @@ impl<R: Recorder> Run<R> {
     /// Later steps are kept if they belong to the first branch or the user has seen them; the run then branches at the
     /// first step that differs.
     pub fn reschedule(&mut self) -> Result<(), HistoryError> {
-        self.ahead = self.position.max(self.requests);
-        if self.branch() == BranchId::default() || self.track().visited > self.ahead {
+        self.frontier = self.position.max(self.initial_requests);
+        if self.branch() == BranchId::default() || self.current_data().visited > self.frontier {
             return Ok(());
         }
         self.truncate()
@@ -85,35 +84,35 @@ impl<R: Recorder> Run<R> {
 
     /// Discards the steps after the position, except those that lead to another branch.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
-        self.ahead = self.position.max(self.requests);
-        self.history.seek(self.ahead)?;
+        self.frontier = self.position.max(self.initial_requests);
+        self.history.seek(self.frontier)?;
         if let Some(removed) = self.history.forget_ahead() {
-            self.remove_track(removed);
+            self.remove_branch_data(removed);
         }
         let length = self.length();
-        let track = self.track_mut();
-        if track.times.len() > length + 1 {
-            track.times.truncate(length + 1);
-            track.cursors.truncate(length + 1);
-            track.complete = false;
+        let data = self.current_data_mut();
+        if data.times.len() > length + 1 {
+            data.times.truncate(length + 1);
+            data.cursors.truncate(length + 1);
+            data.complete = false;
             self.recorder.truncate(self.history.branch(), length);
         }
         Ok(())
     }
 
-    pub(super) fn add_track(&mut self, parent: BranchId, length: usize) {
-        let from = &self.tracks[parent.0];
-        self.tracks.push(Track {
+    pub(super) fn add_branch_data(&mut self, parent: BranchId, length: usize) {
+        let from = &self.branch_data[parent.0];
+        self.branch_data.push(BranchData {
             times: from.times[..=length].to_vec(),
             cursors: from.cursors[..=length].to_vec(),
             extended_at: from.extended_at.filter(|&at| at <= length),
-            ..Track::default()
+            ..BranchData::default()
         });
         self.recorder.branched(parent, length);
     }
 
-    fn remove_track(&mut self, branch: BranchId) {
-        self.tracks.remove(branch.0);
+    fn remove_branch_data(&mut self, branch: BranchId) {
+        self.branch_data.remove(branch.0);
         self.recorder.removed(branch);
     }
 }

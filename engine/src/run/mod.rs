@@ -1,3 +1,5 @@
+//! A simulation that can be stepped, rewound and branched.
+
 mod branches;
 mod navigation;
 
@@ -27,18 +29,16 @@ pub struct Run<R> {
     history: History,
     keeps_history: bool,
     scenario: Option<Arc<Scenario>>,
-    tracks: Vec<Track>,
+    branch_data: Vec<BranchData>,
     position: usize,
-    /// The position from which `advance` continues.
-    ahead: usize,
-    /// The number of initial requests, which no schedule replaces.
-    requests: usize,
+    frontier: usize,
+    initial_requests: usize,
     effects: Vec<Effect>,
 }
 
-/// What `History` does not store about a branch.
+/// The data of one branch that `History` does not store.
 #[derive(Clone, Debug, Default)]
-struct Track {
+struct BranchData {
     /// The time at each position.
     times: Vec<Time>,
     /// The scenario's progress at each position.
@@ -64,17 +64,17 @@ impl<R: Recorder> Run<R> {
             recorder,
             schedule: Schedule::Fair,
             max_steps: u64::MAX,
-            tracks: vec![Track {
+            branch_data: vec![BranchData {
                 times: vec![world.now()],
                 cursors: vec![Course::default()],
-                ..Track::default()
+                ..BranchData::default()
             }],
             history: History::with_limits(world, limits),
             keeps_history: true,
             scenario: None,
             position: 0,
-            ahead: 0,
-            requests: 0,
+            frontier: 0,
+            initial_requests: 0,
             effects: Vec::new(),
         }
     }
@@ -85,7 +85,7 @@ impl<R: Recorder> Run<R> {
     pub fn without_history(world: World, recorder: R) -> Self {
         let mut run = Run::new(World::new(Config::default(), Cluster::default(), 0), recorder);
         run.keeps_history = false;
-        run.tracks[0].times[0] = world.now();
+        run.branch_data[0].times[0] = world.now();
         *run.history.world_mut() = world;
         run
     }
@@ -100,7 +100,7 @@ impl<R: Recorder> Run<R> {
     pub fn playing(mut self, scenario: Arc<Scenario>) -> Self {
         self.schedule = scenario.schedule;
         self.max_steps = scenario.max_steps;
-        self.tracks[0].cursors[0].started = self.keeps_history && self.world().next_of_start().is_none();
+        self.branch_data[0].cursors[0].started = self.keeps_history && self.world().next_of_start().is_none();
         self.scenario = Some(scenario);
         self
     }
@@ -110,26 +110,26 @@ impl<R: Recorder> Run<R> {
         for action in actions {
             self.apply(action, self.cursor(), None)?;
         }
-        (self.requests, self.ahead) = (actions.len(), actions.len());
+        (self.initial_requests, self.frontier) = (actions.len(), actions.len());
         Ok(self)
     }
 
     /// Simulates up to `steps` further steps without moving the position. Returns whether there are no more.
     pub fn advance(&mut self, steps: u32) -> Result<bool, HistoryError> {
         if self.keeps_history {
-            self.history.seek(self.ahead)?;
+            self.history.seek(self.frontier)?;
         }
         for _ in 0..steps {
             let (action, cursor) = self.scheduled();
             if let Some(action) = &action {
                 self.apply(action, cursor, Some(self.schedule))?;
-                self.ahead += 1;
+                self.frontier += 1;
             }
             let position = self.history.position();
-            self.track_mut().cursors[position] = cursor;
+            self.current_data_mut().cursors[position] = cursor;
             if action.is_none() {
                 // With a manual schedule, the user can always choose another step.
-                self.track_mut().complete = self.schedule != Schedule::Manual;
+                self.current_data_mut().complete = self.schedule != Schedule::Manual;
                 return Ok(true);
             }
         }
@@ -152,7 +152,7 @@ impl<R: Recorder> Run<R> {
             }
         };
         let Some(action) = action else { return Ok(false) };
-        self.apply_and_show(&action, cursor).map(|()| true)
+        self.apply_and_move(&action, cursor).map(|()| true)
     }
 
     /// Takes a step that the user chose at the position. If it differs from the known step, it starts a branch.
@@ -169,7 +169,7 @@ impl<R: Recorder> Run<R> {
             due.at <= self.world().now() && bind_action(self.world(), &due.action) == *action
         });
         let position = self.position;
-        self.apply_and_show(
+        self.apply_and_move(
             action,
             Course {
                 ended: false,
@@ -178,7 +178,7 @@ impl<R: Recorder> Run<R> {
             },
         )?;
         if before.ended {
-            self.track_mut().extended_at.get_or_insert(position);
+            self.current_data_mut().extended_at.get_or_insert(position);
         }
         Ok(())
     }
@@ -193,7 +193,7 @@ impl<R: Recorder> Run<R> {
         {
             self.truncate()?;
         }
-        self.apply_and_show(
+        self.apply_and_move(
             action,
             Course {
                 ended: false,
@@ -207,8 +207,8 @@ impl<R: Recorder> Run<R> {
         self.truncate()?;
         self.scenario = Some(scenario);
         let position = self.position;
-        self.track_mut().cursors[position].ended = false;
-        self.track_mut().complete = false;
+        self.current_data_mut().cursors[position].ended = false;
+        self.current_data_mut().complete = false;
         Ok(())
     }
 
@@ -226,7 +226,7 @@ impl<R: Recorder> Run<R> {
             Some(action) => self.history.apply(&action)?.effects,
             None => Vec::new(),
         };
-        self.show();
+        self.update_position();
         Ok(())
     }
 
@@ -258,12 +258,12 @@ impl<R: Recorder> Run<R> {
 
     /// Whether the known steps reach the end.
     pub fn is_complete(&self) -> bool {
-        self.track().complete
+        self.current_data().complete
     }
 
     /// The time at each position.
     pub fn times(&self) -> &[Time] {
-        &self.track().times
+        &self.current_data().times
     }
 
     /// The time up to which the run has been simulated.
@@ -278,19 +278,19 @@ impl<R: Recorder> Run<R> {
 
     /// How many of the scenario's actions were performed up to `position`.
     pub fn actions_done(&self, position: usize) -> usize {
-        self.track().cursors[position.min(self.length())].acted
+        self.current_data().cursors[position.min(self.length())].acted
     }
 
-    fn track(&self) -> &Track {
-        &self.tracks[self.history.branch().0]
+    fn current_data(&self) -> &BranchData {
+        &self.branch_data[self.history.branch().0]
     }
 
-    fn track_mut(&mut self) -> &mut Track {
-        &mut self.tracks[self.history.branch().0]
+    fn current_data_mut(&mut self) -> &mut BranchData {
+        &mut self.branch_data[self.history.branch().0]
     }
 
     fn cursor(&self) -> Course {
-        self.track().cursors[self.history.position()]
+        self.current_data().cursors[self.history.position()]
     }
 
     /// The step that `advance` takes from the current world, and the scenario's progress after it.
@@ -299,12 +299,12 @@ impl<R: Recorder> Run<R> {
         let position = if self.keeps_history {
             self.history.position()
         } else {
-            self.ahead
+            self.frontier
         };
         if cursor.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
             return (None, cursor);
         }
-        let is_extended = self.track().extended_at.is_some_and(|at| position > at);
+        let is_extended = self.current_data().extended_at.is_some_and(|at| position > at);
         let scenario = self.scenario.as_ref().filter(|_| !is_extended);
         let action = self.next_action(
             scenario.map_or(Until::Quiescent, |scenario| scenario.until),
@@ -323,16 +323,17 @@ impl<R: Recorder> Run<R> {
         })
     }
 
-    fn apply_and_show(&mut self, action: &Action, cursor: Course) -> Result<(), HistoryError> {
+    fn apply_and_move(&mut self, action: &Action, cursor: Course) -> Result<(), HistoryError> {
         self.apply(action, cursor, None)?;
-        self.show();
-        self.ahead = self.position.max(self.requests);
+        self.update_position();
+        self.frontier = self.position.max(self.initial_requests);
         Ok(())
     }
 
-    fn show(&mut self) {
+    /// Moves the position to the history's current step.
+    fn update_position(&mut self) {
         self.position = self.history.position();
-        self.track_mut().visited = self.track().visited.max(self.position);
+        self.current_data_mut().visited = self.current_data().visited.max(self.position);
     }
 
     /// Applies an action to the current world, and records the step if it is new.
@@ -345,15 +346,15 @@ impl<R: Recorder> Run<R> {
         let needs_effects = known == Some(action) || self.recorder.before(self.history.world(), action);
         if self.keeps_history {
             self.effects = self.history.apply(action)?.effects;
-            if self.history.branch().0 == self.tracks.len() {
-                self.add_track(parent, before);
+            if self.history.branch().0 == self.branch_data.len() {
+                self.add_branch_data(parent, before);
             }
             if self.times().len() > before + 1 {
                 return Ok(());
             }
             let now = self.world().now();
-            self.track_mut().times.push(now);
-            self.track_mut().cursors.push(cursor);
+            self.current_data_mut().times.push(now);
+            self.current_data_mut().cursors.push(cursor);
         } else if needs_effects {
             self.effects = self
                 .history
@@ -368,10 +369,10 @@ impl<R: Recorder> Run<R> {
                 .apply_silently(action)
                 .map_err(HistoryError::Rejected)?;
         }
-        self.track_mut().complete = false;
+        self.current_data_mut().complete = false;
         self.recorder.record(&RecordedStep {
             branch: self.history.branch(),
-            position: if self.keeps_history { before } else { self.ahead } + 1,
+            position: if self.keeps_history { before } else { self.frontier } + 1,
             world: self.history.world(),
             action,
             effects: &self.effects,

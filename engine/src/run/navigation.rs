@@ -1,4 +1,4 @@
-//! Queries about the steps of a run: where to go next, and how it got here.
+//! Queries for navigating among the steps of a run, and for reproducing them.
 
 use super::Run;
 use crate::recorder::Recorder;
@@ -19,7 +19,7 @@ impl<R: Recorder> Run<R> {
 
     /// Whether [`starting_with`](Run::starting_with) set any actions.
     pub fn starts_with_requests(&self) -> bool {
-        self.requests > 0
+        self.initial_requests > 0
     }
 
     /// The next position at which the clock has moved, or the end.
@@ -33,7 +33,7 @@ impl<R: Recorder> Run<R> {
     /// The position after each scenario action that has been simulated.
     pub fn action_positions(&self) -> Vec<usize> {
         let after = |number| {
-            self.track()
+            self.current_data()
                 .cursors
                 .partition_point(|cursor| cursor.acted <= number)
         };
@@ -72,12 +72,12 @@ impl<R: Recorder> Run<R> {
     pub fn choices(&self) -> Vec<Action> {
         if let Some(request) = self
             .action(self.position)
-            .filter(|_| self.position < self.requests)
+            .filter(|_| self.position < self.initial_requests)
         {
             return vec![request.clone()];
         }
         let cursor = self
-            .track()
+            .current_data()
             .cursors
             .get(self.position)
             .filter(|cursor| !cursor.ended);
@@ -104,7 +104,11 @@ impl<R: Recorder> Run<R> {
     /// The user's requests and repairs on the current branch, with their times. `initial` includes those of
     /// [`starting_with`](Run::starting_with).
     pub fn interventions(&self, initial: bool) -> impl Iterator<Item = (Time, &Action)> {
-        (if initial { 0 } else { self.kept_requests() }..self.length())
+        (if initial {
+            0
+        } else {
+            self.shared_initial_requests()
+        }..self.length())
             .filter(|&position| self.actions_done(position) == self.actions_done(position + 1))
             .filter_map(|position| Some((self.times()[position], self.action(position)?)))
             .filter(|(_, action)| matches!(action, Action::Client(_) | Action::Fault(Fault::Discovery(_))))
@@ -120,11 +124,11 @@ impl<R: Recorder> Run<R> {
         let mut copy = self.rewound().ok()?;
         copy.schedule = schedule;
         let mut deviations = Vec::new();
-        for position in self.kept_requests()..self.position {
+        for position in self.shared_initial_requests()..self.position {
             copy.history.seek(position).ok()?;
             copy.position = position;
             let action = self.action(position)?;
-            if position < self.requests || copy.scheduled().0.as_ref() != Some(action) {
+            if position < self.initial_requests || copy.scheduled().0.as_ref() != Some(action) {
                 deviations.push((position, describe(&copy, action)?));
             }
         }
@@ -142,20 +146,20 @@ impl<R: Recorder> Run<R> {
             history,
             keeps_history: self.keeps_history,
             scenario: self.scenario.clone(),
-            tracks: self.tracks.clone(),
+            branch_data: self.branch_data.clone(),
             position: 0,
-            ahead: self.ahead,
-            requests: self.requests,
+            frontier: self.frontier,
+            initial_requests: self.initial_requests,
             effects: Vec::new(),
         })
     }
 
     /// How many of the initial requests the current branch shares with the first.
-    fn kept_requests(&self) -> usize {
+    fn shared_initial_requests(&self) -> usize {
         let parent = |branch: BranchId| self.history.branches().nth(branch.0)?.1;
         let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));
         ancestors
             .map(|(_, shared)| shared)
-            .fold(self.requests, usize::min)
+            .fold(self.initial_requests, usize::min)
     }
 }

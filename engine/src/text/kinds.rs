@@ -1,5 +1,5 @@
-/// The short names that kubectl knows, by the kind in small letters.
-const SHORT: &[(&str, &str)] = &[
+/// Abbreviations by lowercase kind, sorted for binary search. They are kubectl's short names where it has one.
+const SHORT_NAMES: &[(&str, &str)] = &[
     ("apiservice", "apisvc"),
     ("certificatesigningrequest", "csr"),
     ("clusterrole", "clusterrole"),
@@ -35,26 +35,26 @@ const SHORT: &[(&str, &str)] = &[
     ("storageclass", "sc"),
 ];
 
-/// What kubectl calls a kind for short; other kinds are called by their name in small letters.
+/// Returns the abbreviation of a kind, such as `deploy`, or the kind in lowercase if it has none.
 pub fn short_kind(kind: &str) -> String {
     let lower = kind.to_lowercase();
-    match SHORT.binary_search_by_key(&lower.as_str(), |(long, _)| long) {
-        Ok(found) => SHORT[found].1.to_owned(),
+    match SHORT_NAMES.binary_search_by_key(&lower.as_str(), |(long, _)| long) {
+        Ok(found) => SHORT_NAMES[found].1.to_owned(),
         Err(_) => lower,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{SHORT, short_kind};
+    use super::{SHORT_NAMES, short_kind};
 
     #[test]
     fn the_table_is_sorted() {
-        assert!(SHORT.is_sorted_by_key(|(long, _)| long));
+        assert!(SHORT_NAMES.is_sorted_by_key(|(long, _)| long));
     }
 
     #[test]
-    fn kinds_are_called_as_kubectl_calls_them() {
+    fn known_kinds_are_abbreviated_and_others_lowercased() {
         assert_eq!(short_kind("Deployment"), "deploy");
         assert_eq!(short_kind("Database"), "database");
     }

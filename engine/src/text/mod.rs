@@ -2,8 +2,9 @@
 
 mod kinds;
 mod shorten;
-mod span;
+mod time;
 
+pub use crate::compat::renamed::text::*;
 pub use kinds::short_kind;
 pub use shorten::{short_uid, shorten};
-pub use span::{format_clock, format_duration, moment};
+pub use time::{format_clock, format_duration, format_time};

@@ -1,17 +1,19 @@
-/// A name cut in the middle to `most` characters, so that the end, which tells pods apart, stays.
-pub fn shorten(name: &str, most: usize) -> String {
+/// Shortens a name to `max_chars` characters by replacing its middle with an ellipsis.
+///
+/// More of the end is kept, because the suffix distinguishes Pods. A limit below 4 leaves the name unchanged.
+pub fn shorten(name: &str, max_chars: usize) -> String {
     let count = name.chars().count();
-    if count <= most || most < 4 {
+    if count <= max_chars || max_chars < 4 {
         return name.to_owned();
     }
-    let tail = (most - 1) * 3 / 5;
-    let head = most - 1 - tail;
+    let tail = (max_chars - 1) * 3 / 5;
+    let head = max_chars - 1 - tail;
     let start: String = name.chars().take(head).collect();
     let end: String = name.chars().skip(count - tail).collect();
     format!("{start}…{end}")
 }
 
-/// The two ends of a uid, by which people recognise it.
+/// Shortens a UID of more than 12 characters to its first and last four.
 pub fn short_uid(uid: &str) -> String {
     let (Some(head), Some(tail)) = (uid.get(..4), uid.get(uid.len().saturating_sub(4)..)) else {
         return uid.to_owned();
@@ -28,7 +30,7 @@ mod tests {
     use super::{short_uid, shorten};
 
     #[test]
-    fn the_telling_end_of_a_name_stays() {
+    fn shortening_keeps_the_suffix() {
         assert_eq!(shorten("web-58c44d967-mrlgp", 14), "web-58…7-mrlgp");
         assert_eq!(shorten("web", 14), "web");
     }

@@ -118,7 +118,7 @@ enum_view! {
         Relist(kind) => "relist" { kind: String }
         /// Sets or removes a namespace's quota of non-terminal Pods.
         Quota { namespace, pods } => "quota" { namespace: String, pods: Option<u32> }
-        /// Turns the ReplicaSet controller's expectations on or off.
+        /// Turns the ReplicaSet controller's expectations on (`heeded` is true) or off.
         Expectations(heeded) => "expectations" { heeded: bool }
         /// A node fault.
         Nodes(fault) => "nodes" { fault: NodeFault }

@@ -61,16 +61,16 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
 }
 
 /// Finds an enabled action by its id, or a faulty variant of one: a dropped event or a failed API call.
-pub fn find_action(cx: &Context<'_>, wanted: &str) -> Option<Action> {
+pub fn find_action(cx: &Context<'_>, requested_id: &str) -> Option<Action> {
     cx.world.enabled().into_iter().find_map(|action| {
         let id = action_id(cx, &action);
         match action {
-            _ if id == wanted => Some(action),
+            _ if id == requested_id => Some(action),
             Action::Deliver(informer) => {
-                Some(Action::Drop(informer)).filter(|drop| action_id(cx, drop) == wanted)
+                Some(Action::Drop(informer)).filter(|drop| action_id(cx, drop) == requested_id)
             }
             Action::Call { worker, .. } => {
-                let reason = wanted.strip_prefix(&id)?.strip_prefix(' ')?;
+                let reason = requested_id.strip_prefix(&id)?.strip_prefix(' ')?;
                 let reason = REASONS.into_iter().find(|known| wire::reason(*known) == reason)?;
                 let answer = Some(Injected { reason });
                 Some(Action::Call { worker, answer })

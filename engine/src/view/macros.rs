@@ -9,16 +9,12 @@ macro_rules! derive_view {
         #[derive(Debug, serde::Serialize)]
         #[cfg_attr(test, derive(ts_rs::TS))]
         #[non_exhaustive]
-        #[allow(
-            missing_docs,
-            clippy::large_enum_variant,
-            reason = "views mirror the core's types"
-        )]
+        #[allow(clippy::large_enum_variant, reason = "views mirror the core's types")]
         $item
     };
 }
 
-/// A struct.
+/// Declares a view that is a struct.
 macro_rules! struct_view {
     ($(#[$meta:meta])* $name:ident($source:tt: $type:ty, $context:ident) {
         $($(#[$field_meta:meta])* $field:ident: $view:ty = $value:expr),+ $(,)?
@@ -37,7 +33,7 @@ macro_rules! struct_view {
     };
 }
 
-/// An enum that is serialized as objects with a `type` field.
+/// Declares an enum that is serialized as objects with a `type` field.
 macro_rules! enum_view {
     ($(#[$meta:meta])* $name:ident($type:ty, $context:ident) $variants:tt) => {
         enum_view! { $(#[$meta])* $name[source: $type => source, $type, $context] $variants }
@@ -68,7 +64,7 @@ macro_rules! enum_view {
     };
 }
 
-/// Enums that are serialized as strings.
+/// Declares enums that are serialized as strings.
 macro_rules! string_views {
     ($($(#[$meta:meta])* $name:ident($type:ty, $case:literal) { $($variant:ident $(= $text:literal)?),+ $(,)? })+) => {$(
         derive_view! {

@@ -1,7 +1,7 @@
 //! The key events of the expectations view.
 
 use super::recording::{Recording, RequestKind, SyncRecord, replicas};
-use crate::events::{Show, Timeline, subject_of};
+use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -25,9 +25,9 @@ pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &R
                     step,
                     "eventLost",
                     &subject_of(step.world.cluster(), object),
-                    Show::First,
+                    Importance::First,
                 )
-                .say(|lang, name, _| tr!(lang, ex_event_lost, name = name)),
+                .caption(|lang, name, _| tr!(lang, ex_event_lost, name = name)),
             _ => written(timeline, step, effect),
         }
     }
@@ -62,8 +62,8 @@ fn fault(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
     let kind = kind
         .map_or("", |kind| cluster.names.text(cluster.kinds.get(kind).kind))
         .to_owned();
-    let event = timeline.add(step, "fault", "", Show::Phase).detail(id);
-    event.say(move |lang, _, _| match fault {
+    let event = timeline.add(step, "fault", "", Importance::Phase).detail(id);
+    event.caption(move |lang, _, _| match fault {
         Fault::Lag { by, .. } if by.0 > 0 => {
             tr!(lang, ex_event_lag, kind = kind, time = format_duration(lang, by))
         }
@@ -80,13 +80,17 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
     let is_retry = own
         .find(|sync| sync.creations + sync.deletions > 0)
         .is_some_and(|sync| sync.failed);
-    let show = if is_retry { Show::First } else { Show::Phase };
-    let heeds = step.world.config().expectations;
+    let importance = if is_retry {
+        Importance::First
+    } else {
+        Importance::Phase
+    };
+    let uses_expectations = step.world.config().expectations;
     match &effect.what {
         &WorkloadWhat::ExpectsCreations(count) => timeline
-            .add(step, "expectsCreations", &subject, show)
+            .add(step, "expectsCreations", &subject, importance)
             .detail(count)
-            .say(move |lang, name, _| {
+            .caption(move |lang, name, _| {
                 tr!(
                     lang,
                     ex_event_creates,
@@ -99,9 +103,9 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
         WorkloadWhat::ExpectsDeletions(pods) => {
             let count = pods.len();
             timeline
-                .add(step, "expectsDeletions", &subject, show)
+                .add(step, "expectsDeletions", &subject, importance)
                 .detail(count)
-                .say(move |lang, name, _| {
+                .caption(move |lang, name, _| {
                     tr!(
                         lang,
                         ex_event_deletes,
@@ -112,20 +116,20 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
                     )
                 });
         }
-        WorkloadWhat::Pods { .. } if heeds && sync.verdict == Some(Verdict::Waiting) => timeline
-            .add(step, "syncWaits", &subject, Show::First)
+        WorkloadWhat::Pods { .. } if uses_expectations && sync.verdict == Some(Verdict::Waiting) => timeline
+            .add(step, "syncWaits", &subject, Importance::First)
             .detail("expectations")
-            .say(move |lang, _, _| tr!(lang, ex_event_waits, cached = cached, desired = desired)),
+            .caption(move |lang, _, _| tr!(lang, ex_event_waits, cached = cached, desired = desired)),
         WorkloadWhat::Gate {
             verdict: Verdict::Expired,
             ..
-        } if heeds => timeline
-            .add(step, "expired", &subject, Show::First)
-            .say(|lang, _, _| tr!(lang, ex_event_expired).into()),
+        } if uses_expectations => timeline
+            .add(step, "expired", &subject, Importance::First)
+            .caption(|lang, _, _| tr!(lang, ex_event_expired).into()),
         WorkloadWhat::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
-            .add(step, "syncWaits", &subject, Show::First)
+            .add(step, "syncWaits", &subject, Importance::First)
             .detail("staleCache")
-            .say(|lang, _, _| tr!(lang, ex_event_stale).into()),
+            .caption(|lang, _, _| tr!(lang, ex_event_stale).into()),
         _ => {}
     }
 }
@@ -145,14 +149,18 @@ fn observation(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Worklo
         step,
         "observed",
         &subject,
-        if left > 0 { Show::First } else { Show::Never },
+        if left > 0 {
+            Importance::First
+        } else {
+            Importance::Never
+        },
     );
     event
         .detail(change)
-        .say(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = left));
+        .caption(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = left));
     if left == 0 {
-        let event = timeline.add(step, "fulfilled", &subject, Show::Last);
-        event.say(|lang, name, _| tr!(lang, ex_event_fulfilled, name = name));
+        let event = timeline.add(step, "fulfilled", &subject, Importance::Last);
+        event.caption(|lang, name, _| tr!(lang, ex_event_fulfilled, name = name));
     }
 }
 
@@ -170,8 +178,10 @@ fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
     let subject = subject_of(step.world.cluster(), after);
     if let Some(count) = replicas(after).filter(|count| before.as_deref().and_then(replicas) != Some(*count))
     {
-        let event = timeline.add(step, "scaled", &subject, Show::Phase).detail(count);
-        return event.say(move |lang, name, _| tr!(lang, ex_event_scaled, name = name, count = count));
+        let event = timeline
+            .add(step, "scaled", &subject, Importance::Phase)
+            .detail(count);
+        return event.caption(move |lang, name, _| tr!(lang, ex_event_scaled, name = name, count = count));
     }
     let terminates = after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
     if *by == Actor::Client {
@@ -183,30 +193,34 @@ fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
             _ => "delete",
         };
         let (event, object) = (
-            timeline.add(step, "request", &subject, Show::Phase),
+            timeline.add(step, "request", &subject, Importance::Phase),
             subject.clone(),
         );
         event
             .detail(verb)
-            .say(move |lang, _, _| tr!(lang, ex_event_request, verb = verb, object = object));
+            .caption(move |lang, _, _| tr!(lang, ex_event_request, verb = verb, object = object));
     }
     let owned = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
-    let (id, show) = match (change, owned) {
+    let (id, importance) = match (change, owned) {
         _ if !matches!(after.facts, Facts::Pod(_)) => return,
-        (Change::Added, _) => ("created", Show::Never),
-        (Change::Deleted, _) => ("removed", Show::Last),
-        _ if terminates => ("terminating", Show::Last),
-        (_, [false, true]) => ("adopted", Show::Last),
-        (_, [true, false]) => ("released", Show::Last),
+        (Change::Added, _) => ("created", Importance::Never),
+        (Change::Deleted, _) => ("removed", Importance::Last),
+        _ if terminates => ("terminating", Importance::Last),
+        (_, [false, true]) => ("adopted", Importance::Last),
+        (_, [true, false]) => ("released", Importance::Last),
         _ => return,
     };
     let event = timeline.add(
         step,
         id,
         &subject,
-        if *by == Actor::Client { Show::Never } else { show },
+        if *by == Actor::Client {
+            Importance::Never
+        } else {
+            importance
+        },
     );
-    event.say(move |lang, name, count| {
+    event.caption(move |lang, name, count| {
         let pods = tr!(lang, ex_event_pods, name = name, count = count);
         tr!(lang, ex_event_pod, change = id, pods = pods)
     });
@@ -226,19 +240,19 @@ fn batches(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &SyncRecord) 
             continue;
         }
         // If the whole sync is one step, all of its batches have the same picture.
-        let show = if rejected > 0 || sync.start == step.position {
-            Show::Never
+        let importance = if rejected > 0 || sync.start == step.position {
+            Importance::Never
         } else {
-            Show::First
+            Importance::First
         };
-        let event = timeline.add(step, "batch", &subject, show).detail(size);
-        event.say(move |lang, _, _| tr!(lang, ex_event_batch, number = number, count = size));
+        let event = timeline.add(step, "batch", &subject, importance).detail(size);
+        event.caption(move |lang, _, _| tr!(lang, ex_event_batch, number = number, count = size));
         if rejected > 0 {
             let skipped = sync.creations - sent;
             let event = timeline
-                .add(step, "batchFailed", &subject, Show::FirstAndLast)
+                .add(step, "batchFailed", &subject, Importance::FirstAndLast)
                 .detail(rejected);
-            event.say(move |lang, _, _| {
+            event.caption(move |lang, _, _| {
                 tr!(
                     lang,
                     ex_event_batch_failed,

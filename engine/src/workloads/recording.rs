@@ -1,4 +1,4 @@
-//! What is recorded about each step of a run.
+//! Records the ReplicaSet controller's syncs, requests and counters at each step of a run.
 
 use crate::events::Timeline;
 use crate::recorder::{RecordedStep, Recorder};
@@ -18,7 +18,7 @@ pub struct Recording {
     pub timeline: Timeline,
     /// The `namespace/name` of the sampled ReplicaSet. If empty, the first one to have replicas is chosen.
     pub focus: String,
-    /// The same for every ReplicaSet so far.
+    /// The `namespace/name` of every ReplicaSet seen so far.
     pub replica_sets: BTreeSet<String>,
     /// One for each position.
     pub samples: Vec<Sample>,
@@ -50,28 +50,28 @@ pub struct Sample {
 pub struct SyncRecord {
     /// The ReplicaSet's key in the work queue.
     pub key: Name,
-    /// When it started.
+    /// The virtual time at which the sync started.
     pub time: Time,
-    /// The position at which it started.
+    /// The position at which the sync started.
     pub start: usize,
     end: Option<usize>,
     worker: Option<WorkerId>,
     /// `None` if the sync ended before it checked its expectations.
     pub verdict: Option<Verdict>,
-    /// Cached and desired Pods.
+    /// The numbers of cached active Pods and of desired Pods.
     pub counted: Option<(u32, i32)>,
-    /// The creations that it expected.
+    /// The number of creations that the sync expected.
     pub creations: usize,
-    /// The deletions that it expected.
+    /// The number of deletions that the sync expected.
     pub deletions: usize,
     /// The position and size of each slow start batch.
     pub batches: Vec<(usize, usize)>,
     requests: Vec<(usize, RequestKind, bool)>,
-    /// Whether it ended with an error.
+    /// Whether the sync ended with an error.
     pub failed: bool,
 }
 
-/// What a request of a sync does.
+/// The purpose of a request that a sync sends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RequestKind {
     /// Creates a Pod.
@@ -87,7 +87,7 @@ pub enum RequestKind {
 /// A slow start batch.
 #[derive(Clone, Copy, Debug)]
 pub struct Batch {
-    /// The number of its requests.
+    /// The number of create requests in the batch.
     pub size: usize,
     /// How many have succeeded.
     pub created: usize,

@@ -1,4 +1,4 @@
-//! What is drawn of one run at one position.
+//! The state that the Expectations view draws for one run at one position.
 
 use super::recording::{
     Recording, Sample, SyncRecord, expected, queue_key, replicas, stored_pods, stored_sets,
@@ -41,9 +41,7 @@ pub struct RunView {
 pub struct SetView {
     /// The key in the work queue; empty until it is first queued.
     pub key: Name,
-    /// Its name.
     pub name: String,
-    /// Its Pods and counters.
     pub counts: Sample,
     /// `spec.replicas` in the cache.
     pub desired_cached: Option<i64>,
@@ -60,17 +58,15 @@ pub struct SetView {
 /// A Pod in the API server, the watch stream and the cache.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct PodView {
-    /// Its UID.
     pub uid: Name,
-    /// Its name.
     pub name: String,
-    /// The index of its owner in [`RunView::sets`].
+    /// The index of the Pod's owner in [`RunView::sets`].
     pub set: Option<usize>,
-    /// Its index among the active Pods of the focused ReplicaSet.
+    /// The Pod's index among the active Pods of the focused ReplicaSet.
     pub index: Option<usize>,
-    /// Its state in the API server, in its next watch event, and in the cache.
+    /// The Pod's state in the API server, in its next watch event, and in the cache.
     pub lanes: [PodState; 3],
-    /// When its pending watch events arrive.
+    /// The delivery times of the Pod's pending watch events.
     pub events: Vec<Time>,
 }
 
@@ -81,7 +77,7 @@ pub enum PodState {
     Pending,
     /// Running and ready.
     Ready,
-    /// It has a deletion timestamp.
+    /// The Pod has a deletion timestamp.
     Terminating,
     /// Succeeded or failed.
     Finished,
@@ -97,7 +93,6 @@ pub enum PodState {
 }
 
 impl PodState {
-    /// All variants.
     pub const ALL: [Self; 8] = [
         Self::Pending,
         Self::Ready,
@@ -121,12 +116,12 @@ impl PodState {
         "absent",
     ];
 
-    /// Its entry in [`Self::IDS`].
+    /// Returns the entry in [`Self::IDS`].
     pub fn id(self) -> &'static str {
         Self::IDS[self as usize]
     }
 
-    /// Its label in legends.
+    /// Returns the label in legends.
     pub fn label(self, lang: Lang) -> String {
         tr!(lang, ex_state, state = self.id())
     }
@@ -217,7 +212,11 @@ impl SetView {
             .into_iter()
             .flatten();
         let queue = workloads.queue(QueueName::ReplicaSet);
-        let retry = queue.and_then(|queue| queue.delayed().find(|one| one.item == key && one.failures > 0));
+        let retry = queue.and_then(|queue| {
+            queue
+                .delayed()
+                .find(|entry| entry.item == key && entry.failures > 0)
+        });
         let cached = workloads
             .cache()
             .replica_sets

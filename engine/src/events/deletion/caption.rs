@@ -6,7 +6,7 @@ use kubeloupe_formats::text::Lang;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 
-/// What happened, and what follows from it.
+/// Describes an event, followed by its consequence if it has one.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
     let first = sentence(event, names, lang);
     let kind = match event.subject.kind {
@@ -15,7 +15,7 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
     };
     let second = match event.consequence {
         Consequence::OwnerGone => tr!(lang, event_then_owner_gone).to_owned(),
-        _ if event.more > 0 => return first,
+        _ if event.similar_count > 0 => return first,
         Consequence::None => return first,
         Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),
         Consequence::Gone => tr!(lang, event_then_gone, kind = kind),
@@ -35,8 +35,8 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
 
 fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
     let mut object = short_name(names, event.subject);
-    if event.more > 0 {
-        object = tr!(lang, event_objects, object = object, count = event.more);
+    if event.similar_count > 0 {
+        object = tr!(lang, event_objects, object = object, count = event.similar_count);
     }
     let other = short_name(names, event.other);
     let (_, detail) = event.name_and_detail(names);

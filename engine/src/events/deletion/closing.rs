@@ -1,3 +1,5 @@
+//! The `end` event, which summarizes a run or explains why a deletion is stuck.
+
 use super::caption::CLAIM_PROTECTION;
 use super::event::{Kind, full_name, identity, short_name};
 use super::extract::finalizers;
@@ -164,10 +166,10 @@ fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object
             let content = world
                 .api()
                 .objects()
-                .filter(|one| one.meta.namespace == object.meta.name);
+                .filter(|item| item.meta.namespace == object.meta.name);
             let first =
-                content.min_by_key(|one| (!one.meta.is_deleting(), !matches!(one.facts, Facts::Pod(_))));
-            first.filter(|one| one.meta.is_deleting() || world.cluster().discovery_failure.is_none())
+                content.min_by_key(|item| (!item.meta.is_deleting(), !matches!(item.facts, Facts::Pod(_))));
+            first.filter(|item| item.meta.is_deleting() || world.cluster().discovery_failure.is_none())
         }
         Facts::Crd(facts) => world.api().of_kind(facts.defines?).next(),
         _ => None,

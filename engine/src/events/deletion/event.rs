@@ -37,8 +37,8 @@ pub(super) struct Event {
     /// The other object in the caption, such as an owner.
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
-    /// For an important event, how many other objects the step affects in the same way.
-    pub(super) more: usize,
+    /// For an important event, the number of other objects that the step affects in the same way.
+    pub(super) similar_count: usize,
 }
 
 /// The strings are the `detail` of the [`KeyEvent`](crate::events::KeyEvent).
@@ -69,7 +69,7 @@ pub(super) enum Kind {
     Fault(&'static str),
 }
 
-/// What the same step then does to the subject: the caption's second sentence.
+/// The subsequent effect of the same step on the subject, which becomes the caption's second sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Consequence {
     None,
@@ -90,7 +90,7 @@ impl Event {
             subject,
             other: Identity::default(),
             consequence: Consequence::None,
-            more: 0,
+            similar_count: 0,
         }
     }
 

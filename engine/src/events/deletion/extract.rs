@@ -1,3 +1,5 @@
+//! Derives deletion events from the action and effects of a step.
+
 use super::event::{Consequence, Event, Kind, identity};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
@@ -169,6 +171,7 @@ pub(super) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
     object.meta.finalizers.iter().chain(of_spec).copied()
 }
 
+/// Returns what delays the removal of a terminating object: its grace period or its first finalizer.
 fn held_by(object: &Object) -> Consequence {
     match object.meta.deletion_grace_period_s {
         _ if !object.meta.is_deleting() => Consequence::None,

@@ -123,7 +123,7 @@ impl KeySteps {
         }
         if let Some((_, index)) = best {
             let main = events[index];
-            events[index].more = events.iter().filter(|event| is_alike(event, &main)).count();
+            events[index].similar_count = events.iter().filter(|event| is_similar(event, &main)).count();
             self.shown
                 .extend(repeat_key(&main).map(|key| (key, step.position)));
             self.steps.push((step.position, events[index]));
@@ -239,16 +239,16 @@ fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
     }
 }
 
-/// Whether `event` does to another object what `main` does to its subject.
-fn is_alike(event: &Event, main: &Event) -> bool {
+/// Whether `event` is the same change as `main`, but to another object.
+fn is_similar(event: &Event, main: &Event) -> bool {
     event.subject != main.subject
         && match (event.kind, main.kind) {
-            (Kind::Queued(one, _), Kind::Queued(other, _)) => one == other,
+            (Kind::Queued(first, _), Kind::Queued(other, _)) => first == other,
             (
-                Kind::Terminating(one) | Kind::Removed(one),
+                Kind::Terminating(first) | Kind::Removed(first),
                 Kind::Terminating(other) | Kind::Removed(other),
-            ) => one == other,
-            (one, other) => one == other,
+            ) => first == other,
+            (first, other) => first == other,
         }
 }
 

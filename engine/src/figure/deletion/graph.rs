@@ -2,7 +2,7 @@
 
 use super::model::{Edge, Model, Relation, Snapshot};
 use crate::picture::{
-    Drawing, EdgeLook, Fitted, Ink, Layout, NodeLook, Placement, Point, Rect, ReferenceStatus, Row, Size,
+    Drawing, EdgeStyle, Fitted, Ink, Layout, NodeStyle, Placement, Point, Rect, ReferenceStatus, Row, Size,
     Tone, label_point,
 };
 use kubeloupe_formats::text::Lang;
@@ -14,27 +14,27 @@ const MAX_WIDTHS: [f64; 2] = [200.0, 135.0];
 /// The straight part of an edge below a box, for the arrowhead.
 const STEM: f64 = 7.0;
 
-/// Gives every box room for its largest state. Text is shortened only if that makes the graph lower.
+/// Reserves space for the largest state of every box. Text is shortened only if that reduces the graph's height.
 pub(super) fn place(model: &Model, width: f64) -> Placement {
     let mut sizes = Vec::new();
     for (index, entity) in model.entities.iter().enumerate() {
-        let absent = NodeLook {
+        let absent = NodeStyle {
             rows: entity.notes.clone(),
-            ..NodeLook::default()
+            ..NodeStyle::default()
         };
         let states = model
             .snapshots
             .iter()
             .filter_map(|snapshot| snapshot.objects[index].as_ref());
-        let looks = states.map(|(_, look)| look).chain([&absent]);
+        let styles = states.map(|(_, style)| style).chain([&absent]);
         let label = entity.label.size();
         sizes.push(Size {
-            width: looks
+            width: styles
                 .clone()
-                .flat_map(|look| &look.rows)
+                .flat_map(|style| &style.rows)
                 .map(Row::width)
                 .fold(label.width, f64::max),
-            height: label.height + looks.map(NodeLook::extra_height).fold(0.0, f64::max) + STEM,
+            height: label.height + styles.map(NodeStyle::extra_height).fold(0.0, f64::max) + STEM,
         });
     }
     let edges: Vec<_> = model.edges.keys().map(|edge| (edge.from, edge.to)).collect();
@@ -70,20 +70,20 @@ pub(super) struct Graph<'a> {
 
 impl Graph<'_> {
     pub(super) fn draw(&self, drawing: &mut Drawing) {
-        let looks: Vec<_> = (0..self.model.entities.len())
-            .map(|index| self.node_look(index))
+        let styles: Vec<_> = (0..self.model.entities.len())
+            .map(|index| self.node_style(index))
             .collect();
         let mut boxes = self.placement.nodes.clone();
-        for ((rect, entity), look) in boxes.iter_mut().zip(&self.model.entities).zip(&looks) {
-            rect.height = entity.label.size().height + look.as_ref().map_or(0.0, NodeLook::extra_height);
+        for ((rect, entity), style) in boxes.iter_mut().zip(&self.model.entities).zip(&styles) {
+            rect.height = entity.label.size().height + style.as_ref().map_or(0.0, NodeStyle::extra_height);
         }
         self.draw_edges(&boxes, drawing);
-        for (index, (entity, look)) in self.model.entities.iter().zip(looks).enumerate() {
-            let Some(look) = look else { continue };
+        for (index, (entity, style)) in self.model.entities.iter().zip(styles).enumerate() {
+            let Some(style) = style else { continue };
             let (rect, subject) = (boxes[index], entity.reference.to_string());
             let pen = drawing.group(format!("node:{index}"), rect.x, rect.y);
-            pen.describe(&subject, self.describe(&subject, &look));
-            look.draw(
+            pen.describe(&subject, self.describe(&subject, &style));
+            style.draw(
                 &entity.label,
                 Rect::new(0.0, 0.0, rect.width, entity.label.size().height),
                 1.0,
@@ -93,17 +93,17 @@ impl Graph<'_> {
     }
 
     /// `None` until the object exists or a reference names it.
-    fn node_look(&self, index: usize) -> Option<NodeLook> {
+    fn node_style(&self, index: usize) -> Option<NodeStyle> {
         let entity = &self.model.entities[index];
-        let absent = |tone, tag| NodeLook {
+        let absent = |tone, tag| NodeStyle {
             tone,
             tag,
             rows: entity.notes.clone(),
-            ..NodeLook::default()
+            ..NodeStyle::default()
         };
         let mut edges = self.model.edges.iter();
-        let mut look = match &self.snapshot.objects[index] {
-            Some((_, look)) => look.clone(),
+        let mut style = match &self.snapshot.objects[index] {
+            Some((_, style)) => style.clone(),
             None if entity.since.is_some_and(|since| since <= self.position) => absent(Tone::Gone, None),
             None if edges.any(|(edge, &since)| edge.from == index && since <= self.position) => {
                 absent(Tone::Virtual, Some(tr!(self.lang, figure_absent)))
@@ -111,19 +111,19 @@ impl Graph<'_> {
             None => return None,
         };
         if self.snapshot.is_virtual[index] {
-            look.tag = Some(tr!(self.lang, figure_virtual));
+            style.tag = Some(tr!(self.lang, figure_virtual));
         }
-        look.current = self.current == Some(index);
-        Some(look)
+        style.current = self.current == Some(index);
+        Some(style)
     }
 
-    fn describe(&self, subject: &str, look: &NodeLook) -> String {
-        let deleted = (look.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
-        let words = [Some(subject), deleted, look.tag]
+    fn describe(&self, subject: &str, style: &NodeStyle) -> String {
+        let deleted = (style.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
+        let words = [Some(subject), deleted, style.tag]
             .into_iter()
             .flatten()
             .map(str::to_owned);
-        let rows = look.rows.iter().map(|row| match row {
+        let rows = style.rows.iter().map(|row| match row {
             Row::Note(text) => text.clone(),
             Row::Finalizer(name) => format!("finalizer {name}"),
         });
@@ -131,7 +131,7 @@ impl Graph<'_> {
     }
 
     /// The appearance of an edge, and its description.
-    fn edge_look(&self, index: usize, edge: &Edge) -> Option<(EdgeLook, String)> {
+    fn edge_style(&self, index: usize, edge: &Edge) -> Option<(EdgeStyle, String)> {
         let (state, just_classified) = self.snapshot.edges[index]?;
         let (lang, from, to) = (
             self.lang,
@@ -148,10 +148,10 @@ impl Graph<'_> {
         let description = format!("{} {verb} {}", from.reference, to.reference);
         if edge.relation != Relation::Owns {
             return Some((
-                EdgeLook {
+                EdgeStyle {
                     dotted: true,
                     label: Some((verb, Ink::Kind)),
-                    ..EdgeLook::default()
+                    ..EdgeStyle::default()
                 },
                 description,
             ));
@@ -165,14 +165,14 @@ impl Graph<'_> {
             state,
             just_classified,
         };
-        let look = status.look(lang);
+        let style = status.style(lang);
         let parts = [
-            (!look.removed || look.label.is_some()).then_some(&*description),
-            look.blocks.then_some("blockOwnerDeletion"),
-            look.label.map(|(text, _)| text),
+            (!style.removed || style.label.is_some()).then_some(&*description),
+            style.blocks.then_some("blockOwnerDeletion"),
+            style.label.map(|(text, _)| text),
         ];
         Some((
-            look,
+            style,
             parts.into_iter().flatten().collect::<Vec<_>>().join(lang.comma()),
         ))
     }
@@ -180,7 +180,7 @@ impl Graph<'_> {
     /// A label is beside its edge if no other edge is near, and otherwise on it.
     fn place_label(
         &self,
-        look: &EdgeLook,
+        style: &EdgeStyle,
         route: &[Point],
         is_loop: bool,
         is_free: impl Fn(&Rect) -> bool,
@@ -191,7 +191,7 @@ impl Graph<'_> {
         };
         let is_clear = |at: &Point| {
             self.placement.edges.iter().all(|line| {
-                let area = look
+                let area = style
                     .label_rect(*at)
                     .expanded(if line == route { 1.0 } else { 10.0 });
                 let crosses = |part| {
@@ -200,7 +200,7 @@ impl Graph<'_> {
                 !line.windows(2).any(crosses)
             })
         };
-        let half = look.label_rect(Point::default()).width / 2.0;
+        let half = style.label_rect(Point::default()).width / 2.0;
         let beside = [half + 5.0, -half - 5.0, half + 12.0, -half - 12.0].into_iter();
         let beside = beside
             .map(|shift| place(0.65, shift))
@@ -210,7 +210,7 @@ impl Graph<'_> {
             .flat_map(|shift| [0.55, 0.7, 0.85, 0.3].map(|t| place(t, shift)));
         beside
             .chain(on)
-            .find(|&at| is_free(&look.label_rect(at)))
+            .find(|&at| is_free(&style.label_rect(at)))
             .unwrap_or(place(0.5, 0.0))
     }
 
@@ -220,7 +220,7 @@ impl Graph<'_> {
         let mut occupied: Vec<Rect> = boxes
             .iter()
             .map(|rect| {
-                rect.with(&Rect {
+                rect.union(&Rect {
                     y: rect.y - 10.0,
                     ..*rect
                 })
@@ -228,7 +228,7 @@ impl Graph<'_> {
             .collect();
         let page = Rect::new(0.0, 0.0, drawing.width, drawing.height);
         for (index, (edge, route)) in self.model.edges.keys().zip(&self.placement.edges).enumerate() {
-            let Some((look, description)) = self.edge_look(index, edge) else {
+            let Some((style, description)) = self.edge_style(index, edge) else {
                 continue;
             };
             let (from, to, is_loop) = (boxes[edge.from], boxes[edge.to], edge.from == edge.to);
@@ -239,15 +239,15 @@ impl Graph<'_> {
             } else if to.y < from.y {
                 line.push(Point::new(route[route.len() - 1].x, to.y + to.height));
             }
-            if look.dotted {
+            if style.dotted {
                 line.reverse();
             }
             // An arrowhead on top of a box stays clear of its badge.
-            let target = if look.dotted { edge.to } else { edge.from };
+            let target = if style.dotted { edge.to } else { edge.from };
             if line[0].y <= boxes[target].y {
-                line[0].y -= self.node_look(target).map_or(0.0, |look| look.tag_height());
+                line[0].y -= self.node_style(target).map_or(0.0, |style| style.tag_height());
             }
-            look.draw(
+            style.draw(
                 &line,
                 is_loop,
                 1.0,
@@ -255,16 +255,16 @@ impl Graph<'_> {
                     .group(format!("edge:{index}"), 0.0, 0.0)
                     .describe("", description),
             );
-            if look.label.is_some() {
+            if style.label.is_some() {
                 let is_free =
-                    |rect: &Rect| page.covers(rect) && !occupied.iter().any(|other| other.meets(rect));
-                let at = self.place_label(&look, route, is_loop, is_free);
-                occupied.push(look.label_rect(at));
-                labels.push((index, look, at));
+                    |rect: &Rect| page.covers(rect) && !occupied.iter().any(|other| other.intersects(rect));
+                let at = self.place_label(&style, route, is_loop, is_free);
+                occupied.push(style.label_rect(at));
+                labels.push((index, style, at));
             }
         }
-        for (index, look, at) in labels {
-            look.draw_label(
+        for (index, style, at) in labels {
+            style.draw_label(
                 Point::default(),
                 Ink::Panel,
                 drawing.group(format!("label:{index}"), at.x, at.y),

@@ -4,12 +4,12 @@ mod graph;
 mod model;
 mod queues;
 
-use super::painter::{Painter, Played, clock};
+use super::painter::{FinishedRun, Painter, clock};
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
 use crate::lens::Lens;
 use crate::nodes::NodeEvents;
-use crate::picture::{Drawing, EdgeLook, Ink, Line, Pen, Placement, Point, Rect, Row, text_width};
+use crate::picture::{Drawing, EdgeStyle, Ink, Line, Pen, Placement, Point, Rect, Row, text_width};
 use crate::recorder::Recorder;
 use graph::Graph;
 use kubeloupe_formats::text::Lang;
@@ -29,27 +29,27 @@ const COLUMN: f64 = 200.0;
 struct DeletionPainter {
     model: Model,
     lanes: Vec<usize>,
-    /// By [`Width`].
+    /// Indexed by [`Width`].
     layouts: [OnceCell<(Placement, Lanes)>; 2],
 }
 
-pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, FigureError> {
-    if played.scenario.config.nodes.lifecycle {
-        add_node_events(&mut played)?;
+pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+    if finished.scenario.config.nodes.lifecycle {
+        add_node_events(&mut finished)?;
     }
-    let model = Model::new(&mut played)?;
+    let model = Model::new(&mut finished)?;
     if model.entities.is_empty() {
         return Err(FigureError::NothingToShow(Lens::Deletion));
     }
     Ok(DeletionPainter {
-        lanes: Lanes::shown(&model, played.options),
+        lanes: Lanes::shown(&model, finished.options),
         model,
         layouts: Default::default(),
     })
 }
 
 /// Adds the events that explain an eviction. They replace the generic event of a node fault.
-fn add_node_events(played: &mut Played<'_>) -> Result<(), FigureError> {
+fn add_node_events(finished: &mut FinishedRun<'_>) -> Result<(), FigureError> {
     const NAMES: [&str; 8] = [
         "nodeDown",
         "nodeUp",
@@ -61,7 +61,7 @@ fn add_node_events(played: &mut Played<'_>) -> Result<(), FigureError> {
         "evictionCancelled",
     ];
     let mut log = NodeEvents::default();
-    played.replay(|step| log.record(step))?;
+    finished.replay(|step| log.record(step))?;
     let added: Vec<KeyEvent> = log
         .timeline
         .events()
@@ -69,9 +69,9 @@ fn add_node_events(played: &mut Played<'_>) -> Result<(), FigureError> {
         .collect();
     let is_replaced =
         |event: &KeyEvent| event.name == "fault" && added.iter().any(|new| new.position == event.position);
-    played.events.retain(|event| !is_replaced(event));
-    played.events.extend(added);
-    played
+    finished.events.retain(|event| !is_replaced(event));
+    finished.events.extend(added);
+    finished
         .events
         .sort_by_key(|event| (event.position, event.name == "end"));
     Ok(())
@@ -98,7 +98,7 @@ impl DeletionPainter {
         (full, Lanes::new(&self.model, &self.lanes, corner, inner, false))
     }
 
-    /// Explains the marks that have no label of their own, if the story has them.
+    /// Draws a legend for the unlabelled symbols that occur in the story.
     fn legend(&self, drawing: &mut Drawing, width: Width, lang: Lang) {
         let objects = || {
             self.model
@@ -119,16 +119,16 @@ impl DeletionPainter {
         for &(blocks, text) in arrows {
             let mut references = objects().flat_map(|(object, _)| &object.meta.owner_references);
             if references.any(|reference| reference.blocks() == blocks) {
-                let look = EdgeLook {
+                let style = EdgeStyle {
                     blocks,
-                    ..EdgeLook::default()
+                    ..EdgeStyle::default()
                 };
-                look.draw(&[Point::new(x + 22.0, 9.0), Point::new(x, 9.0)], false, 1.0, pen);
+                style.draw(&[Point::new(x + 22.0, 9.0), Point::new(x, 9.0)], false, 1.0, pen);
                 pen.text(Line::new(text, x + 26.0, 13.0, Ink::Kind));
                 x += text_width(text, 12.0) + 38.0;
             }
         }
-        if objects().any(|(_, look)| matches!(look.rows.last(), Some(Row::Finalizer(_)))) {
+        if objects().any(|(_, style)| matches!(style.rows.last(), Some(Row::Finalizer(_)))) {
             pen.rect(Rect::new(x, 4.0, 16.0, 10.0), 3.0, Some(Ink::Heading), None);
             pen.text(Line::new("finalizer", x + 20.0, 13.0, Ink::Kind));
         }

@@ -3,8 +3,8 @@
 use super::queues::{self, Item};
 use super::{MAX_BOXES, MAX_EDGES};
 use crate::events::{EdgeState, EventLog, KeyEvent};
-use crate::figure::{FigureError, painter::Played};
-use crate::picture::{Label, NodeLook, Row, Tone};
+use crate::figure::{FigureError, painter::FinishedRun};
+use crate::picture::{Label, NodeStyle, Row, Tone};
 use crate::text::short_uid;
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object};
@@ -13,7 +13,7 @@ use kubeloupe_formats::reference::ObjectRef;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// An object that exists at some time, or an owner that only references name.
+/// An object that exists at some point of the run, or an owner that appears only in references.
 pub(super) struct Entity {
     pub uid: Name,
     pub reference: ObjectRef,
@@ -43,7 +43,7 @@ pub(super) struct Edge {
 
 /// The state at one event. The lists are indexed like the entities and edges.
 pub(super) struct Snapshot {
-    pub objects: Vec<Option<(Arc<Object>, NodeLook)>>,
+    pub objects: Vec<Option<(Arc<Object>, NodeStyle)>>,
     pub is_virtual: Vec<bool>,
     /// The classification, and whether it is new. `None` for an edge that is not drawn.
     pub edges: Vec<Option<(EdgeState, bool)>>,
@@ -59,21 +59,21 @@ pub(super) struct Model {
 }
 
 impl Model {
-    pub(super) fn new(played: &mut Played<'_>) -> Result<Self, FigureError> {
+    pub(super) fn new(finished: &mut FinishedRun<'_>) -> Result<Self, FigureError> {
         let mut model = Model::default();
         // The first pass finds the entities, because an object can become relevant late in the run.
-        played.sample(|_, world, _| model.add_entities(world))?;
+        finished.sample(|_, world, _| model.add_entities(world))?;
         if model.entities.len() > MAX_BOXES {
             return Err(FigureError::TooManyObjects(MAX_BOXES));
         }
-        let listed = &played.scenario.objects;
+        let listed = &finished.scenario.objects;
         for (index, object) in listed.iter().enumerate() {
-            if let Some(twin) = listed[..index]
+            if let Some(duplicate) = listed[..index]
                 .iter()
                 .find(|other| other.meta.uid == object.meta.uid)
             {
-                let name = |object| ObjectRef::of(&played.scenario.cluster, object).to_string();
-                return Err(FigureError::SharedUid(name(twin), name(object)));
+                let name = |object| ObjectRef::of(&finished.scenario.cluster, object).to_string();
+                return Err(FigureError::SharedUid(name(duplicate), name(object)));
             }
         }
         model.entities.sort_by_key(|entity| {
@@ -82,12 +82,12 @@ impl Model {
                 .position(|object| object.meta.uid == entity.uid)
                 .unwrap_or(usize::MAX)
         });
-        played.sample(|event, world, _| model.add_edges(world, event.position))?;
+        finished.sample(|event, world, _| model.add_edges(world, event.position))?;
         if model.edges.len() > MAX_EDGES {
             return Err(FigureError::TooManyEdges(MAX_EDGES));
         }
-        model.add_labels(played.run.world());
-        model.snapshots = played.sample(|event, world, log| model.snapshot(event, world, log))?;
+        model.add_labels(finished.run.world());
+        model.snapshots = finished.sample(|event, world, log| model.snapshot(event, world, log))?;
         Ok(model)
     }
 
@@ -212,9 +212,9 @@ impl Model {
                 name: Label::relative_name(&own.name, owner.map(|edge| &*references[edge.from].name)),
                 compact: false,
             };
-            let is_elsewhere =
+            let is_in_other_namespace =
                 |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != own.namespace;
-            if !own.namespace.is_empty() && references.iter().any(is_elsewhere) {
+            if !own.namespace.is_empty() && references.iter().any(is_in_other_namespace) {
                 entity.notes.push(Row::Note(format!("ns: {}", own.namespace)));
             }
             if references.iter().filter(|&other| other == own).count() > 1 {
@@ -230,9 +230,9 @@ impl Model {
                 .api()
                 .objects()
                 .find(|object| object.meta.uid == entity.uid)?;
-            let mut look = look(world, object);
-            look.rows.splice(0..0, entity.notes.iter().cloned());
-            Some((object.clone(), look))
+            let mut style = style(world, object);
+            style.rows.splice(0..0, entity.notes.iter().cloned());
+            Some((object.clone(), style))
         });
         let graph = world.gc().graph();
         let is_virtual = |entity: &Entity| {
@@ -261,24 +261,24 @@ impl Model {
 }
 
 /// The state of an object, with the status of a Node or a volume as kubectl prints it.
-fn look(world: &World, object: &Object) -> NodeLook {
-    let mut look = NodeLook::of(world, object);
-    look.limit_rows(3);
+fn style(world: &World, object: &Object) -> NodeStyle {
+    let mut style = NodeStyle::of(world, object);
+    style.limit_rows(3);
     let names = &world.cluster().names;
     if let Facts::Node(node) = &object.facts {
         let ready = node
             .conditions
             .iter()
             .find(|condition| names.text(condition.kind) == "Ready");
-        if look.tag.is_none() && ready.is_some_and(|ready| ready.status != ConditionStatus::True) {
-            (look.tone, look.tag) = (Tone::Stuck, Some("NotReady"));
+        if style.tag.is_none() && ready.is_some_and(|ready| ready.status != ConditionStatus::True) {
+            (style.tone, style.tag) = (Tone::Stuck, Some("NotReady"));
         }
         if node
             .taints
             .iter()
             .any(|taint| names.text(taint.effect) == "NoExecute")
         {
-            look.rows.insert(0, Row::Note("NoExecute".into()));
+            style.rows.insert(0, Row::Note("NoExecute".into()));
         }
     } else if world.cluster().is_kind(object.kind, VOLUME) {
         let fields = world.fields(object);
@@ -288,8 +288,8 @@ fn look(world: &World, object: &Object) -> NodeLook {
         ];
         let parts: Vec<&str> = parts.iter().filter_map(|part| part.as_str()).collect();
         if !parts.is_empty() {
-            look.rows.insert(0, Row::Note(parts.join(" · ")));
+            style.rows.insert(0, Row::Note(parts.join(" · ")));
         }
     }
-    look
+    style
 }

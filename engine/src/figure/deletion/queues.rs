@@ -62,7 +62,7 @@ pub(super) fn read(world: &World, model: &Model) -> [Vec<Item>; 4] {
     ]
 }
 
-/// The place of one queue or of the cache.
+/// The position of one queue or of the cache.
 struct Lane {
     index: usize,
     name_at: Point,
@@ -109,7 +109,7 @@ impl Lanes {
             texts: texts.collect(),
             bottom: corner.y,
         };
-        let (indent, drop, gap) = if is_column {
+        let (indent, name_height, gap) = if is_column {
             (0.0, 19.0, 4.0)
         } else {
             (NAME_WIDTH, 0.0, 2.0)
@@ -117,7 +117,7 @@ impl Lanes {
         for &index in shown {
             let mut track = Rect::new(
                 corner.x + indent,
-                layout.bottom + drop,
+                layout.bottom + name_height,
                 width - indent,
                 ROW_HEIGHT + 2.0,
             );
@@ -136,9 +136,9 @@ impl Lanes {
         layout
     }
 
-    /// The places of as many items as fit.
+    /// Lays out as many items as fit in `track`.
     fn flow(&self, items: &[Item], track: Rect) -> Vec<Rect> {
-        let mut places: Vec<Rect> = Vec::new();
+        let mut rects: Vec<Rect> = Vec::new();
         let (mut x, mut y, right) = (track.x + 2.0, track.y + 2.0, track.x + track.width);
         for item in items {
             let width = (text_width(&self.texts[item.entity], 12.0) + 8.0).ceil();
@@ -146,16 +146,16 @@ impl Lanes {
                 (x, y) = (track.x + 2.0, y + ROW_HEIGHT);
             }
             if y >= track.y + track.height {
-                while places
+                while rects
                     .pop_if(|last| last.x + last.width + COUNT_WIDTH > right)
                     .is_some()
                 {}
                 break;
             }
-            places.push(Rect::new(x, y, width, ROW_HEIGHT - 2.0));
+            rects.push(Rect::new(x, y, width, ROW_HEIGHT - 2.0));
             x += width + 3.0;
         }
-        places
+        rects
     }
 
     pub(super) fn draw(&self, graph: &Graph<'_>, drawing: &mut Drawing) {
@@ -167,7 +167,7 @@ impl Lanes {
         } in &self.lanes
         {
             let items = &graph.snapshot.queues[index];
-            let places = self.flow(items, track);
+            let rects = self.flow(items, track);
             let names: Vec<&str> = items.iter().map(|item| &*self.texts[item.entity]).collect();
             let label = tr!(
                 graph.lang,
@@ -179,8 +179,8 @@ impl Lanes {
             let pen = drawing.group(NAMES[index], 0.0, 0.0).describe("", label);
             pen.text(Line::new(NAMES[index], name_at.x, name_at.y, Ink::Kind));
             pen.rect(track, 5.0, Some(Ink::Sunk), Some(Stroke::new(Ink::Line, 1.0)));
-            if places.len() < items.len() {
-                let more = format!("+{}", items.len() - places.len());
+            if rects.len() < items.len() {
+                let more = format!("+{}", items.len() - rects.len());
                 pen.text(
                     Line::new(
                         &more,
@@ -191,10 +191,10 @@ impl Lanes {
                     .right(),
                 );
             }
-            placed.extend(items.iter().zip(places).map(|(item, place)| (index, item, place)));
+            placed.extend(items.iter().zip(rects).map(|(item, rect)| (index, item, rect)));
         }
-        // An object's first item keeps its key from lane to lane, so it moves. The order of the groups is fixed, because
-        // reordering elements cancels their transitions.
+        // An object's first item keeps its key from lane to lane, so it moves. The order of the groups is fixed,
+        // because reordering elements cancels their transitions.
         placed.sort_by_key(|&(lane, ..)| (lane == CACHE, lane == 0));
         for (index, entity) in graph
             .model
@@ -212,8 +212,8 @@ impl Lanes {
                 let home = graph.placement.nodes[index];
                 drawing.group(format!("item:{index}:0"), home.x + 4.0, home.y + 20.0);
             }
-            for (number, (_, item, place)) in own.enumerate() {
-                let pen = drawing.group(format!("item:{index}:{number}"), place.x, place.y);
+            for (number, (_, item, rect)) in own.enumerate() {
+                let pen = drawing.group(format!("item:{index}:{number}"), rect.x, rect.y);
                 pen.describe(entity.reference.to_string(), "");
                 let border = if graph.current == Some(index) {
                     Stroke::new(Ink::Accent, 1.5)
@@ -226,12 +226,12 @@ impl Lanes {
                     ItemState::Delayed => (Ink::Sunk, Ink::Heading, 3.0),
                 };
                 pen.rect(
-                    Rect::new(0.0, 0.0, place.width, place.height),
+                    Rect::new(0.0, 0.0, rect.width, rect.height),
                     4.0,
                     Some(fill),
                     Some(border.dashed(dash)),
                 );
-                pen.text(Line::new(&self.texts[index], place.width / 2.0, 13.0, ink).centred());
+                pen.text(Line::new(&self.texts[index], rect.width / 2.0, 13.0, ink).centred());
             }
         }
     }

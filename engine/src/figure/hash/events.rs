@@ -13,12 +13,12 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
-/// What is drawn at one event.
+/// The state that is drawn for one event.
 #[derive(Clone, Default)]
 pub(super) struct Frame {
     pub(super) deployment: String,
     pub(super) pipeline: HashPipeline,
-    /// The last stage that has a value. 4 highlights none.
+    /// The index of the last pipeline stage that has a value. 4 means that all have one and none is highlighted.
     pub(super) stage: usize,
     pub(super) sets: Vec<SetRow>,
 }
@@ -29,7 +29,7 @@ pub(super) struct SetRow {
     pub(super) name: String,
     pub(super) image: String,
     pub(super) replicas: i32,
-    /// Its template equals the Deployment's.
+    /// Whether the ReplicaSet's template equals the Deployment's.
     pub(super) is_current: bool,
 }
 
@@ -45,7 +45,7 @@ pub(super) struct HashEvents {
 }
 
 /// A position and the world at it.
-type At<'w> = (usize, &'w World);
+type WorldAt<'w> = (usize, &'w World);
 
 impl HashEvents {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
@@ -76,7 +76,7 @@ impl HashEvents {
     }
 
     /// Compares the Deployment with its previous state.
-    pub(super) fn observe(&mut self, at @ (_, world): At<'_>) -> Option<()> {
+    pub(super) fn observe(&mut self, at @ (_, world): WorldAt<'_>) -> Option<()> {
         let first = || {
             world
                 .api()
@@ -158,7 +158,7 @@ impl HashEvents {
         Some(())
     }
 
-    fn hash(&mut self, at @ (_, world): At<'_>, object: &Object, facts: &DeploymentFacts) {
+    fn hash(&mut self, at @ (_, world): WorldAt<'_>, object: &Object, facts: &DeploymentFacts) {
         let count = facts.status.collision_count;
         let hash = with_count(Fnv1a(facts.spec.template.hash_state), count);
         let deployment = world.cluster().names.text(object.meta.name);
@@ -176,7 +176,7 @@ impl HashEvents {
 
     fn add(
         &mut self,
-        (position, world): At<'_>,
+        (position, world): WorldAt<'_>,
         name: &'static str,
         detail: impl ToString,
         caption: impl Fn(Lang) -> String,

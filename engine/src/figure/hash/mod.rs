@@ -5,7 +5,7 @@ mod pipeline;
 
 pub use pipeline::HashPipeline;
 
-use super::painter::{Painter, Played, clock};
+use super::painter::{FinishedRun, Painter, clock};
 use super::parts::{GOOD, card, field, title};
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
@@ -28,8 +28,8 @@ pub fn scenario_objects(source: Source<'_>) -> Option<String> {
     serde_json::to_string(&list("objects").chain(written).collect::<Vec<_>>()).ok()
 }
 
-pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, FigureError> {
-    let (file, mut log) = (played.file, HashEvents::default());
+pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+    let (file, mut log) = (finished.file, HashEvents::default());
     let source = |text| Source {
         name: &file.name,
         bytes: String::as_bytes(text),
@@ -41,16 +41,16 @@ pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, Fi
         .flat_map(|text| read_templates(&[source(text)], Limits::default()));
     log.templates.extend(objects.flatten().filter_map(|object| {
         let template = object.template.ok()?.without_hash_label();
-        let prepared = prepare(&template, form_of(&template), played.scenario.config.minor).ok()?;
+        let prepared = prepare(&template, form_of(&template), finished.scenario.config.minor).ok()?;
         Some((prepared.content_digest(), template, prepared))
     }));
-    played.run.seek(0)?;
-    log.observe((0, played.run.world()));
-    played.replay(|step| log.record(step))?;
+    finished.run.seek(0)?;
+    log.observe((0, finished.run.world()));
+    finished.replay(|step| log.record(step))?;
     let (events, mut frames): (Vec<_>, Vec<_>) = log.events.into_iter().unzip();
     let first = frames.first().ok_or(FigureError::NothingToShow(Lens::Hash))?;
     frames.insert(0, first.clone());
-    played.replace_events(
+    finished.replace_events(
         |lang| tr!(lang, hash_event_start).into(),
         events.into_iter(),
         |lang| tr!(lang, hash_event_end, count = log.frame.sets.len()),

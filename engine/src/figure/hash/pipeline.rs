@@ -2,22 +2,22 @@
 
 use crate::figure::Width;
 use crate::figure::parts::{ROW, card, title};
-use crate::picture::{Drawing, Ink, Line, Pen, Piece, Point, Stroke};
+use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
 use kubeloupe_core::hash::{Template, Value};
 use kubeloupe_formats::text::Lang;
 use unicode_width::UnicodeWidthChar;
 
-const FIELDS: usize = 3;
-const ARROW: f64 = 12.0;
+const MAX_FIELDS: usize = 3;
+const ARROW_HEIGHT: f64 = 12.0;
 /// The width of a monospace character.
-const COLUMN: f64 = 7.3;
+const CHAR_WIDTH: f64 = 7.3;
 
 /// How a pod template becomes the name of a ReplicaSet or ControllerRevision.
 #[derive(Clone, Default, Debug)]
 pub struct HashPipeline {
     /// A few of the template's fields, and whether each has changed.
     fields: Vec<(String, bool)>,
-    /// The start of the hashed text, and its part with the first image.
+    /// Two excerpts of the hashed text: its start, and the part with the first image.
     excerpts: [String; 2],
     bytes: usize,
     /// `status.collisionCount`.
@@ -40,11 +40,11 @@ impl HashPipeline {
             .map(|line| (line.clone(), is_new(line)))
             .collect();
         fields.sort_by_key(|(line, changed)| (!changed, !line.starts_with("image:")));
-        fields.truncate(FIELDS);
+        fields.truncate(MAX_FIELDS);
         let image = ["Image:(string)", "\"image\""]
             .iter()
             .find_map(|field| text.find(field));
-        let excerpt = |start: usize| clip(&text[start..], 100.0 * COLUMN);
+        let excerpt = |start: usize| clip(&text[start..], 100.0 * CHAR_WIDTH);
         HashPipeline {
             fields,
             excerpts: [
@@ -79,7 +79,7 @@ impl HashPipeline {
             (
                 tr!(lang, hash_figure_template),
                 tr!(lang, hash_figure_excerpt).into(),
-                FIELDS,
+                MAX_FIELDS,
                 self.fields.clone(),
             ),
             (
@@ -118,13 +118,13 @@ impl HashPipeline {
             if index > 0 {
                 let at = |x: f64, y: f64| Point::new(width / 2.0 + x, y);
                 let arrow = [
-                    Piece::Move(at(-5.0, -8.5)),
-                    Piece::Line(at(0.0, -3.5)),
-                    Piece::Line(at(5.0, -8.5)),
+                    PathSegment::Move(at(-5.0, -8.5)),
+                    PathSegment::Line(at(0.0, -3.5)),
+                    PathSegment::Line(at(5.0, -8.5)),
                 ];
                 pen.path(&arrow, None, Some(Stroke::new(Ink::Heading, 1.5)));
             }
-            top += height + ARROW;
+            top += height + ARROW_HEIGHT;
             if index > reached && index != 2 {
                 continue;
             }
@@ -137,16 +137,16 @@ impl HashPipeline {
                 ),
             };
             pen.text(note);
-            for (row, (text, stands_out)) in lines.iter().enumerate().filter(|_| index <= reached) {
+            for (row, (text, is_highlighted)) in lines.iter().enumerate().filter(|_| index <= reached) {
                 let (text, ink) = (
                     clip(text, width - x - 8.0),
-                    if *stands_out { Ink::Accent } else { Ink::Text },
+                    if *is_highlighted { Ink::Accent } else { Ink::Text },
                 );
                 let line = Line::new(&text, x, y + row as f64 * ROW, ink).mono();
-                pen.text(if *stands_out { line.bold() } else { line });
+                pen.text(if *is_highlighted { line.bold() } else { line });
             }
         }
-        top - ARROW
+        top - ARROW_HEIGHT
     }
 }
 
@@ -165,15 +165,15 @@ fn leaves(key: &str, value: &Value) -> Vec<String> {
     }
 }
 
-/// The start of a monospace text, on one line of `width`.
+/// Truncates monospaced text to one line of `width` pixels.
 fn clip(text: &str, width: f64) -> String {
-    let (mut clipped, mut used) = (String::new(), COLUMN);
-    for letter in text.chars() {
-        used += letter.width().unwrap_or(1) as f64 * COLUMN;
+    let (mut clipped, mut used) = (String::new(), CHAR_WIDTH);
+    for character in text.chars() {
+        used += character.width().unwrap_or(1) as f64 * CHAR_WIDTH;
         if used > width {
             return clipped + "…";
         }
-        clipped.push(if letter.is_control() { ' ' } else { letter });
+        clipped.push(if character.is_control() { ' ' } else { character });
     }
     clipped
 }

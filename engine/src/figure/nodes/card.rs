@@ -1,10 +1,10 @@
 //! One node of a small cluster: its condition, taint, Lease and pods.
 
+use super::colours;
 use super::sample::{Node, Pod};
-use super::tone;
 use crate::figure::parts::{BAD, ROW, badge_before, card, field, tile, title};
-use crate::figure::workloads::pod_look;
-use crate::nodes::{Bits, Mark};
+use crate::figure::workloads::pod_style;
+use crate::nodes::{Mark, NodeStateFlags};
 use crate::picture::{Drawing, Ink, Line, Pen, Rect};
 use crate::text::format_duration;
 use kubeloupe_core::object::Duration;
@@ -12,7 +12,7 @@ use kubeloupe_formats::text::Lang;
 
 const SECOND: i64 = Duration::from_secs(1).0;
 
-/// How the cards of a drawing look.
+/// The layout of the node cards in one drawing.
 pub(super) struct Cards {
     pub(super) width: f64,
     /// Pods are beside the Lease instead of below it.
@@ -41,15 +41,15 @@ impl Cards {
         name: &str,
         node: &Node,
     ) {
-        let (lang, bits, subject) = (self.lang, node.bits, format!("Node {name}"));
+        let (lang, flags, subject) = (self.lang, node.flags, format!("Node {name}"));
         let column = if self.is_wide {
             self.width / 2.0 - 20.0
         } else {
             self.width - 16.0
         };
         let pen = drawing.group(subject.clone(), x, y);
-        pen.describe(subject, bits.describe(lang, name));
-        let is_silent = bits.has(Bits::SILENT);
+        pen.describe(subject, flags.describe(lang, name));
+        let is_silent = flags.has(NodeStateFlags::SILENT);
         card(
             pen,
             self.width,
@@ -60,13 +60,19 @@ impl Cards {
             pen,
             8.0 + column,
             4.0,
-            bits.status().label(lang),
-            tone(bits.status()),
+            flags.status().label(lang),
+            colours(flags.status()),
         );
-        if bits.has(Bits::TAINTED) {
+        if flags.has(NodeStateFlags::TAINTED) {
             left = badge_before(pen, left - 4.0, 4.0, "NoExecute", BAD);
         } else if is_silent {
-            left = badge_before(pen, left - 4.0, 4.0, Mark::Silent.label(lang), tone(Mark::Silent));
+            left = badge_before(
+                pen,
+                left - 4.0,
+                4.0,
+                Mark::Silent.label(lang),
+                colours(Mark::Silent),
+            );
         }
         title(pen, name, 8.0, 18.0, left - 10.0);
         let labels = [tr!(lang, node_figure_lease), tr!(lang, node_figure_cached)];
@@ -89,8 +95,8 @@ impl Cards {
 
     /// A bar that is full when the Lease is as old as the grace period.
     fn lease(&self, pen: &mut impl Pen, y: f64, column: f64, label: &str, age: Duration) {
-        let share = (age.0 as f64 / self.grace.0.max(1) as f64).clamp(0.0, 1.0);
-        let ink = if share < 1.0 { Ink::Kept } else { Ink::Deleted };
+        let fraction = (age.0 as f64 / self.grace.0.max(1) as f64).clamp(0.0, 1.0);
+        let ink = if fraction < 1.0 { Ink::Kept } else { Ink::Deleted };
         let text = tr!(
             self.lang,
             node_figure_age,
@@ -99,9 +105,9 @@ impl Cards {
         );
         pen.text(Line::new(label, 8.0, y, Ink::Heading));
         pen.text(Line::new(&text, 8.0 + column, y, ink).right());
-        for (share, ink) in [(1.0, Ink::Line), (share, ink)] {
+        for (fraction, ink) in [(1.0, Ink::Line), (fraction, ink)] {
             pen.rect(
-                Rect::new(88.0, y - 7.0, ((column - 156.0) * share).round(), 6.0),
+                Rect::new(88.0, y - 7.0, ((column - 156.0) * fraction).round(), 6.0),
                 3.0,
                 Some(ink),
                 None,
@@ -110,7 +116,7 @@ impl Cards {
     }
 
     fn pod(&self, drawing: &mut Drawing, (x, y): (f64, f64), column: f64, pod: &Pod) {
-        let ((sign, tone), lang) = (pod_look(pod.state), self.lang);
+        let ((symbol, colours), lang) = (pod_style(pod.state), self.lang);
         let (state, ink) = match pod.evicted_in {
             Some(delay) => {
                 let time = format_duration(
@@ -119,7 +125,7 @@ impl Cards {
                 );
                 (tr!(lang, node_figure_eviction, time = time), Ink::Stuck)
             }
-            None => (pod.state.label(lang), tone.0),
+            None => (pod.state.label(lang), colours.0),
         };
         let pen = drawing.group(pod.subject.clone(), x, y);
         pen.describe(pod.subject.clone(), format!("Pod {}: {state}", pod.name));
@@ -129,7 +135,7 @@ impl Cards {
             Some(Ink::Panel),
             None,
         );
-        tile(pen, (0.0, 2.0), 14.0, sign, tone);
+        tile(pen, (0.0, 2.0), 14.0, symbol, colours);
         field(
             pen,
             (20.0, 13.0),

@@ -3,13 +3,13 @@
 mod card;
 mod sample;
 
-use super::painter::{Painter, Played, clock};
+use super::painter::{FinishedRun, Painter, clock};
 use super::parts::{
-    BAD, GOOD, NEUTRAL, ROW, Tone, WAITING, WARNING, badge_before, card, legend, tile, title,
+    BAD, Colours, GOOD, NEUTRAL, ROW, WAITING, WARNING, badge_before, card, legend, tile, title,
 };
 use super::{FigureError, Width};
 use crate::events::KeyEvent;
-use crate::nodes::{Bits, MAX_LISTED, Mark, NodeEvents, zone_state};
+use crate::nodes::{MAX_LISTED, Mark, NodeEvents, NodeStateFlags, zone_state};
 use crate::picture::{Drawing, Ink, Line, Pen, text_width};
 use crate::recorder::Recorder;
 use card::Cards;
@@ -23,8 +23,8 @@ use std::collections::BTreeMap;
 struct NodePainter {
     /// By position.
     samples: BTreeMap<usize, Sample>,
-    /// Every zone and node that exists at any time, with the most pods that the node has.
-    places: BTreeMap<String, BTreeMap<String, usize>>,
+    /// Every zone and node that exists at any time, with the node's maximum number of Pods.
+    zones: BTreeMap<String, BTreeMap<String, usize>>,
     /// The marks that occur.
     marks: Vec<Mark>,
     /// Whether the circuit breaker is enabled. `None` if the Lease cache is never stale.
@@ -32,33 +32,33 @@ struct NodePainter {
     grace: Duration,
 }
 
-pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, FigureError> {
+pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
     let mut log = NodeEvents::default();
-    played.replay(|step| log.record(step))?;
+    finished.replay(|step| log.record(step))?;
     let (taints, pods) = (log.timeline.count("tainted"), log.evictions.len());
-    played.replace_events(
+    finished.replace_events(
         |lang| tr!(lang, node_event_start).into(),
         log.timeline.events(),
         |lang| tr!(lang, node_event_end, taints = taints, pods = pods),
     );
-    let samples = played.sample_positions(|position, world| {
+    let samples = finished.sample_positions(|position, world| {
         let evictions = log.evictions.iter().filter(|eviction| eviction.0 <= position);
         Sample::new(world, evictions.map(|eviction| eviction.1)).unwrap_or_default()
     })?;
-    let mut places: BTreeMap<String, BTreeMap<String, usize>> = BTreeMap::new();
+    let mut zones: BTreeMap<String, BTreeMap<String, usize>> = BTreeMap::new();
     for (name, zone) in samples.values().flat_map(|sample| &sample.zones) {
-        let nodes = places.entry(name.clone()).or_default();
+        let nodes = zones.entry(name.clone()).or_default();
         for (name, node) in &zone.nodes {
             let pods = nodes.entry(name.clone()).or_default();
             *pods = node.pod_count.max(*pods);
         }
     }
-    let config = &played.scenario.config;
+    let config = &finished.scenario.config;
     let occurs = |mark: &Mark| {
         samples
             .values()
             .flat_map(Sample::nodes)
-            .any(|node| node.bits.mark() == *mark)
+            .any(|node| node.flags.mark() == *mark)
     };
     let is_stale = samples
         .values()
@@ -67,7 +67,7 @@ pub(super) fn painter(mut played: Played<'_>) -> Result<impl Painter + use<>, Fi
         marks: Mark::ALL.into_iter().filter(occurs).collect(),
         breaker: is_stale.then(|| config.switches().has(Switch::NodeLeaseCircuitBreaker)),
         grace: config.nodes.flags.monitor_grace_period,
-        places,
+        zones,
         samples,
     })
 }
@@ -78,12 +78,12 @@ impl Painter for NodePainter {
         let mut drawing = Drawing::new(width.pixels(), 0.0);
         clock(&mut drawing, event.time, lang);
         let mut top = self.header(&mut drawing, sample, lang);
-        let pods: Vec<usize> = self.places.values().flat_map(BTreeMap::values).copied().collect();
+        let pods: Vec<usize> = self.zones.values().flat_map(BTreeMap::values).copied().collect();
         let has_cards = pods.len() <= MAX_LISTED && pods.iter().all(|count| *count <= MAX_LISTED);
         let columns = if has_cards || width == Width::Narrow {
             1
         } else {
-            self.places.len().clamp(1, 3)
+            self.zones.len().clamp(1, 3)
         };
         let zone_width = ((drawing.width + 8.0) / columns as f64 - 8.0).floor();
         let cards = Cards {
@@ -94,10 +94,10 @@ impl Painter for NodePainter {
             lang,
         };
         let grid = Grid::new(
-            self.places.values().map(BTreeMap::len).max().unwrap_or(0),
+            self.zones.values().map(BTreeMap::len).max().unwrap_or(0),
             zone_width - 16.0,
         );
-        for row in self.places.iter().collect::<Vec<_>>().chunks(columns) {
+        for row in self.zones.iter().collect::<Vec<_>>().chunks(columns) {
             let mut height = 0.0;
             for (column, &(name, nodes)) in row.iter().enumerate() {
                 let (zone, x) = (
@@ -118,7 +118,7 @@ impl Painter for NodePainter {
                             cards.draw(&mut drawing, (x + 6.0, y), cards.height(*pods), name, node)
                         }
                         Some(node) => {
-                            grid.draw(&mut drawing, (x + 8.0, top + 30.0), index, name, node.bits, lang)
+                            grid.draw(&mut drawing, (x + 8.0, top + 30.0), index, name, node.flags, lang)
                         }
                         None => {}
                     }
@@ -130,7 +130,7 @@ impl Painter for NodePainter {
         let marks = self
             .marks
             .iter()
-            .map(|mark| (mark.sign(), tone(*mark), mark.label(lang).to_owned()));
+            .map(|mark| (mark.symbol(), colours(*mark), mark.label(lang).to_owned()));
         drawing.height = if has_cards {
             top - 6.0
         } else {
@@ -141,7 +141,7 @@ impl Painter for NodePainter {
 }
 
 impl NodePainter {
-    /// Returns its bottom.
+    /// Draws the header, and returns its bottom edge.
     fn header(&self, drawing: &mut Drawing, sample: &Sample, lang: Lang) -> f64 {
         let pen = drawing.group("header", 0.0, 0.0);
         let Some(enabled) = self.breaker else {
@@ -174,9 +174,9 @@ impl NodePainter {
     }
 }
 
-/// A zone's frame, with space of the height `body` for its nodes. Returns its height.
+/// Draws a zone's frame, leaving a height of `body` for its nodes. Returns the frame's height.
 fn panel(pen: &mut impl Pen, name: &str, zone: &Zone, (width, body): (f64, f64), lang: Lang) -> f64 {
-    let not_ready = zone.nodes.values().filter(|node| !node.bits.is_ready()).count();
+    let not_ready = zone.nodes.values().filter(|node| !node.flags.is_ready()).count();
     let rate = zone.rate.map_or("–".into(), |rate| {
         tr!(lang, node_figure_per_second, rate = rate.to_string())
     });
@@ -200,7 +200,7 @@ fn panel(pen: &mut impl Pen, name: &str, zone: &Zone, (width, body): (f64, f64),
     ];
     let columns = (width / 140.0) as usize;
     let height = 34.0 + body + fields.len().div_ceil(columns) as f64 * ROW;
-    let tone = match zone.state {
+    let colours = match zone.state {
         Some(ZoneState::Normal) => GOOD,
         Some(ZoneState::PartialDisruption) => WARNING,
         Some(ZoneState::FullDisruption) => BAD,
@@ -211,15 +211,15 @@ fn panel(pen: &mut impl Pen, name: &str, zone: &Zone, (width, body): (f64, f64),
         width,
         height,
         (
-            if [WARNING, BAD].contains(&tone) {
-                tone.0
+            if [WARNING, BAD].contains(&colours) {
+                colours.0
             } else {
                 Ink::Border
             },
             Ink::Bg,
         ),
     );
-    let left = badge_before(pen, width - 6.0, 6.0, zone_state(lang, zone.state), tone);
+    let left = badge_before(pen, width - 6.0, 6.0, zone_state(lang, zone.state), colours);
     title(pen, name, 8.0, 19.0, left - 10.0);
     let pitch = width / columns as f64;
     for (index, (label, value, is_alert)) in fields.into_iter().enumerate() {
@@ -234,7 +234,7 @@ fn panel(pen: &mut impl Pen, name: &str, zone: &Zone, (width, body): (f64, f64),
     height
 }
 
-/// The tiles of the largest zone.
+/// A grid of node tiles, sized for the largest zone.
 struct Grid {
     pitch: f64,
     columns: usize,
@@ -264,24 +264,24 @@ impl Grid {
         (x, y): (f64, f64),
         index: usize,
         name: &str,
-        bits: Bits,
+        flags: NodeStateFlags,
         lang: Lang,
     ) {
         let (column, row) = ((index % self.columns) as f64, (index / self.columns) as f64);
         let subject = format!("Node {name}");
         let pen = drawing.group(subject.clone(), x + column * self.pitch, y + row * self.pitch);
-        pen.describe(subject, bits.describe(lang, name));
+        pen.describe(subject, flags.describe(lang, name));
         tile(
             pen,
             (0.0, 0.0),
             (self.pitch * 0.85).floor(),
-            bits.mark().sign(),
-            tone(bits.mark()),
+            flags.mark().symbol(),
+            colours(flags.mark()),
         );
     }
 }
 
-fn tone(mark: Mark) -> Tone {
+fn colours(mark: Mark) -> Colours {
     match mark {
         Mark::Ready => GOOD,
         Mark::Excluded | Mark::Silent | Mark::Absent => NEUTRAL,

@@ -1,7 +1,7 @@
-//! What the nodes figure shows of one world.
+//! The state that the nodes figure reads from a world.
 
 use crate::events::subject_of;
-use crate::nodes::{Bits, MAX_LISTED, taint_rate};
+use crate::nodes::{MAX_LISTED, NodeStateFlags, taint_rate};
 use crate::workloads::PodState;
 use kubeloupe_core::Map;
 use kubeloupe_core::nodes::{PodId, ZoneKey, ZoneState};
@@ -28,7 +28,7 @@ pub(super) struct Zone {
 }
 
 pub(super) struct Node {
-    pub(super) bits: Bits,
+    pub(super) flags: NodeStateFlags,
     /// The age of its Lease in the API server and in the controller's cache.
     pub(super) lease_ages: [Duration; 2],
     /// Empty in a cluster that is too large to list pods.
@@ -92,7 +92,8 @@ impl Sample {
             let draining = evicted > 0 && pods.iter().any(|pod| pod.meta.is_deleting());
             let skipped = lifecycle.skipped().iter().any(|skipped| skipped.0 == name);
             let view = Node {
-                bits: Bits::of(world, name, draining, skipped).unwrap_or_else(|| Bits::of_node(node)),
+                flags: NodeStateFlags::of(world, name, draining, skipped)
+                    .unwrap_or_else(|| NodeStateFlags::of_node(node)),
                 lease_ages: [api.get(&lease), cached].map(|lease| now - renewed(lease)),
                 pods: pods.iter().take(listed).map(|pod| Pod::new(world, pod)).collect(),
                 pod_count: pods.len(),

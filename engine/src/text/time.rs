@@ -1,3 +1,5 @@
+//! Formats durations and virtual times.
+
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
 
@@ -53,11 +55,11 @@ pub fn format_clock(lang: Lang, time: Time) -> String {
         let seconds = format!("{}.{:03}", time.0 / SECOND, time.0 % SECOND / 1_000_000);
         return tr!(lang, duration_seconds, value = seconds);
     }
-    moment(lang, time)
+    format_time(lang, time)
 }
 
 /// Formats a time as the duration since the start.
-pub fn moment(lang: Lang, time: Time) -> String {
+pub fn format_time(lang: Lang, time: Time) -> String {
     format_duration(lang, Duration(time.0))
 }
 
@@ -75,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_are_told_in_plain_units() {
+    fn durations_use_units_that_suit_their_size() {
         let of = |milliseconds| format_duration(Lang::En, Duration::from_millis(milliseconds));
         assert_eq!(of(20), "20 ms");
         assert_eq!(of(1_240), "1.2 s");
@@ -87,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_keeps_its_digits() {
+    fn clock_keeps_trailing_zeros() {
         assert_eq!(format_clock(Lang::En, Time(412_000_000)), "0.412 s");
         assert_eq!(format_clock(Lang::En, Time(0)), "0.000 s");
     }
