@@ -1,5 +1,6 @@
 //! Deletion events: which steps are important, what their captions say, and how a run is summarised.
 
+use crate::common::finished;
 use expect_test::expect_file;
 use kubeloupe_engine::events::{EdgeState, EventLog, KeyEvent, names};
 use kubeloupe_engine::examples::Example;
@@ -8,8 +9,10 @@ use kubeloupe_formats::text::Lang;
 use std::fmt::Write;
 
 fn play(file: &ScenarioFile) -> Run<EventLog> {
-    let mut run = Run::from_scenario(file.read().unwrap().into(), EventLog::default());
-    while !run.advance(100).unwrap() {}
+    let mut run = finished(Run::from_scenario(
+        file.read().unwrap().into(),
+        EventLog::default(),
+    ));
     run.seek(usize::MAX).unwrap();
     run
 }
@@ -26,7 +29,7 @@ fn scenario(objects: &[&str], rest: &str) -> Run<EventLog> {
 }
 
 /// A ConfigMap whose UID is its name, with blocking references to other ConfigMaps.
-fn map(namespace: &str, name: &str, owners: &[&str], finalizer: &str) -> String {
+fn config_map(namespace: &str, name: &str, owners: &[&str], finalizer: &str) -> String {
     let reference = |owner| {
         format!("{{apiVersion: v1, kind: ConfigMap, name: {owner}, uid: {owner}, blockOwnerDeletion: true}}")
     };
@@ -44,13 +47,13 @@ fn closing(run: &Run<EventLog>) -> KeyEvent {
     run.recorder.closing(run.world(), run.position())
 }
 
-fn held_cycle() -> Run<EventLog> {
+fn blocked_cycle() -> Run<EventLog> {
     scenario(
         &[
-            &map("ns", "a", &["c"], ""),
-            &map("ns", "b", &["a"], ""),
-            &map("ns", "c", &["b"], ""),
-            &map("ns", "d", &["b"], "example.com/hold"),
+            &config_map("ns", "a", &["c"], ""),
+            &config_map("ns", "b", &["a"], ""),
+            &config_map("ns", "c", &["b"], ""),
+            &config_map("ns", "d", &["b"], "example.com/hold"),
         ],
         &delete("Foreground"),
     )
@@ -75,20 +78,24 @@ fn key_steps_have_short_captions() {
             ),
         )
     };
-    let owner = map("ns", "a", &[], "");
+    let owner = config_map("ns", "a", &[], "");
     let examples = ["foreground", "finalizer", "recreated", "namespace"].map(|name| (name, example(name)));
     let others = [
         (
             "two owners",
             scenario(
-                &[&owner, &map("ns", "b", &[], ""), &map("ns", "c", &["a", "b"], "")],
+                &[
+                    &owner,
+                    &config_map("ns", "b", &[], ""),
+                    &config_map("ns", "c", &["a", "b"], ""),
+                ],
                 &delete("Background"),
             ),
         ),
-        ("cycle", held_cycle()),
+        ("cycle", blocked_cycle()),
         (
             "owner in another namespace",
-            scenario(&[&owner, &map("other", "b", &["a"], "")], ""),
+            scenario(&[&owner, &config_map("other", "b", &["a"], "")], ""),
         ),
         ("missing target", scenario(&[NAMESPACE], &delete("Orphan"))),
         (
@@ -129,7 +136,7 @@ fn key_steps_have_short_captions() {
 
 #[test]
 fn the_closing_event_names_the_root_blocker() {
-    let end = closing(&held_cycle());
+    let end = closing(&blocked_cycle());
     assert_eq!((&*end.subject, &*end.detail), ("ConfigMap ns/d", "stuck"));
     assert!(end.caption(Lang::Zh).contains("example.com/hold"));
 }
@@ -157,7 +164,7 @@ fn a_truncated_run_records_the_same_events_again() {
         let mut run = whole.clone();
         run.seek(position).unwrap();
         run.truncate().unwrap();
-        while !run.advance(100).unwrap() {}
+        let mut run = finished(run);
         run.seek(usize::MAX).unwrap();
         assert_eq!(run.recorder.events(), whole.recorder.events());
         assert_eq!(closing(&run), closing(&whole));

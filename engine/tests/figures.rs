@@ -1,5 +1,6 @@
 //! Stories, the deletion view, frame files and stills.
 
+use crate::common::example_story;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{Drawing, FigureError, FrameFile, Story, StoryOptions, Theme, Width};
 use kubeloupe_engine::picture::{Rect, Shape};
@@ -7,11 +8,6 @@ use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-
-fn example(name: &str) -> Story {
-    let example = Example::find(name).unwrap();
-    Story::open(example.file(), example.lens.into()).unwrap()
-}
 
 fn open(mut scenario: Value) -> Result<Story, FigureError> {
     scenario["kubeloupe"] = "v1".into();
@@ -72,7 +68,7 @@ fn precomputed_frames_equal_a_live_run_and_are_legible() {
 }
 
 #[test]
-fn precomputed_frames_of_the_other_views_do_too() {
+fn frames_of_the_other_views_equal_a_live_run_and_are_legible() {
     let names = [
         "all-zones",
         "stale-breaker",
@@ -87,7 +83,7 @@ fn precomputed_frames_of_the_other_views_do_too() {
 
 fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
     for name in names {
-        let (built, live) = (example(name), example(name));
+        let (built, live) = (example_story(name), example_story(name));
         for lang in Lang::ALL {
             let file = FrameFile::new(&built, lang).unwrap();
             assert!(
@@ -110,7 +106,7 @@ fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
 
 #[test]
 fn boxes_and_edges_show_the_current_state() {
-    let story = example("foreground");
+    let story = example_story("foreground");
     assert_eq!(
         states(&story, "Deployment shop/web"),
         ["", "Terminating, finalizer foregroundDeletion", "deleted"]
@@ -121,7 +117,7 @@ fn boxes_and_edges_show_the_current_state() {
     );
     assert_eq!(
         states(
-            &example("namespace"),
+            &example_story("namespace"),
             "Namespace team contains Secret team/locked"
         ),
         ["", "-"]
@@ -130,7 +126,7 @@ fn boxes_and_edges_show_the_current_state() {
 
 #[test]
 fn a_recreated_owner_is_a_second_box() {
-    let story = example("recreated");
+    let story = example_story("recreated");
     // The API server assigns the UID of a created object.
     assert_eq!(states(&story, "ConfigMap shop/parent, uid: 5eed…0006"), ["-", ""]);
     assert!(states(&story, "ConfigMap shop/parent").contains(&"deleted, virtual, uid: u-old".into()));
@@ -166,7 +162,7 @@ fn edges_follow_patches_in_a_cycle() {
 
 #[test]
 fn a_queue_item_keeps_its_key_and_queues_are_optional() {
-    let story = example("foreground");
+    let story = example_story("foreground");
     let mut lanes = BTreeSet::new();
     for Drawing { groups, .. } in drawings(&story) {
         let item = groups.iter().find(|group| group.key == "item:0:0").unwrap();
@@ -219,9 +215,11 @@ fn limits_and_failed_expectations_are_reported() {
     assert!(error(json!({"generate": {"nodesPerZone": 500}})).contains("at most 24 objects"));
     assert!(error(json!({"objects": []})).contains("no objects"));
 
-    let mut twins = objects(2, 0);
-    twins[1]["metadata"]["uid"] = "c0".into();
-    assert!(error(json!({"objects": twins})).starts_with("ConfigMap x/c0 and ConfigMap x/c1 have the same"));
+    let mut duplicates = objects(2, 0);
+    duplicates[1]["metadata"]["uid"] = "c0".into();
+    assert!(
+        error(json!({"objects": duplicates})).starts_with("ConfigMap x/c0 and ConfigMap x/c1 have the same")
+    );
 
     let patch = |at: u32| {
         json!({"at": at, "patch": {"kind": "ConfigMap", "namespace": "x", "name": "c0",
@@ -242,7 +240,7 @@ fn limits_and_failed_expectations_are_reported() {
 }
 
 #[test]
-fn stills_have_both_themes_and_names_stay_text() {
+fn stills_have_both_themes_and_escape_names() {
     let file = FrameFile::new(
         &open(json!({"objects": [config_map("a", &["<b>"])]})).unwrap(),
         Lang::En,

@@ -1,23 +1,17 @@
 //! Compares the simulated kubectl with a recording of the real one. `tests/kubectl/README.md` describes the method.
 
+use crate::common::source;
 use expect_test::expect;
 use kubeloupe_core::sim::{Action, Schedule, World};
 use kubeloupe_engine::kubectl::{Context, Outcome, complete, default_namespace, equivalent, run};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, read_action, read_scenario, run_scenario};
-use kubeloupe_formats::{Source, text::Lang};
+use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
 const CLUSTER: &[u8] = include_bytes!("../../tests/kubectl/cluster.json");
 const TRANSCRIPT: &str = include_str!("../../tests/kubectl/transcript.txt");
-
-fn source(text: &str) -> Source<'_> {
-    Source {
-        name: "test",
-        bytes: text.as_bytes(),
-    }
-}
 
 fn scenario(actions: &[Value]) -> Scenario {
     let file = json!({
@@ -103,22 +97,22 @@ fn headings(table: &str) -> Vec<&str> {
     cells.filter(|cell| !cell.is_empty()).collect()
 }
 
-/// Cuts all but the `wanted` columns out of a table, and keeps their padding. Ages depend on the time of recording.
-fn project(table: &str, wanted: &[&str]) -> Vec<String> {
+/// Cuts all but the `selected` columns out of a table, and keeps their padding. Ages depend on the time of recording.
+fn project(table: &str, selected: &[&str]) -> Vec<String> {
     let (mut kept, mut rest) = (Vec::new(), table.lines().next().unwrap());
     for heading in headings(table) {
         let next = rest[heading.len()..].trim_start();
         kept.resize(
             kept.len() + rest.len() - next.len(),
-            heading != "AGE" && wanted.contains(&heading),
+            heading != "AGE" && selected.contains(&heading),
         );
         rest = next;
     }
     let cut = |line: &str| {
-        let letters = line
+        let characters = line
             .char_indices()
             .filter(|(index, _)| line.starts_with("Error") || kept[(kept.len() - 1).min(*index)]);
-        String::from_iter(letters.map(|(_, letter)| letter))
+        String::from_iter(characters.map(|(_, character)| character))
             .trim_end()
             .to_owned()
     };
@@ -200,7 +194,7 @@ fn tables_have_the_known_columns() {
 }
 
 #[test]
-fn what_is_not_simulated_is_reported_and_changes_nothing() {
+fn unsupported_commands_are_reported_and_change_nothing() {
     let mut shell = Shell::new();
     let copies = json!(vec![
         json!({ "op": "copy", "from": "", "path": "/metadata/labels/a" });
@@ -282,7 +276,7 @@ fn a_scenario_notes_the_spec_fields_that_a_patch_does_not_apply() {
 }
 
 #[test]
-fn a_request_gives_back_its_command() {
+fn commands_round_trip_through_requests() {
     let mut shell = Shell::new();
     for command in [
         "kubectl delete deployment web -n shop --cascade=foreground",
@@ -320,7 +314,11 @@ fn completes_the_last_word() {
         ),
         ("apply ", ""),
     ] {
-        let words = Vec::from_iter(complete(shell.context(), line).into_iter().map(|one| one.word));
+        let words = Vec::from_iter(
+            complete(shell.context(), line)
+                .into_iter()
+                .map(|completion| completion.word),
+        );
         assert_eq!(words.join(" "), expected, "{line}");
     }
 }
@@ -331,7 +329,7 @@ fn mutated_commands_never_panic_or_fail_silently() {
     let commands = Vec::from_iter(
         recorded().map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
     );
-    let odd = [
+    let edge_cases = [
         "",
         "-",
         "-- ",
@@ -347,16 +345,16 @@ fn mutated_commands_never_panic_or_fail_silently() {
         "9223372036854775807 ",
     ];
     let (pieces, mut state) = (commands.concat(), 1_u64);
-    let mut below = |bound: usize| {
+    let mut random_below = |bound: usize| {
         state = state * 48_271 % 0x7fff_ffff;
         state as usize % bound
     };
     for _ in 0..3_000 {
-        let mut words = commands[below(commands.len())].clone();
-        for _ in 0..=below(2) {
-            let pool = [&odd[..], &pieces][below(2)];
-            let index = below(words.len()).max(below(words.len()));
-            words[index] = pool[below(pool.len())];
+        let mut words = commands[random_below(commands.len())].clone();
+        for _ in 0..=random_below(2) {
+            let pool = [&edge_cases[..], &pieces][random_below(2)];
+            let index = random_below(words.len()).max(random_below(words.len()));
+            words[index] = pool[random_below(pool.len())];
         }
         let line = words.concat();
         let outcome = run(shell.context(), &line);
@@ -365,11 +363,11 @@ fn mutated_commands_never_panic_or_fail_silently() {
             !(outcome.failed && text.is_empty() || text.contains(['\0', '\u{202e}'])),
             "{line}"
         );
-        let start = &line[..line.floor_char_boundary(below(line.len() + 1))];
+        let start = &line[..line.floor_char_boundary(random_below(line.len() + 1))];
         assert!(
             complete(shell.context(), start)
                 .iter()
-                .all(|one| one.line.starts_with(start)),
+                .all(|completion| completion.line.starts_with(start)),
             "{start}"
         );
     }

@@ -1,19 +1,12 @@
 //! The built-in lessons, and the lesson format as variations on the guide's example.
 
+use crate::common::source;
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
-use kubeloupe_formats::Source;
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use kubeloupe_formats::text::Lang::{En, Zh};
 use std::{env, fs};
-
-fn source(text: &str) -> Source<'_> {
-    Source {
-        name: "a.yaml",
-        bytes: text.as_bytes(),
-    }
-}
 
 fn read(text: &str) -> Lesson {
     Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"))
@@ -70,7 +63,7 @@ fn built_in_lessons_agree_with_the_simulation() {
     assert!(count > 0 && problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// What a built-in lesson needs beyond being valid.
+/// Checks the additional requirements on a built-in lesson.
 fn assert_complete(name: &str, text: &str) {
     let scenario = ScenarioFile::new(name, text).read().unwrap();
     for result in run_scenario(&scenario, RunOptions::default()).expectations {
@@ -201,7 +194,7 @@ fn only_code_and_emphasis_are_markup() {
 }
 
 #[test]
-fn an_attempt_exports_the_run_that_was_judged() {
+fn an_attempt_exports_the_run_that_was_evaluated() {
     let mut attempt = read(guide(0)).challenge.unwrap().start().unwrap();
     let before = attempt.scenario();
     assert!(attempt.run("kubectl delete job missing", En).failed);
@@ -233,7 +226,7 @@ fn commands_can_run_before_scripted_actions() {
 }
 
 #[test]
-fn a_missing_event_lists_those_that_happen() {
+fn missing_event_error_lists_the_actual_events() {
     let text = edited("at: removed Pod shop/report-a", "at: removed Pod shop/other");
     let error = failures(&text).remove(0);
     assert!(

@@ -1,9 +1,10 @@
 //! Runs and sessions agree with the scenario runner, however they are sliced, rewound or combined.
 
+use crate::common::{finished, source};
 use kubeloupe_core::sim::{Action, BranchId, Fault, Schedule};
 use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
+use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_scenario};
-use kubeloupe_formats::{Source, limits::Limits};
 use std::sync::Arc;
 
 /// Deletes an owner with one dependent at the given time.
@@ -14,11 +15,7 @@ fn deletion(at: &str) -> Arc<Scenario> {
          "ownerReferences": [{"apiVersion": "v1", "kind": "ConfigMap", "name": "a", "uid": "a"}]}}],
         "actions": [{"at": "AT", "delete": {"kind": "ConfigMap", "namespace": "n", "name": "a"}}]}"#
         .replace("AT", at);
-    let source = Source {
-        name: "test.json",
-        bytes: text.as_bytes(),
-    };
-    read_scenario(source, &mut |_| Ok(Vec::new()), Limits::default())
+    read_scenario(source(&text), &mut |_| Ok(Vec::new()), Limits::default())
         .unwrap()
         .into()
 }
@@ -39,11 +36,6 @@ impl Recorder for Digests {
 
 fn run(at: &str) -> Run<Digests> {
     Run::from_scenario(deletion(at), Digests::default())
-}
-
-fn finished<R: Recorder>(mut run: Run<R>) -> Run<R> {
-    while !run.advance(3).unwrap() {}
-    run
 }
 
 #[test]

@@ -1,14 +1,9 @@
 //! The events and drawings of the nodes, expectations and hash figures.
 
-use kubeloupe_engine::examples::Example;
+use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Width};
 use kubeloupe_engine::picture::Shape;
 use kubeloupe_formats::text::Lang;
-
-fn example(name: &str) -> Story {
-    let example = Example::find(name).unwrap();
-    Story::open(example.file(), example.lens.into()).unwrap()
-}
 
 /// The number of events with this name, and how many of them are frames.
 fn count(story: &Story, name: &str) -> (usize, usize) {
@@ -38,7 +33,7 @@ fn assert_shows(story: &Story, name: &str, expected: &[&str]) {
 
 #[test]
 fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
-    let story = example("one-zone");
+    let story = example_story("one-zone");
     assert_eq!(count(&story, "nodeDown"), (20, 1));
     assert_eq!(count(&story, "tainted"), (20, 2));
     assert_eq!(count(&story, "evicted"), (200, 2));
@@ -53,7 +48,7 @@ fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
 
 #[test]
 fn the_circuit_breaker_opens_and_closes_once() {
-    let story = example("stale-breaker");
+    let story = example_story("stale-breaker");
     let counts = ["breakerOpened", "breakerClosed", "nodeNotReady"].map(|name| count(&story, name).0);
     assert_eq!(counts, [1, 1, 0]);
     assert_shows(
@@ -65,7 +60,7 @@ fn the_circuit_breaker_opens_and_closes_once() {
 
 #[test]
 fn counters_and_batches_follow_the_run() {
-    let story = example("behind");
+    let story = example_story("behind");
     assert_shows(
         &story,
         "expectsCreations",
@@ -78,15 +73,15 @@ fn counters_and_batches_follow_the_run() {
     );
     assert_shows(&story, "fulfilled", &["cache|3 active", "unobserved creations|0"]);
     assert_shows(
-        &example("quota"),
+        &example_story("quota"),
         "batchFailed",
         &["1|2|4|8|10 created, 5 rejected, 85 not sent"],
     );
 }
 
 #[test]
-fn the_pipeline_arrives_at_the_names_that_the_controller_creates() {
-    let story = example("collision");
+fn the_pipeline_computes_the_names_that_the_controller_creates() {
+    let story = example_story("collision");
     let named = |name| story.events().iter().filter(move |event| event.name == name);
     let computed: Vec<_> = named("named")
         .map(|event| format!("ReplicaSet shop/{}", event.detail))
@@ -99,6 +94,6 @@ fn the_pipeline_arrives_at_the_names_that_the_controller_creates() {
         &["image: web:v3", "Image:(string)web:v3", "collisionCount: 1"],
     );
 
-    let rollback = example("template-hash");
+    let rollback = example_story("template-hash");
     assert_eq!(["named", "reused"].map(|name| count(&rollback, name).0), [2, 1]);
 }

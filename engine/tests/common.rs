@@ -1,0 +1,26 @@
+//! Helpers that several test modules use.
+
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::figure::Story;
+use kubeloupe_engine::{Recorder, Run};
+use kubeloupe_formats::Source;
+
+/// Wraps `text` as an input file named `a.yaml`. JSON is also accepted.
+pub(crate) fn source(text: &str) -> Source<'_> {
+    Source {
+        name: "a.yaml",
+        bytes: text.as_bytes(),
+    }
+}
+
+/// Plays a built-in example in the view that it was written for.
+pub(crate) fn example_story(name: &str) -> Story {
+    let example = Example::find(name).unwrap();
+    Story::open(example.file(), example.lens.into()).unwrap()
+}
+
+/// Simulates a run to its end, in small slices. The position does not move.
+pub(crate) fn finished<R: Recorder>(mut run: Run<R>) -> Run<R> {
+    while !run.advance(3).unwrap() {}
+    run
+}

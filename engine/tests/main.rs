@@ -1,0 +1,9 @@
+//! The engine's integration tests. They form one binary, so that the engine is linked once.
+
+mod common;
+mod events;
+mod figures;
+mod kubectl;
+mod lessons;
+mod session;
+mod view_figures;
