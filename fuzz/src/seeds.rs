@@ -60,7 +60,7 @@ pub fn fields(path: &str, key: &str) -> Vec<String> {
     found
 }
 
-/// The files of `tests/cases`, and the texts of `tests/inputs`.
+/// The files of `tests/cases` and `tests/inputs`, and the `text` fields in the latter.
 pub fn documents() -> Vec<Vec<u8>> {
     let texts = fields("tests/inputs", "text").into_iter().map(String::into_bytes);
     texts

@@ -14,7 +14,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(files), |bytes: &[u8]| {
     let padding = if is_text && !bytes.contains(&0) { 512 } else { 0 };
     let file = [&vec![b'\n'; padding], bytes].concat();
     let chunk = [1, 2, 3, 7, 19, 64, 251][bytes.len() % 7];
-    // A packed file can have errors in several layers, and the chunks decide which is met first.
+    // A compressed file or archive can have errors in several layers, and the chunk size decides which is found first.
     let comparable = |result: Result<String, String>| result.map_err(|error| (padding > 0).then_some(error));
     for read in [dump, templates] {
         assert_eq!(comparable(read(&file, None)), comparable(read(&file, Some(chunk))));

@@ -2,7 +2,7 @@
 #![no_main]
 
 use kubeloupe_fuzz::seeds;
-use kubeloupe_yaml::{Bounds, Event, Events, Refusal, Request, events};
+use kubeloupe_yaml::{Bounds, Event, Events, RejectedNode, Request, events};
 
 const BOUNDS: Bounds = Bounds {
     depth: 16,
@@ -17,7 +17,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(seeds::documents), |bytes: &[u8]|
     let text = String::from_utf8_lossy(bytes);
     let nodes = check(&events(&text, Request { bounds: BOUNDS, refusal: None }));
     if let Some(nodes @ 1..) = nodes {
-        let refusal = Some(Refusal { node: bytes.len() as u32 % nodes, as_text: false });
+        let refusal = Some(RejectedNode { node: bytes.len() as u32 % nodes, as_text: false });
         assert_eq!(check(&events(&text, Request { bounds: BOUNDS, refusal })), None);
     }
 });

@@ -2,7 +2,7 @@
 
 use crate::event::{Event, Events, Fault, write};
 use crate::mapping::{self, Entry, without_position};
-use crate::request::{Bounds, Refusal, Request};
+use crate::request::{Bounds, RejectedNode, Request};
 use crate::scalar::{Scalar, key_of};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -29,7 +29,7 @@ impl Invalid {
     }
 }
 
-/// In the expansion of an alias, a string counts as one more value for each this many bytes.
+/// In the expansion of an alias, a string counts as one additional value per this many bytes.
 const BYTES_PER_VALUE: usize = 256;
 
 /// Up to this many keys are compared pairwise, which needs no allocation.
@@ -37,7 +37,7 @@ const FEW_KEYS: usize = 32;
 
 pub(crate) struct Builder {
     bounds: Bounds,
-    refusal: Option<Refusal>,
+    rejected: Option<RejectedNode>,
     out: Vec<u8>,
     open: Vec<Collection>,
     /// The keys of all open mappings.
@@ -88,10 +88,16 @@ struct Anchored {
 }
 
 impl Builder {
-    pub(crate) fn new(Request { bounds, refusal }: Request, capacity: usize) -> Self {
+    pub(crate) fn new(
+        Request {
+            bounds,
+            refusal: rejected,
+        }: Request,
+        capacity: usize,
+    ) -> Self {
         Builder {
             bounds,
-            refusal,
+            rejected,
             out: Vec::with_capacity(capacity),
             open: Vec::new(),
             keys: Vec::new(),
@@ -171,10 +177,10 @@ impl Builder {
         self.end(collection.start, collection.height + 1)
     }
 
-    /// The events. If the request has a refusal, they end with a fault at that node.
+    /// Returns the encoded events. If the request names a rejected node, they end with a fault at that node.
     pub(crate) fn finish(mut self, outcome: Result<(), Invalid>) -> Vec<u8> {
-        if let Some(refusal) = self.refusal {
-            let (events, found) = locate(&self.out, refusal);
+        if let Some(rejected) = self.rejected {
+            let (events, found) = locate(&self.out, rejected);
             self.out = events;
             if found {
                 return self.out;
@@ -204,7 +210,7 @@ impl Builder {
     fn begin(&mut self, at: Position, anchor: usize, is_merge: bool) -> Start {
         let start = self.out.len();
         // Positions move with their nodes through aliases and merges, until `locate` removes them.
-        if self.refusal.is_some() {
+        if self.rejected.is_some() {
             write_fault(&mut self.out, at, Fault::Syntax(""));
         }
         let offset = self.out.len();
@@ -308,8 +314,8 @@ fn write_fault(out: &mut Vec<u8>, (line, column): Position, fault: Fault<'_>) {
     write(out, Event::Fault { line, column, fault });
 }
 
-/// Copies events without their positions, up to a fault at the refused node. Also returns whether that node exists.
-fn locate(positioned: &[u8], refusal: Refusal) -> (Vec<u8>, bool) {
+/// Copies events without their positions, up to a fault at the rejected node. Also returns whether that node exists.
+fn locate(positioned: &[u8], rejected: RejectedNode) -> (Vec<u8>, bool) {
     let mut out = Vec::new();
     let mut events = Events::new(positioned);
     let mut nodes = 0_u32;
@@ -318,9 +324,9 @@ fn locate(positioned: &[u8], refusal: Refusal) -> (Vec<u8>, bool) {
             write(&mut out, event);
             continue;
         };
-        if nodes == refusal.node {
+        if nodes == rejected.node {
             let fault = match events.read() {
-                _ if !refusal.as_text => Fault::Syntax(""),
+                _ if !rejected.as_text => Fault::Syntax(""),
                 Ok(Event::Null | Event::Bool(_)) => Fault::Word,
                 Ok(Event::List | Event::Mapping) => Fault::Syntax("expected string scalar"),
                 _ => Fault::Number,

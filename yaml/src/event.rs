@@ -1,63 +1,64 @@
-/// What a text in YAML holds, in its order; aliases and merge keys are replaced by what they stand for.
+//! The events and their binary encoding.
+
+/// One event of a YAML document. Events are in document order, with aliases and merge keys expanded.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Event<'a> {
-    /// `null`, `~`, or nothing.
+    /// `null`, `~` or an empty value.
     Null,
-    /// Any of the words that YAML 1.1 takes for truth values.
+    /// A YAML 1.1 boolean, such as `true` or `yes`.
     Bool(bool),
-    /// A whole number from 0.
+    /// An integer without a minus sign.
     Unsigned(u64),
-    /// A whole number with a sign.
+    /// An integer with a minus sign.
     Signed(i64),
-    /// Any other number; never an infinite one, which is a text.
+    /// Any other finite number.
     Float(f64),
-    /// A text.
+    /// A string.
     Text(&'a str),
-    /// A text, but refused where one is asked for, since it was not quoted and others take it for a number.
+    /// An unquoted `.inf`, `-.inf` or `.nan`. JSON cannot represent it, and it is not accepted as a string.
     Unquoted(&'a str),
-    /// The next event has this spelling, which it is where a text is asked for.
+    /// The source text of the number that follows, which is also accepted where a string is required.
     Spelled(&'a str),
-    /// A list: its elements follow, and [`Event::Close`].
+    /// The start of a list. Its elements follow, then [`Event::Close`].
     List,
-    /// A mapping: its keys and values follow in turns, and [`Event::Close`].
+    /// The start of a mapping. Its keys and values follow alternately, then [`Event::Close`].
     Mapping,
     /// The end of the innermost list or mapping.
     Close,
-    /// The end of the text.
+    /// The end of the document.
     End,
-    /// The text cannot be read from here on.
+    /// An error, which ends the document.
     Fault {
-        /// From 1; 0 where it is not known.
+        /// The line, from 1, or 0 if it is unknown.
         line: u64,
-        /// From 1; 0 where it is not known.
+        /// The column, from 1, or 0 if it is unknown.
         column: u64,
-        /// Why.
         fault: Fault<'a>,
     },
 }
 
-/// Why a text cannot be read.
+/// The reason why a document cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fault<'a> {
-    /// More than [`crate::Bounds::depth`].
+    /// The document exceeds [`crate::Bounds::depth`].
     Depth,
-    /// More than [`crate::Bounds::aliases`].
+    /// The document exceeds [`crate::Bounds::aliases`].
     Aliases,
-    /// More than [`crate::Bounds::expansion`].
+    /// The document exceeds [`crate::Bounds::expansion`].
     Expansion,
-    /// A number where a text was asked for.
+    /// A number was found where a string is required.
     Number,
-    /// A truth value or nothing where a text was asked for.
+    /// A boolean or null was found where a string is required.
     Word,
-    /// The text ends too early.
+    /// The document ends unexpectedly.
     Truncated,
-    /// Anything else, in the parser's own words.
+    /// Any other error, with the parser's message.
     Syntax(&'a str),
 }
 
-/// The bytes are no events.
+/// The bytes are not a valid encoding of events.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Damaged;
+pub struct DecodeError;
 
 const NULL: u8 = 0;
 const FALSE: u8 = 1;
@@ -80,25 +81,24 @@ const WORD: u8 = 17;
 const TRUNCATED: u8 = 18;
 const SYNTAX: u8 = 19;
 
-/// Reads events.
+/// Decodes a byte stream of events.
 #[derive(Clone, Debug)]
 pub struct Events<'a> {
     rest: &'a [u8],
 }
 
 impl<'a> Events<'a> {
-    /// The events that `bytes` are.
     pub fn new(bytes: &'a [u8]) -> Self {
         Events { rest: bytes }
     }
 
-    /// The next event. Nothing may be read after [`Event::End`] or [`Event::Fault`].
+    /// Decodes the next event. Do not call this after [`Event::End`] or [`Event::Fault`].
     ///
     /// # Errors
     ///
-    /// The bytes end there, or are something else.
+    /// Fails if the bytes end early or do not encode an event.
     #[inline]
-    pub fn read(&mut self) -> Result<Event<'a>, Damaged> {
+    pub fn read(&mut self) -> Result<Event<'a>, DecodeError> {
         let code = self.byte()?;
         Ok(match code {
             NULL => Event::Null,
@@ -126,7 +126,7 @@ impl<'a> Events<'a> {
                     _ => Fault::Syntax(self.text()?),
                 },
             },
-            _ => return Err(Damaged),
+            _ => return Err(DecodeError),
         })
     }
 
@@ -149,40 +149,40 @@ impl<'a> Events<'a> {
     }
 
     #[inline]
-    fn byte(&mut self) -> Result<u8, Damaged> {
-        let (&first, rest) = self.rest.split_first().ok_or(Damaged)?;
+    fn byte(&mut self) -> Result<u8, DecodeError> {
+        let (&first, rest) = self.rest.split_first().ok_or(DecodeError)?;
         self.rest = rest;
         Ok(first)
     }
 
-    /// Seven bits a byte, the lowest first; the highest bit says that more follow.
+    /// Decodes an unsigned LEB128 integer.
     #[inline]
-    fn number(&mut self) -> Result<u64, Damaged> {
+    fn number(&mut self) -> Result<u64, DecodeError> {
         let mut number = 0;
         for shift in (0..u64::BITS).step_by(7) {
             let byte = self.byte()?;
             let bits = u64::from(byte & 0x7f);
             if bits << shift >> shift != bits {
-                return Err(Damaged);
+                return Err(DecodeError);
             }
             number |= bits << shift;
             if byte < 0x80 {
                 return Ok(number);
             }
         }
-        Err(Damaged)
+        Err(DecodeError)
     }
 
     #[inline]
-    fn text(&mut self) -> Result<&'a str, Damaged> {
-        let length = usize::try_from(self.number()?).map_err(|_| Damaged)?;
-        let (text, rest) = self.rest.split_at_checked(length).ok_or(Damaged)?;
+    fn text(&mut self) -> Result<&'a str, DecodeError> {
+        let length = usize::try_from(self.number()?).map_err(|_| DecodeError)?;
+        let (text, rest) = self.rest.split_at_checked(length).ok_or(DecodeError)?;
         self.rest = rest;
-        std::str::from_utf8(text).map_err(|_| Damaged)
+        std::str::from_utf8(text).map_err(|_| DecodeError)
     }
 }
 
-/// Writes an event behind others.
+/// Appends the encoding of an event.
 #[cfg(feature = "parser")]
 pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
     match event {
@@ -210,8 +210,8 @@ pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
             };
             write_number(out, code, line);
             push_number(out, column);
-            if let Fault::Syntax(words) = fault {
-                push_text(out, words);
+            if let Fault::Syntax(message) = fault {
+                push_text(out, message);
             }
         }
     }
@@ -288,23 +288,23 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read() {
+    fn events_round_trip() {
         let mut bytes = Vec::new();
         ALL.iter().for_each(|event| write(&mut bytes, *event));
         let mut events = Events::new(&bytes);
         for event in ALL {
             assert_eq!(events.read(), Ok(event));
         }
-        assert_eq!(events.read(), Err(Damaged));
+        assert_eq!(events.read(), Err(DecodeError));
     }
 
     #[test]
-    fn whatever_is_cut_or_changed_is_an_event_or_damaged_and_never_a_panic() {
+    fn truncated_or_corrupted_bytes_never_panic() {
         for event in ALL {
             let mut bytes = Vec::new();
             write(&mut bytes, event);
             for end in 0..bytes.len() {
-                assert_eq!(Events::new(&bytes[..end]).read(), Err(Damaged), "{event:?}");
+                assert_eq!(Events::new(&bytes[..end]).read(), Err(DecodeError), "{event:?}");
             }
             for at in 0..bytes.len() {
                 for other in 0..=255 {
@@ -324,7 +324,7 @@ mod tests {
                 UNSIGNED, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0,
             ],
         ] {
-            assert_eq!(Events::new(bytes).read(), Err(Damaged), "{bytes:?}");
+            assert_eq!(Events::new(bytes).read(), Err(DecodeError), "{bytes:?}");
         }
     }
 }

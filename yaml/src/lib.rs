@@ -3,8 +3,8 @@
 //! The YAML parser is large, and JSON input does not need it. With bytes as the interface, the parser can be a separate
 //! WebAssembly module that loads on demand. Native builds use the same bytes, so both behave alike.
 //!
-//! Documents are read as kubectl reads them: scalars follow YAML 1.1, keys become strings, and the last of several equal
-//! keys wins. Aliases and merge keys are expanded within the given [`Bounds`].
+//! Documents are read as kubectl reads them: scalars follow YAML 1.1, keys become strings, and the last of several
+//! equal keys wins. Aliases and merge keys are expanded within the given [`Bounds`].
 //!
 //! A stream ends with [`Event::Fault`] if the document is invalid, and otherwise with [`Event::End`]. After that,
 //! [`Events::duplicate_keys`] lists the keys that were repeated.
@@ -30,13 +30,14 @@
 //! Reading with [`Events`] needs no feature.
 //!
 //! - `parser` adds `events`, which parses YAML in this program.
-//! - `handed` adds `hand` and `parse`, which register and call a parser that JavaScript provides.
+//! - `handed` adds `set_external_parser` and `parse`, which register and call a parser that JavaScript provides.
 
 #[cfg(feature = "parser")]
 mod builder;
+mod compat;
 mod event;
 #[cfg(feature = "handed")]
-mod handed;
+mod external;
 #[cfg(feature = "parser")]
 mod mapping;
 #[cfg(feature = "parser")]
@@ -45,9 +46,10 @@ mod request;
 #[cfg(feature = "parser")]
 mod scalar;
 
-pub use event::{Damaged, Event, Events, Fault};
+pub use compat::*;
+pub use event::{DecodeError, Event, Events, Fault};
 #[cfg(feature = "handed")]
-pub use handed::{hand, parse};
+pub use external::{parse, set_external_parser};
 #[cfg(feature = "parser")]
 pub use parsers::events;
-pub use request::{Bounds, Refusal, Request};
+pub use request::{Bounds, RejectedNode, Request};

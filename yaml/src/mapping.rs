@@ -123,7 +123,7 @@ fn next<'b>(events: &mut Events<'b>) -> Option<Event<'b>> {
     }
 }
 
-/// A node without the position that precedes it while a refused node is being located.
+/// Strips the position that precedes each node while a rejected node is being located.
 pub(crate) fn without_position(node: &[u8]) -> &[u8] {
     let mut events = Events::new(node);
     match events.read() {

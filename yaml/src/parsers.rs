@@ -12,10 +12,10 @@ use std::collections::BTreeMap;
 
 const SECOND_DOCUMENT: &str = "expected a single document";
 
-/// What support bundles write over addresses. They do not quote it, so a parser takes it for an alias.
+/// The marker with which support bundles redact addresses. It is not quoted, so a parser reads it as an alias.
 const REDACTED: &str = "***HIDDEN***";
-/// A plain scalar of the same length, which stands in for [`REDACTED`] during parsing.
-const STAND_IN: &str = "___HIDDEN___";
+/// A plain scalar of the same length, which replaces [`REDACTED`] during parsing.
+const PLACEHOLDER: &str = "___HIDDEN___";
 
 /// Converts one YAML document to events, to be read with [`crate::Events`]. If the document is invalid, the last event
 /// is a fault.
@@ -23,7 +23,7 @@ pub fn events(text: &str, request: Request) -> Vec<u8> {
     let redacted = text.contains(REDACTED);
     let input = Input {
         text: &if redacted {
-            Cow::Owned(text.replace(REDACTED, STAND_IN))
+            Cow::Owned(text.replace(REDACTED, PLACEHOLDER))
         } else {
             Cow::Borrowed(text)
         },
@@ -64,7 +64,7 @@ struct Input<'t> {
 impl Input<'_> {
     fn restore(self, scalar: &str) -> Cow<'_, str> {
         if self.redacted {
-            Cow::Owned(scalar.replace(STAND_IN, REDACTED))
+            Cow::Owned(scalar.replace(PLACEHOLDER, REDACTED))
         } else {
             Cow::Borrowed(scalar)
         }

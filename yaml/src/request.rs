@@ -1,31 +1,31 @@
-/// What the parser is to do with a text.
+/// The options for parsing one document.
 #[derive(Clone, Copy, Debug)]
 pub struct Request {
-    /// How much the text may hold.
     pub bounds: Bounds,
-    /// The node that whoever reads has refused.
+    /// A node to locate for an error message.
     ///
-    /// Where a node is depends on anchors, aliases and merge keys, and only matters where something is wrong. So events hold
-    /// no places: the text is parsed once more, up to that node, and ends with a [`crate::Event::Fault`] there.
-    pub refusal: Option<Refusal>,
+    /// Events carry no positions, because those depend on anchors, aliases and merge keys and are needed only for
+    /// errors. Instead, the document is parsed again with this field set, and the events end with a
+    /// [`crate::Event::Fault`] that has the node's position.
+    pub refusal: Option<RejectedNode>,
 }
 
-/// How much a text may hold.
+/// Limits on the complexity of a document.
 #[derive(Clone, Copy, Debug)]
 pub struct Bounds {
-    /// Lists and mappings in each other.
+    /// The maximum nesting depth of lists and mappings.
     pub depth: u32,
-    /// Anchors, and aliases.
+    /// The maximum number of anchors, and separately of aliases.
     pub aliases: u32,
-    /// What aliases and merge keys add, in events.
+    /// The maximum number of values that aliases and merge keys add.
     pub expansion: u32,
 }
 
-/// A node that was refused.
+/// A node that the consumer of the events could not accept.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Refusal {
-    /// Which one, counted from 0 in the order of the events: every scalar, list and mapping is one, keys too.
+pub struct RejectedNode {
+    /// The node's index in event order, from 0. Every scalar, list and mapping counts, including keys.
     pub node: u32,
-    /// It was asked for as a text, and is none.
+    /// Whether the node was rejected because a string is required.
     pub as_text: bool,
 }

@@ -1,9 +1,9 @@
 //! The events of YAML documents.
 
-use kubeloupe_yaml::{Bounds, Event, Events, Fault, Refusal, Request, events};
+use kubeloupe_yaml::{Bounds, Event, Events, Fault, RejectedNode, Request, events};
 use serde_json::{Map, Value, json};
 
-fn parse(text: &str, refusal: Option<Refusal>) -> Vec<u8> {
+fn parse(text: &str, refusal: Option<RejectedNode>) -> Vec<u8> {
     let bounds = Bounds {
         depth: 64,
         aliases: 100,
@@ -48,7 +48,7 @@ fn read(text: &str) -> Option<Value> {
 }
 
 /// The fault that the events end with.
-fn fault(text: &str, refusal: Option<Refusal>) -> Option<(u64, u64, String)> {
+fn fault(text: &str, refusal: Option<RejectedNode>) -> Option<(u64, u64, String)> {
     let bytes = parse(text, refusal);
     let mut events = Events::new(&bytes);
     loop {
@@ -113,7 +113,7 @@ fn invalid_documents_end_with_a_fault() {
 }
 
 #[test]
-fn a_refused_node_is_located() {
+fn a_rejected_node_is_located() {
     let text = "a: 1\nb:\n  - x: &x [yes]\n  - *x\nc: {d: 1, d: 2, <<: {e: 3}}\n";
     for (node, as_text, line, column, cause) in [
         (2, false, 1, 4, Fault::Syntax("")),
@@ -125,11 +125,11 @@ fn a_refused_node_is_located() {
         (14, true, 5, 14, Fault::Number),
         (16, true, 5, 25, Fault::Number),
     ] {
-        let found = fault(text, Some(Refusal { node, as_text }));
+        let found = fault(text, Some(RejectedNode { node, as_text }));
         assert_eq!(found, Some((line, column, format!("{cause:?}"))), "node {node}");
     }
     let (node, as_text) = (99, false);
-    assert_eq!(fault(text, Some(Refusal { node, as_text })), None);
+    assert_eq!(fault(text, Some(RejectedNode { node, as_text })), None);
 }
 
 #[test]

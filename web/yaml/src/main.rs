@@ -1,7 +1,6 @@
-//! The WebAssembly module that parses YAML. It holds nothing else, and is loaded when a text turns out to be YAML: the
-//! engine and the visualizer are given its one function.
+//! The YAML parser as a separate WebAssembly module. The npm engine and the app load it on demand.
 
-use kubeloupe_yaml::{Bounds, Refusal, Request};
+use kubeloupe_yaml::{Bounds, RejectedNode, Request};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The parser makes many small allocations, for which this is faster than the default allocator.
@@ -9,8 +8,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
-/// The events of a text in UTF-8, which is one document. `node` is the one that whoever reads has refused, as a text where
-/// `as_text` says so; none is.
+/// Converts one YAML document in UTF-8 to events.
+///
+/// `node` and `as_text` are the fields of a `RejectedNode`. If `node` is set, the events end with a fault at that node.
 #[wasm_bindgen]
 pub fn events(
     text: &[u8],
@@ -26,11 +26,11 @@ pub fn events(
             aliases,
             expansion,
         },
-        refusal: node.map(|node| Refusal { node, as_text }),
+        refusal: node.map(|node| RejectedNode { node, as_text }),
     };
-    // Whoever asks has looked through the text before, so it is one.
+    // The caller has already validated the UTF-8.
     kubeloupe_yaml::events(std::str::from_utf8(text).unwrap_or_default(), request)
 }
 
-/// Runs when the module is loaded, which has nothing to begin.
+/// A binary needs `main`, but there is nothing to initialize.
 fn main() {}

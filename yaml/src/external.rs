@@ -1,3 +1,5 @@
+//! Calls a parser that runs in another WebAssembly module.
+
 use crate::request::Request;
 use js_sys::Uint8Array;
 use std::cell::RefCell;
@@ -6,7 +8,7 @@ use wasm_bindgen::{JsCast, JsValue};
 
 #[wasm_bindgen]
 extern "C" {
-    /// The other module's bindings, as `web/yaml` has them.
+    /// The JavaScript bindings of the module in `web/yaml`.
     #[derive(Clone)]
     type Parser;
 
@@ -26,13 +28,14 @@ thread_local! {
     static PARSER: RefCell<Option<Parser>> = const { RefCell::new(None) };
 }
 
-/// Takes over the parser: an object whose `events` is the function of that name in `web/yaml`.
-pub fn hand(parser: JsValue) {
+/// Registers the parser that [`parse`] calls: an object with the `events` function that `web/yaml` exports.
+pub fn set_external_parser(parser: JsValue) {
     PARSER.set(Some(parser.unchecked_into()));
 }
 
-/// The events of a text. Where nobody has handed over a parser, or it fails, there are none, which whoever reads them
-/// notices.
+/// Converts one YAML document to events with the registered parser.
+///
+/// If no parser is registered or the call fails, the result is empty, and reading it gives a [`crate::DecodeError`].
 pub fn parse(text: &str, request: Request) -> Vec<u8> {
     let Some(parser) = PARSER.with_borrow(Clone::clone) else {
         return Vec::new();
