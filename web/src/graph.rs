@@ -1,7 +1,9 @@
+//! Exports the garbage collector's graph in DOT, and compares it with a real one.
+
 use crate::Sources;
-use crate::failure::{invalid_option, refused};
+use crate::error::{input_error, invalid_option};
 use crate::sources::budget_bytes;
-use crate::versions::choice;
+use crate::versions::parse_version_choice;
 use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
@@ -27,24 +29,23 @@ impl GraphReport {
         self.graph.text(self.form)
     }
 
-    /// Compares it with the text of a real one, which messages call `name`.
+    /// Compares the graph with the DOT text of a real one. `name` identifies that text in error messages.
     pub fn compare(&self, name: &str, real: &str, language: &str) -> Result<GraphComparison, JsValue> {
-        let real =
-            read(name, real, &Limits::default()).map_err(|error| refused(&error, Lang::of_tag(language)))?;
+        let real = read(name, real, &Limits::default())
+            .map_err(|error| input_error(&error, Lang::of_tag(language)))?;
         Ok(GraphComparison {
             diff: self.graph.compare(&real),
         })
     }
 
-    /// What else people should know: what the reader assumed, made up, or left out, a line each. Empty when there is
-    /// nothing.
+    /// Notes on what the reader assumed, synthesized or skipped, one per line.
     pub fn remarks(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         describe_notes(self.graph.notes(), self.graph.cluster(), lang).join("\n")
     }
 }
 
-/// What tells a real graph from the simulated one.
+/// The differences between a real graph and the simulated one.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct GraphComparison {
@@ -53,17 +54,17 @@ pub struct GraphComparison {
 
 #[wasm_bindgen]
 impl GraphComparison {
-    /// Whether they are the same.
+    /// Whether the graphs are equal.
     pub fn same(&self) -> bool {
         self.diff.is_empty()
     }
 
-    /// For programs: one JSON document in one line.
+    /// The differences as one line of JSON.
     pub fn json(&self) -> String {
         self.diff.to_json()
     }
 
-    /// For people, in the language `en` or `zh`.
+    /// The differences as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         self.diff.text(Lang::of_tag(language))
     }
@@ -80,8 +81,8 @@ pub struct GraphHandle {
 
 #[wasm_bindgen]
 impl GraphHandle {
-    /// `form` is `upstream` for the output of the debug endpoint, or `corrected` to omit the endpoint's mistake. The
-    /// version is chosen as in a forecast.
+    /// `form` is `upstream` to reproduce the debug endpoint, which files a missing owner under its dependent's UID, or
+    /// `corrected` (the default) to list it once under its own. The version is chosen as in a forecast.
     #[wasm_bindgen(constructor)]
     pub fn new(
         dumps: Sources,
@@ -98,9 +99,9 @@ impl GraphHandle {
             Some(other) => return Err(invalid_option("form", other, &["corrected", "upstream"], lang)),
         };
         let mut config = Config::default();
-        choice(kubernetes.as_deref(), switches, gates, lang)?
+        parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?
             .configure(&mut config)
-            .map_err(|error| refused(&error, lang))?;
+            .map_err(|error| input_error(&error, lang))?;
         let reader = dumps.into_reader(built_in(config.minor), None);
         Ok(GraphHandle {
             reader,
@@ -113,7 +114,7 @@ impl GraphHandle {
     /// Reads about `budget` kilobytes. Returns whether everything is read.
     pub fn advance(&mut self, budget: u32) -> Result<bool, JsValue> {
         let progress = self.reader.advance(budget_bytes(budget));
-        Ok(progress.map_err(|error| refused(&error, self.lang))?.done)
+        Ok(progress.map_err(|error| input_error(&error, self.lang))?.done)
     }
 
     /// The index of the streamed input whose next chunk is needed, if any.
@@ -121,7 +122,7 @@ impl GraphHandle {
         self.reader.wanted()
     }
 
-    /// Supplies the next chunk of the wanted input. An empty chunk ends it.
+    /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.reader.supply(chunk);
     }
@@ -129,7 +130,7 @@ impl GraphHandle {
     /// Builds the graph, once everything is read.
     pub fn finish(self) -> Result<GraphReport, JsValue> {
         let (cluster, dump) = self.reader.finish();
-        let dump = dump.map_err(|error| refused(&error, self.lang))?;
+        let dump = dump.map_err(|error| input_error(&error, self.lang))?;
         Ok(GraphReport {
             graph: SimulatedGraph::of_dump(cluster, dump, self.config),
             form: self.form,

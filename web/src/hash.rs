@@ -1,5 +1,7 @@
+//! Computes pod template hashes, and searches for collisions.
+
 use crate::Sources;
-use crate::failure::{failure, invalid_option, refused};
+use crate::error::{input_error, invalid_option, js_error};
 use crate::sources::budget_bytes;
 use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
@@ -36,7 +38,7 @@ impl TemplatesHandle {
     /// Reads about `budget` kilobytes. Returns whether everything is read.
     pub fn advance(&mut self, budget: u32) -> Result<bool, JsValue> {
         let done = self.reader.advance(budget_bytes(budget));
-        done.map_err(|error| refused(&error, self.lang))
+        done.map_err(|error| input_error(&error, self.lang))
     }
 
     /// The index of the streamed input whose next chunk is needed, if any.
@@ -44,7 +46,7 @@ impl TemplatesHandle {
         self.reader.wanted()
     }
 
-    /// Supplies the next chunk of the wanted input. An empty chunk ends it.
+    /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.reader.supply(chunk);
     }
@@ -54,12 +56,12 @@ impl TemplatesHandle {
     fn finish(self) -> Result<Templates, JsValue> {
         let mut templates = Templates::default();
         let finished = self.reader.finish_into(&mut templates);
-        finished.map_err(|error| refused(&error, self.lang))?;
+        finished.map_err(|error| input_error(&error, self.lang))?;
         Ok(templates)
     }
 }
 
-/// The hashes of templates, and what explains them.
+/// The hashes of pod templates, with their explanations.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct HashAnswer {
@@ -71,12 +73,12 @@ pub struct HashAnswer {
 
 #[wasm_bindgen]
 impl HashAnswer {
-    /// For programs: one JSON document in one line.
+    /// The report as one line of JSON.
     pub fn json(&self) -> String {
         self.provenance.annotate_json(self.report.to_json())
     }
 
-    /// For people, in the language `en` or `zh`.
+    /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         self.provenance.annotate_text(self.report.text(lang), lang)
@@ -92,7 +94,7 @@ impl HashAnswer {
         self.provenance.annotate_text(report, Lang::of_tag(language))
     }
 
-    /// What else people should know. Empty when there is nothing.
+    /// Notes about the input and the report, one per line.
     pub fn remarks(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         let mut remarks = describe_notes(&self.notes, &Cluster::default(), lang);
@@ -114,11 +116,13 @@ impl HashAnswer {
     }
 }
 
-/// The template hash of every object in `sources` that has a pod template: in the version `kubernetes` (`1.37`, or
-/// `all`), with `collision_count` or that of the object's status. ReplicaSets are told which version made their label.
-/// `explained` adds what each field contributes, and the differences between revisions, two templates or two versions.
+/// Computes the hash of every pod template in `sources`. For a ReplicaSet, the report also names the versions that
+/// produce its label.
+///
+/// `kubernetes` is a version such as `1.37`, or `all`. `collision_count` overrides the count in each object's status.
+/// `explained` adds each field's contribution, and the differences between revisions, two templates or two versions.
 #[wasm_bindgen(js_name = hashTemplates)]
-pub fn hashes_of(
+pub fn compute_hashes(
     sources: TemplatesHandle,
     kubernetes: Option<String>,
     collision_count: Option<i32>,
@@ -178,22 +182,22 @@ impl CollisionAnswer {
         describe_notes(&self.notes, &Cluster::default(), Lang::of_tag(language)).join("\n")
     }
 
-    /// For programs: one JSON document in one line.
+    /// The report as one line of JSON.
     pub fn json(&self) -> String {
         self.provenance.annotate_json(self.report.to_json())
     }
 
-    /// For people, in the language `en` or `zh`.
+    /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         self.provenance.annotate_text(self.report.text(lang), lang)
     }
 }
 
-/// Looks for a template with `image` in its first container that has the hash of the first template in `sources`, in the
-/// version `kubernetes` (`1.37`). It takes some hundred thousand tries.
+/// Searches for a template that has `image` in its first container and the same hash as the first template in
+/// `sources`. `kubernetes` is a version such as `1.37`. The search tries a few hundred thousand candidates.
 #[wasm_bindgen(js_name = findCollision)]
-pub fn collision_of(
+pub fn search_for_collision(
     sources: TemplatesHandle,
     image: &str,
     kubernetes: Option<String>,
@@ -224,12 +228,12 @@ pub fn collision_of(
             provenance,
             notes: templates.notes().to_vec(),
         }),
-        Ok(None) => Err(failure(tr!(lang, error_no_collision), "input")),
-        Err(error) => Err(failure(&describe_hash_error(&error, lang), "input")),
+        Ok(None) => Err(js_error(tr!(lang, error_no_collision), "input")),
+        Err(error) => Err(js_error(&describe_hash_error(&error, lang), "input")),
     }
 }
 
-/// The hashes of the pod templates in `sources`. See [`hashes_of`] for the options.
+/// The hashes of the pod templates in `sources`. See [`compute_hashes`] for the options.
 pub fn hash_templates(
     sources: &Sources,
     kubernetes: Option<String>,
@@ -238,26 +242,26 @@ pub fn hash_templates(
     language: &str,
 ) -> Result<HashAnswer, JsValue> {
     let reader = TemplatesHandle::new(sources.clone(), language);
-    hashes_of(reader, kubernetes, collision_count, explained)
+    compute_hashes(reader, kubernetes, collision_count, explained)
 }
 
-/// A template that collides with the first one in `sources`. See [`collision_of`] for the options.
+/// A template that collides with the first one in `sources`. See [`search_for_collision`] for the options.
 pub fn find_collision(
     sources: &Sources,
     image: &str,
     kubernetes: Option<String>,
     language: &str,
 ) -> Result<CollisionAnswer, JsValue> {
-    collision_of(TemplatesHandle::new(sources.clone(), language), image, kubernetes)
+    search_for_collision(TemplatesHandle::new(sources.clone(), language), image, kubernetes)
 }
 
-/// How a 32-bit sum is written as a hash (SafeEncode).
+/// Encodes a 32-bit sum as a hash string (upstream: `SafeEncodeString`).
 #[wasm_bindgen(js_name = encodeSum)]
 pub fn encode_sum(sum: u32) -> String {
     safe_encode(&sum.to_string())
 }
 
-/// The 32-bit sum that a hash is written of; nothing for what is no hash.
+/// Decodes a hash string to its 32-bit sum. Returns `undefined` if the string is not a valid hash.
 #[wasm_bindgen(js_name = decodeHash)]
 pub fn decode_hash(hash: &str) -> Option<u32> {
     safe_decode(hash)

@@ -1,12 +1,15 @@
 //! The WebAssembly bindings that the npm package wraps.
 
+mod diagnosis;
 mod dump;
-mod failure;
+mod error;
+mod forecast;
 mod graph;
 mod hash;
 mod live;
 mod memory;
 mod panic;
+mod question;
 mod scenario;
 mod simulation;
 mod sources;
@@ -20,14 +23,17 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-pub use dump::{DiagnosisHandle, DumpHandle, ForecastHandle};
+pub use diagnosis::DiagnosisHandle;
+pub use dump::DumpHandle;
+pub use forecast::ForecastHandle;
 pub use graph::{GraphComparison, GraphHandle, GraphReport, graph};
 pub use hash::{
-    CollisionAnswer, HashAnswer, TemplatesHandle, collision_of, decode_hash, encode_sum, find_collision,
-    hash_templates, hashes_of,
+    CollisionAnswer, HashAnswer, TemplatesHandle, compute_hashes, decode_hash, encode_sum, find_collision,
+    hash_templates, search_for_collision,
 };
 pub use live::{LiveHandle, LiveRequest};
-pub use scenario::{Question, RunHandle, files_needed};
+pub use question::Question;
+pub use scenario::{RunHandle, files_needed};
 pub use simulation::SimulationHandle;
 pub use sources::{Sources, is_dump_file, max_file_bytes, max_files};
 pub use versions::{VersionTable, switch_table, version_changes};
@@ -38,5 +44,5 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Runs once, when the module is loaded.
 #[wasm_bindgen(start)]
 pub fn start() {
-    panic::tell_javascript();
+    panic::install_hook();
 }

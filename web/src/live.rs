@@ -1,6 +1,6 @@
 //! Bindings of the live reader. JavaScript makes the requests.
 
-use crate::failure::{failure, stopped};
+use crate::error::{internal_error, js_error};
 use crate::{DumpHandle, Question};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::live::{LiveOptions, LiveReading, Namespace, NotANamespace, Reply, Ticket};
@@ -8,7 +8,7 @@ use kubeloupe_formats::text::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A cluster that is being read.
+/// Reads a live cluster. The caller sends each `request` and passes its response to `answer`.
 #[wasm_bindgen]
 pub struct LiveHandle {
     reading: LiveReading,
@@ -43,7 +43,7 @@ impl LiveHandle {
         let lang = question.lang;
         let fallback = Namespace::parse(namespace)
             .and_then(|parsed| parsed.ok_or(NotANamespace))
-            .map_err(|error| failure(&error.describe(namespace, lang), "option"))?;
+            .map_err(|error| js_error(&error.describe(namespace, lang), "option"))?;
         let options = LiveOptions {
             facts: true,
             now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
@@ -82,8 +82,8 @@ impl LiveHandle {
             retry_after_s,
             body,
         };
-        let taken = self.reading.answer(request.ticket, reply);
-        taken.map_err(|error| failure(&error.describe(self.lang), "input"))
+        let result = self.reading.answer(request.ticket, reply);
+        result.map_err(|error| js_error(&error.describe(self.lang), "input"))
     }
 
     /// Resources read, resources in total, and objects read.
@@ -92,12 +92,12 @@ impl LiveHandle {
         vec![progress.resources_done, progress.resources, progress.objects]
     }
 
-    /// Returns the objects, once every request is answered.
+    /// Returns the objects. Every request must have received its response.
     pub fn finish(self, question: &Question) -> Result<DumpHandle, JsValue> {
         if !self.reading.is_over() {
-            return Err(stopped("a cluster was used before it was read"));
+            return Err(internal_error("a cluster was used before it was read"));
         }
         let access = self.reading.access();
-        DumpHandle::of_live(self.reading.finish(), access, question)
+        DumpHandle::from_live(self.reading.finish(), access, question)
     }
 }

@@ -1,6 +1,9 @@
+//! Step-by-step control of a simulation.
+
 use crate::Sources;
-use crate::failure::{failure, not_possible, refused, stopped};
-use crate::scenario::{Question, read};
+use crate::error::{input_error, internal_error, js_error, rejected_error};
+use crate::question::Question;
+use crate::scenario::read;
 use crate::value::{PLAIN, to_js, to_json};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError};
@@ -17,8 +20,8 @@ use std::sync::Arc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A cluster that is stepped through. It is one line of steps: acting in the past forgets what came after, and a fork
-/// keeps it.
+/// An interactive simulation. Its history is linear: a different action at an earlier step discards the later steps.
+/// Use `fork` to keep them.
 #[wasm_bindgen]
 #[derive(Clone, Debug)]
 pub struct SimulationHandle {
@@ -59,16 +62,16 @@ impl Recorder for Logs {
     }
 }
 
-/// What happened in which step, as far as the limit goes.
+/// Entries with their step numbers. Entries beyond [`Limit::Recorded`] are dropped.
 #[derive(Clone, Debug)]
 struct Log<T> {
     list: Vec<(usize, T)>,
 }
 
 impl<T> Log<T> {
-    fn record(&mut self, step: usize, one: T) {
+    fn record(&mut self, step: usize, entry: T) {
         if (self.list.len() as u64) < Limits::default().get(Limit::Recorded) {
-            self.list.push((step, one));
+            self.list.push((step, entry));
         }
     }
 
@@ -80,7 +83,7 @@ impl<T> Log<T> {
 
 #[wasm_bindgen]
 impl SimulationHandle {
-    /// A simulation of a scenario; the question says how it is read. `manual` schedules leave each step to whoever asks.
+    /// Reads a scenario with the options in `question`. With the `manual` schedule, the caller chooses every step.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str, scenario: &[u8], files: &Sources, question: &Question) -> Result<Self, JsValue> {
         let scenario = Arc::new(read(name, scenario, files, question)?);
@@ -98,12 +101,12 @@ impl SimulationHandle {
         })
     }
 
-    /// What people should know: what the reader assumed, made up, or left out, a line each.
+    /// Notes on what the reader assumed, synthesized or skipped, one per line.
     pub fn remarks(&self) -> String {
         describe_notes(&self.scenario.notes, self.run().world().cluster(), self.lang).join("\n")
     }
 
-    /// `title` of the scenario.
+    /// The scenario's `title`.
     pub fn title(&self) -> String {
         self.scenario.title.clone()
     }
@@ -131,17 +134,17 @@ impl SimulationHandle {
         to_js(&self.next_step()?)
     }
 
-    /// Takes steps until there is none, up to `steps` of them: to the end of the scenario, or with `until` to that span
-    /// from the start (`90s`). Returns whether that was all.
+    /// Takes up to `steps` steps towards the end of the scenario, or towards `until`, a duration since the start such
+    /// as `90s`. Returns whether that end was reached.
     pub fn advance(&mut self, steps: u32, until: Option<String>) -> Result<bool, JsValue> {
         let until = match until {
             None => self.scenario.until,
             Some(text) => {
-                let span = parse_duration(&text);
-                let span = span.ok_or_else(|| {
-                    failure(&tr!(self.lang, error_invalid_duration, value = text), "option")
+                let duration = parse_duration(&text);
+                let duration = duration.ok_or_else(|| {
+                    js_error(&tr!(self.lang, error_invalid_duration, value = text), "option")
                 })?;
-                Until::Time(Time::START + span)
+                Until::Time(Time::START + duration)
             }
         };
         for _ in 0..steps {
@@ -152,7 +155,7 @@ impl SimulationHandle {
         Ok(false)
     }
 
-    /// Goes to the state after as many steps.
+    /// Moves to the state after `step` steps.
     pub fn seek(&mut self, step: usize) -> Result<(), JsValue> {
         if step > self.session.length() {
             return Err(history_error(self.lang)(HistoryError::NoSuchStep));
@@ -160,7 +163,7 @@ impl SimulationHandle {
         self.session.seek(step).map_err(history_error(self.lang))
     }
 
-    /// A simulation of its own that has taken the first `step` steps of this one.
+    /// Returns an independent simulation with the first `step` steps of this one.
     pub fn fork(&self, step: usize) -> Result<SimulationHandle, JsValue> {
         let mut fork = self.clone();
         fork.seek(step)?;
@@ -168,22 +171,22 @@ impl SimulationHandle {
         Ok(fork)
     }
 
-    /// How many steps were taken.
+    /// The number of steps up to the current state.
     pub fn position(&self) -> usize {
         self.session.position()
     }
 
-    /// How many steps are known: after going back more than were taken.
+    /// The number of known steps. After seeking backwards, it exceeds `position`.
     pub fn length(&self) -> usize {
         self.session.length()
     }
 
-    /// Virtual time.
+    /// The current virtual time.
     pub fn time(&self) -> String {
         self.run().world().now().to_string()
     }
 
-    /// Whether nothing will ever change.
+    /// Whether the cluster is quiescent and the scenario has no actions left.
     #[wasm_bindgen(js_name = isAtRest)]
     pub fn is_at_rest(&self) -> bool {
         self.run().world().is_at_rest()
@@ -195,7 +198,7 @@ impl SimulationHandle {
         format!("{:032x}", self.run().world().digest())
     }
 
-    /// The view with this name, or `undefined` if there is none.
+    /// The view with this name, or `undefined` if the name is unknown.
     #[wasm_bindgen(js_name = viewValue)]
     pub fn view_value(&self, name: &str) -> Result<JsValue, JsValue> {
         let view = self.serialize_view(name, &PLAIN).transpose()?;
@@ -280,9 +283,10 @@ impl SimulationHandle {
     }
 
     fn apply_id(&mut self, id: &str) -> Result<Step, JsValue> {
-        let action = find_action(&self.context(), id)
-            .ok_or_else(|| not_possible(&tr!(self.lang, error_action_not_enabled, id = id), "notEnabled"))?;
-        self.take(&action)
+        let action = find_action(&self.context(), id).ok_or_else(|| {
+            rejected_error(&tr!(self.lang, error_action_not_enabled, id = id), "notEnabled")
+        })?;
+        self.apply_action(&action)
     }
 
     fn apply_request(&mut self, action: &str) -> Result<Step, JsValue> {
@@ -293,7 +297,7 @@ impl SimulationHandle {
         let (epoch, lang) = (self.scenario.epoch, self.lang);
         let world = self.run_mut().world_mut().map_err(history_error(lang))?;
         let action = read_action(source, world, epoch, Limits::default());
-        self.take(&action.map_err(|error| refused(&error, lang))?)
+        self.apply_action(&action.map_err(|error| input_error(&error, lang))?)
     }
 
     fn next_step(&mut self) -> Result<Option<Step>, JsValue> {
@@ -303,7 +307,7 @@ impl SimulationHandle {
         Ok(action.map(|action| self.last_step(action)))
     }
 
-    fn take(&mut self, action: &Action) -> Result<Step, JsValue> {
+    fn apply_action(&mut self, action: &Action) -> Result<Step, JsValue> {
         self.run_mut()
             .overwrite(action)
             .map_err(history_error(self.lang))?;
@@ -319,10 +323,10 @@ fn history_error(lang: Lang) -> impl Fn(HistoryError) -> JsValue {
     move |error| match error {
         HistoryError::Rejected(reason) => {
             let reason = Rejection::from(reason).to_string();
-            not_possible(&tr!(lang, error_action_rejected, reason = reason), &reason)
+            rejected_error(&tr!(lang, error_action_rejected, reason = reason), &reason)
         }
-        HistoryError::TooManySteps => not_possible(tr!(lang, error_too_many_steps), "tooManySteps"),
-        HistoryError::TooManyBranches => stopped("a linear history has branched"),
-        HistoryError::NoSuchStep => not_possible(tr!(lang, error_no_such_step), "noSuchStep"),
+        HistoryError::TooManySteps => rejected_error(tr!(lang, error_too_many_steps), "tooManySteps"),
+        HistoryError::TooManyBranches => internal_error("a linear history has branched"),
+        HistoryError::NoSuchStep => rejected_error(tr!(lang, error_no_such_step), "noSuchStep"),
     }
 }

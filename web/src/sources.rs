@@ -1,15 +1,17 @@
+//! The input files that JavaScript passes to the module.
+
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::dump::{DumpReader, Epoch, Options, PassedOver};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::TemplateReader;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Inputs on their way into the module: files, with the names that messages call them by.
+/// A list of input files, each with the name that messages use for it.
 #[wasm_bindgen]
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
     files: Vec<File>,
-    passed_over: Vec<(String, PassedOver)>,
+    skipped: Vec<(String, PassedOver)>,
 }
 
 #[derive(Clone, Debug)]
@@ -18,20 +20,20 @@ pub(crate) struct File {
     pub(crate) bytes: Vec<u8>,
     /// The size of an input whose bytes are supplied later, or 0 if it is unknown.
     streamed_size: Option<u64>,
-    /// It was found in a folder, where it may well be something else than Kubernetes objects.
+    /// The file was found in a folder instead of being named by the user, so it need not contain Kubernetes objects.
     pub(crate) found: bool,
 }
 
 #[wasm_bindgen]
 impl Sources {
-    /// No inputs.
+    /// Creates an empty list.
     #[wasm_bindgen(constructor)]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Adds an input: text, perhaps compressed with gzip, or a tar archive. One that was `found` in a folder is left out
-    /// when it holds no Kubernetes objects; any other is refused then.
+    /// Adds an input: plain text, gzip or an archive. If it has no Kubernetes objects, it is skipped when it was
+    /// `found` in a folder, and is an error otherwise.
     pub fn add(&mut self, name: String, bytes: Vec<u8>, found: bool) {
         self.files.push(File {
             name,
@@ -41,7 +43,7 @@ impl Sources {
         });
     }
 
-    /// Adds an input whose bytes a handle asks for with `wanted`. `size` is 0 if it is unknown.
+    /// Adds an input whose bytes a handle requests through `wanted`. `size` is 0 if it is unknown.
     #[wasm_bindgen(js_name = addStreamed)]
     pub fn add_streamed(&mut self, name: String, size: f64, found: bool) {
         self.files.push(File {
@@ -52,12 +54,12 @@ impl Sources {
         });
     }
 
-    /// Notes a file of a folder that is not looked into: for its `name`, because it is a `link`, because it is `special`
-    /// or `unreadable`. Another word counts as `name`.
+    /// Records a file in a folder that was skipped. `why` is `name`, `link`, `special` or `unreadable`. Any other
+    /// value counts as `name`.
     #[wasm_bindgen(js_name = passOver)]
     pub fn pass_over(&mut self, name: String, why: &str) {
         let known = PassedOver::ALL.into_iter().find(|known| known.word() == why);
-        self.passed_over.push((name, known.unwrap_or(PassedOver::Name)));
+        self.skipped.push((name, known.unwrap_or(PassedOver::Name)));
     }
 }
 
@@ -90,7 +92,7 @@ macro_rules! add_all {
                 None => reader.add(file.name, file.bytes),
             }
         }
-        for (name, why) in $sources.passed_over {
+        for (name, why) in $sources.skipped {
             reader.pass_over(name, why);
         }
         reader

@@ -1,4 +1,4 @@
-//! The module in a real browser: the same answers, digest for digest, as natively; refusals that can be read.
+//! Runs the module in a browser, and checks that its digests equal the native ones and that its errors are readable.
 #![cfg(target_arch = "wasm32")]
 
 mod handles;
@@ -19,8 +19,8 @@ fn sources(name: &str, bytes: &[u8]) -> Sources {
     sources
 }
 
-/// The answer to a question, in slices.
-fn asked(sources: Sources, target: &str, cascade: Option<&str>) -> Result<String, JsValue> {
+/// Runs a forecast in slices, and returns its JSON report.
+fn run_forecast(sources: Sources, target: &str, cascade: Option<&str>) -> Result<String, JsValue> {
     let mut dump = DumpHandle::new(sources, &Question::new("en", None, None, None)?)?;
     while !dump.advance(50)? {}
     let mut forecast = dump.forecast(vec![target.to_owned()], None, cascade.map(str::to_owned))?;
@@ -28,7 +28,7 @@ fn asked(sources: Sources, target: &str, cascade: Option<&str>) -> Result<String
     forecast.json()
 }
 
-fn digests_of(dump: &str, bytes: &[u8], target: &str) {
+fn assert_native_digests(dump: &str, bytes: &[u8], target: &str) {
     for cascade in ["background", "foreground", "orphan", "default"] {
         let row = format!("snapshot dumps/shop-cluster/{dump} {target} {cascade} ");
         let digest = EXPECTED
@@ -36,20 +36,20 @@ fn digests_of(dump: &str, bytes: &[u8], target: &str) {
             .find_map(|line| line.strip_prefix(&row))
             .expect("the row is recorded");
         let report =
-            asked(sources(dump, bytes), target, Some(cascade)).expect("a question that has an answer");
-        assert!(report.contains(digest), "{row}: {digest} is not in the answer");
+            run_forecast(sources(dump, bytes), target, Some(cascade)).expect("the forecast succeeds");
+        assert!(report.contains(digest), "{row}: {digest} is not in the report");
     }
 }
 
 #[wasm_bindgen_test]
 fn json_gives_the_native_digests() {
-    digests_of("everything.json", SHOP, "deploy/shop/web");
-    digests_of("everything.json", SHOP, "ns/shop");
+    assert_native_digests("everything.json", SHOP, "deploy/shop/web");
+    assert_native_digests("everything.json", SHOP, "ns/shop");
 }
 
 #[wasm_bindgen_test]
 fn yaml_gives_the_native_digests() {
-    digests_of("all-cm-secret.yaml", SHOP_YAML, "sts/data/pg");
+    assert_native_digests("all-cm-secret.yaml", SHOP_YAML, "sts/data/pg");
 }
 
 fn message(error: &JsValue) -> String {
@@ -61,14 +61,15 @@ fn message(error: &JsValue) -> String {
 }
 
 #[wasm_bindgen_test]
-fn a_broken_dump_is_refused_with_its_place() {
+fn truncated_dump_error_names_the_file() {
     let broken = sources("broken.json", &SHOP[..2000]);
-    let refused = asked(broken, "deploy/web", None).expect_err("a refusal");
-    assert!(message(&refused).contains("broken.json"), "{}", message(&refused));
+    let error = run_forecast(broken, "deploy/web", None).expect_err("the input is invalid");
+    assert!(message(&error).contains("broken.json"), "{}", message(&error));
 }
 
 #[wasm_bindgen_test]
-fn an_unknown_target_is_refused_with_what_there_is() {
-    let refused = asked(sources("shop.json", SHOP), "deploy/shop/wbe", None).expect_err("a refusal");
-    assert!(message(&refused).contains("wbe"), "{}", message(&refused));
+fn unknown_target_error_names_the_target() {
+    let error =
+        run_forecast(sources("shop.json", SHOP), "deploy/shop/wbe", None).expect_err("the input is invalid");
+    assert!(message(&error).contains("wbe"), "{}", message(&error));
 }

@@ -24,7 +24,7 @@ fn assert_same(value: Result<JsValue, JsValue>, json: &str) {
 }
 
 /// The value at a dotted path, as the browser parses the JSON.
-fn at(json: &str, path: &str) -> JsValue {
+fn json_at(json: &str, path: &str) -> JsValue {
     let get = |value: JsValue, key: &str| Reflect::get(&value, &key.into()).expect(json);
     path.split('.').fold(JSON::parse(json).unwrap(), get)
 }
@@ -40,8 +40,8 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     assert!(diagnosis.json("en").is_err());
     while !diagnosis.advance(5) {}
     let json = diagnosis.json("en").unwrap();
-    assert_eq!(at(&json, "causes.0.id"), "claim-in-use");
-    assert_eq!(at(&json, "findings.0.deletedFor"), "3600s");
+    assert_eq!(json_at(&json, "causes.0.id"), "claim-in-use");
+    assert_eq!(json_at(&json, "findings.0.deletedFor"), "3600s");
     assert_same(diagnosis.value("en"), &json);
     assert!(diagnosis.markdown("zh").unwrap().contains("仍在使用"));
 }
@@ -54,7 +54,7 @@ fn run_and_simulation_handles_reach_the_same_state() {
     while !run.advance(5) {}
     let mut simulation = SimulationHandle::new("scenario", SCENARIO, &files, &question()).unwrap();
     while simulation.step().unwrap().is_some() {}
-    assert_eq!(at(&run.json(), "digest"), simulation.digest());
+    assert_eq!(json_at(&run.json(), "digest"), simulation.digest());
     assert_eq!(simulation.object("Pod shop/db-0"), None);
 
     assert_same(run.value(), &run.json());
@@ -94,14 +94,14 @@ fn live_handle_turns_responses_into_a_dump() {
 
 #[wasm_bindgen_test]
 fn graph_comparison_finds_a_missing_object() {
-    let of = |bytes| {
+    let graph_of = |bytes| {
         let handle = GraphHandle::new(sources("dump", bytes), None, "en", None, None, None);
         handle.unwrap().finish().unwrap()
     };
     // The graph lists only objects that have an owner or a dependent.
     let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "uid": "p", "ownerReferences":
         [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "s"}]}}"#;
-    let (owned, other) = (of(pod.as_bytes()), of(DEPLOYMENT.as_bytes()));
+    let (owned, other) = (graph_of(pod.as_bytes()), graph_of(DEPLOYMENT.as_bytes()));
     assert!(owned.compare("graph.dot", &owned.dot(), "en").unwrap().same());
     let different = owned.compare("graph.dot", &other.dot(), "en").unwrap();
     assert!(!different.same() && different.text("en").contains("db-0"));
@@ -112,18 +112,21 @@ fn a_collision_has_the_hash_of_the_original() {
     let read = |manifest: &str| sources("web", manifest.as_bytes());
     let hash = |manifest: &str| {
         let answer = hash_templates(&read(manifest), None, None, false, "en").unwrap();
-        at(&answer.json(), "templates.0.hashes.0.hash")
+        json_at(&answer.json(), "templates.0.hashes.0.hash")
             .as_string()
             .unwrap()
     };
     let collision = find_collision(&read(DEPLOYMENT), "nginx:2", None, "en").unwrap();
-    let template = JSON::stringify(&at(&collision.json(), "template")).unwrap();
-    let twin = format!(
+    let template = JSON::stringify(&json_at(&collision.json(), "template")).unwrap();
+    let colliding = format!(
         r#"{{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {{"name": "web"}}, "spec": {{"template": {template}}}}}"#
     );
-    assert!(twin.contains("nginx:2"));
-    assert_eq!(hash(&twin), hash(DEPLOYMENT));
-    assert_eq!(decode_hash(&hash(&twin)).map(encode_sum), Some(hash(&twin)));
+    assert!(colliding.contains("nginx:2"));
+    assert_eq!(hash(&colliding), hash(DEPLOYMENT));
+    assert_eq!(
+        decode_hash(&hash(&colliding)).map(encode_sum),
+        Some(hash(&colliding))
+    );
 }
 
 #[wasm_bindgen_test]

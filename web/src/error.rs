@@ -1,17 +1,19 @@
+//! Builds the JavaScript errors that the bindings throw. Each has a `code` property.
+
 use js_sys::{Error, JsString, Object, Reflect};
 use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Problem, tr};
 use wasm_bindgen::JsValue;
 
-/// The error of an input that was refused. Its `code` tells programs what is wrong: `yaml` when it is YAML and nobody
-/// has handed over a parser, otherwise `input`; its `place` where: `source`, `document`, `line`, `column`, `field`, as far as they are known.
-pub(crate) fn refused(error: &LoadError, lang: Lang) -> JsValue {
+/// The error for invalid input. Its `code` is `yaml` if the input needs the YAML parser and none is registered, and
+/// otherwise `input`. Its `place` has the known ones of `source`, `document`, `line`, `column` and `field`.
+pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
     let code = match error.problem {
         Problem::YamlNotBuiltIn => "yaml",
         _ => "input",
     };
-    let failed = failure(&describe_error(error, lang), code);
+    let thrown = js_error(&describe_error(error, lang), code);
     let place = Object::new();
     let LoadError { place: at, field, .. } = error;
     for (name, text) in [("source", &at.source), ("field", field)] {
@@ -19,7 +21,7 @@ pub(crate) fn refused(error: &LoadError, lang: Lang) -> JsValue {
             set(&place, name, JsString::from(text.as_str()).into());
         }
     }
-    // Numbers in a place are below 2^53.
+    // Lines and columns are below 2^53, so the casts are exact.
     let numbers = [
         ("document", f64::from(at.document)),
         ("line", at.line as f64),
@@ -30,26 +32,27 @@ pub(crate) fn refused(error: &LoadError, lang: Lang) -> JsValue {
             set(&place, name, JsValue::from_f64(number));
         }
     }
-    set(&failed, "place", place.into());
-    failed
+    set(&thrown, "place", place.into());
+    thrown
 }
 
-/// The error of a step that cannot be taken now, with the code `rejected` and its `reason`.
-pub(crate) fn not_possible(message: &str, reason: &str) -> JsValue {
-    let failed = failure(message, "rejected");
-    set(&failed, "reason", JsString::from(reason).into());
-    failed
+/// The error for a step that is not possible in the current state, with the code `rejected` and a `reason`.
+pub(crate) fn rejected_error(message: &str, reason: &str) -> JsValue {
+    let thrown = js_error(message, "rejected");
+    set(&thrown, "reason", JsString::from(reason).into());
+    thrown
 }
 
-/// The error of a selection: code `input` for a manifest, `option` for a selector, otherwise `target`.
-pub(crate) fn no_target(error: &SelectionError, lang: Lang) -> JsValue {
+/// The error for an invalid selection. Its `code` is `input` for a manifest, `option` for a selector, and otherwise
+/// `target`.
+pub(crate) fn selection_error(error: &SelectionError, lang: Lang) -> JsValue {
     let code = match error {
-        SelectionError::Unreadable(error) => return refused(error, lang),
+        SelectionError::Unreadable(error) => return input_error(error, lang),
         SelectionError::MissingField { .. } => "input",
         SelectionError::Selector { .. } => "option",
         _ => "target",
     };
-    failure(&error.describe(lang), code)
+    js_error(&error.describe(lang), code)
 }
 
 /// The error for a value that is not one of an option's choices, with the code `option`.
@@ -62,25 +65,25 @@ pub(crate) fn invalid_option(option: &str, value: &str, choices: &[&str], lang: 
         value = value,
         choices = choices
     );
-    failure(&message, "option")
+    js_error(&message, "option")
 }
 
-/// The error of a broken invariant, with the code `stopped`. The panic hook calls this, so it must not use the
-/// catalogue, which may be what panicked.
-pub(crate) fn stopped(panic: &str) -> JsValue {
+/// The error for a broken invariant, with the code `stopped`. The panic hook calls this, so it must not use the
+/// catalogue, which may be the source of the panic.
+pub(crate) fn internal_error(panic: &str) -> JsValue {
     let message = format!(
         "kubeloupe stopped because of an internal error. Please report it with your input. Details: {panic}"
     );
-    failure(&message, "stopped")
+    js_error(&message, "stopped")
 }
 
-pub(crate) fn failure(message: &str, code: &str) -> JsValue {
+pub(crate) fn js_error(message: &str, code: &str) -> JsValue {
     let error: JsValue = Error::new(message).into();
     set(&error, "code", JsString::from(code).into());
     error
 }
 
 fn set(object: &JsValue, name: &str, value: JsValue) {
-    // An object that was just made takes any member.
+    // Setting a property on a new object cannot fail.
     let _ = Reflect::set(object, &JsString::from(name), &value);
 }

@@ -1,0 +1,82 @@
+//! Runs a diagnosis and formats its report.
+
+use crate::error::internal_error;
+use crate::memory::reserve_headroom;
+use crate::value::report_to_js;
+use kubeloupe_formats::diagnosis::{DiagnosisRun, Findings, FullReport};
+use kubeloupe_formats::provenance::Provenance;
+use kubeloupe_formats::result::LeftOut;
+use kubeloupe_formats::text::Lang;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// A diagnosis of a cluster. Call `advance` until it has finished, then read the report.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct DiagnosisHandle {
+    pub(crate) run: DiagnosisRun,
+    pub(crate) left_out: Vec<LeftOut>,
+    pub(crate) findings: Option<Findings>,
+    pub(crate) provenance: Provenance,
+}
+
+#[wasm_bindgen]
+impl DiagnosisHandle {
+    /// Takes up to `steps` steps. Returns whether the diagnosis has finished.
+    pub fn advance(&mut self, steps: u32) -> bool {
+        reserve_headroom();
+        if self.findings.is_none() {
+            self.findings = self.run.advance(u64::from(steps));
+        }
+        self.findings.is_some()
+    }
+
+    /// The number of steps taken so far.
+    pub fn steps(&self) -> f64 {
+        self.run.steps() as f64
+    }
+
+    /// The report as one line of JSON. `language` is `en` or `zh`.
+    pub fn json(&self, language: &str) -> Result<String, JsValue> {
+        Ok(self.provenance.annotate_json(self.report(language)?.to_json()))
+    }
+
+    /// The report as a plain object.
+    pub fn value(&self, language: &str) -> Result<JsValue, JsValue> {
+        report_to_js(&self.report(language)?, &self.provenance, || self.json(language))
+    }
+
+    /// The report as plain text.
+    pub fn text(&self, language: &str) -> Result<String, JsValue> {
+        let lang = Lang::of_tag(language);
+        Ok(self.provenance.annotate_text(self.findings()?.text(lang), lang))
+    }
+
+    /// The report as Markdown.
+    pub fn markdown(&self, language: &str) -> Result<String, JsValue> {
+        let lang = Lang::of_tag(language);
+        Ok(self
+            .provenance
+            .annotate_text(self.findings()?.markdown(lang), lang))
+    }
+
+    /// Whether the diagnosis found a problem. A finding that is only unknown does not count.
+    #[wasm_bindgen(js_name = isAnythingWrong)]
+    pub fn is_anything_wrong(&self) -> Result<bool, JsValue> {
+        Ok(self.findings()?.is_anything_wrong())
+    }
+}
+
+impl DiagnosisHandle {
+    fn report(&self, language: &str) -> Result<FullReport, JsValue> {
+        let mut report = self.findings()?.full_report(Lang::of_tag(language));
+        report.left_out.clone_from(&self.left_out);
+        Ok(report)
+    }
+
+    fn findings(&self) -> Result<&Findings, JsValue> {
+        self.findings
+            .as_ref()
+            .ok_or_else(|| internal_error("the diagnosis has not finished"))
+    }
+}

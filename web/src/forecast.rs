@@ -1,0 +1,102 @@
+//! Runs a deletion forecast and formats its report.
+
+use crate::error::internal_error;
+use crate::memory::reserve_headroom;
+use crate::value::report_to_js;
+use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::forecast::{Answer, Asking, Forecaster};
+use kubeloupe_formats::provenance::Provenance;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// A deletion forecast. Call `advance` until it has finished, then read the report.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct ForecastHandle {
+    pub(crate) forecaster: Rc<Forecaster>,
+    pub(crate) pending: Option<Asking>,
+    pub(crate) answer: Option<Answer>,
+    pub(crate) provenance: Provenance,
+    /// Notes on switches and gates that do not affect the simulation.
+    pub(crate) version_notes: Vec<Note>,
+}
+
+#[wasm_bindgen]
+impl ForecastHandle {
+    /// Takes up to `steps` steps. Returns whether the forecast has finished.
+    pub fn advance(&mut self, steps: u32) -> bool {
+        reserve_headroom();
+        if let Some(mut pending) = self.pending.take() {
+            if pending.advance(&self.forecaster, u64::from(steps)) {
+                let answer = pending.finish(&self.forecaster);
+                self.answer = Some(answer.with_notes(self.version_notes.clone()));
+            } else {
+                self.pending = Some(pending);
+            }
+        }
+        self.answer.is_some()
+    }
+
+    /// The number of steps taken so far, or 0 once the forecast has finished.
+    pub fn steps(&self) -> f64 {
+        self.pending
+            .as_ref()
+            .map_or(0.0, |pending| pending.steps() as f64)
+    }
+
+    /// The report as one line of JSON.
+    pub fn json(&self) -> Result<String, JsValue> {
+        Ok(self.provenance.annotate_json(self.answer()?.json()))
+    }
+
+    /// Like `json`, for reports of any size. Passes each chunk except the last to `receive`, and returns the last.
+    #[wasm_bindgen(js_name = jsonInPieces)]
+    pub fn json_in_pieces(&self, receive: &js_sys::Function) -> Result<String, JsValue> {
+        let mut received = Ok(JsValue::UNDEFINED);
+        let last = self.answer()?.json_in_pieces(&mut |piece| {
+            if received.is_ok() {
+                received = receive.call1(&JsValue::UNDEFINED, &piece.into());
+            }
+        });
+        received.map(|_| self.provenance.annotate_json(last))
+    }
+
+    /// The report as a plain object.
+    pub fn value(&self) -> Result<JsValue, JsValue> {
+        report_to_js(&self.answer()?.full_report(), &self.provenance, || self.json())
+    }
+
+    /// Whether data is or may be destroyed under any of the policies.
+    #[wasm_bindgen(js_name = losesData)]
+    pub fn loses_data(&self) -> Result<bool, JsValue> {
+        Ok(self.answer()?.loses_data())
+    }
+
+    /// Whether an object is left stuck under any of the policies.
+    #[wasm_bindgen(js_name = leavesStuck)]
+    pub fn leaves_stuck(&self) -> Result<bool, JsValue> {
+        Ok(self.answer()?.leaves_stuck())
+    }
+
+    /// The report as plain text. `language` is `en` or `zh`.
+    pub fn text(&self, language: &str) -> Result<String, JsValue> {
+        let lang = Lang::of_tag(language);
+        Ok(self.provenance.annotate_text(self.answer()?.table(lang), lang))
+    }
+
+    /// The report as Markdown. `language` is `en` or `zh`.
+    pub fn markdown(&self, language: &str) -> Result<String, JsValue> {
+        let lang = Lang::of_tag(language);
+        Ok(self.provenance.annotate_text(self.answer()?.markdown(lang), lang))
+    }
+}
+
+impl ForecastHandle {
+    fn answer(&self) -> Result<&Answer, JsValue> {
+        self.answer
+            .as_ref()
+            .ok_or_else(|| internal_error("the forecast has not finished"))
+    }
+}

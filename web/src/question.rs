@@ -1,0 +1,82 @@
+use crate::error::{invalid_option, js_error};
+use crate::versions::parse_version_choice;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::sim::Schedule;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::tr;
+use kubeloupe_formats::versions::VersionChoice;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// The options that all commands share: the language and the Kubernetes version, and the settings for dumps and
+/// scenarios.
+#[wasm_bindgen]
+#[derive(Clone, Debug)]
+pub struct Question {
+    pub(crate) controllers: ControllerSet,
+    pub(crate) now: Option<Epoch>,
+    pub(crate) lang: Lang,
+    pub(crate) version: VersionChoice,
+    pub(crate) schedule: Option<Schedule>,
+    pub(crate) seed: Option<u64>,
+}
+
+#[wasm_bindgen]
+impl Question {
+    /// `language` is `en` or `zh`. `kubernetes` is the version to simulate, such as `1.37`. `switches` (`NAME=on`) and
+    /// `gates` (`NAME=true`) override that version's defaults.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        language: &str,
+        kubernetes: Option<String>,
+        switches: Option<Vec<String>>,
+        gates: Option<Vec<String>>,
+    ) -> Result<Self, JsValue> {
+        let lang = Lang::of_tag(language);
+        Ok(Question {
+            lang,
+            version: parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?,
+            controllers: ControllerSet::all(),
+            now: None,
+            schedule: None,
+            seed: None,
+        })
+    }
+
+    /// The controllers that run on a dump or a live cluster. `*`, the default, is all of them.
+    pub fn controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
+        self.controllers =
+            ControllerSet::from_names(names.iter().map(String::as_str)).map_err(|unknown| {
+                invalid_option("controllers", unknown, ControllerSet::known_names(), self.lang)
+            })?;
+        Ok(())
+    }
+
+    /// The time at which a dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp.
+    pub fn now(&mut self, time: &str) -> Result<(), JsValue> {
+        let invalid = || js_error(&tr!(self.lang, error_invalid_time, value = time), "option");
+        self.now = Some(Epoch::parse(time).ok_or_else(invalid)?);
+        Ok(())
+    }
+
+    /// Overrides the scenario's schedule (`fair`, `random` or `manual`) and seed.
+    pub fn schedule(&mut self, schedule: Option<String>, seed: Option<u64>) -> Result<(), JsValue> {
+        self.schedule = match schedule.as_deref() {
+            None => None,
+            Some("fair") => Some(Schedule::Fair),
+            Some("random") => Some(Schedule::Random),
+            Some("manual") => Some(Schedule::Manual),
+            Some(other) => {
+                return Err(invalid_option(
+                    "schedule",
+                    other,
+                    &["fair", "random", "manual"],
+                    self.lang,
+                ));
+            }
+        };
+        self.seed = seed;
+        Ok(())
+    }
+}
