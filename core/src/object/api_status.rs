@@ -1,20 +1,20 @@
-//! The `Status` object with which the API server refuses a request.
+//! The `Status` object that the API server returns for a failed request.
 
 use super::name::Name;
 use alloc::vec::Vec;
 
-/// The API's `Status`.
+/// A `metav1.Status`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Status {
     /// HTTP status code.
     pub code: u16,
-    /// `reason`; `None` for success, and for a path that does not exist.
+    /// `None` for a success, and for a URL path that does not exist.
     pub reason: Option<Reason>,
     /// `details.causes`, in order (API-8).
     pub causes: Vec<Cause>,
     /// `details.uid`, or empty.
     pub uid: Name,
-    /// `message`, where it says more than reason and causes do (a quota's limits, a webhook's words); else empty.
+    /// Empty unless the message adds to the reason and causes, as a quota's limits or a webhook's message do.
     pub message: Name,
 }
 
@@ -23,9 +23,9 @@ pub struct Status {
 pub enum Reason {
     /// 404.
     NotFound,
-    /// 409: the name is taken.
+    /// 409: an object with this name exists.
     AlreadyExists,
-    /// 409: a precondition or a version does not hold.
+    /// 409: a precondition failed, or the resource version is outdated.
     Conflict,
     /// 422.
     Invalid,
@@ -33,9 +33,9 @@ pub enum Reason {
     Forbidden,
     /// 400.
     BadRequest,
-    /// 415: strategic merge of a custom resource.
+    /// 415: a strategic merge patch was sent for a custom resource.
     UnsupportedMediaType,
-    /// 405: the resource has no such verb.
+    /// 405: the resource does not support the verb.
     MethodNotAllowed,
     /// 429.
     TooManyRequests,
@@ -46,7 +46,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// The HTTP code that goes with the reason.
+    /// Returns the HTTP status code for this reason.
     pub fn code(self) -> u16 {
         match self {
             Reason::BadRequest => 400,
@@ -66,37 +66,35 @@ impl Reason {
 /// One entry of `details.causes`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Cause {
-    /// `reason`.
     pub reason: CauseReason,
-    /// `field`.
     pub field: Field,
 }
 
 /// `reason` of a cause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CauseReason {
-    /// A member is missing.
+    /// A required field is missing.
     FieldValueRequired,
-    /// A member has a value that it may not have.
+    /// A field has an invalid value.
     FieldValueInvalid,
-    /// A member is none of the words allowed.
+    /// A field's value is not one of the supported values.
     FieldValueNotSupported,
-    /// A member may not be changed so.
+    /// The change to a field is not allowed.
     FieldValueForbidden,
     /// The namespace is being deleted (NS-4).
     NamespaceTerminating,
 }
 
-/// `field` of a cause; numbers are indices into the list.
+/// The field that a [`Cause`] refers to. A `u32` is a list index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Field {
     /// `metadata.name`.
     Name,
-    /// `metadata.name`, as far as its length goes.
+    /// `metadata.name`, when the name is too long.
     NameLength,
-    /// `metadata.labels`: this key.
+    /// This key of `metadata.labels`.
     LabelKey(Name),
-    /// `metadata.labels`: this value.
+    /// This value of `metadata.labels`.
     LabelValue(Name),
     /// `metadata.namespace`.
     Namespace,
@@ -120,7 +118,7 @@ pub enum Field {
     OwnerName(u32),
     /// `metadata.ownerReferences[i].uid`.
     OwnerUid(u32),
-    /// `metadata.ownerReferences.apiVersion`, as minors before 1.37 say without naming the entry.
+    /// `metadata.ownerReferences.apiVersion`. Versions before 1.37 omit the index.
     AnyOwnerApiVersion,
     /// `metadata.ownerReferences.kind`.
     AnyOwnerKind,
@@ -128,8 +126,8 @@ pub enum Field {
     AnyOwnerName,
     /// `metadata.ownerReferences.uid`.
     AnyOwnerUid,
-    /// `propagationPolicy` of the options.
+    /// The request option `propagationPolicy`.
     PropagationPolicy,
-    /// `dryRun` of the options.
+    /// The request option `dryRun`.
     DryRun,
 }

@@ -1,10 +1,12 @@
-use super::{DefaultPolicy, Kind, Kinds, KnownFrom, Name, Names, Scope, ServedVersion};
+//! The built-in kinds of each Kubernetes version.
+
+use super::{DefaultPolicy, Kind, KindSource, Kinds, Name, Names, Scope, ServedVersion};
 use crate::versions::COMPARED;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Every kind that Kubernetes `1.minor` itself brings (of one that was not compared, the nearest that was), as its discovery would list them. Alpha and beta versions that
-/// nobody switched on are there, but not served.
+/// Returns the built-in kinds of Kubernetes `1.minor`, as discovery lists them. A version outside [`COMPARED`] uses the
+/// nearest one inside it. API versions that are disabled by default are included, but marked as not served.
 pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
     let minor = minor.clamp(*COMPARED.start(), *COMPARED.end());
     let mut kinds = Kinds::default();
@@ -27,7 +29,7 @@ pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
             resource: names.intern(row.resource),
             versions,
             scope: row.scope,
-            known_from: KnownFrom::BuiltIn,
+            known_from: KindSource::BuiltIn,
             custom: false,
             default_policy: row.default_policy(),
             graceful: row.group.is_empty() && row.kind == "Pod",
@@ -52,13 +54,14 @@ struct Row {
     kind: &'static str,
     resource: &'static str,
     scope: Scope,
-    /// The minor since which new objects get `generation: 1`; for pods that is a switch (API-14).
+    /// The first minor version in which new objects get `generation: 1`. For pods, a version switch decides (API-14).
     generation_since: Option<u32>,
-    /// Objects of it are stored, so that they can be listed, watched and deleted; reviews and bindings are not.
+    /// Whether objects are persisted, and so can be listed, watched and deleted. Reviews and bindings are not.
     stored: bool,
     versions: &'static [Version],
 }
 
+/// An API version, with the inclusive range of minor versions that have it.
 struct Version {
     text: &'static str,
     since: u32,
@@ -97,7 +100,7 @@ impl Row {
         }
     }
 
-    /// It can only be created, or only read.
+    /// Marks a kind that can only be created, or only be read.
     const fn unstored(self) -> Self {
         Row {
             stored: false,
@@ -105,7 +108,7 @@ impl Row {
         }
     }
 
-    /// API-11, for the versions that are still served.
+    /// The default deletion policy in the API versions that are still served (API-11).
     fn default_policy(&self) -> DefaultPolicy {
         match (self.group, self.kind) {
             ("", "ReplicationController") | ("batch", "Job") => DefaultPolicy::OrphanDependents,
@@ -125,8 +128,8 @@ const fn on(text: &'static str, since: u32) -> Version {
     }
 }
 
-/// A version that is served by default, and gone after `until`.
-const fn once(text: &'static str, since: u32, until: u32) -> Version {
+/// A version that is served by default, and removed after `until`.
+const fn on_until(text: &'static str, since: u32, until: u32) -> Version {
     Version {
         text,
         since,
@@ -135,7 +138,7 @@ const fn once(text: &'static str, since: u32, until: u32) -> Version {
     }
 }
 
-/// A version that is served only where somebody switched it on.
+/// A version that is disabled by default.
 const fn off(text: &'static str, since: u32, until: u32) -> Version {
     Version {
         text,
@@ -147,7 +150,7 @@ const fn off(text: &'static str, since: u32, until: u32) -> Version {
 
 const NAMESPACED: Scope = Scope::Namespaced;
 const CLUSTER: Scope = Scope::Cluster;
-const NOW: u32 = u32::MAX;
+const LATEST: u32 = u32::MAX;
 const V1: &[Version] = &[on("v1", 0)];
 
 const ADMISSION: &str = "admissionregistration.k8s.io";
@@ -163,15 +166,18 @@ const RESOURCE: &str = "resource.k8s.io";
 const SCHEDULING: &str = "scheduling.k8s.io";
 const STORAGE: &str = "storage.k8s.io";
 
-const FLOW_VERSIONS: &[Version] = &[on("v1", 29), once("v1beta3", 26, 31)];
+const FLOW_VERSIONS: &[Version] = &[on("v1", 29), on_until("v1beta3", 26, 31)];
 const VALIDATING_POLICY_VERSIONS: &[Version] = &[on("v1", 30), off("v1beta1", 28, 33)];
-const MUTATING_POLICY_VERSIONS: &[Version] =
-    &[on("v1", 36), off("v1beta1", 34, NOW), off("v1alpha1", 32, NOW)];
+const MUTATING_POLICY_VERSIONS: &[Version] = &[
+    on("v1", 36),
+    off("v1beta1", 34, LATEST),
+    off("v1alpha1", 32, LATEST),
+];
 const ADDRESS_VERSIONS: &[Version] = &[on("v1", 33), off("v1beta1", 31, 36), off("v1alpha1", 27, 32)];
 const CLAIM_VERSIONS: &[Version] = &[
     on("v1", 34),
-    off("v1beta2", 33, NOW),
-    off("v1beta1", 32, NOW),
+    off("v1beta2", 33, LATEST),
+    off("v1beta1", 32, LATEST),
     off("v1alpha3", 31, 33),
     off("v1alpha2", 26, 30),
 ];
@@ -338,14 +344,14 @@ const TABLE: &[Row] = &[
         "ClusterTrustBundle",
         "clustertrustbundles",
         CLUSTER,
-        &[on("v1", 37), off("v1beta1", 33, NOW), off("v1alpha1", 27, 36)],
+        &[on("v1", 37), off("v1beta1", 33, LATEST), off("v1alpha1", 27, 36)],
     ),
     Row::new(
         CERTIFICATES,
         "PodCertificateRequest",
         "podcertificaterequests",
         NAMESPACED,
-        &[on("v1", 37), off("v1beta1", 35, NOW), off("v1alpha1", 34, 34)],
+        &[on("v1", 37), off("v1beta1", 35, LATEST), off("v1alpha1", 34, 34)],
     ),
     Row::new(COORDINATION, "Lease", "leases", NAMESPACED, V1),
     Row::new(
@@ -354,8 +360,8 @@ const TABLE: &[Row] = &[
         "leasecandidates",
         NAMESPACED,
         &[
-            off("v1beta1", 33, NOW),
-            off("v1alpha2", 32, NOW),
+            off("v1beta1", 33, LATEST),
+            off("v1alpha2", 32, LATEST),
             off("v1alpha1", 31, 31),
         ],
     ),
@@ -382,21 +388,21 @@ const TABLE: &[Row] = &[
         "StorageVersion",
         "storageversions",
         CLUSTER,
-        &[off("v1alpha1", 20, NOW)],
+        &[off("v1alpha1", 20, LATEST)],
     ),
     Row::new(
         LIFECYCLE,
         "Eviction",
         "evictions",
         NAMESPACED,
-        &[off("v1alpha1", 37, NOW)],
+        &[off("v1alpha1", 37, LATEST)],
     ),
     Row::new(
         LIFECYCLE,
         "EvictionRequest",
         "evictionrequests",
         NAMESPACED,
-        &[off("v1alpha1", 37, NOW)],
+        &[off("v1alpha1", 37, LATEST)],
     ),
     Row::new(NETWORKING, "IPAddress", "ipaddresses", CLUSTER, ADDRESS_VERSIONS),
     Row::new(NETWORKING, "Ingress", "ingresses", NAMESPACED, V1).generation(),
@@ -428,7 +434,11 @@ const TABLE: &[Row] = &[
         "DeviceTaintRule",
         "devicetaintrules",
         CLUSTER,
-        &[on("v1", 37), off("v1beta2", 36, NOW), off("v1alpha3", 33, NOW)],
+        &[
+            on("v1", 37),
+            off("v1beta2", 36, LATEST),
+            off("v1alpha3", 33, LATEST),
+        ],
     )
     .generation(),
     Row::new(
@@ -450,7 +460,7 @@ const TABLE: &[Row] = &[
         "ResourcePoolStatusRequest",
         "resourcepoolstatusrequests",
         CLUSTER,
-        &[off("v1alpha3", 36, NOW)],
+        &[off("v1alpha3", 36, LATEST)],
     ),
     Row::new(
         RESOURCE,
@@ -465,7 +475,7 @@ const TABLE: &[Row] = &[
         "CompositePodGroup",
         "compositepodgroups",
         NAMESPACED,
-        &[off("v1alpha3", 37, NOW)],
+        &[off("v1alpha3", 37, LATEST)],
     ),
     Row::new(
         SCHEDULING,
@@ -473,8 +483,8 @@ const TABLE: &[Row] = &[
         "podgroups",
         NAMESPACED,
         &[
-            off("v1beta1", 37, NOW),
-            off("v1alpha3", 37, NOW),
+            off("v1beta1", 37, LATEST),
+            off("v1alpha3", 37, LATEST),
             off("v1alpha2", 36, 36),
         ],
     ),
@@ -485,8 +495,8 @@ const TABLE: &[Row] = &[
         "workloads",
         NAMESPACED,
         &[
-            off("v1beta1", 37, NOW),
-            off("v1alpha3", 37, NOW),
+            off("v1beta1", 37, LATEST),
+            off("v1alpha3", 37, LATEST),
             off("v1alpha2", 36, 36),
             off("v1alpha1", 35, 35),
         ],
@@ -514,7 +524,7 @@ const TABLE: &[Row] = &[
         "StorageVersionMigration",
         "storageversionmigrations",
         CLUSTER,
-        &[on("v1", 37), off("v1beta1", 35, NOW), off("v1alpha1", 30, 34)],
+        &[on("v1", 37), off("v1beta1", 35, LATEST), off("v1alpha1", 30, 34)],
     ),
 ];
 
@@ -530,13 +540,13 @@ mod tests {
     }
 
     #[test]
-    fn every_row_is_a_kind_of_its_own() {
+    fn table_has_no_duplicate_kinds() {
         let kinds = builtin_kinds(&mut Names::default(), 37);
         assert_eq!(kinds.len(), TABLE.len());
     }
 
     #[test]
-    fn raw_deletes_orphan_for_replication_controllers_and_jobs_alone() {
+    fn only_replication_controllers_and_jobs_orphan_by_default() {
         let names = &mut Names::default();
         let kinds = builtin_kinds(names, 37);
         let orphaning: Vec<&str> = kinds
@@ -549,7 +559,7 @@ mod tests {
     }
 
     #[test]
-    fn events_and_what_is_never_stored_are_not_monitored() {
+    fn events_and_unstored_kinds_are_not_monitored() {
         let names = &mut Names::default();
         for (api_version, name) in [
             ("v1", "Event"),
@@ -563,7 +573,7 @@ mod tests {
     }
 
     #[test]
-    fn versions_follow_the_minor() {
+    fn served_versions_depend_on_the_minor_version() {
         let names = &mut Names::default();
         let hpa = kind(names, 37, "autoscaling/v1", "HorizontalPodAutoscaler").unwrap();
         assert_eq!(names.text(hpa.preferred()), "autoscaling/v2");

@@ -1,33 +1,26 @@
 use super::{LabelSelector, List, Name, PodTemplate, WorkloadCondition};
 use alloc::sync::Arc;
 
-/// What is read of a Deployment.
+/// The fields of a Deployment that the controllers read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DeploymentFacts {
-    /// `spec`.
     pub spec: DeploymentSpec,
-    /// `status`.
     pub status: DeploymentStatus,
-    /// Annotations that a controller reads, sorted by the text of their keys.
+    /// The annotations that the controllers read, sorted lexically by key.
     pub annotations: List<(Name, Name)>,
 }
 
 /// `spec` of a Deployment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DeploymentSpec {
-    /// `replicas`, 1 where the API server defaults it.
+    /// Defaults to 1.
     pub replicas: i32,
-    /// `minReadySeconds`.
     pub min_ready_seconds: i32,
-    /// `selector`.
     pub selector: Arc<LabelSelector>,
-    /// `template`.
     pub template: Arc<PodTemplate>,
-    /// `strategy`.
     pub strategy: Strategy,
-    /// `revisionHistoryLimit`; `None` keeps everything.
+    /// `None` keeps all old ReplicaSets.
     pub revision_history_limit: Option<i32>,
-    /// `paused`.
     pub paused: bool,
     /// `progressDeadlineSeconds`; `None` for no deadline.
     pub progress_deadline_seconds: Option<i32>,
@@ -47,42 +40,34 @@ pub struct Strategy {
 /// `spec.strategy.type`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StrategyKind {
-    /// Old pods go as new ones come.
+    /// Replace old pods gradually.
     RollingUpdate,
-    /// All old pods go before the first new one comes.
+    /// Delete all old pods before creating new ones.
     Recreate,
-    /// Any other word, which is an error in each sync.
+    /// An unknown strategy, which fails every sync.
     Other(Name),
 }
 
-/// A number, or a text that should be a percentage.
+/// An `IntOrString` whose string form should be a percentage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum IntOrPercent {
-    /// A number.
     Int(i32),
-    /// A text such as `25%`.
+    /// A string such as `25%`. It has not been validated.
     Text(Name),
 }
 
 /// `status` of a Deployment.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DeploymentStatus {
-    /// `observedGeneration`.
     pub observed_generation: i64,
-    /// `replicas`.
     pub replicas: i32,
-    /// `updatedReplicas`.
     pub updated_replicas: i32,
-    /// `readyReplicas`.
     pub ready_replicas: i32,
-    /// `availableReplicas`.
     pub available_replicas: i32,
-    /// `unavailableReplicas`.
     pub unavailable_replicas: i32,
     /// `terminatingReplicas`, from 1.35.
     pub terminating_replicas: Option<i32>,
     /// `collisionCount`; absent and 0 give different hashes (HS-3).
     pub collision_count: Option<i32>,
-    /// `conditions`, in their order.
     pub conditions: List<WorkloadCondition>,
 }

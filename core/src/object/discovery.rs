@@ -2,41 +2,40 @@ use super::{List, Name, Names};
 use crate::sorted::sort_by;
 use alloc::vec::Vec;
 
-/// Why discovery does not list everything that the API server serves.
+/// A failure of API discovery.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum DiscoveryFailure {
-    /// These group versions do not answer, sorted as the API server's message lists them; everything else is listed.
+    /// Discovery fails for these group versions only. They are sorted as in the API server's error message.
     Groups(List<GroupFailure>),
-    /// Discovery fails as a whole with this error, though it may have listed everything all the same.
+    /// The discovery call fails with this error, although it may still have returned every resource.
     Whole(Name),
 }
 
-/// One group version that does not answer.
+/// A group version whose discovery fails.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct GroupFailure {
-    /// The group version: `group/version`, or the version alone in the core group.
+    /// `group/version`, or only the version for the core group.
     pub group_version: Name,
-    /// What is wrong with it.
     pub error: GroupError,
 }
 
-/// What is wrong with a group version.
+/// The reason why discovery of a group version fails.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum GroupError {
     /// The server behind its APIService is currently unable to handle the request.
     Unavailable,
-    /// What was discovered of it before is stale.
+    /// The cached discovery document is stale.
     Stale,
-    /// Another error, in its own words.
+    /// Any other error, with its message.
     Other(Name),
 }
 
 impl DiscoveryFailure {
-    /// The failure of these group versions; `None` when there are none. Of two errors of one group version the first
-    /// counts.
-    pub fn of_groups(names: &Names, groups: impl IntoIterator<Item = GroupFailure>) -> Option<Self> {
+    /// Creates a failure of these group versions, or returns `None` if there are none. If a group version is repeated,
+    /// its first error is used.
+    pub fn from_groups(names: &Names, groups: impl IntoIterator<Item = GroupFailure>) -> Option<Self> {
         let mut groups: Vec<GroupFailure> = groups.into_iter().collect();
-        // A colon follows each group version in the message, and its place among the digits counts.
+        // Upstream sorts the `<group version>: <error>` strings. Because ':' sorts after digits, v10 precedes v1.
         let text = |name: Name| names.text(name).bytes().chain(*b":");
         sort_by(&mut groups, |left, right| {
             text(left.group_version).cmp(text(right.group_version))
@@ -45,8 +44,8 @@ impl DiscoveryFailure {
         (!groups.is_empty()).then(|| DiscoveryFailure::Groups(groups.into()))
     }
 
-    /// Whether this group version is one of those that do not answer.
-    pub fn concerns(&self, group_version: Name) -> bool {
+    /// Whether this group version is listed as failing.
+    pub fn affects(&self, group_version: Name) -> bool {
         match self {
             DiscoveryFailure::Groups(groups) => groups
                 .iter()
@@ -68,12 +67,12 @@ mod tests {
             error: GroupError::Stale,
         };
         let (v1, v10, other) = (failure("a/v1"), failure("a/v10"), failure("b/v1"));
-        let failed = DiscoveryFailure::of_groups(names, [other, v1, v10, v1]);
+        let failed = DiscoveryFailure::from_groups(names, [other, v1, v10, v1]);
         assert_eq!(
             failed,
             Some(DiscoveryFailure::Groups([v10, v1, other].into_iter().collect()))
         );
-        assert!(failed.is_some_and(|failed| failed.concerns(v10.group_version)));
-        assert_eq!(DiscoveryFailure::of_groups(names, []), None);
+        assert!(failed.is_some_and(|failed| failed.affects(v10.group_version)));
+        assert_eq!(DiscoveryFailure::from_groups(names, []), None);
     }
 }

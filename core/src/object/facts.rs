@@ -1,106 +1,98 @@
 use super::{
     ConditionFact, DeploymentFacts, LeaseFacts, List, Name, NodeFacts, PodDetail, ReplicaSetFacts,
-    RevisedSetFacts, RevisionFacts,
+    RevisionFacts, RevisionOwnerFacts,
 };
 use alloc::sync::Arc;
 
-/// What a controller reads outside metadata, by kind. Everything else of spec and status is dropped while parsing.
+/// The `spec` and `status` fields that the controllers read, by kind.
+///
+/// The variants from `Node` onwards are used only if a controller that reads them is enabled.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum Facts {
-    /// Nothing is read of this kind but its metadata.
+    /// Only the object's metadata is read.
     #[default]
     None,
-    /// A pod.
     Pod(PodFacts),
-    /// A namespace.
     Namespace(Arc<NamespaceFacts>),
     /// A CustomResourceDefinition.
     Crd(CrdFacts),
-    /// An IPAddress, which the API server's own allocator removes with its Service.
+    /// An IPAddress. The API server's allocator deletes it together with its Service.
     IpAddress(IpAddressFacts),
-    /// A node, where a controller of nodes runs.
     Node(Arc<NodeFacts>),
-    /// A lease, where a controller of nodes runs.
     Lease(LeaseFacts),
-    /// A ReplicaSet, where the controllers of workloads run.
     ReplicaSet(Arc<ReplicaSetFacts>),
-    /// A Deployment, where the controllers of workloads run.
     Deployment(Arc<DeploymentFacts>),
-    /// A StatefulSet or DaemonSet, where its controller runs.
-    RevisedSet(Arc<RevisedSetFacts>),
-    /// A ControllerRevision, where a controller of such runs.
+    /// A StatefulSet or DaemonSet.
+    RevisedSet(Arc<RevisionOwnerFacts>),
+    /// A ControllerRevision.
     Revision(Arc<RevisionFacts>),
 }
 
-/// What is read of a pod.
+/// The fields of a pod that the controllers read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PodFacts {
     /// `spec.nodeName`; empty when unscheduled.
     pub node: Name,
     /// `status.phase`.
     pub phase: PodPhase,
-    /// `spec.terminationGracePeriodSeconds`, 30 where the API server defaults it.
+    /// `spec.terminationGracePeriodSeconds`. Defaults to 30.
     pub termination_grace_period_s: i64,
-    /// What only some controllers read, where one of them runs.
+    /// Further fields, present only if a controller that reads them is enabled.
     pub detail: Option<Arc<PodDetail>>,
 }
 
 /// `status.phase` of a pod.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum PodPhase {
-    /// Accepted, not yet running, and what a pod without a phase is.
+    /// The pod is accepted but not yet running. Also used if the phase is missing.
     #[default]
     Pending,
-    /// At least one container runs.
+    /// At least one container is running.
     Running,
-    /// All containers ended well.
+    /// All containers terminated successfully.
     Succeeded,
-    /// All containers ended, at least one badly.
+    /// All containers terminated, and at least one failed.
     Failed,
-    /// The node does not answer.
+    /// The node does not report the pod's state.
     Unknown,
 }
 
 impl PodPhase {
-    /// Succeeded or Failed: nothing is left to stop, so deletion has no grace (API-12).
+    /// Whether the phase is `Succeeded` or `Failed`. Such a pod is deleted without a grace period (API-12).
     pub fn is_finished(self) -> bool {
         matches!(self, PodPhase::Succeeded | PodPhase::Failed)
     }
 }
 
-/// What is read of a namespace.
+/// The fields of a namespace that the controllers read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct NamespaceFacts {
     /// `spec.finalizers`.
     pub spec_finalizers: List<Name>,
     /// `status.phase`.
     pub phase: NamespacePhase,
-    /// `status.conditions`, in their order.
+    /// `status.conditions`.
     pub conditions: List<ConditionFact>,
 }
 
 /// `status.phase` of a namespace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum NamespacePhase {
-    /// In use.
     #[default]
     Active,
-    /// Being deleted.
     Terminating,
 }
 
-/// What is read of a CustomResourceDefinition: the kind that it defines (`None` where its spec was unreadable).
+/// The fields of a CustomResourceDefinition that the controllers read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CrdFacts {
-    /// The defined kind in the kinds table.
+    /// The kind that the CRD defines, or `None` if its spec could not be parsed.
     pub defines: Option<super::KindId>,
 }
 
-/// What is read of an IPAddress: the Service that it belongs to.
+/// The Service that an IPAddress belongs to (`spec.parentRef`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct IpAddressFacts {
-    /// Namespace of the Service.
     pub parent_namespace: Name,
-    /// Name of the Service.
     pub parent_name: Name,
 }

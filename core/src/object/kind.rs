@@ -10,42 +10,40 @@ pub struct KindId(pub u32);
 /// Whether objects of a kind live in namespaces.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Scope {
-    /// In a namespace.
     Namespaced,
-    /// In none.
     Cluster,
 }
 
 /// What a DELETE without a policy does to dependents (API-11).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DefaultPolicy {
-    /// Background.
+    /// Background deletion.
     DeleteDependents,
     /// Dependents are orphaned: v1 ReplicationControllers and batch/v1 Jobs.
     OrphanDependents,
-    /// The collector's finalizers are never set: events.
+    /// The garbage collector's finalizers are never set. This applies to events.
     Unsupported,
 }
 
-/// Where the knowledge about a kind comes from; anything but the first three is an assumption that verdicts name.
+/// The source of the information about a kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum KnownFrom {
+pub enum KindSource {
     /// Built into Kubernetes.
     BuiltIn,
-    /// A CustomResourceDefinition among the objects.
+    /// Defined by a CustomResourceDefinition in the input.
     Crd,
-    /// Stated by discovery, or by the scenario (`kinds:`) in its place.
+    /// Listed by discovery, or in a scenario's `kinds`.
     Stated,
-    /// Only objects of it were seen: that it is served, and its scope, are assumed from them.
+    /// Inferred from objects of the kind. Its scope and that it is served are assumptions, which verdicts report.
     Objects,
 }
 
 /// One version of a kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ServedVersion {
-    /// `group/version`, or the version alone in the core group.
+    /// `group/version`, or only the version for the core group.
     pub api_version: Name,
-    /// Whether the API server serves it now.
+    /// Whether the API server currently serves this version.
     pub served: bool,
 }
 
@@ -54,29 +52,27 @@ pub struct ServedVersion {
 pub struct Kind {
     /// API group; empty for core.
     pub group: Name,
-    /// Kind.
     pub kind: Name,
-    /// Resource (plural).
+    /// The plural resource name.
     pub resource: Name,
-    /// Its versions, the preferred one first.
+    /// The API versions, starting with the preferred one.
     pub versions: Vec<ServedVersion>,
-    /// Scope.
     pub scope: Scope,
-    /// Where this knowledge comes from.
-    pub known_from: KnownFrom,
-    /// A custom resource: strategic-merge patches are refused (API-18), any qualified finalizer is fine (API-3).
+    pub known_from: KindSource,
+    /// Whether this is a custom resource. Those reject strategic merge patches (API-18), and accept any qualified name
+    /// as a finalizer (API-3).
     pub custom: bool,
-    /// What DELETE does without a policy.
     pub default_policy: DefaultPolicy,
-    /// DELETE has a grace period: pods.
+    /// Whether deletion has a grace period. Only pods do.
     pub graceful: bool,
-    /// Objects get `generation: 1` when created; pods not before 1.33 (API-14).
+    /// Whether new objects get `generation: 1`. Pods do so only from 1.33 (API-14).
     pub has_generation: bool,
-    /// Verbs delete, list and watch are all there, and the kind is not ignored (C-16, GC-70): the collector watches it.
+    /// Whether the garbage collector watches the kind: it supports delete, list and watch, and is not on the ignore
+    /// list (C-16, GC-70).
     pub monitored: bool,
 }
 
-/// Every kind of one world: the REST mapper's and the API server's knowledge.
+/// The table of all kinds in a world, shared by the API server and the REST mapper.
 #[derive(Clone, Debug, Default)]
 pub struct Kinds {
     table: Vec<Kind>,
@@ -86,11 +82,13 @@ pub struct Kinds {
 }
 
 impl Kinds {
-    /// Adds `kind`, or replaces what was known of the same group and kind. Returns its id.
+    /// Adds `kind`, or replaces the entry with the same group and kind. Returns its ID.
     pub fn add(&mut self, kind: Kind) -> KindId {
         self.revision += 1;
         let known = self.by_group.get(&(kind.group, kind.kind)).copied();
-        let id = known.unwrap_or(KindId(u32::try_from(self.table.len()).expect("kinds fit u32")));
+        let id = known.unwrap_or(KindId(
+            u32::try_from(self.table.len()).expect("the number of kinds fits in u32"),
+        ));
         for version in &kind.versions {
             self.by_version.insert((version.api_version, kind.kind), id);
         }
@@ -102,10 +100,12 @@ impl Kinds {
         id
     }
 
-    /// Adds a kind that is not served before its definition is created, as a string is interned: nothing that happens
-    /// depends on it till then. What is known of the same group and kind stays as it is. Returns its id.
+    /// Reserves an ID for a kind whose CRD has not been created yet, and returns it.
+    ///
+    /// The kind is added as not served and [`Kinds::revision`] stays the same, so the simulation is not affected. An
+    /// existing entry with the same group and kind is left unchanged.
     pub fn declare(&mut self, mut kind: Kind) -> KindId {
-        if let Some(known) = self.of_group(kind.group, kind.kind) {
+        if let Some(known) = self.find_by_group(kind.group, kind.kind) {
             return known;
         }
         for version in &mut kind.versions {
@@ -117,25 +117,24 @@ impl Kinds {
         id
     }
 
-    /// Declares what a later table of the same world knows beside what this one does, under the same ids.
+    /// Declares the additional kinds of `later`, a newer copy of this table, under the same IDs.
     pub fn declare_later(&mut self, later: &Kinds) {
         for kind in later.table.get(self.table.len()..).unwrap_or_default() {
             self.declare(kind.clone());
         }
     }
 
-    /// The kind with this id.
     pub fn get(&self, id: KindId) -> &Kind {
         &self.table[id.0 as usize]
     }
 
-    /// The kind with this id, to change it (a version that is no longer served, a removed CRD).
+    /// Returns a kind for modification, for example to stop serving a version. Increments the revision.
     pub fn get_mut(&mut self, id: KindId) -> &mut Kind {
         self.revision += 1;
         &mut self.table[id.0 as usize]
     }
 
-    /// What the REST mapper answers for `apiVersion` and `kind`: only what is served now.
+    /// Looks up a kind as the REST mapper does. Returns `None` unless this version is currently served.
     pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
         let id = self.known(api_version, kind)?;
         let served = self
@@ -146,22 +145,22 @@ impl Kinds {
         served.then_some(id)
     }
 
-    /// The kind that has this version, served or not.
+    /// Looks up a kind by API version, whether or not that version is served.
     pub fn known(&self, api_version: Name, kind: Name) -> Option<KindId> {
         self.by_version.get(&(api_version, kind)).copied()
     }
 
-    /// The kind of this group and kind.
-    pub fn of_group(&self, group: Name, kind: Name) -> Option<KindId> {
+    /// Looks up a kind by API group, in any version.
+    pub fn find_by_group(&self, group: Name, kind: Name) -> Option<KindId> {
         self.by_group.get(&(group, kind)).copied()
     }
 
-    /// All ids, in the order in which the kinds were added.
+    /// Returns all IDs in insertion order.
     pub fn ids(&self) -> impl DoubleEndedIterator<Item = KindId> + use<> {
-        (0..u32::try_from(self.table.len()).expect("kinds fit u32")).map(KindId)
+        (0..u32::try_from(self.table.len()).expect("the number of kinds fits in u32")).map(KindId)
     }
 
-    /// All ids sorted by group, version and resource, the order taken where Go's is that of a map.
+    /// Returns all IDs sorted by group, version and resource. This order is used where upstream iterates over a map.
     pub fn sorted(&self, names: &Names) -> Vec<KindId> {
         let mut ids: Vec<KindId> = self.ids().collect();
         sort_by(&mut ids, |&left, &right| {
@@ -174,24 +173,22 @@ impl Kinds {
         ids
     }
 
-    /// Another number after each change: what was learnt from the table of the same number is still so.
+    /// Returns a counter that increases with each change, for invalidating cached lookups.
     pub fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// How many kinds there are.
     pub fn len(&self) -> usize {
         self.table.len()
     }
 
-    /// Whether no kind is known.
     pub fn is_empty(&self) -> bool {
         self.table.is_empty()
     }
 }
 
 impl Kind {
-    /// The apiVersion that monitors and lists use: the first served one, or the first where none is served.
+    /// Returns the `apiVersion` that monitors and lists use: the first served one, or else the first one.
     pub fn preferred(&self) -> Name {
         let served = self.versions.iter().find(|version| version.served);
         served
@@ -204,7 +201,7 @@ impl Kind {
         self.versions.iter().any(|version| version.served)
     }
 
-    /// Whether the resource has the verb delete: what the collector watches has it, and so have the events that it
+    /// Whether the resource supports the delete verb. Monitored kinds do, and so do events, which the garbage collector
     /// ignores (C-16).
     pub fn is_deletable(&self) -> bool {
         self.monitored || self.default_policy == DefaultPolicy::Unsupported

@@ -1,8 +1,8 @@
 use super::Time;
 
-/// What is read of a Lease: a node's sign of life. The node controller never reads its duration (KL-2).
+/// The fields of a node's heartbeat Lease that the node lifecycle controller reads. It ignores the duration (KL-2).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LeaseFacts {
-    /// `spec.renewTime`, in microseconds.
+    /// `spec.renewTime`, with microsecond precision.
     pub renew_time: Option<Time>,
 }

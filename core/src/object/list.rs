@@ -2,12 +2,11 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Deref;
 
-/// A short immutable list shared between an object's versions; the empty one, by far the commonest, allocates nothing.
+/// A short immutable list that the versions of an object share. An empty list, the most common case, does not allocate.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct List<T>(Option<Arc<[T]>>);
 
 impl<T> List<T> {
-    /// The list with nothing in it.
     pub const EMPTY: List<T> = List(None);
 }
 

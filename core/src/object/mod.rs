@@ -1,8 +1,8 @@
-//! Metadata-only objects, their kinds, and the few facts that the controllers read.
+//! Kubernetes objects and their kinds. An object consists of its metadata and the [`Facts`] that the controllers read.
 
 mod api_status;
 mod builtin;
-mod condition;
+mod condition_status;
 mod deployment;
 mod discovery;
 mod facts;
@@ -12,41 +12,42 @@ mod lease;
 mod list;
 mod meta;
 mod name;
+mod namespace_condition;
 mod node;
 mod pod_detail;
 mod pod_template;
 mod replica_set;
-mod revised_set;
+mod revision;
 mod selector;
-mod status;
 mod sync_error;
 mod time;
 mod timestamp;
 mod workload_condition;
 
+pub use crate::compat::renamed::object::*;
 pub use api_status::{Cause, CauseReason, Field, Reason, Status};
 pub use builtin::builtin_kinds;
-pub use condition::{
-    ConditionFact, ConditionMessage, ContentFailure, ContentFault, FinalizerCount, ResourceCount,
-};
+pub use condition_status::ConditionStatus;
 pub use deployment::{
     DeploymentFacts, DeploymentSpec, DeploymentStatus, IntOrPercent, Strategy, StrategyKind,
 };
 pub use discovery::{DiscoveryFailure, GroupError, GroupFailure};
 pub use facts::{CrdFacts, Facts, IpAddressFacts, NamespaceFacts, NamespacePhase, PodFacts, PodPhase};
 pub use fields::merge_fields;
-pub use kind::{DefaultPolicy, Kind, KindId, Kinds, KnownFrom, Scope, ServedVersion};
+pub use kind::{DefaultPolicy, Kind, KindId, KindSource, Kinds, Scope, ServedVersion};
 pub use lease::LeaseFacts;
 pub use list::List;
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
+pub use namespace_condition::{
+    ConditionFact, ConditionMessage, ContentFailure, ContentFault, FinalizerCount, ResourceCount,
+};
 pub use node::{NodeCondition, NodeFacts, Taint};
 pub use pod_detail::{PodCondition, PodDetail, Toleration, TolerationOperator};
 pub use pod_template::PodTemplate;
 pub use replica_set::{ReplicaSetFacts, ReplicaSetSpec, ReplicaSetStatus};
-pub use revised_set::{RevisedSetFacts, RevisedSetSpec, RevisedSetStatus, RevisionFacts};
+pub use revision::{RevisionFacts, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus};
 pub use selector::{Expression, LabelSelector, Operator};
-pub use status::ConditionStatus;
 pub use sync_error::{ApiError, CannotAdopt, Stale, SyncError};
 pub use time::{Duration, Time};
 pub(crate) use timestamp::parse_api_time;

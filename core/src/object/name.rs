@@ -1,3 +1,5 @@
+//! String interning, and the names that every world has.
+
 use crate::hashed::{Index, fold_hash};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -6,26 +8,27 @@ use core::hash::Hasher;
 use core::ops::Range;
 use fnv::FnvHasher;
 
-/// An interned string: equal names are equal numbers. The order of names is that of interning, not that of their text;
-/// [`Names::compare`] compares texts.
+/// An interned string. Use [`Names::text`] to resolve it.
+///
+/// Names are ordered by when they were interned. Use [`Names::compare`] for lexical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Name(u32);
 
 impl Name {
-    /// Its number: names are numbered from 0 without gaps, so that a plain list can be indexed by them.
+    /// Returns the name's index. Indexes are dense and start at 0, so they can index a vector.
     pub const fn index(self) -> usize {
         self.0 as usize
     }
 }
 
-/// The strings of one world, each once. It only grows.
+/// The string interner of one world. Strings are never removed.
 #[derive(Clone, Debug)]
 pub struct Names {
     text: String,
     ends: Vec<u32>,
     hashes: Vec<u64>,
     table: Index,
-    /// By uid, the name of the text that [`Names::fields`] returns.
+    /// Maps a UID to the interned JSON that [`Names::fields`] returns.
     fields: crate::Map<Name, Name>,
 }
 
@@ -39,27 +42,23 @@ macro_rules! well_known {
 }
 
 well_known! {
-    /// The empty string: no namespace, no group, a member left out.
+    /// The empty string, also used for an absent namespace, group or field.
     EMPTY = 0 "";
-    /// The finalizer with which the collector orphans dependents (C-1).
+    /// The finalizer that makes the garbage collector orphan dependents (C-1).
     ORPHAN = 1 "orphan";
-    /// The finalizer with which the collector waits for blocking dependents (C-1).
+    /// The finalizer that makes the garbage collector wait for blocking dependents (C-1).
     FOREGROUND_DELETION = 2 "foregroundDeletion";
-    /// The third standard finalizer without a prefix (C-1), and the token in a namespace's `spec.finalizers` (NS-11).
+    /// The namespace controller's entry in `spec.finalizers` (NS-11). It is also a standard finalizer name (C-1).
     KUBERNETES = 3 "kubernetes";
     /// The apiVersion and version of the core group.
     V1 = 4 "v1";
-    /// Kind of pods.
     POD = 5 "Pod";
-    /// Kind of namespaces.
     NAMESPACE = 6 "Namespace";
-    /// Kind of events, which may never own anything (API-1).
+    /// Events cannot be owners (API-1).
     EVENT = 7 "Event";
-    /// The finalizer of a CustomResourceDefinition whose instances are still there.
+    /// The finalizer that blocks the removal of a CustomResourceDefinition until its custom resources are deleted.
     CUSTOM_RESOURCE_CLEANUP = 8 "customresourcecleanup.apiextensions.k8s.io";
-    /// Status of a condition that holds.
     TRUE = 9 "True";
-    /// Status of a condition that does not hold.
     FALSE = 10 "False";
     /// Condition of a namespace: discovery is incomplete (NS-15).
     NAMESPACE_DELETION_DISCOVERY_FAILURE = 11 "NamespaceDeletionDiscoveryFailure";
@@ -89,15 +88,12 @@ well_known! {
     SOME_FINALIZERS_REMAIN = 23 "SomeFinalizersRemain";
     /// Reason of NamespaceFinalizersRemaining, when False.
     CONTENT_HAS_NO_FINALIZERS = 24 "ContentHasNoFinalizers";
-    /// Kind of nodes.
     NODE = 25 "Node";
-    /// Kind of leases.
     LEASE = 26 "Lease";
-    /// Group of leases.
     COORDINATION_GROUP = 27 "coordination.k8s.io";
-    /// Where the nodes' leases are (K-15).
+    /// The namespace of the node leases (K-15).
     NODE_LEASE_NAMESPACE = 28 "kube-node-lease";
-    /// The resource of leases, as the circuit breaker writes it.
+    /// The group resource of leases, in the form that the circuit breaker uses.
     LEASES_RESOURCE = 29 "leases.coordination.k8s.io";
     /// Condition of nodes and pods.
     READY = 30 "Ready";
@@ -113,49 +109,41 @@ well_known! {
     NODE_STATUS_NEVER_UPDATED = 35 "NodeStatusNeverUpdated";
     /// Reason of a condition that the kubelet stopped posting (NL-13).
     NODE_STATUS_UNKNOWN = 36 "NodeStatusUnknown";
-    /// Effect of a taint: new pods keep away.
+    /// Taint effect: new pods are not scheduled on the node.
     NO_SCHEDULE = 37 "NoSchedule";
-    /// Effect of a taint: pods that do not tolerate it go.
+    /// Taint effect: pods that do not tolerate the taint are evicted.
     NO_EXECUTE = 38 "NoExecute";
     /// Taint: Ready is False.
     TAINT_NOT_READY = 39 "node.kubernetes.io/not-ready";
     /// Taint: Ready is Unknown.
     TAINT_UNREACHABLE = 40 "node.kubernetes.io/unreachable";
-    /// Taint: memory is short.
     TAINT_MEMORY_PRESSURE = 41 "node.kubernetes.io/memory-pressure";
-    /// Taint: disk is short.
     TAINT_DISK_PRESSURE = 42 "node.kubernetes.io/disk-pressure";
-    /// Taint: process ids are short.
     TAINT_PID_PRESSURE = 43 "node.kubernetes.io/pid-pressure";
-    /// Taint: no network.
     TAINT_NETWORK_UNAVAILABLE = 44 "node.kubernetes.io/network-unavailable";
     /// Taint: the node is cordoned.
     TAINT_UNSCHEDULABLE = 45 "node.kubernetes.io/unschedulable";
-    /// Label: the zone of a node.
     ZONE_LABEL = 46 "topology.kubernetes.io/zone";
-    /// Label: the region of a node.
     REGION_LABEL = 47 "topology.kubernetes.io/region";
-    /// Label: the zone of a node, as it was written first.
+    /// The deprecated form of [`Name::ZONE_LABEL`].
     BETA_ZONE_LABEL = 48 "failure-domain.beta.kubernetes.io/zone";
-    /// Label: the region of a node, as it was written first.
+    /// The deprecated form of [`Name::REGION_LABEL`].
     BETA_REGION_LABEL = 49 "failure-domain.beta.kubernetes.io/region";
-    /// Label: the node does not count in its zone (K-16).
+    /// Label that excludes a node from its zone's disruption checks (K-16).
     EXCLUDE_DISRUPTION = 50 "node.kubernetes.io/exclude-disruption";
-    /// Label: the operating system of a node.
     OS_LABEL = 51 "kubernetes.io/os";
-    /// Label: the processor of a node.
     ARCH_LABEL = 52 "kubernetes.io/arch";
-    /// Label: the operating system of a node, as it was written first.
+    /// The deprecated form of [`Name::OS_LABEL`].
     BETA_OS_LABEL = 53 "beta.kubernetes.io/os";
-    /// Label: the processor of a node, as it was written first.
+    /// The deprecated form of [`Name::ARCH_LABEL`].
     BETA_ARCH_LABEL = 54 "beta.kubernetes.io/arch";
     /// Condition of a pod that is about to be evicted (TE-7).
     DISRUPTION_TARGET = 55 "DisruptionTarget";
-    /// Its reason when taint eviction deletes the pod.
+    /// Reason of DisruptionTarget when taint eviction deletes the pod.
     DELETION_BY_TAINT_MANAGER = 56 "DeletionByTaintManager";
-    /// Its message then.
+    /// Message of DisruptionTarget when taint eviction deletes the pod.
     DELETION_BY_TAINT_MANAGER_MESSAGE = 57 "Taint manager: deleting due to NoExecute taint";
-    /// Reason of Ready that kubelets post.
+    /// Reason of Ready, when True.
     KUBELET_READY = 58 "KubeletReady";
     /// Reason of Ready, when False.
     KUBELET_NOT_READY = 59 "KubeletNotReady";
@@ -190,7 +178,7 @@ impl Default for Names {
 }
 
 impl Names {
-    /// The name of `text`, made if it is new.
+    /// Returns the name for `text`, interning it if it is new.
     pub fn intern(&mut self, text: &str) -> Name {
         let hash = hash(text);
         if let Some(found) = self
@@ -208,19 +196,18 @@ impl Names {
         Name(index)
     }
 
-    /// The name of `text` if something has it.
+    /// Returns the name for `text` if it is already interned.
     pub fn find(&self, text: &str) -> Option<Name> {
         self.table
             .find(fold_hash(hash(text)), |index| self.at(index as u32) == text)
             .map(|index| Name(index as u32))
     }
 
-    /// The text of `name`.
     pub fn text(&self, name: Name) -> &str {
         self.at(name.0)
     }
 
-    /// Whether `name` has this text. Most texts differ in length, which is checked first.
+    /// Whether `name` resolves to `text`. Most strings differ in length, which is checked first.
     #[inline]
     pub(crate) fn is(&self, name: Name, text: &str) -> bool {
         let span = self.span(name.0);
@@ -257,19 +244,19 @@ impl Names {
         }
     }
 
-    /// Every name with its text, in the order of interning.
+    /// Iterates over all names and their strings, in interning order.
     pub fn iter(&self) -> impl Iterator<Item = (Name, &str)> {
         (0..)
             .take(self.ends.len())
             .map(|index| (Name(index), self.at(index)))
     }
 
-    /// How many different strings there are.
+    /// Returns the number of interned strings.
     pub fn len(&self) -> usize {
         self.ends.len()
     }
 
-    /// Whether there are no strings; never true, since the well-known ones are always there.
+    /// Always false, because the well-known names are always interned.
     pub fn is_empty(&self) -> bool {
         self.ends.is_empty()
     }

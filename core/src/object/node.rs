@@ -1,24 +1,22 @@
 use super::{ConditionStatus, List, Name, Time};
 
-/// What is read of a Node.
+/// The fields of a Node that the controllers read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct NodeFacts {
-    /// `spec.taints`, in their order.
+    /// `spec.taints`.
     pub taints: List<Taint>,
-    /// `status.conditions`, in their order.
+    /// `status.conditions`.
     pub conditions: List<NodeCondition>,
     /// `spec.unschedulable`.
     pub unschedulable: bool,
 }
 
-/// One entry of a Node's `status.conditions`; its message is not kept.
+/// One entry of a Node's `status.conditions`, without its message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeCondition {
     /// `type`.
     pub kind: Name,
-    /// `status`.
     pub status: ConditionStatus,
-    /// `reason`.
     pub reason: Name,
     /// `lastHeartbeatTime`, in whole seconds.
     pub last_heartbeat: Option<Time>,
@@ -26,21 +24,18 @@ pub struct NodeCondition {
     pub last_transition: Option<Time>,
 }
 
-/// One entry of a Node's `spec.taints`. Key and effect together are its identity.
+/// One entry of a Node's `spec.taints`. A taint is identified by its key and effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Taint {
-    /// `key`.
     pub key: Name,
-    /// `value`.
     pub value: Name,
-    /// `effect`.
     pub effect: Name,
     /// `timeAdded`, in whole seconds.
     pub time_added: Option<Time>,
 }
 
 impl NodeFacts {
-    /// The condition of this type.
+    /// Returns the condition of this type.
     pub fn condition(&self, kind: Name) -> Option<&NodeCondition> {
         self.conditions.iter().find(|condition| condition.kind == kind)
     }
@@ -52,7 +47,7 @@ impl NodeFacts {
 }
 
 impl Taint {
-    /// Whether this is the taint with this key and effect.
+    /// Whether the taint has this key and effect.
     pub fn is(&self, key: Name, effect: Name) -> bool {
         self.key == key && self.effect == effect
     }

@@ -1,14 +1,14 @@
 use super::{ConditionStatus, List, Name, Time};
 
-/// What some controllers read of a pod beyond [`PodFacts`](super::PodFacts). It is kept only where such a controller
-/// runs, so that a plain pod costs no more than before.
+/// Pod fields in addition to [`PodFacts`](super::PodFacts). To save memory, they are stored only if a controller that
+/// reads them is enabled.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct PodDetail {
-    /// `status.conditions`, in their order.
+    /// `status.conditions`.
     pub conditions: List<PodCondition>,
-    /// `spec.tolerations`, in their order.
+    /// `spec.tolerations`.
     pub tolerations: List<Toleration>,
-    /// Annotation `controller.kubernetes.io/pod-deletion-cost`; 0 where it is missing or no valid number.
+    /// The `controller.kubernetes.io/pod-deletion-cost` annotation, or 0 if it is missing or invalid.
     pub deletion_cost: i32,
     /// The largest `restartCount` of `status.containerStatuses`.
     pub restarts: i32,
@@ -21,43 +21,37 @@ pub struct PodDetail {
 pub struct PodCondition {
     /// `type`.
     pub kind: Name,
-    /// `status`.
     pub status: ConditionStatus,
-    /// `reason`.
     pub reason: Name,
-    /// `message`.
     pub message: Name,
     /// `lastTransitionTime`, in whole seconds.
     pub last_transition: Option<Time>,
-    /// `observedGeneration`; 0 for none. Nothing depends on what other controllers say there, so that it is not read from
-    /// files.
+    /// 0 if absent. It is not parsed from input files, because nothing depends on values that other controllers set.
     pub observed_generation: i64,
 }
 
 /// One entry of a pod's `spec.tolerations`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Toleration {
-    /// `key`; empty for any.
+    /// Empty to match any key.
     pub key: Name,
-    /// `operator`.
     pub operator: TolerationOperator,
-    /// `value`.
     pub value: Name,
-    /// `effect`; empty for any.
+    /// Empty to match any effect.
     pub effect: Name,
-    /// `tolerationSeconds`; `None` for as long as the taint stands.
+    /// `tolerationSeconds`. `None` tolerates the taint indefinitely.
     pub seconds: Option<i64>,
 }
 
 /// `operator` of a toleration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum TolerationOperator {
-    /// The values are equal; what an empty operator means.
+    /// Matches an equal value. An empty operator means this too.
     #[default]
     Equal,
-    /// Any value.
+    /// Matches any value.
     Exists,
-    /// A word that never matches (TE-10).
+    /// An unknown operator, which never matches (TE-10).
     Other,
     /// The taint's value is a smaller number.
     Lt,
@@ -66,8 +60,8 @@ pub enum TolerationOperator {
 }
 
 impl TolerationOperator {
-    /// What a word stands for; nothing where it is missing.
-    pub fn of_text(text: &str) -> Self {
+    /// Parses an operator. An empty string is `Equal`, and an unknown one is `Other`.
+    pub fn parse(text: &str) -> Self {
         match text {
             "" | "Equal" => TolerationOperator::Equal,
             "Exists" => TolerationOperator::Exists,
@@ -79,7 +73,7 @@ impl TolerationOperator {
 }
 
 impl PodDetail {
-    /// The condition of this type.
+    /// Returns the condition of this type.
     pub fn condition(&self, kind: Name) -> Option<&PodCondition> {
         self.conditions.iter().find(|condition| condition.kind == kind)
     }

@@ -1,27 +1,28 @@
 use super::{List, Name, PodFacts};
 
-/// `spec.template` of a workload, as far as it is kept: nothing of it can show what stands in a container's environment.
+/// A summary of a workload's `spec.template`. Container specs are stored only as hashes, so environment values cannot
+/// leak from it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PodTemplate {
-    /// `metadata.labels`, sorted by the text of their keys.
+    /// `metadata.labels`, sorted lexically by key.
     pub labels: List<(Name, Name)>,
     /// `metadata.finalizers`.
     pub finalizers: List<Name>,
-    /// What a pod made from it starts with.
+    /// The initial facts of a pod that is created from the template.
     pub pod: PodFacts,
-    /// A digest of all the rest, equal for templates that are equal by meaning (HS-6).
+    /// A digest of all other fields. Semantically equal templates have the same digest (HS-6).
     pub content: u128,
-    /// The 32-bit FNV-1a state after the dump of the template without the label `pod-template-hash`: whatever is hashed
-    /// after it (the collision count) can be added without knowing the template (HS-3).
+    /// The FNV-1a state after hashing the template without its `pod-template-hash` label. The hash for any
+    /// `collisionCount` can be computed from it (HS-3).
     pub hash_state: u32,
 }
 
 impl PodTemplate {
-    /// EqualIgnoreHash (HS-6): the same but for the label `ignored`.
+    /// Whether the templates are equal apart from the label `ignored` (upstream: `EqualIgnoreHash`, HS-6).
     pub fn equals_ignoring(&self, other: &PodTemplate, ignored: Name) -> bool {
         let labels = |template: &'_ PodTemplate| {
-            let kept = template.labels.iter().filter(|(key, _)| *key != ignored).copied();
-            kept.collect::<List<(Name, Name)>>()
+            let others = template.labels.iter().filter(|(key, _)| *key != ignored).copied();
+            others.collect::<List<(Name, Name)>>()
         };
         self.content == other.content && self.finalizers == other.finalizers && labels(self) == labels(other)
     }

@@ -1,22 +1,19 @@
 use super::{List, Name, Names};
 
-/// A label selector: `matchLabels` and `matchExpressions`, all of which have to hold.
+/// A label selector. An object matches if it satisfies all of `matchLabels` and `matchExpressions`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LabelSelector {
-    /// `matchLabels`, sorted by the text of their keys.
+    /// `matchLabels`, sorted lexically by key.
     pub labels: List<(Name, Name)>,
-    /// `matchExpressions`, in their order.
+    /// `matchExpressions`.
     pub expressions: List<Expression>,
 }
 
 /// One entry of `matchExpressions`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Expression {
-    /// `key`.
     pub key: Name,
-    /// `operator`.
     pub operator: Operator,
-    /// `values`.
     pub values: List<Name>,
 }
 
@@ -25,19 +22,17 @@ pub struct Expression {
 pub enum Operator {
     /// The label's value is one of the values.
     In,
-    /// There is no such label, or its value is none of the values.
+    /// The label is absent, or its value is not one of the values.
     NotIn,
-    /// There is such a label.
     Exists,
-    /// There is no such label.
     DoesNotExist,
-    /// Any other word: the selector does not parse.
+    /// An unknown operator, which makes the selector invalid.
     Unknown(Name),
 }
 
 impl Operator {
-    /// The operator of this word.
-    pub fn of_text(names: &mut Names, text: &str) -> Self {
+    /// Parses an operator. An unknown one is interned in `names`.
+    pub fn parse(names: &mut Names, text: &str) -> Self {
         match text {
             "In" => Operator::In,
             "NotIn" => Operator::NotIn,
@@ -47,25 +42,25 @@ impl Operator {
         }
     }
 
-    /// Its word.
+    /// Returns the operator as it is spelled in the API.
     pub fn text(self, names: &Names) -> &str {
         match self {
             Operator::In => "In",
             Operator::NotIn => "NotIn",
             Operator::Exists => "Exists",
             Operator::DoesNotExist => "DoesNotExist",
-            Operator::Unknown(word) => names.text(word),
+            Operator::Unknown(name) => names.text(name),
         }
     }
 }
 
 impl LabelSelector {
-    /// Whether it has no condition at all, and so selects everything.
+    /// Whether the selector has no requirements, and so selects everything.
     pub fn is_empty(&self) -> bool {
         self.labels.is_empty() && self.expressions.is_empty()
     }
 
-    /// The expression because of which the selector does not parse.
+    /// Returns the first invalid expression, if any.
     pub fn invalid(&self) -> Option<&Expression> {
         self.expressions
             .iter()
@@ -76,7 +71,7 @@ impl LabelSelector {
             })
     }
 
-    /// Whether it selects what has these labels. To be asked only of a selector that parses.
+    /// Whether the selector matches these labels. Call this only if [`Self::invalid`] returns `None`.
     pub fn matches(&self, labels: &[(Name, Name)]) -> bool {
         let value_of = |key: Name| {
             labels

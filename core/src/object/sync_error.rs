@@ -1,3 +1,5 @@
+//! Errors of the workload controllers.
+
 use super::api_status::{CauseReason, Reason, Status};
 use super::deployment::IntOrPercent;
 use super::kind::KindId;
@@ -7,48 +9,41 @@ use super::time::Time;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// A call that failed: what it was about, and the answer.
+/// A failed API request: its target and the response.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ApiError {
-    /// The kind asked for.
     pub kind: KindId,
-    /// The namespace asked in.
     pub namespace: Name,
-    /// The name asked for; empty for a creation whose name the API server completes.
+    /// Empty for a create request that uses `generateName`.
     pub name: Name,
-    /// The answer; its code is 0 where there was none.
+    /// The response. Its code is 0 if none was received.
     pub status: Status,
 }
 
-/// Why a sync ended, or what it reported.
+/// An error that a workload controller returns from a sync, or reports from an event handler.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SyncError {
-    /// The API server refused a call.
+    /// The API server rejected a request.
     Api(Box<ApiError>),
     /// A pod could not be deleted (RS-19a).
     Delete(Box<ApiError>),
     /// The template has no labels (RS-19).
     NoTemplateLabels,
-    /// An orphan could not be adopted (CR-6).
+    /// Adoption of the identified orphan failed (CR-6).
     CannotAdopt {
-        /// Kind of the orphan.
         kind: KindId,
-        /// Namespace of the orphan.
         namespace: Name,
-        /// Name of the orphan.
         name: Name,
-        /// uid of the orphan.
         uid: Name,
-        /// Why.
         cause: Box<CannotAdopt>,
     },
-    /// Everything that went wrong while claiming (CR-3).
+    /// The aggregated errors of claiming dependents (CR-3).
     Claim(Vec<SyncError>),
-    /// The cache is older than what this controller wrote (RS-32).
+    /// The cache has not yet observed this controller's last write (RS-32).
     Stale(Stale),
     /// The key has more than one `/` (RS-11, DP-1).
     KeyFormat(Name),
-    /// The selector does not parse; the expression's key, operator and number of values tell why.
+    /// The selector is invalid. The expression's key, operator and number of values determine the message.
     Selector {
         /// Kind of the controller.
         kind: KindId,
@@ -56,10 +51,10 @@ pub enum SyncError {
         namespace: Name,
         /// Name of the controller.
         name: Name,
-        /// The first expression that does not parse.
+        /// The first invalid expression.
         expression: super::selector::Expression,
     },
-    /// A stand-alone ReplicaSet has no related pods (RS-21).
+    /// The ReplicaSet has no controller, so its related pods cannot be listed (RS-21).
     NoController {
         /// Namespace of the ReplicaSet.
         namespace: Name,
@@ -73,81 +68,66 @@ pub enum SyncError {
         /// Labels of the object.
         labels: List<(Name, Name)>,
     },
-    /// The strategy is none that exists (DP-1).
+    /// The Deployment's strategy type is unknown (DP-1).
     Strategy(Name),
-    /// There is no size of a new ReplicaSet for this strategy (DP-7).
+    /// The replica count of a new ReplicaSet is not defined for this strategy (DP-7).
     UnsupportedStrategy(Name),
-    /// `maxSurge` cannot be read (DP-7): `None` where it is missing.
+    /// `maxSurge` is invalid, or missing if `None` (DP-7).
     Surge(Option<IntOrPercent>),
     /// A ReplicaSet is not in the cache (HS-9).
-    NotCached {
-        /// Its kind.
-        kind: KindId,
-        /// Its name.
-        name: Name,
-    },
-    /// An update of a revision without a name, which no client sends (HS-24).
+    NotCached { kind: KindId, name: Name },
+    /// The client refused to send an update of a revision that has no name (HS-24).
     RevisionNameMissing,
     /// Orphaned revisions could not be adopted (HS-26).
     CannotAdoptRevisions(Box<CannotAdopt>),
-    /// The live DaemonSet has another collisionCount than the cached one (HS-15).
+    /// The `collisionCount` of the live DaemonSet differs from the cached one (HS-15).
     StaleCollisionCount(Name),
-    /// A handler was handed something else than an object of its kind (RS-2, RS-7, DP-16).
+    /// An event handler received an object of the wrong type (RS-2, RS-7, DP-16).
     NotAnObject {
         /// The kind that was expected.
         kind: KindId,
-        /// It came as a tombstone.
+        /// Whether the object was wrapped in a tombstone (upstream: `DeletedFinalStateUnknown`).
         tombstone: bool,
     },
 }
 
-/// Why an adoption is denied (CR-6).
+/// The reason why the check before an adoption fails (CR-6). Kinds, namespaces and names identify the controller.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CannotAdopt {
     /// The controller is being deleted.
-    JustDeleted {
-        /// Namespace of the controller.
-        namespace: Name,
-        /// Name of the controller.
-        name: Name,
-        /// Its deletionTimestamp.
-        at: Time,
-    },
-    /// The controller's name is taken by another object.
+    JustDeleted { namespace: Name, name: Name, at: Time },
+    /// The controller was replaced by another object with the same name.
     Gone {
-        /// Kind of the controller.
         kind: KindId,
-        /// Namespace of the controller.
         namespace: Name,
-        /// Name of the controller.
         name: Name,
-        /// The uid found.
+        /// The UID of the live object.
         got: Name,
-        /// The uid in the cache.
+        /// The UID of the cached object.
         wanted: Name,
     },
     /// The controller could not be read.
     Get(ApiError),
 }
 
-/// What the consistency store misses (RS-32).
+/// A cache that the consistency store found to be behind the controller's own writes (RS-32).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Stale {
     /// The kind of the cache that is behind.
     pub kind: KindId,
-    /// The version that the cache last saw.
+    /// The last resource version that the cache observed.
     pub read: u64,
-    /// The version that was written.
+    /// The resource version of the controller's write.
     pub written: u64,
 }
 
 impl ApiError {
-    /// Whether the answer has this reason.
+    /// Whether the response has this reason.
     pub fn is(&self, reason: Reason) -> bool {
         self.status.reason == Some(reason)
     }
 
-    /// Whether the namespace is being deleted, which no retry can help (RS-15, HS-10).
+    /// Whether the request failed because the namespace is terminating. A retry cannot succeed (RS-15, HS-10).
     pub fn is_namespace_terminating(&self) -> bool {
         self.status
             .causes
@@ -157,7 +137,7 @@ impl ApiError {
 }
 
 impl SyncError {
-    /// The refusal, where it is one.
+    /// Returns the failed request of an `Api` or `Delete` error.
     pub fn as_api(&self) -> Option<&ApiError> {
         match self {
             SyncError::Api(error) | SyncError::Delete(error) => Some(error),

@@ -1,7 +1,7 @@
 use core::fmt;
 use core::ops::{Add, Sub};
 
-/// A point in virtual time: nanoseconds since the scenario's start. What a dump says happened earlier is negative.
+/// A point in virtual time, in nanoseconds since the start of the scenario. Earlier timestamps in a dump are negative.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Time(pub i64);
 
@@ -13,27 +13,24 @@ impl Time {
     /// The start of the scenario.
     pub const START: Time = Time(0);
 
-    /// Whole seconds after the start.
+    /// Returns the time that is `seconds` after the start.
     pub const fn from_secs(seconds: i64) -> Self {
         Time(seconds.saturating_mul(1_000_000_000))
     }
 
-    /// The time as the API server stores it: cut to whole seconds.
+    /// Rounds down to whole seconds, the precision that the API server stores.
     pub const fn as_stored(self) -> Self {
         Time(self.0.div_euclid(1_000_000_000).saturating_mul(1_000_000_000))
     }
 }
 
 impl Duration {
-    /// No time at all.
     pub const ZERO: Duration = Duration(0);
 
-    /// `milliseconds` as a span.
     pub const fn from_millis(milliseconds: i64) -> Self {
         Duration(milliseconds.saturating_mul(1_000_000))
     }
 
-    /// `seconds` as a span.
     pub const fn from_secs(seconds: i64) -> Self {
         Duration(seconds.saturating_mul(1_000_000_000))
     }
@@ -55,17 +52,17 @@ impl Sub<Time> for Time {
 
 fn write_seconds(f: &mut fmt::Formatter<'_>, nanoseconds: i64) -> fmt::Result {
     let sign = if nanoseconds < 0 { "-" } else { "" };
-    let whole = nanoseconds.unsigned_abs();
-    write!(f, "{sign}{}", whole / 1_000_000_000)?;
-    let fraction = whole % 1_000_000_000;
+    let magnitude = nanoseconds.unsigned_abs();
+    write!(f, "{sign}{}", magnitude / 1_000_000_000)?;
+    let fraction = magnitude % 1_000_000_000;
     if fraction > 0 {
         let mut digits = 9;
-        let mut shown = fraction;
-        while shown.is_multiple_of(10) {
-            shown /= 10;
+        let mut significant = fraction;
+        while significant.is_multiple_of(10) {
+            significant /= 10;
             digits -= 1;
         }
-        write!(f, ".{shown:0digits$}")?;
+        write!(f, ".{significant:0digits$}")?;
     }
     f.write_str("s")
 }

@@ -7,11 +7,8 @@ use alloc::sync::Arc;
 pub struct WorkloadCondition {
     /// `type`.
     pub kind: Name,
-    /// `status`.
     pub status: ConditionStatus,
-    /// `reason`.
     pub reason: Name,
-    /// `message`.
     pub message: Message,
     /// `lastUpdateTime`, in whole seconds; ReplicaSets have none.
     pub last_update: Option<Time>,
@@ -19,12 +16,12 @@ pub struct WorkloadCondition {
     pub last_transition: Option<Time>,
 }
 
-/// What a condition's message says. The words are not kept, but for a message that says something else.
+/// The parsed message of a [`WorkloadCondition`]. Only an unrecognized message is stored as text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Any other text.
+    /// An unrecognized message.
     Text(Name),
-    /// Why the last call was refused (RS-24).
+    /// The error of the last failed request (RS-24).
     Error(Arc<SyncError>),
     /// Enough replicas are available (DP-11).
     MinimumAvailability,
@@ -34,11 +31,11 @@ pub enum Message {
     Paused,
     /// The Deployment is no longer paused (DP-2).
     Resumed,
-    /// The ReplicaSet of the template was there already (DP-3).
+    /// A ReplicaSet for the current template already exists (DP-3).
     Found(Name),
-    /// The ReplicaSet of the template was created (DP-3).
+    /// The ReplicaSet for the current template was created (DP-3).
     Created(Name),
-    /// The ReplicaSet of the template could not be created (HS-10).
+    /// The ReplicaSet for the current template could not be created (HS-10).
     FailedToCreate(Name, Arc<SyncError>),
     /// The rollout is complete (DP-12).
     Progressed(Subject),
@@ -48,7 +45,7 @@ pub enum Message {
     TimedOut(Subject),
 }
 
-/// What a progress message is about: the new ReplicaSet, where there is one.
+/// The object that a progress message names: the new ReplicaSet if there is one, otherwise the Deployment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Subject {
     /// `ReplicaSet "x"`.

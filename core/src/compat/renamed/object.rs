@@ -1,1 +1,76 @@
 //! Former names of items in [`crate::object`].
+
+use crate::object::{
+    ConditionStatus, DiscoveryFailure, GroupFailure, KindId, Kinds, Name, Names, ObjectMeta, Operator,
+    RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus, TolerationOperator,
+};
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `RevisionOwnerFacts`")]
+pub type RevisedSetFacts = RevisionOwnerFacts;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `RevisionOwnerSpec`")]
+pub type RevisedSetSpec = RevisionOwnerSpec;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `RevisionOwnerStatus`")]
+pub type RevisedSetStatus = RevisionOwnerStatus;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `KindSource`")]
+pub use crate::object::KindSource as KnownFrom;
+
+impl ConditionStatus {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `parse`")]
+    pub fn of_text(text: &str) -> Self {
+        Self::parse(text)
+    }
+}
+
+impl TolerationOperator {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `parse`")]
+    pub fn of_text(text: &str) -> Self {
+        Self::parse(text)
+    }
+}
+
+impl Operator {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `parse`")]
+    pub fn of_text(names: &mut Names, text: &str) -> Self {
+        Self::parse(names, text)
+    }
+}
+
+impl DiscoveryFailure {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `from_groups`")]
+    pub fn of_groups(names: &Names, groups: impl IntoIterator<Item = GroupFailure>) -> Option<Self> {
+        Self::from_groups(names, groups)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `affects`")]
+    pub fn concerns(&self, group_version: Name) -> bool {
+        self.affects(group_version)
+    }
+}
+
+impl Kinds {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `find_by_group`")]
+    pub fn of_group(&self, group: Name, kind: Name) -> Option<KindId> {
+        self.find_by_group(group, kind)
+    }
+}
+
+impl ObjectMeta {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `grace_period_is_zero`")]
+    pub fn grace_is_over(&self) -> bool {
+        self.grace_period_is_zero()
+    }
+}

@@ -1,3 +1,5 @@
+//! The status conditions of a namespace.
+
 use super::api_status::Reason;
 use super::{DiscoveryFailure, List, Name, Time};
 
@@ -8,67 +10,59 @@ pub struct ConditionFact {
     pub kind: Name,
     /// `status`: True, False or Unknown.
     pub status: Name,
-    /// `reason`.
     pub reason: Name,
-    /// `message`.
     pub message: ConditionMessage,
     /// `lastTransitionTime`.
     pub last_transition: Option<Time>,
 }
 
-/// What a condition's message says (NS-15). The words are not kept, but for a message that says something else.
+/// The parsed message of a namespace condition (NS-15). Only an unrecognized message is stored as text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ConditionMessage {
-    /// The text that goes with the type while nothing is wrong.
+    /// The standard message for the condition type when there is no problem.
     Fine,
     /// Discovery is incomplete.
     Discovery(DiscoveryFailure),
-    /// Resources whose content could not be deleted, sorted by their texts.
+    /// The resources whose objects could not be deleted, sorted as in the message.
     Content(List<ContentFailure>),
-    /// How many objects are left of which resource, sorted by their texts.
+    /// The number of remaining objects per resource, sorted as in the message.
     Remaining(List<ResourceCount>),
-    /// How many objects are left with which finalizer, sorted by the finalizer.
+    /// The number of remaining objects per finalizer, sorted by finalizer.
     Finalizers(List<FinalizerCount>),
-    /// Any other text.
+    /// An unrecognized message.
     Text(Name),
 }
 
-/// How many objects of one resource are left.
+/// The number of remaining objects of one resource.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ResourceCount {
-    /// The group; empty for core.
+    /// Empty for the core group.
     pub group: Name,
-    /// The resource.
     pub resource: Name,
-    /// How many.
     pub count: u32,
 }
 
-/// How many objects are left with one finalizer.
+/// The number of remaining objects that have one finalizer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FinalizerCount {
-    /// The finalizer.
     pub finalizer: Name,
-    /// How many objects have it.
     pub count: u32,
 }
 
-/// One resource whose content could not be deleted.
+/// A resource whose objects the namespace controller failed to delete.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ContentFailure {
-    /// The group version in which it was tried.
+    /// The group version that the controller used.
     pub group_version: Name,
-    /// The resource.
     pub resource: Name,
-    /// Why.
     pub fault: ContentFault,
 }
 
 /// Why content could not be deleted (NS-13).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ContentFault {
-    /// Objects without finalizers are left, which nothing accounts for.
+    /// Objects without finalizers unexpectedly remain.
     ItemsRemain,
-    /// The API server refused a call.
+    /// The API server rejected a request.
     Refused(Reason),
 }

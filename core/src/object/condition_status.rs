@@ -1,17 +1,15 @@
 /// `status` of a condition.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ConditionStatus {
-    /// It holds.
     True,
-    /// It does not hold.
     False,
-    /// Nobody knows, or the word is none of the three.
+    /// `Unknown`, or an unrecognized value.
     Unknown,
 }
 
 impl ConditionStatus {
-    /// The status of this word.
-    pub fn of_text(text: &str) -> Self {
+    /// Parses a status. An unrecognized value is `Unknown`.
+    pub fn parse(text: &str) -> Self {
         match text {
             "True" => ConditionStatus::True,
             "False" => ConditionStatus::False,
@@ -19,7 +17,7 @@ impl ConditionStatus {
         }
     }
 
-    /// Its word.
+    /// Returns the status as it is spelled in the API.
     pub fn text(self) -> &'static str {
         match self {
             ConditionStatus::True => "True",
