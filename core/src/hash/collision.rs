@@ -1,46 +1,46 @@
-//! What a controller does when the name that it computed is taken.
+//! How each controller handles a name collision: its create request for a hashed name fails with `AlreadyExists`.
 
-/// What the cache says of the ReplicaSet that holds a Deployment's computed name.
+/// The cached state of the ReplicaSet that already has the name that a Deployment computed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NameHolder {
-    /// The cache does not have it.
+pub enum ExistingReplicaSet {
+    /// The ReplicaSet is not in the cache.
     NotCached,
-    /// It belongs to this Deployment (by uid), and its template is equal, the hash label aside.
+    /// The Deployment controls it (compared by UID), and the templates are equal apart from the hash label.
     OwnAndEqual,
-    /// Anything else.
+    /// It has another controller or another template.
     Other,
 }
 
-/// What a Deployment does after its ReplicaSet's create was answered AlreadyExists (HS-9).
+/// What the Deployment controller does when creating a ReplicaSet fails with `AlreadyExists` (HS-9).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DeploymentCollision {
-    /// It takes the ReplicaSet that is there.
+    /// Use the existing ReplicaSet.
     Use,
-    /// It returns the cache's not-found, and counts nothing.
+    /// Return the cache's `NotFound` error, and leave `collisionCount` unchanged.
     NotFound,
-    /// It writes this collisionCount, and returns the AlreadyExists: the next sync computes another name.
+    /// Write this `collisionCount` and return the `AlreadyExists` error. The next sync computes another name.
     Count(i32),
 }
 
-/// HS-9: one increment per sync.
-pub fn deployment_collision(count: Option<i32>, holder: NameHolder) -> DeploymentCollision {
-    match holder {
-        NameHolder::NotCached => DeploymentCollision::NotFound,
-        NameHolder::OwnAndEqual => DeploymentCollision::Use,
-        NameHolder::Other => DeploymentCollision::Count(next_count(count)),
+/// Resolves a ReplicaSet name collision. The count increases by at most one per sync (HS-9).
+pub fn deployment_collision(count: Option<i32>, existing: ExistingReplicaSet) -> DeploymentCollision {
+    match existing {
+        ExistingReplicaSet::NotCached => DeploymentCollision::NotFound,
+        ExistingReplicaSet::OwnAndEqual => DeploymentCollision::Use,
+        ExistingReplicaSet::Other => DeploymentCollision::Count(next_count(count)),
     }
 }
 
-/// What a StatefulSet does after its revision's create was answered AlreadyExists and the one that is there was read.
+/// What the StatefulSet controller does after its create fails with `AlreadyExists` and it has read that revision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StatefulSetCollision {
-    /// It takes the revision that is there, whoever owns it.
+    /// Use the existing revision, regardless of its owner.
     Use,
-    /// It tries again at once with this count.
+    /// Retry immediately with this `collisionCount`.
     Again(i32),
 }
 
-/// HS-22: the bytes decide.
+/// Resolves a revision name collision. `same_bytes` is whether both revisions have identical data (HS-22).
 pub fn stateful_set_collision(count: i32, same_bytes: bool) -> StatefulSetCollision {
     if same_bytes {
         StatefulSetCollision::Use
@@ -49,22 +49,22 @@ pub fn stateful_set_collision(count: i32, same_bytes: bool) -> StatefulSetCollis
     }
 }
 
-/// What a DaemonSet does after its revision's create was answered AlreadyExists and the one that is there was read.
+/// What the DaemonSet controller does after its create fails with `AlreadyExists` and it has read that revision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DaemonSetCollision {
-    /// It takes the revision that is there.
+    /// Use the existing revision.
     Use,
-    /// The live DaemonSet has another count than the one used: an error, and nothing is counted.
+    /// The live DaemonSet's `collisionCount` differs from the cached one. Return an error and leave it unchanged.
     Stale,
-    /// It writes this count into the live object's status, and returns the AlreadyExists.
+    /// Write this `collisionCount` to the live object's status and return the `AlreadyExists` error.
     Count(i32),
 }
 
-/// HS-15: `used` is the count in the cache, `live` that of the object just read; absent and 0 differ.
-pub fn daemon_set_collision(used: Option<i32>, live: Option<i32>, same_bytes: bool) -> DaemonSetCollision {
+/// Resolves a revision name collision, given the cached and the live `collisionCount`. `None` and 0 differ (HS-15).
+pub fn daemon_set_collision(cached: Option<i32>, live: Option<i32>, same_bytes: bool) -> DaemonSetCollision {
     if same_bytes {
         DaemonSetCollision::Use
-    } else if used != live {
+    } else if cached != live {
         DaemonSetCollision::Stale
     } else {
         DaemonSetCollision::Count(next_count(live))

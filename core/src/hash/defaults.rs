@@ -1,9 +1,9 @@
-//! What the API server sets in a template where nothing is said (DF-1 … DF-23).
+//! The defaults that the API server applies to a pod template (DF-1 … DF-23).
 
-use super::decode::member_type;
+use super::decode::json_field_type;
 use super::image::default_pull_policy;
 use super::schema::{self, type_at};
-use super::{Members, Value};
+use super::{Value, ValueMap};
 
 const CONTAINER_LISTS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
 
@@ -11,80 +11,86 @@ const CONTAINER_LISTS: [&str; 3] = ["containers", "initContainers", "ephemeralCo
 pub(super) fn set_defaults(template: &mut Value, minor: u32) {
     let Value::Map(root) = template else { return };
     let spec = root.map_mut("spec");
-    text(spec, "dnsPolicy", "ClusterFirst");
-    text(spec, "restartPolicy", "Always");
-    text(spec, "schedulerName", "default-scheduler");
-    unset(spec, "securityContext", Value::Map(Members::default()));
-    unset(spec, "terminationGracePeriodSeconds", Value::Int(30));
-    // DF-22: host ports follow on their own where the pod uses the node's network.
+    set_default_text(spec, "dnsPolicy", "ClusterFirst");
+    set_default_text(spec, "restartPolicy", "Always");
+    set_default_text(spec, "schedulerName", "default-scheduler");
+    set_default(spec, "securityContext", Value::Map(ValueMap::default()));
+    set_default(spec, "terminationGracePeriodSeconds", Value::Int(30));
+    // DF-22: before 1.28, `hostPort` defaults to `containerPort` if the pod uses the host network.
     let host_ports = minor < 28 && spec.get("hostNetwork") == Some(&Value::Bool(true));
     for list in CONTAINER_LISTS {
         let host_ports = host_ports && list != "ephemeralContainers";
-        each(spec, list, |it| container(it, host_ports));
+        for_each(spec, list, |it| default_container(it, host_ports));
     }
     let sources = volume_sources(minor);
-    each(spec, "volumes", |it| volume(it, &sources, minor));
+    for_each(spec, "volumes", |it| default_volume(it, &sources, minor));
 }
 
-fn container(container: &mut Members, host_ports: bool) {
+fn default_container(container: &mut ValueMap, host_ports: bool) {
     let image = container
         .get("image")
         .and_then(Value::as_text)
         .unwrap_or_default();
     let policy = default_pull_policy(image);
-    text(container, "imagePullPolicy", policy);
-    text(container, "terminationMessagePath", "/dev/termination-log");
-    text(container, "terminationMessagePolicy", "File");
-    each(container, "ports", |port| {
-        text(port, "protocol", "TCP");
+    set_default_text(container, "imagePullPolicy", policy);
+    set_default_text(container, "terminationMessagePath", "/dev/termination-log");
+    set_default_text(container, "terminationMessagePolicy", "File");
+    for_each(container, "ports", |port| {
+        set_default_text(port, "protocol", "TCP");
         if host_ports && let Some(number) = port.get("containerPort").cloned() {
-            unset(port, "hostPort", number);
+            set_default(port, "hostPort", number);
         }
     });
     for name in ["livenessProbe", "readinessProbe", "startupProbe"] {
-        inside(container, name, probe);
+        if_present(container, name, default_probe);
     }
-    inside(container, "lifecycle", |lifecycle| {
+    if_present(container, "lifecycle", |lifecycle| {
         for hook in ["postStart", "preStop"] {
-            inside(lifecycle, hook, |hook| inside(hook, "httpGet", http_get));
+            if_present(lifecycle, hook, |hook| {
+                if_present(hook, "httpGet", default_http_get)
+            });
         }
     });
-    each(container, "env", |variable| {
-        inside(variable, "valueFrom", |source| {
-            inside(source, "fieldRef", |field| text(field, "apiVersion", "v1"));
-            inside(source, "resourceFieldRef", divisor);
-            inside(source, "fileKeyRef", |key| {
-                unset(key, "optional", Value::Bool(false))
+    for_each(container, "env", |variable| {
+        if_present(variable, "valueFrom", |source| {
+            if_present(source, "fieldRef", |field| {
+                set_default_text(field, "apiVersion", "v1")
+            });
+            if_present(source, "resourceFieldRef", default_divisor);
+            if_present(source, "fileKeyRef", |key| {
+                set_default(key, "optional", Value::Bool(false))
             });
         });
     });
 }
 
-fn probe(probe: &mut Members) {
+fn default_probe(probe: &mut ValueMap) {
     for (name, value) in [
         ("timeoutSeconds", 1),
         ("periodSeconds", 10),
         ("successThreshold", 1),
         ("failureThreshold", 3),
     ] {
-        unset(probe, name, Value::Int(value));
+        set_default(probe, name, Value::Int(value));
     }
-    inside(probe, "httpGet", http_get);
-    inside(probe, "grpc", |grpc| unset(grpc, "service", Value::text("")));
+    if_present(probe, "httpGet", default_http_get);
+    if_present(probe, "grpc", |grpc| {
+        set_default(grpc, "service", Value::text(""))
+    });
 }
 
-fn http_get(action: &mut Members) {
-    text(action, "path", "/");
-    text(action, "scheme", "HTTP");
+fn default_http_get(action: &mut ValueMap) {
+    set_default_text(action, "path", "/");
+    set_default_text(action, "scheme", "HTTP");
 }
 
-/// The names of the sources that a volume may have.
+/// Returns the JSON names of the fields of `VolumeSource`.
 fn volume_sources(minor: u32) -> alloc::vec::Vec<&'static str> {
     ["volumes"]
         .iter()
         .filter_map(|name| {
-            let spec = member_type(type_at(schema::ROOT), "spec", minor)?;
-            let schema::Kind::Slice(volume) = member_type(spec, name, minor)?.kind else {
+            let spec = json_field_type(type_at(schema::ROOT), "spec", minor)?;
+            let schema::Kind::Slice(volume) = json_field_type(spec, name, minor)?.kind else {
                 return None;
             };
             schema::fields(type_at(volume), minor).find(|field| field.is_inline())
@@ -94,98 +100,102 @@ fn volume_sources(minor: u32) -> alloc::vec::Vec<&'static str> {
         .collect()
 }
 
-fn volume(volume: &mut Members, sources: &[&str], minor: u32) {
-    // DF-13: it has to come from somewhere.
+fn default_volume(volume: &mut ValueMap, sources: &[&str], minor: u32) {
+    // DF-13: a volume without a source is an `emptyDir`.
     if !sources.iter().any(|source| volume.get(source).is_some()) {
-        volume.set("emptyDir", Value::Map(Members::default()));
+        volume.set("emptyDir", Value::Map(ValueMap::default()));
     }
     const MODE: Value = Value::Int(0o644);
     for name in ["secret", "configMap"] {
-        inside(volume, name, |source| unset(source, "defaultMode", MODE));
+        if_present(volume, name, |source| set_default(source, "defaultMode", MODE));
     }
-    inside(volume, "downwardAPI", |source| {
-        unset(source, "defaultMode", MODE);
-        each(source, "items", downward_item);
+    if_present(volume, "downwardAPI", |source| {
+        set_default(source, "defaultMode", MODE);
+        for_each(source, "items", default_downward_item);
     });
-    inside(volume, "projected", |source| {
-        unset(source, "defaultMode", MODE);
-        each(source, "sources", |source| {
-            inside(source, "downwardAPI", |source| {
-                each(source, "items", downward_item)
+    if_present(volume, "projected", |source| {
+        set_default(source, "defaultMode", MODE);
+        for_each(source, "sources", |source| {
+            if_present(source, "downwardAPI", |source| {
+                for_each(source, "items", default_downward_item)
             });
-            inside(source, "serviceAccountToken", |token| {
-                unset(token, "expirationSeconds", Value::Int(3_600));
+            if_present(source, "serviceAccountToken", |token| {
+                set_default(token, "expirationSeconds", Value::Int(3_600));
             });
         });
     });
-    inside(volume, "hostPath", |source| {
-        unset(source, "type", Value::text(""))
+    if_present(volume, "hostPath", |source| {
+        set_default(source, "type", Value::text(""))
     });
-    inside(volume, "iscsi", |source| {
-        text(source, "iscsiInterface", "default")
+    if_present(volume, "iscsi", |source| {
+        set_default_text(source, "iscsiInterface", "default")
     });
-    inside(volume, "rbd", |source| {
-        text(source, "pool", "rbd");
-        text(source, "user", "admin");
-        text(source, "keyring", "/etc/ceph/keyring");
+    if_present(volume, "rbd", |source| {
+        set_default_text(source, "pool", "rbd");
+        set_default_text(source, "user", "admin");
+        set_default_text(source, "keyring", "/etc/ceph/keyring");
     });
-    inside(volume, "azureDisk", |source| {
-        text(source, "cachingMode", "ReadWrite");
-        text(source, "kind", "Shared");
-        text(source, "fsType", "ext4");
-        unset(source, "readOnly", Value::Bool(false));
+    if_present(volume, "azureDisk", |source| {
+        set_default_text(source, "cachingMode", "ReadWrite");
+        set_default_text(source, "kind", "Shared");
+        set_default_text(source, "fsType", "ext4");
+        set_default(source, "readOnly", Value::Bool(false));
     });
-    inside(volume, "scaleIO", |source| {
-        text(source, "storageMode", "ThinProvisioned");
-        text(source, "fsType", "xfs");
+    if_present(volume, "scaleIO", |source| {
+        set_default_text(source, "storageMode", "ThinProvisioned");
+        set_default_text(source, "fsType", "xfs");
     });
-    inside(volume, "ephemeral", |source| {
-        inside(source, "volumeClaimTemplate", |template| {
-            text(template.map_mut("spec"), "volumeMode", "Filesystem");
+    if_present(volume, "ephemeral", |source| {
+        if_present(source, "volumeClaimTemplate", |template| {
+            set_default_text(template.map_mut("spec"), "volumeMode", "Filesystem");
         });
     });
-    // DF-20: before, the gate is off and the volume goes.
+    // DF-20: before 1.35 the feature gate is off, and the volume is dropped.
     if minor >= 35 {
-        inside(volume, "image", |source| {
+        if_present(volume, "image", |source| {
             let reference = source.get("reference").and_then(Value::as_text);
             let policy = default_pull_policy(reference.unwrap_or_default());
-            text(source, "pullPolicy", policy);
+            set_default_text(source, "pullPolicy", policy);
         });
     }
 }
 
-fn downward_item(item: &mut Members) {
-    inside(item, "fieldRef", |field| text(field, "apiVersion", "v1"));
-    inside(item, "resourceFieldRef", divisor);
+fn default_downward_item(item: &mut ValueMap) {
+    if_present(item, "fieldRef", |field| {
+        set_default_text(field, "apiVersion", "v1")
+    });
+    if_present(item, "resourceFieldRef", default_divisor);
 }
 
-/// DF-11: no divisor is stored as 0, which is another state than that of a quantity that was never set.
-fn divisor(field: &mut Members) {
-    text(field, "divisor", "0");
+/// DF-11: a missing divisor is stored as `0`, which dumps differently from an unset quantity.
+fn default_divisor(field: &mut ValueMap) {
+    set_default_text(field, "divisor", "0");
 }
 
-fn text(members: &mut Members, name: &str, value: &str) {
-    unset(members, name, Value::text(value));
+fn set_default_text(map: &mut ValueMap, name: &str, value: &str) {
+    set_default(map, name, Value::text(value));
 }
 
-/// Sets a member that is not there. Decoding has left out what is zero.
-fn unset(members: &mut Members, name: &str, value: Value) {
-    if members.get(name).is_none() {
-        members.set(name, value);
+/// Sets a field if it is absent. Decoding omits zero values, so those count as absent.
+fn set_default(map: &mut ValueMap, name: &str, value: Value) {
+    if map.get(name).is_none() {
+        map.set(name, value);
     }
 }
 
-fn inside(members: &mut Members, name: &str, change: impl FnOnce(&mut Members)) {
-    if let Some(Value::Map(members)) = members.get_mut(name) {
-        change(members);
+/// Calls `change` on the field `name` if it is a map.
+fn if_present(map: &mut ValueMap, name: &str, change: impl FnOnce(&mut ValueMap)) {
+    if let Some(Value::Map(map)) = map.get_mut(name) {
+        change(map);
     }
 }
 
-fn each(members: &mut Members, name: &str, mut change: impl FnMut(&mut Members)) {
-    if let Some(Value::List(elements)) = members.get_mut(name) {
+/// Calls `change` on each map in the list `name`.
+fn for_each(map: &mut ValueMap, name: &str, mut change: impl FnMut(&mut ValueMap)) {
+    if let Some(Value::List(elements)) = map.get_mut(name) {
         for element in elements {
-            if let Value::Map(members) = element {
-                change(members);
+            if let Value::Map(map) = element {
+                change(map);
             }
         }
     }

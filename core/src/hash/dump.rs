@@ -1,25 +1,25 @@
 //! go-spew's `%#v` of a template, as `DeepHashObject` feeds it to the hash (SP-1 … SP-12).
 
 use super::decode::ZERO_TIME;
+use super::field_path::Step;
 use super::fnv32::Fnv1a;
 use super::leaf::{Leaf, Zone, dump_quantity, dump_time, leaf};
 use super::quantity::write_int;
 use super::schema::{self, Field, Kind, Type, type_at};
 use super::value::Value;
-use super::way::Step;
 use alloc::boxed::Box;
 use alloc::string::String;
 
-/// Takes a dump piece by piece, and may want to know which field a piece belongs to.
+/// Receives a dump in chunks, along with the boundaries of its fields.
 pub(super) trait Sink {
     fn text(&mut self, text: &str);
 
-    /// What follows belongs to `step`; `field` is the struct's field, for steps into one.
+    /// Starts a field, list element or map entry. `field` is set if `step` is a struct field.
     fn enter(&mut self, step: Step<'_>, field: Option<&'static Field>) {
         let _ = (step, field);
     }
 
-    /// The step is over.
+    /// Ends the most recently entered step.
     fn leave(&mut self) {}
 }
 
@@ -35,43 +35,44 @@ impl Sink for String {
     }
 }
 
-/// What a dump depends on besides the template.
+/// The inputs to a dump other than the template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Setting {
+pub(super) struct DumpOptions {
     /// The version `1.minor` whose types the template was decoded into.
     pub(super) minor: u32,
-    /// The object was encoded before, which keeps the texts of quantities that it has pointers to (QT-10).
+    /// Whether the object has been encoded, which caches the strings of its addressable quantities (QT-10).
     pub(super) encoded: bool,
     pub(super) zone: Zone,
 }
 
 /// Dumps a decoded template.
-pub(super) fn dump<S: Sink>(template: &Value, setting: Setting, sink: &mut S) {
-    let mut dumper = Dumper { setting, sink };
+pub(super) fn dump<S: Sink>(template: &Value, options: DumpOptions, sink: &mut S) {
+    let mut dumper = Dumper { options, sink };
     dumper.typed(type_at(schema::ROOT), Some(template));
 }
 
 struct Dumper<'s, S> {
-    setting: Setting,
+    options: DumpOptions,
     sink: &'s mut S,
 }
 
 impl<S: Sink> Dumper<'_, S> {
-    /// A value with its type before it.
-    fn typed(&mut self, of: &'static Type, value: Option<&Value>) {
+    /// Writes a value preceded by its type name.
+    fn typed(&mut self, ty: &'static Type, value: Option<&Value>) {
         self.sink.text("(");
-        self.sink.text(of.printed);
+        self.sink.text(ty.printed);
         self.sink.text(")");
-        self.body(of, value, true);
+        self.body(ty, value, true);
     }
 
-    /// A value without its type. `addressed`: it is not the element of a map, so that encoding its object keeps its text.
-    fn body(&mut self, of: &'static Type, value: Option<&Value>, addressed: bool) {
-        if let Some(leaf) = leaf(of) {
-            return self.leaf(leaf, value, addressed);
+    /// Writes a value without its type name. `addressable` is false for map values: encoding works on a copy of those,
+    /// so it does not cache their quantity strings.
+    fn body(&mut self, ty: &'static Type, value: Option<&Value>, addressable: bool) {
+        if let Some(leaf) = leaf(ty) {
+            return self.leaf(leaf, value, addressable);
         }
         let value = value.filter(|value| **value != Value::Null);
-        match of.kind {
+        match ty.kind {
             Kind::Bool => {
                 let set = value == Some(&Value::Bool(true));
                 self.sink.text(if set { "true" } else { "false" });
@@ -80,10 +81,10 @@ impl<S: Sink> Dumper<'_, S> {
                 self.int(value);
             }
             Kind::String => self.sink.text(value.and_then(Value::as_text).unwrap_or_default()),
-            Kind::Struct(..) => self.fields(of, value.map_or(&[], Value::members)),
+            Kind::Struct(..) => self.fields(ty, value.map_or(&[], Value::entries)),
             Kind::Pointer(target) => match value {
                 None => self.sink.text("<nil>"),
-                value => self.body(type_at(target), value, addressed),
+                value => self.body(type_at(target), value, addressable),
             },
             Kind::Slice(element) => match value {
                 None => self.sink.text("<nil>"),
@@ -91,7 +92,7 @@ impl<S: Sink> Dumper<'_, S> {
             },
             Kind::Map(_, element) => match value {
                 None => self.sink.text("<nil>"),
-                Some(value) => self.entries(type_at(element), value.members()),
+                Some(value) => self.entries(type_at(element), value.entries()),
             },
             Kind::Opaque => self.sink.text("<nil>"),
         }
@@ -105,9 +106,9 @@ impl<S: Sink> Dumper<'_, S> {
         write_int(int, &mut |text| self.sink.text(text));
     }
 
-    fn fields(&mut self, of: &'static Type, members: &[(Box<str>, Value)]) {
+    fn fields(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
         let mut separator = "{";
-        for field in schema::fields(of, self.setting.minor) {
+        for field in schema::fields(ty, self.options.minor) {
             self.sink.text(separator);
             separator = " ";
             self.sink.enter(Step::Field(field.json), Some(field));
@@ -118,9 +119,9 @@ impl<S: Sink> Dumper<'_, S> {
                 self.sink.text("(");
                 self.sink.text(field_type.printed);
                 self.sink.text(")");
-                self.fields(field_type, members);
+                self.fields(field_type, entries);
             } else {
-                let value = members.iter().find(|(name, _)| **name == *field.json);
+                let value = entries.iter().find(|(name, _)| **name == *field.json);
                 self.typed(field_type, value.map(|(_, value)| value));
             }
             self.sink.leave();
@@ -128,42 +129,42 @@ impl<S: Sink> Dumper<'_, S> {
         self.sink.text("}");
     }
 
-    fn elements(&mut self, of: &'static Type, elements: &[Value]) {
+    fn elements(&mut self, ty: &'static Type, elements: &[Value]) {
         self.sink.text("[");
         for (index, element) in elements.iter().enumerate() {
             if index > 0 {
                 self.sink.text(" ");
             }
             self.sink.enter(Step::Index(index), None);
-            self.body(of, Some(element), true);
+            self.body(ty, Some(element), true);
             self.sink.leave();
         }
         self.sink.text("]");
     }
 
-    fn entries(&mut self, of: &'static Type, members: &[(Box<str>, Value)]) {
+    fn entries(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
         self.sink.text("map[");
-        for (index, (key, value)) in members.iter().enumerate() {
+        for (index, (key, value)) in entries.iter().enumerate() {
             if index > 0 {
                 self.sink.text(" ");
             }
             self.sink.enter(Step::Key(key), None);
             self.sink.text(key);
             self.sink.text(":");
-            self.body(of, Some(value), false);
+            self.body(ty, Some(value), false);
             self.sink.leave();
         }
         self.sink.text("]");
     }
 
-    fn leaf(&mut self, leaf: Leaf, value: Option<&Value>, addressed: bool) {
+    fn leaf(&mut self, leaf: Leaf, value: Option<&Value>, addressable: bool) {
         let mut write = |text: &str| self.sink.text(text);
         let text = value.and_then(Value::as_text);
         match leaf {
-            Leaf::Quantity => dump_quantity(text, self.setting.encoded && addressed, &mut write),
+            Leaf::Quantity => dump_quantity(text, self.options.encoded && addressable, &mut write),
             Leaf::Time => dump_time(
                 text.filter(|text| *text != ZERO_TIME),
-                self.setting.zone,
+                self.options.zone,
                 &mut write,
             ),
             Leaf::IntOrString => {
@@ -179,7 +180,7 @@ impl<S: Sink> Dumper<'_, S> {
                 write(text.unwrap_or_default());
                 write("}");
             }
-            // Decoding refuses to look into it, so it is never set.
+            // Decoding rejects any value for this type, so it is always empty.
             Leaf::ManagedFields => write("{}"),
         }
     }

@@ -1,30 +1,30 @@
-//! JSON as Go writes a template, and as the data of revisions holds it (HS-19 … HS-21).
+//! Encodes a template to JSON as Go does, for example for the data of a ControllerRevision (HS-19 … HS-21).
 
 use super::decode::ZERO_TIME;
 use super::leaf::{Leaf, leaf};
 use super::prepare::Prepared;
 use super::schema::{self, Kind, Type, type_at};
-use super::{Members, Quantity, Value};
+use super::{Quantity, Value, ValueMap};
 use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write as _;
 
-/// How whole numbers are written.
+/// How [`go_json`] formats integers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Integers {
-    /// As they are.
+    /// With full precision.
     Exact,
-    /// After having been a 64-bit float, as in the revisions of StatefulSets: 9223372036854775807 is written
+    /// After a round trip through `float64`, as in StatefulSet revisions: 9223372036854775807 becomes
     /// 9223372036854776000.
     Float64,
 }
 
 impl Prepared {
-    /// The template as Go's JSON encoder writes it in this version: what the API shows.
+    /// Returns the template as Go's JSON encoder writes it in this version, which is the form that the API serves.
     pub fn encoded(&self) -> Value {
         let encoder = Encoder { minor: self.minor };
-        Value::Map(encoder.members(type_at(schema::ROOT), self.value.members()))
+        Value::Map(encoder.struct_fields(type_at(schema::ROOT), self.value.entries()))
     }
 }
 
@@ -33,20 +33,20 @@ struct Encoder {
 }
 
 impl Encoder {
-    fn members(&self, of: &Type, members: &[(Box<str>, Value)]) -> Members {
-        let mut written = Vec::new();
-        self.append(of, members, &mut written);
-        Members::new(written)
+    fn struct_fields(&self, ty: &Type, entries: &[(Box<str>, Value)]) -> ValueMap {
+        let mut out = Vec::new();
+        self.append(ty, entries, &mut out);
+        ValueMap::new(out)
     }
 
-    fn append(&self, of: &Type, members: &[(Box<str>, Value)], written: &mut Vec<(Box<str>, Value)>) {
-        for field in schema::fields(of, self.minor) {
+    fn append(&self, ty: &Type, entries: &[(Box<str>, Value)], out: &mut Vec<(Box<str>, Value)>) {
+        for field in schema::fields(ty, self.minor) {
             let field_type = type_at(field.of);
             if field.is_inline() {
-                self.append(field_type, members, written);
+                self.append(field_type, entries, out);
                 continue;
             }
-            let value = members.iter().find(|(name, _)| **name == *field.json);
+            let value = entries.iter().find(|(name, _)| **name == *field.json);
             let value = value
                 .map(|(_, value)| value)
                 .filter(|value| **value != Value::Null);
@@ -56,20 +56,20 @@ impl Encoder {
             if field.omits_empty() && is_empty(field_type, value) {
                 continue;
             }
-            // HS-21: from 1.34 a zero creation time is left out, as other empty members are.
+            // HS-21: from 1.34, a zero `creationTimestamp` is omitted like other empty fields.
             let zero_time = leaf(field_type) == Some(Leaf::Time) && is_zero_time(value);
             if zero_time && self.minor >= 34 {
                 continue;
             }
-            written.push((field.json.into(), self.value(field_type, value)));
+            out.push((field.json.into(), self.value(field_type, value)));
         }
     }
 
-    fn value(&self, of: &Type, value: Option<&Value>) -> Value {
-        match leaf(of) {
+    fn value(&self, ty: &Type, value: Option<&Value>) -> Value {
+        match leaf(ty) {
             Some(Leaf::Quantity) => {
                 let text = value.and_then(Value::as_text);
-                // What was decoded is readable.
+                // Decoding has validated the string.
                 let quantity = text
                     .and_then(|text| Quantity::parse(text).ok())
                     .unwrap_or_default();
@@ -81,10 +81,12 @@ impl Encoder {
             Some(Leaf::ManagedFields) => return Value::Null,
             None => {}
         }
-        match (of.kind, value) {
+        match (ty.kind, value) {
             (Kind::Bool, value) => Value::Bool(value == Some(&Value::Bool(true))),
             (Kind::String, value) => Value::text(value.and_then(Value::as_text).unwrap_or_default()),
-            (Kind::Struct(..), value) => Value::Map(self.members(of, value.map_or(&[], Value::members))),
+            (Kind::Struct(..), value) => {
+                Value::Map(self.struct_fields(ty, value.map_or(&[], Value::entries)))
+            }
             (Kind::Pointer(target), Some(_)) => self.value(type_at(target), value),
             (Kind::Slice(element), Some(Value::List(elements))) => {
                 let element = type_at(element);
@@ -95,14 +97,14 @@ impl Encoder {
                         .collect(),
                 )
             }
-            (Kind::Map(_, element), Some(Value::Map(members))) => {
+            (Kind::Map(_, element), Some(Value::Map(entries))) => {
                 let element = type_at(element);
                 let entry =
                     |(key, value): &(Box<str>, Value)| (key.clone(), self.value(element, Some(value)));
-                Value::from(members.iter().map(entry).collect::<Vec<_>>())
+                Value::from(entries.iter().map(entry).collect::<Vec<_>>())
             }
             (Kind::Pointer(_) | Kind::Slice(_) | Kind::Map(..) | Kind::Opaque, _) => Value::Null,
-            // Numbers.
+            // The remaining kinds are integers.
             (_, value) => value.cloned().unwrap_or(Value::Int(0)),
         }
     }
@@ -112,19 +114,18 @@ fn is_zero_time(value: Option<&Value>) -> bool {
     value.is_none_or(|value| value.as_text() == Some(ZERO_TIME))
 }
 
-/// What `omitempty` leaves out; never a struct.
-fn is_empty(of: &Type, value: Option<&Value>) -> bool {
-    match (of.kind, value) {
+/// Whether `omitempty` omits the value. It never omits a struct.
+fn is_empty(ty: &Type, value: Option<&Value>) -> bool {
+    match (ty.kind, value) {
         (Kind::Struct(..), _) => false,
         (Kind::Slice(_), Some(Value::List(elements))) => elements.is_empty(),
-        (Kind::Map(..), Some(Value::Map(members))) => members.is_empty(),
+        (Kind::Map(..), Some(Value::Map(entries))) => entries.is_empty(),
         // Decoding leaves out zero values of all other types.
         (_, value) => value.is_none(),
     }
 }
 
-/// Writes a value as Go's `json.Marshal` does: no spaces, names in the order of their bytes, and characters that HTML
-/// would take for markup escaped.
+/// Serializes a value as Go's `json.Marshal` does: no whitespace, keys in byte order, and HTML characters escaped.
 pub fn go_json(value: &Value, integers: Integers) -> String {
     let mut text = String::new();
     write(value, integers, &mut text);
@@ -144,7 +145,7 @@ fn write(value: &Value, integers: Integers, out: &mut String) {
             };
         }
         Value::Number(text) => out.push_str(text),
-        Value::Text(text) => write_text(text, out),
+        Value::Text(text) => write_string(text, out),
         Value::List(elements) => {
             out.push('[');
             for (index, element) in elements.iter().enumerate() {
@@ -155,13 +156,13 @@ fn write(value: &Value, integers: Integers, out: &mut String) {
             }
             out.push(']');
         }
-        Value::Map(members) => {
+        Value::Map(entries) => {
             out.push('{');
-            for (index, (name, value)) in members.iter().enumerate() {
+            for (index, (name, value)) in entries.iter().enumerate() {
                 if index > 0 {
                     out.push(',');
                 }
-                write_text(name, out);
+                write_string(name, out);
                 out.push(':');
                 write(value, integers, out);
             }
@@ -170,7 +171,7 @@ fn write(value: &Value, integers: Integers, out: &mut String) {
     }
 }
 
-fn write_text(text: &str, out: &mut String) {
+fn write_string(text: &str, out: &mut String) {
     out.push('"');
     for character in text.chars() {
         let _ = match character {

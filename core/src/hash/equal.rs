@@ -1,4 +1,6 @@
-use super::decode::member_type;
+//! Semantic equality of templates (upstream: `apiequality.Semantic.DeepEqual`).
+
+use super::decode::json_field_type;
 use super::leaf::{Leaf, leaf};
 use super::normalise::drop_hash_label;
 use super::prepare::Prepared;
@@ -8,20 +10,22 @@ use alloc::string::String;
 use core::fmt::Write as _;
 
 impl Prepared {
-    /// Whether the API would call both templates equal, the label `pod-template-hash` aside: `EqualIgnoreHash` (HS-6).
-    /// Quantities count by number, nil and empty lists and mappings are the same, nil pointers are not those to zero.
+    /// Whether the templates are equal apart from the `pod-template-hash` label (upstream: `EqualIgnoreHash`, HS-6).
+    ///
+    /// Quantities are compared by value. A nil list or map equals an empty one, but a nil pointer does not equal a
+    /// pointer to a zero value.
     pub fn equals_ignoring_hash(&self, other: &Prepared) -> bool {
-        let without = |value: &Value| {
+        let without_hash_label = |value: &Value| {
             let mut value = value.clone();
             drop_hash_label(&mut value);
             value
         };
-        let (ours, theirs) = (without(&self.value), without(&other.value));
-        equal(type_at(schema::ROOT), Some(&ours), Some(&theirs), self.minor)
+        let (left, right) = (without_hash_label(&self.value), without_hash_label(&other.value));
+        equal(type_at(schema::ROOT), Some(&left), Some(&right), self.minor)
     }
 
-    /// A digest of everything but the labels and finalizers, the same for templates that the API would call equal but for
-    /// those: whoever keeps no template can still compare by it.
+    /// Returns a digest of everything except the labels and finalizers. Semantically equal templates have the same
+    /// digest, so callers can compare templates without storing them.
     pub fn content_digest(&self) -> u128 {
         let mut value = self.value.clone();
         if let Some(Value::Map(metadata)) = value.get_mut("metadata") {
@@ -39,15 +43,16 @@ impl Prepared {
     }
 }
 
-/// Writes a decoded value so that equal ones, and only those, are written alike; what is the same as nothing is nothing.
-pub(super) fn normal_form(of: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
-    match leaf(of) {
-        Some(Leaf::Quantity) => return out.push_str(&quantity(value).plain()),
-        Some(Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields) => return scalar(value, out),
+/// Writes a string that is the same for two decoded values exactly if they are semantically equal. Writes nothing for
+/// a value that equals an absent one.
+pub(super) fn normal_form(ty: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
+    match leaf(ty) {
+        Some(Leaf::Quantity) => return out.push_str(&quantity(value).normal_form()),
+        Some(Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields) => return write_scalar(value, out),
         None => {}
     }
     let before = out.len();
-    match of.kind {
+    match ty.kind {
         Kind::Pointer(target) => {
             if !matches!(value, None | Some(Value::Null)) {
                 out.push('*');
@@ -55,16 +60,16 @@ pub(super) fn normal_form(of: &Type, value: Option<&Value>, minor: u32, out: &mu
             }
         }
         Kind::Struct(..) => {
-            for (name, value) in members(value) {
-                let Some(of) = member_type(of, name, minor) else {
+            for (name, value) in entries(value) {
+                let Some(ty) = json_field_type(ty, name, minor) else {
                     continue;
                 };
                 let start = out.len();
                 out.push_str(name);
                 out.push('=');
-                let named = out.len();
-                normal_form(of, Some(value), minor, out);
-                if out.len() == named {
+                let value_start = out.len();
+                normal_form(ty, Some(value), minor, out);
+                if out.len() == value_start {
                     out.truncate(start);
                 } else {
                     out.push(';');
@@ -83,17 +88,17 @@ pub(super) fn normal_form(of: &Type, value: Option<&Value>, minor: u32, out: &mu
             }
         }
         Kind::Map(_, element) => {
-            for (key, value) in members(value) {
-                text(key, out);
+            for (key, value) in entries(value) {
+                write_string(key, out);
                 normal_form(type_at(element), Some(value), minor, out);
                 out.push(',');
             }
         }
-        _ => scalar(value, out),
+        _ => write_scalar(value, out),
     }
 }
 
-fn scalar(value: Option<&Value>, out: &mut String) {
+fn write_scalar(value: Option<&Value>, out: &mut String) {
     // Writing into a string cannot fail.
     let _ = match value {
         None | Some(Value::Null) => Ok(()),
@@ -101,42 +106,42 @@ fn scalar(value: Option<&Value>, out: &mut String) {
         Some(Value::Int(int)) => write!(out, "{int}"),
         Some(Value::Number(number)) => write!(out, "#{number}"),
         Some(Value::Text(value)) => {
-            text(value, out);
+            write_string(value, out);
             Ok(())
         }
-        // No leaf is either.
+        // Lists and maps are not scalars.
         Some(Value::List(_) | Value::Map(_)) => Ok(()),
     };
 }
 
-/// A text with its length before it, so that no text can end another one.
-fn text(text: &str, out: &mut String) {
+/// Writes a string with a length prefix, so that its content cannot be mistaken for a delimiter.
+fn write_string(text: &str, out: &mut String) {
     let _ = write!(out, "{}:{text}", text.len());
 }
 
 /// Semantic equality of two decoded values of one type.
-pub(super) fn equal(of: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32) -> bool {
-    if let Some(leaf) = leaf(of) {
+pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32) -> bool {
+    if let Some(leaf) = leaf(ty) {
         return match leaf {
             Leaf::Quantity => quantity(a).compare(&quantity(b)).is_eq(),
             Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields => a == b,
         };
     }
-    match of.kind {
+    match ty.kind {
         Kind::Pointer(target) => match (a, b) {
             (None | Some(Value::Null), None | Some(Value::Null)) => true,
             (Some(_), Some(_)) => equal(type_at(target), a, b, minor),
             _ => false,
         },
         Kind::Struct(..) => {
-            let (a, b) = (members(a), members(b));
+            let (a, b) = (entries(a), entries(b));
             a.iter().chain(b).all(|(name, _)| {
-                let member = |members: &[(alloc::boxed::Box<str>, Value)]| {
-                    let place = members.iter().position(|(other, _)| other == name);
-                    place.map(|place| members[place].1.clone())
+                let field = |entries: &[(alloc::boxed::Box<str>, Value)]| {
+                    let index = entries.iter().position(|(other, _)| other == name);
+                    index.map(|index| entries[index].1.clone())
                 };
-                let (a, b) = (member(a), member(b));
-                member_type(of, name, minor).is_none_or(|of| equal(of, a.as_ref(), b.as_ref(), minor))
+                let (a, b) = (field(a), field(b));
+                json_field_type(ty, name, minor).is_none_or(|ty| equal(ty, a.as_ref(), b.as_ref(), minor))
             })
         }
         Kind::Slice(element) => {
@@ -145,7 +150,7 @@ pub(super) fn equal(of: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
             a.len() == b.len() && a.iter().zip(b).all(same)
         }
         Kind::Map(_, element) => {
-            let (a, b) = (members(a), members(b));
+            let (a, b) = (entries(a), entries(b));
             a.len() == b.len()
                 && a.iter()
                     .zip(b)
@@ -156,14 +161,14 @@ pub(super) fn equal(of: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
 }
 
 fn quantity(value: Option<&Value>) -> Quantity {
-    // What was decoded is readable.
+    // Decoding has validated the string.
     let text = value.and_then(Value::as_text);
     text.and_then(|text| Quantity::parse(text).ok())
         .unwrap_or_default()
 }
 
-fn members(value: Option<&Value>) -> &[(alloc::boxed::Box<str>, Value)] {
-    value.map_or(&[], Value::members)
+fn entries(value: Option<&Value>) -> &[(alloc::boxed::Box<str>, Value)] {
+    value.map_or(&[], Value::entries)
 }
 
 fn elements(value: Option<&Value>) -> &[Value] {

@@ -3,85 +3,66 @@ use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Why there is no hash. Fields are ways like `spec.containers[0].image`.
+/// The reason why a template cannot be hashed. Fields are identified by paths such as `spec.containers[0].image`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HashError {
-    /// The struct tables know no version `1.N` of that number.
+    /// The schema does not cover this minor version.
     Version(u32),
-    /// A template is a mapping.
+    /// The top-level value is not a JSON object.
     NotATemplate(Shape),
-    /// The template is larger than a limit allows.
+    /// The template exceeds a size limit.
     Limit(TemplateLimit),
-    /// The API server would refuse the value of a field.
+    /// A field has a JSON type that the API server would reject.
     WrongType {
-        /// The field.
         field: String,
-        /// What belongs there.
         expected: Expected,
-        /// What is there.
         found: Shape,
     },
-    /// A number that is no whole one, or does not fit.
+    /// A number is not an integer, or is out of range.
     Number {
-        /// The field.
         field: String,
-        /// What belongs there.
         expected: Expected,
-        /// The number.
         text: Box<str>,
     },
-    /// A text that is no quantity.
+    /// A string is not a valid quantity.
     Quantity {
-        /// The field.
         field: String,
-        /// The text.
         text: Box<str>,
-        /// Why not.
         error: QuantityError,
     },
-    /// A text that is no time.
-    Time {
-        /// The field.
-        field: String,
-        /// The text.
-        text: Box<str>,
-    },
-    /// A field whose dump is not known: the contents of `managedFields` (SP-12).
+    /// A string is not a valid timestamp.
+    Time { field: String, text: Box<str> },
+    /// The field is in the content of `managedFields`, whose dump format is not modelled (SP-12).
     Unsupported(String),
     /// Fields that no version of Kubernetes has.
     UnknownFields(Vec<String>),
 }
 
-/// What belongs into a field.
+/// The type that a field requires.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Expected {
-    /// `true` or `false`.
     Bool,
-    /// A whole number of 32 bits.
     Int32,
-    /// A whole number of 64 bits.
     Int64,
-    /// A text.
+    /// A string.
     Text,
-    /// A list.
     List,
-    /// A mapping.
     Map,
-    /// A quantity: a text or a number.
+    /// A quantity, written as a string or a number.
     Quantity,
-    /// A number or a name: of a port.
+    /// An `IntOrString`, such as a port number or name.
     IntOrText,
-    /// A time.
+    /// An RFC 3339 timestamp.
     Time,
 }
 
 /// A limit on the size of a template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TemplateLimit {
-    /// Values of any kind: [`super::MAX_VALUES`].
+    /// The number of JSON values: [`super::MAX_VALUES`].
     Values,
-    /// Bytes of all names and texts: [`super::MAX_TEXT_BYTES`].
+    /// The total size of all keys and strings: [`super::MAX_TEXT_BYTES`].
     TextBytes,
-    /// Nesting: [`super::MAX_DEPTH`].
+    /// The nesting depth: [`super::MAX_DEPTH`].
     Depth,
 }

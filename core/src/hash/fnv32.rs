@@ -1,4 +1,4 @@
-//! The two 32-bit FNV hashes. `ComputeHash` takes FNV-1a, the history of StatefulSets FNV-1 (HS-2, HS-17).
+//! The two 32-bit FNV hashes. `ComputeHash` uses FNV-1a, and StatefulSet revisions use FNV-1 (HS-2, HS-17).
 
 const OFFSET: u32 = 0x811c_9dc5;
 const PRIME: u32 = 0x0100_0193;
@@ -26,7 +26,6 @@ impl Default for Fnv1 {
 }
 
 impl Fnv1a {
-    /// Takes in bytes.
     pub fn write(&mut self, bytes: &[u8]) {
         let mut state = self.0;
         for &byte in bytes {
@@ -35,8 +34,7 @@ impl Fnv1a {
         self.0 = state;
     }
 
-    /// Takes `bytes` out again, the last ones first: the state before [`Self::write`] of them. Every step of FNV can be
-    /// undone, which is what makes collisions cheap to find.
+    /// Reverses [`Self::write`] of the same bytes. Because FNV is invertible, collisions are cheap to find.
     pub fn unwrite(&mut self, bytes: &[u8]) {
         let mut state = self.0;
         for &byte in bytes.iter().rev() {
@@ -47,7 +45,6 @@ impl Fnv1a {
 }
 
 impl Fnv1 {
-    /// Takes in bytes.
     pub fn write(&mut self, bytes: &[u8]) {
         let mut state = self.0;
         for &byte in bytes {
@@ -80,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_taken_in_can_be_taken_out() {
+    fn unwrite_reverses_write() {
         let mut hash = Fnv1a(12345);
         hash.write(b"a template");
         assert_ne!(hash.0, 12345);

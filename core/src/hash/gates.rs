@@ -1,20 +1,20 @@
 //! Fields that the API server drops on create because their feature gate is off by default (DF-27).
 
-use super::way::{Step, append};
-use super::{Members, Value};
+use super::field_path::{Step, append};
+use super::{Value, ValueMap};
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The oldest version whose gates are listed here.
 const OLDEST_LISTED_MINOR: u32 = 29;
 
-/// Whether what the API server of `1.minor` makes of a manifest was recorded.
+/// Whether there are recordings of how the API server of `1.minor` transforms a manifest.
 pub(super) fn is_recorded(minor: u32) -> bool {
     minor >= OLDEST_LISTED_MINOR && minor != 31
 }
 
-/// Fields with the versions whose gate is off. `[]` is every element; `*` stands for the three lists of containers,
-/// `probe` for the three probes and `hook` for the two hooks of one.
+/// Field patterns, with the minor versions in which their gate is off. `[]` matches every list element, `*` the three
+/// container lists, `probe` the three probes, and `hook` the two lifecycle hooks.
 const DROPPED: &[(&str, core::ops::RangeInclusive<u32>)] = &[
     ("spec.hostUsers", 29..=32),
     ("spec.securityContext.supplementalGroupsPolicy", 31..=32),
@@ -98,29 +98,29 @@ const DROPPED: &[(&str, core::ops::RangeInclusive<u32>)] = &[
     ("spec.*[].lifecycle.hook.sleep", 29..=29),
 ];
 
-/// Versions in which an unusual `procMount` becomes `Default`.
+/// Versions in which any `procMount` is reset to `Default`.
 const PROC_MOUNT_RESET: core::ops::RangeInclusive<u32> = 29..=32;
-/// Versions in which a stop signal is dropped.
+/// Versions in which `lifecycle.stopSignal` is dropped.
 const STOP_SIGNAL_DROPPED: core::ops::RangeInclusive<u32> = 33..=37;
-/// Versions in which volumes from images go, with every mount that names them (DF-20).
+/// Versions in which image volumes are dropped, along with their mounts (DF-20).
 const IMAGE_VOLUMES_DROPPED: core::ops::RangeInclusive<u32> = 31..=34;
 
 const CONTAINER_LISTS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
 const PROBES: [&str; 3] = ["livenessProbe", "readinessProbe", "startupProbe"];
 const HOOKS: [&str; 2] = ["postStart", "preStop"];
 
-/// Drops from a decoded template what the API server of `1.minor` drops on create. Returns the fields that changed.
+/// Drops the fields that the API server of `1.minor` drops on create. Returns the paths of the changed fields.
 pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
     let mut changed = Vec::new();
     for (pattern, minors) in DROPPED {
         if minors.contains(&minor) {
-            let mut drop = |members: &mut Members, name: &str| members.remove(name).is_some();
+            let mut drop = |map: &mut ValueMap, name: &str| map.remove(name).is_some();
             walk(template, pattern, &mut String::new(), &mut drop, &mut changed);
         }
     }
     if PROC_MOUNT_RESET.contains(&minor) {
-        let mut reset = |members: &mut Members, name: &str| {
-            let set = members.get_mut(name);
+        let mut reset = |map: &mut ValueMap, name: &str| {
+            let set = map.get_mut(name);
             let changes = set
                 .as_deref()
                 .is_some_and(|value| value.as_text() != Some("Default"));
@@ -133,14 +133,14 @@ pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
         walk(template, pattern, &mut String::new(), &mut reset, &mut changed);
     }
     if STOP_SIGNAL_DROPPED.contains(&minor) {
-        // A lifecycle that held nothing else is none; one that was empty stays.
-        let mut drop = |members: &mut Members, name: &str| {
-            let Some(Value::Map(lifecycle)) = members.get_mut(name) else {
+        // A lifecycle with only `stopSignal` becomes nil. One that was already empty is kept.
+        let mut drop = |map: &mut ValueMap, name: &str| {
+            let Some(Value::Map(lifecycle)) = map.get_mut(name) else {
                 return false;
             };
             let changes = lifecycle.remove("stopSignal").is_some();
             if changes && lifecycle.is_empty() {
-                members.remove(name);
+                map.remove(name);
             }
             changes
         };
@@ -155,20 +155,21 @@ pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
     changed
 }
 
-/// Follows a pattern, and gives its last member to `act`, which says whether it changed anything.
+/// Calls `apply` with the parent map and name of each field that matches `pattern`. Adds the field's path to `changed`
+/// if `apply` returns true.
 fn walk(
     value: &mut Value,
     pattern: &str,
-    way: &mut String,
-    act: &mut impl FnMut(&mut Members, &str) -> bool,
+    path: &mut String,
+    apply: &mut impl FnMut(&mut ValueMap, &str) -> bool,
     changed: &mut Vec<String>,
 ) {
-    let Value::Map(members) = value else { return };
+    let Value::Map(map) = value else { return };
     let (step, rest) = match pattern.split_once('.') {
         Some((step, rest)) => (step, Some(rest)),
         None => (pattern, None),
     };
-    let (name, listed) = match step.strip_suffix("[]") {
+    let (name, is_list) = match step.strip_suffix("[]") {
         Some(name) => (name, true),
         None => (step, false),
     };
@@ -180,31 +181,31 @@ fn walk(
         _ => &exact,
     };
     for name in names {
-        let length = way.len();
-        append(way, Step::Field(name));
+        let length = path.len();
+        append(path, Step::Field(name));
         match rest {
             None => {
-                if act(members, name) {
-                    changed.push(way.clone());
+                if apply(map, name) {
+                    changed.push(path.clone());
                 }
             }
-            Some(rest) if listed => {
-                if let Some(Value::List(elements)) = members.get_mut(name) {
+            Some(rest) if is_list => {
+                if let Some(Value::List(elements)) = map.get_mut(name) {
                     for (index, element) in elements.iter_mut().enumerate() {
-                        let length = way.len();
-                        append(way, Step::Index(index));
-                        walk(element, rest, way, act, changed);
-                        way.truncate(length);
+                        let length = path.len();
+                        append(path, Step::Index(index));
+                        walk(element, rest, path, apply, changed);
+                        path.truncate(length);
                     }
                 }
             }
             Some(rest) => {
-                if let Some(value) = members.get_mut(name) {
-                    walk(value, rest, way, act, changed);
+                if let Some(value) = map.get_mut(name) {
+                    walk(value, rest, path, apply, changed);
                 }
             }
         }
-        way.truncate(length);
+        path.truncate(length);
     }
 }
 
@@ -212,20 +213,20 @@ fn drop_image_volumes(template: &mut Value, changed: &mut Vec<String>) {
     let Some(Value::Map(spec)) = template.get_mut("spec") else {
         return;
     };
-    let mut gone: Vec<Value> = Vec::new();
+    let mut dropped_names: Vec<Value> = Vec::new();
     if let Some(Value::List(volumes)) = spec.get_mut("volumes") {
         let mut index = 0;
         volumes.retain(|volume| {
             let drop = volume.get("image").is_some();
             if drop {
                 changed.push(alloc::format!("spec.volumes[{index}]"));
-                gone.push(volume.get("name").cloned().unwrap_or_default());
+                dropped_names.push(volume.get("name").cloned().unwrap_or_default());
             }
             index += 1;
             !drop
         });
     }
-    if gone.is_empty() {
+    if dropped_names.is_empty() {
         return;
     }
     for list in CONTAINER_LISTS {
@@ -236,7 +237,7 @@ fn drop_image_volumes(template: &mut Value, changed: &mut Vec<String>) {
             if let Some(Value::List(mounts)) = value.get_mut("volumeMounts") {
                 let mut index = 0;
                 mounts.retain(|mount| {
-                    let drop = gone.contains(&mount.get("name").cloned().unwrap_or_default());
+                    let drop = dropped_names.contains(&mount.get("name").cloned().unwrap_or_default());
                     if drop {
                         changed.push(alloc::format!("spec.{list}[{container}].volumeMounts[{index}]"));
                     }

@@ -1,7 +1,7 @@
-//! Image references, as far as the default of `imagePullPolicy` depends on them (DF-5).
+//! Parses image references to determine the default `imagePullPolicy` (DF-5).
 
-/// `Always` for references whose tag is `latest` or that have neither tag nor digest; `IfNotPresent` for all others, also
-/// for what is no reference at all.
+/// Returns `Always` if the tag is `latest` or there is neither a tag nor a digest. Returns `IfNotPresent` for all other
+/// references, including invalid ones.
 pub(super) fn default_pull_policy(image: &str) -> &'static str {
     match tag(image) {
         Some("latest") => "Always",
@@ -9,7 +9,8 @@ pub(super) fn default_pull_policy(image: &str) -> &'static str {
     }
 }
 
-/// The tag of a reference: `latest` where nothing is said, empty where only a digest is; `None` for what cannot be read.
+/// Returns the tag of a reference: `latest` if it has neither a tag nor a digest, and an empty string if it has only a
+/// digest. Returns `None` if the reference is invalid.
 fn tag(image: &str) -> Option<&str> {
     if image.len() == 64 && image.bytes().all(is_lower_hex) {
         return None;
@@ -29,11 +30,11 @@ fn tag(image: &str) -> Option<&str> {
         Some((path, tag)) => (path, Some(tag)),
         None => (name, None),
     };
-    let readable = path.split('/').all(is_path_component)
+    let valid = path.split('/').all(is_path_component)
         && path.len() <= 255
         && tag.is_none_or(is_tag)
         && digest.is_none_or(is_digest);
-    readable.then_some(match (tag, digest) {
+    valid.then_some(match (tag, digest) {
         (Some(tag), _) => tag,
         (None, Some(_)) => "",
         (None, None) => "latest",
@@ -68,11 +69,8 @@ fn is_valid_host(host: &str) -> bool {
     let address = name
         .strip_prefix('[')
         .and_then(|rest| rest.strip_suffix(']'))
-        .is_some_and(|inside| {
-            !inside.is_empty()
-                && inside
-                    .bytes()
-                    .all(|byte| byte.is_ascii_hexdigit() || byte == b':')
+        .is_some_and(|ipv6| {
+            !ipv6.is_empty() && ipv6.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b':')
         });
     port.is_none_or(numeric) && (labels(name) || address)
 }
@@ -91,15 +89,15 @@ fn is_path_component(component: &str) -> bool {
         if at == bytes.len() {
             return true;
         }
-        let joint = bytes[at..].iter().take_while(|byte| !alphanumeric(byte)).count();
-        let allowed = match &bytes[at..at + joint] {
+        let separator_len = bytes[at..].iter().take_while(|byte| !alphanumeric(byte)).count();
+        let allowed = match &bytes[at..at + separator_len] {
             b"." | b"_" | b"__" => true,
             dashes => dashes.iter().all(|byte| *byte == b'-'),
         };
         if !allowed {
             return false;
         }
-        at += joint;
+        at += separator_len;
     }
 }
 

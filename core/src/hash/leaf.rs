@@ -1,10 +1,10 @@
-//! The types that read and print themselves: the dump shows their inner state.
+//! Go types with custom JSON unmarshalling. Their dump shows internal state that the JSON form does not have.
 
 use super::Quantity;
 use super::schema::{Kind, Type};
 use crate::object::parse_api_time;
 
-/// What a value of a type is to a walk.
+/// A Go struct type that template traversals treat as a scalar.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Leaf {
     /// `resource.Quantity`.
@@ -13,16 +13,16 @@ pub(super) enum Leaf {
     IntOrString,
     /// `metav1.Time`.
     Time,
-    /// `metav1.FieldsV1` and, up to 1.15, `metav1.Fields`: never looked into.
+    /// `metav1.FieldsV1`, or `metav1.Fields` up to 1.15. Its content is not supported.
     ManagedFields,
 }
 
-/// The leaf that a type is, if it is one.
-pub(super) fn leaf(of: &Type) -> Option<Leaf> {
-    if !matches!(of.kind, Kind::Struct(..)) {
+/// Returns `None` for a type that needs no special handling.
+pub(super) fn leaf(ty: &Type) -> Option<Leaf> {
+    if !matches!(ty.kind, Kind::Struct(..)) {
         return None;
     }
-    match of.printed {
+    match ty.printed {
         "resource.Quantity" => Some(Leaf::Quantity),
         "intstr.IntOrString" => Some(Leaf::IntOrString),
         "v1.Time" => Some(Leaf::Time),
@@ -31,30 +31,30 @@ pub(super) fn leaf(of: &Type) -> Option<Leaf> {
     }
 }
 
-/// The text of a quantity's state. `None` is the quantity that was never set; `encoded` is one whose object was encoded
-/// before (QT-10).
+/// Dumps a quantity's internal state. `text` is `None` for an unset quantity. `encoded` means that encoding has cached
+/// its string (QT-10).
 pub(super) fn dump_quantity(text: Option<&str>, encoded: bool, write: &mut impl FnMut(&str)) {
-    // What was decoded is readable.
+    // Decoding has validated the string.
     let mut quantity = text
         .and_then(|text| Quantity::parse(text).ok())
         .unwrap_or_default();
     if encoded {
-        quantity.keep_text();
+        quantity.cache_string();
     }
     quantity.dump(write);
 }
 
-/// What a controller's process knows of its time zone: a time prints that too (SP-12).
+/// The time zone data of the controller manager's process. The dump of a time includes it (SP-12).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Zone {
-    /// Nothing: neither `TZ` nor `/etc/localtime`.
+    /// The process has neither `TZ` nor `/etc/localtime`.
     #[default]
     Unknown,
-    /// `/etc/localtime` says UTC.
+    /// `/etc/localtime` is UTC.
     LocaltimeUtc,
 }
 
-/// The text of a time's state; `None` is the zero one, which has no zone.
+/// Dumps a time's internal state. `text` is `None` for the zero time, which has no location.
 pub(super) fn dump_time(text: Option<&str>, zone: Zone, write: &mut impl FnMut(&str)) {
     const UNIX_TO_YEAR_1_S: i64 = 62_135_596_800;
     let seconds = text

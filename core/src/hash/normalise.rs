@@ -1,12 +1,12 @@
-//! What storing a template does to it besides defaulting: quantities become canonical, and what protobuf cannot tell
-//! from nothing becomes nothing (DF-12, DF-24 … DF-26).
+//! Changes other than defaulting that storage makes to a template: quantities become canonical, and empty collections
+//! become nil because protobuf cannot distinguish the two (DF-12, DF-24 … DF-26).
 
-use super::decode::member_type;
+use super::decode::json_field_type;
 use super::leaf::{Leaf, leaf};
 use super::schema::{self, Kind, Type, type_at};
 use super::{Quantity, Value};
 
-/// Annotations of init containers from before there was a field, which are dropped from templates (DF-26).
+/// Annotations that predate the `initContainers` field. The API server drops them from templates (DF-26).
 const LEGACY_ANNOTATIONS: [&str; 4] = [
     "pod.alpha.kubernetes.io/init-container-statuses",
     "pod.alpha.kubernetes.io/init-containers",
@@ -14,84 +14,84 @@ const LEGACY_ANNOTATIONS: [&str; 4] = [
     "pod.beta.kubernetes.io/init-containers",
 ];
 
-/// Makes the texts of quantities canonical; in resource lists after rounding up to thousandths (QT-8, QT-11).
+/// Rewrites quantities in canonical form. Those in resource lists are first rounded up to milli-units (QT-8, QT-11).
 pub(super) fn canonical_quantities(template: &mut Value, minor: u32) {
-    each_quantity(type_at(schema::ROOT), template, minor, false);
+    canonicalise_in(type_at(schema::ROOT), template, minor, false);
 }
 
-fn each_quantity(of: &Type, value: &mut Value, minor: u32, listed: bool) {
-    if leaf(of) == Some(Leaf::Quantity) {
-        // What was decoded is readable; one that was never set is 0.
+fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: bool) {
+    if leaf(ty) == Some(Leaf::Quantity) {
+        // Decoding has validated the string. An unset quantity becomes 0.
         let parsed = value.as_text().and_then(|text| Quantity::parse(text).ok());
         let mut quantity = parsed.unwrap_or_default();
-        if listed {
+        if in_resource_list {
             quantity.round_up_to_milli();
         }
         *value = Value::text(&quantity.canonical());
         return;
     }
-    match (of.kind, value) {
-        (Kind::Pointer(target), value) => each_quantity(type_at(target), value, minor, listed),
-        (Kind::Struct(..), Value::Map(members)) => {
-            for (name, value) in members.iter_mut() {
-                if let Some(of) = member_type(of, name, minor) {
-                    each_quantity(of, value, minor, listed);
+    match (ty.kind, value) {
+        (Kind::Pointer(target), value) => canonicalise_in(type_at(target), value, minor, in_resource_list),
+        (Kind::Struct(..), Value::Map(map)) => {
+            for (name, value) in map.iter_mut() {
+                if let Some(ty) = json_field_type(ty, name, minor) {
+                    canonicalise_in(ty, value, minor, in_resource_list);
                 }
             }
         }
         (Kind::Slice(element), Value::List(elements)) => {
             for value in elements {
-                each_quantity(type_at(element), value, minor, listed);
+                canonicalise_in(type_at(element), value, minor, in_resource_list);
             }
         }
-        (Kind::Map(_, element), Value::Map(members)) => {
-            let listed = of.printed == "v1.ResourceList";
-            for (_, value) in members.iter_mut() {
-                each_quantity(type_at(element), value, minor, listed);
+        (Kind::Map(_, element), Value::Map(map)) => {
+            let in_resource_list = ty.printed == "v1.ResourceList";
+            for (_, value) in map.iter_mut() {
+                canonicalise_in(type_at(element), value, minor, in_resource_list);
             }
         }
         _ => {}
     }
 }
 
-/// Makes empty lists and mappings nil (DF-25).
+/// Makes empty lists and maps nil (DF-25).
 pub(super) fn drop_empty(template: &mut Value, minor: u32) {
-    walk_empty(type_at(schema::ROOT), template, minor);
+    drop_empty_in(type_at(schema::ROOT), template, minor);
 }
 
-/// Whether the value is an empty list or mapping, which goes.
-fn walk_empty(of: &Type, value: &mut Value, minor: u32) -> bool {
-    if leaf(of).is_some() {
+/// Removes empty collections nested in `value`. Returns whether `value` itself is an empty list or map.
+fn drop_empty_in(ty: &Type, value: &mut Value, minor: u32) -> bool {
+    if leaf(ty).is_some() {
         return false;
     }
-    match (of.kind, value) {
+    match (ty.kind, value) {
         (Kind::Pointer(target), value) => {
-            walk_empty(type_at(target), value, minor);
+            drop_empty_in(type_at(target), value, minor);
             false
         }
-        (Kind::Struct(..), Value::Map(members)) => {
-            members.retain(|name, value| {
-                member_type(of, name, minor).is_some_and(|of| !walk_empty(of, value, minor))
+        (Kind::Struct(..), Value::Map(map)) => {
+            map.retain(|name, value| {
+                json_field_type(ty, name, minor).is_some_and(|ty| !drop_empty_in(ty, value, minor))
             });
             false
         }
         (Kind::Slice(element), Value::List(elements)) => {
             for value in elements.iter_mut() {
-                walk_empty(type_at(element), value, minor);
+                drop_empty_in(type_at(element), value, minor);
             }
             elements.is_empty()
         }
-        (Kind::Map(_, element), Value::Map(members)) => {
-            for (_, value) in members.iter_mut() {
-                walk_empty(type_at(element), value, minor);
+        (Kind::Map(_, element), Value::Map(map)) => {
+            for (_, value) in map.iter_mut() {
+                drop_empty_in(type_at(element), value, minor);
             }
-            members.is_empty()
+            map.is_empty()
         }
         _ => false,
     }
 }
 
-/// Sets both names of the service account, and drops annotations that have become fields.
+/// Applies upstream's API conversion: syncs `serviceAccount` with `serviceAccountName`, and drops legacy annotations.
 pub(super) fn convert(template: &mut Value) {
     if let Some(Value::Map(spec)) = template.get_mut("spec") {
         let name = spec
@@ -111,7 +111,7 @@ fn annotations(template: &mut Value) -> Option<&mut Value> {
     template.get_mut("metadata")?.get_mut("annotations")
 }
 
-/// The label that the Deployment controller adds is no part of the template that it hashes (HS-7, DF-29).
+/// Removes the `pod-template-hash` label, which the Deployment controller adds after hashing (HS-7, DF-29).
 pub(super) fn drop_hash_label(template: &mut Value) {
     let labels = template
         .get_mut("metadata")

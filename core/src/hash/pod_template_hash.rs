@@ -1,4 +1,4 @@
-use super::dump::{Setting, dump};
+use super::dump::{DumpOptions, dump};
 use super::fnv32::Fnv1a;
 use super::prepare::{Form, Prepared, prepare};
 use super::{HashError, Template, safe_encode};
@@ -10,17 +10,17 @@ pub const HASH_LABEL: &str = "pod-template-hash";
 /// The hash of a template.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PodTemplateHash {
-    /// The 32-bit sum.
+    /// The 32-bit FNV-1a sum.
     pub sum: u32,
 }
 
 impl PodTemplateHash {
-    /// As names and labels carry it: its decimal digits in the alphabet of safe characters (HS-3).
+    /// Returns the form used in names and labels: the decimal digits passed through [`safe_encode()`] (HS-3).
     pub fn encoded(self) -> String {
         safe_encode(&self.sum.to_string())
     }
 
-    /// The value of the label `pod-template-hash`: up to 1.11 plain decimal digits (HS-12).
+    /// Returns the value of the `pod-template-hash` label. Up to 1.11, that is the plain decimal sum (HS-12).
     pub fn label(self, minor: u32) -> String {
         if minor <= 11 {
             self.sum.to_string()
@@ -30,11 +30,12 @@ impl PodTemplateHash {
     }
 }
 
-/// The hash that the controllers of `1.minor` compute of a stored template, `ComputeHash`: with `None` where the status
-/// has no collisionCount, which is not the same as 0 (HS-3).
+/// Hashes a stored template as the controllers of `1.minor` do (upstream: `ComputeHash`).
+///
+/// Pass `None` if the status has no `collisionCount`. That gives a different hash from `Some(0)` (HS-3).
 ///
 /// # Errors
-/// Where the API server would refuse to read the template, or its dump is not known.
+/// Returns an error if the API server would fail to decode the template, or if it has an unsupported field.
 pub fn pod_template_hash(
     template: &Template,
     minor: u32,
@@ -44,47 +45,47 @@ pub fn pod_template_hash(
 }
 
 impl Prepared {
-    /// Its hash.
+    /// Hashes the template. `None` and `Some(0)` give different hashes (HS-3).
     pub fn hash(&self, collision_count: Option<i32>) -> PodTemplateHash {
-        with_count(self.dump_state(), collision_count)
+        with_collision_count(self.dump_state(), collision_count)
     }
 
-    /// The hash of an object that was encoded before, which keeps the texts of some quantities (QT-10).
+    /// Hashes the template as if its object had been encoded, which caches the strings of some quantities (QT-10).
     pub fn hash_after_encoding(&self, collision_count: Option<i32>) -> PodTemplateHash {
         let mut state = Fnv1a::default();
-        let setting = Setting {
+        let options = DumpOptions {
             encoded: true,
-            ..self.setting()
+            ..self.dump_options()
         };
-        dump(&self.value, setting, &mut state);
-        with_count(state, collision_count)
+        dump(&self.value, options, &mut state);
+        with_collision_count(state, collision_count)
     }
 
-    /// The state of the hash after the dump, before the collisionCount: the hash of all counts follows from it.
+    /// Returns the hash state after the dump. Pass it to [`with_collision_count`] to get the hash for any count.
     pub fn dump_state(&self) -> Fnv1a {
         let mut state = Fnv1a::default();
-        dump(&self.value, self.setting(), &mut state);
+        dump(&self.value, self.dump_options(), &mut state);
         state
     }
 
-    pub(super) fn setting(&self) -> Setting {
-        Setting {
+    pub(super) fn dump_options(&self) -> DumpOptions {
+        DumpOptions {
             minor: self.minor,
             encoded: false,
             zone: self.zone,
         }
     }
 
-    /// The text that is hashed.
+    /// Returns the text that is hashed.
     pub fn dump(&self) -> String {
         let mut text = String::new();
-        dump(&self.value, self.setting(), &mut text);
+        dump(&self.value, self.dump_options(), &mut text);
         text
     }
 }
 
-/// Adds the collisionCount: eight bytes, the lowest first, of which it fills four (HS-3).
-pub fn with_count(mut state: Fnv1a, collision_count: Option<i32>) -> PodTemplateHash {
+/// Finishes a hash by appending the `collisionCount`, if any, as a little-endian `u32` padded to eight bytes (HS-3).
+pub fn with_collision_count(mut state: Fnv1a, collision_count: Option<i32>) -> PodTemplateHash {
     if let Some(count) = collision_count {
         state.write(&u64::from(count as u32).to_le_bytes());
     }

@@ -1,3 +1,5 @@
+//! Converts a template to the form that the controllers of one version see.
+
 use super::decode::{Decoded, decode};
 use super::defaults::set_defaults;
 use super::gates::{drop_gated, is_recorded};
@@ -8,47 +10,47 @@ use super::{HashError, Template, Value};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// What a template was taken for.
+/// How much API server processing a template has already had.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Form {
-    /// As a user writes it: what the API server would set, drop and rewrite is set, dropped and rewritten here.
+    /// A manifest as a user writes it. [`prepare`] defaults, drops and rewrites fields as the API server would.
     Manifest,
-    /// As the API server stored it: nothing is set, dropped or rewritten.
+    /// A template as the API server stored it. [`prepare`] only makes empty lists and maps nil.
     Stored,
-    /// As a client in Go holds it before it was sent: not even empty lists become nil. No controller sees this.
+    /// A template in a Go client before it is sent. Even empty lists are preserved. No controller sees this form.
     Decoded,
 }
 
-/// How sure a hash is.
+/// Whether a hash is backed by recordings of the API server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Certainty {
-    /// The form is the stored one, or what this version's API server makes of a manifest was recorded.
+    /// The template is not a manifest, or this version's processing of manifests was recorded.
     Certain,
-    /// A manifest, for a version of whose API server there are no recordings: only the hash of the stored form is
-    /// certain there (1.8 to 1.28, and 1.31).
+    /// The template is a manifest, and there are no recordings of this version's API server (1.8 to 1.28, and 1.31).
+    /// Only the hash of the stored form is certain for these versions.
     DefaultsNotRecorded,
 }
 
-/// A template in the types of one version, ready to be dumped.
+/// A template decoded into the types of one version, ready to be hashed or dumped.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Prepared {
     /// The version `1.minor`.
     pub minor: u32,
-    /// What it was taken for.
+    /// The form that the input was assumed to have.
     pub form: Form,
-    /// Fields that this version does not have, which vanish.
+    /// Fields that were dropped because this version does not have them.
     pub unknown: Vec<String>,
     /// Fields that the API server drops or rewrites because a feature gate is off.
     pub gated: Vec<String>,
-    /// The zone of the controller's process, which only matters where [`Self::depends_on_zone`].
+    /// The time zone of the controller manager. It matters only if [`Self::depends_on_zone`] is true.
     pub zone: Zone,
     pub(super) value: Value,
 }
 
-/// Takes a template to the form that the controllers of `1.minor` see.
+/// Converts a template to the form that the controllers of `1.minor` see.
 ///
 /// # Errors
-/// Where the API server would refuse to read it, or its dump is not known.
+/// Returns an error if the API server would fail to decode the template, or if it has an unsupported field.
 pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, HashError> {
     let Decoded { mut value, unknown } = decode(template.value(), minor)?;
     let mut gated = Vec::new();
@@ -61,7 +63,7 @@ pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, 
             convert(&mut value);
             gated = drop_gated(&mut value, minor);
             drop_empty(&mut value, minor);
-            // What is stored is read, defaulted and written again before a controller gets it.
+            // The API server decodes, defaults and encodes a stored object again when it serves it.
             set_defaults(&mut value, minor);
             canonical_quantities(&mut value, minor);
         }
@@ -76,8 +78,8 @@ pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, 
     })
 }
 
-/// Whether a template is in stored form: everything that the API server always sets is set. A manifest in which
-/// somebody has written all that out counts as stored too.
+/// Guesses the form of a template. Returns [`Form::Stored`] if it has every field that the API server always defaults,
+/// even if it is a manifest that sets them all explicitly.
 pub fn form_of(template: &Template) -> Form {
     let spec = template.value().get("spec").unwrap_or(&Value::Null);
     let has = |value: &Value, names: &[&str]| {
@@ -110,19 +112,19 @@ pub fn form_of(template: &Template) -> Form {
     if defaulted { Form::Stored } else { Form::Manifest }
 }
 
-/// The fields that no version at all has; they are most likely misspelt.
+/// Returns the fields that no Kubernetes version has. These are probably misspelt.
 ///
 /// # Errors
-/// As [`prepare`].
+/// Returns the same errors as [`prepare`].
 pub fn unknown_fields(template: &Template) -> Result<Vec<String>, HashError> {
     let mut unknown = decode(template.value(), NEWEST_MINOR)?.unknown;
     let mut minor = NEWEST_MINOR;
     while minor > OLDEST_MINOR && !unknown.is_empty() {
         minor -= 1;
-        // A field may be unknown since the one around it is, so each version's answer counts.
-        let there = decode(template.value(), minor)?.unknown;
+        // A version may report only the unknown parent of a field, so match ancestors and descendants too.
+        let unknown_in_minor = decode(template.value(), minor)?.unknown;
         unknown.retain(|field| {
-            there
+            unknown_in_minor
                 .iter()
                 .any(|other| is_inside(field, other) || is_inside(other, field))
         });
@@ -130,14 +132,13 @@ pub fn unknown_fields(template: &Template) -> Result<Vec<String>, HashError> {
     Ok(unknown)
 }
 
-fn is_inside(field: &str, around: &str) -> bool {
+fn is_inside(field: &str, ancestor: &str) -> bool {
     field
-        .strip_prefix(around)
+        .strip_prefix(ancestor)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
 impl Prepared {
-    /// How sure its hash is.
     pub fn certainty(&self) -> Certainty {
         if self.form == Form::Manifest && !is_recorded(self.minor) {
             Certainty::DefaultsNotRecorded
@@ -146,8 +147,7 @@ impl Prepared {
         }
     }
 
-    /// Whether the dump holds a time: it then depends on the zone of the controller's process, and is given here for one
-    /// without zone data (SP-12).
+    /// Whether the dump contains a time, and so depends on [`Self::zone`] (SP-12).
     pub fn depends_on_zone(&self) -> bool {
         let metadata = self.value.get("metadata").unwrap_or(&Value::Null);
         let is_set = |name| {
@@ -157,7 +157,7 @@ impl Prepared {
         is_set("creationTimestamp") || is_set("deletionTimestamp")
     }
 
-    /// Its value, as far as it is not zero.
+    /// Returns the decoded value, without zero-valued fields.
     pub fn value(&self) -> &Value {
         &self.value
     }

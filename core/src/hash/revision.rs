@@ -7,12 +7,13 @@ use super::{Value, safe_encode};
 use alloc::string::{String, ToString};
 use alloc::vec;
 
-/// The label of a StatefulSet's revisions that carries their hash.
+/// The label that holds the hash of a StatefulSet's revision.
 pub const REVISION_HASH_LABEL: &str = "controller.kubernetes.io/hash";
-/// The label of pods, and of a DaemonSet's revisions: a revision's name (StatefulSet) or its hash (DaemonSet).
+/// The label on pods and on DaemonSet revisions. Its value is the revision's name for a StatefulSet, and the revision's
+/// hash for a DaemonSet.
 pub const CONTROLLER_REVISION_HASH_LABEL: &str = "controller-revision-hash";
 
-/// The exact bytes of a revision's data for a template: a patch that replaces it (HS-19).
+/// Returns the exact bytes of a revision's `data`: a patch that replaces the template (HS-19).
 pub fn revision_data(template: &Prepared, integers: Integers) -> String {
     let mut encoded = template.encoded();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
@@ -20,8 +21,8 @@ pub fn revision_data(template: &Prepared, integers: Integers) -> String {
     go_json(&Value::from(vec![("spec".into(), spec)]), integers)
 }
 
-/// `HashControllerRevision`: FNV-1 over the data, then over the decimal digits of the probe, if there is one. The
-/// StatefulSet controller always gives one, at least 0 (HS-17).
+/// Computes FNV-1 over the data and the decimal digits of `probe`, if any (upstream: `HashControllerRevision`). The
+/// StatefulSet controller always passes a probe, starting at 0 (HS-17).
 pub fn revision_hash(data: &str, probe: Option<i32>) -> String {
     let mut state = Fnv1::default();
     state.write(data.as_bytes());
@@ -31,12 +32,12 @@ pub fn revision_hash(data: &str, probe: Option<i32>) -> String {
     safe_encode(&state.0.to_string())
 }
 
-/// Whether the hash labels of two revisions with the same data tell them apart, where labels are looked at at all: both
-/// are decimal numbers of 32 bits, and differ (HS-23, [`crate::versions::Switch::RevisionEqualityIgnoresLabels`]).
-pub fn labels_tell_apart(ours: &str, theirs: &str) -> bool {
+/// Whether two hash labels both parse as `i32` and differ. Some versions treat such revisions as unequal even if their
+/// data is the same (HS-23, [`crate::versions::Switch::RevisionEqualityIgnoresLabels`]).
+pub fn hash_labels_differ(left: &str, right: &str) -> bool {
     let number = |label: &str| label.parse::<i32>().ok();
-    match (number(ours), number(theirs)) {
-        (Some(ours), Some(theirs)) => ours != theirs,
+    match (number(left), number(right)) {
+        (Some(left), Some(right)) => left != right,
         _ => false,
     }
 }

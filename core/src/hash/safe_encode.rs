@@ -1,11 +1,11 @@
-//! `rand.SafeEncodeString`: texts made of characters that spell no words (HS-1).
+//! Upstream's `rand.SafeEncodeString`, whose alphabet has no vowels so that names cannot spell words (HS-1).
 
 use alloc::string::String;
 
 const ALPHABET: &[u8; 27] = b"bcdfghjklmnpqrstvwxz2456789";
 
-/// Each character of `text`, taken modulo 27, as a character of the alphabet. The result has as many bytes as `text`:
-/// where characters have several, NULs fill it up at the end.
+/// Maps each character to the alphabet, using its code point modulo 27. If `text` has multi-byte characters, the result
+/// is padded with NULs to the same length in bytes.
 pub fn safe_encode(text: &str) -> String {
     let mut encoded: String = text
         .chars()
@@ -17,8 +17,10 @@ pub fn safe_encode(text: &str) -> String {
     encoded
 }
 
-/// The decimal number that was encoded: digits are encoded one to one. `None` where a character is that of no digit,
-/// the number does not fit into 32 bits, or is not written as a number would be.
+/// Recovers the number whose decimal digits [`safe_encode`] encoded.
+///
+/// Returns `None` if `hash` is empty, a character does not encode a digit, or the number has a leading zero or
+/// overflows 32 bits.
 pub fn safe_decode(hash: &str) -> Option<u32> {
     let mut number: u32 = 0;
     for byte in hash.bytes() {
@@ -26,8 +28,8 @@ pub fn safe_decode(hash: &str) -> Option<u32> {
         number = number.checked_mul(10)?.checked_add(u32::from(digit - b'0'))?;
     }
     let zero = ALPHABET[usize::from(b'0') % ALPHABET.len()];
-    let written_as_numbers_are = hash.len() == 1 || hash.bytes().next().is_some_and(|first| first != zero);
-    written_as_numbers_are.then_some(number)
+    let is_canonical = hash.len() == 1 || hash.bytes().next().is_some_and(|first| first != zero);
+    is_canonical.then_some(number)
 }
 
 #[cfg(test)]
@@ -43,12 +45,12 @@ mod tests {
     }
 
     #[test]
-    fn numbers_come_back_and_nothing_else_does() {
+    fn decode_round_trips_numbers_and_rejects_other_input() {
         for number in [0, 1, 9, 10, 1_234_567_890, u32::MAX] {
             assert_eq!(safe_decode(&safe_encode(&number.to_string())), Some(number));
         }
-        for no_hash in ["", "z", "44", "45", &safe_encode("4294967296"), "6799fc88d8x"] {
-            assert_eq!(safe_decode(no_hash), None, "{no_hash}");
+        for invalid in ["", "z", "44", "45", &safe_encode("4294967296"), "6799fc88d8x"] {
+            assert_eq!(safe_decode(invalid), None, "{invalid}");
         }
     }
 }

@@ -1,23 +1,22 @@
 use super::{HashError, Shape, TemplateLimit, Value};
 use alloc::sync::Arc;
 
-/// Values of any kind in one template; a pod with a hundred containers has some ten thousand.
+/// The maximum number of JSON values in a template. A pod with a hundred containers has about ten thousand.
 pub const MAX_VALUES: usize = 200_000;
-/// Bytes of all names and texts of one template; the API server stores no object of more than 1.5 MiB.
+/// The maximum total size of a template's keys and strings. The API server stores no object larger than 1.5 MiB.
 pub const MAX_TEXT_BYTES: usize = 4 << 20;
-/// Nesting of mappings and lists.
+/// The maximum nesting depth of maps and lists.
 pub const MAX_DEPTH: usize = 64;
 
-/// A `PodTemplateSpec` as it was written or read, shared by everything that holds it: two handles of one template are
-/// one allocation, and cloning costs nothing.
+/// The unprocessed JSON of a `PodTemplateSpec`. Clones share one allocation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Template(Arc<Value>);
 
 impl Template {
-    /// A template with the members `metadata` and `spec`.
+    /// Wraps a JSON object with the fields `metadata` and `spec`.
     ///
     /// # Errors
-    /// Where it is no mapping, or beyond a limit.
+    /// Returns an error if the value is not a map, or exceeds a size limit.
     pub fn new(value: Value) -> Result<Template, HashError> {
         if value.shape() != Shape::Map {
             return Err(HashError::NotATemplate(value.shape()));
@@ -30,29 +29,28 @@ impl Template {
         Ok(Template(Arc::new(value)))
     }
 
-    /// Its value.
     pub fn value(&self) -> &Value {
         &self.0
     }
 
-    /// Its labels, as far as they are texts, sorted by their names.
+    /// Returns the labels that have string values, sorted by key.
     pub fn labels(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.texts("labels")
+        self.metadata_strings("labels")
     }
 
-    /// Its annotations, as far as they are texts, sorted by their names.
+    /// Returns the annotations that have string values, sorted by key.
     pub fn annotations(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.texts("annotations")
+        self.metadata_strings("annotations")
     }
 
-    fn texts(&self, of: &str) -> impl Iterator<Item = (&str, &str)> {
-        let members = self.0.at(&["metadata", of]).map_or(&[][..], Value::members);
-        members
+    fn metadata_strings(&self, field: &str) -> impl Iterator<Item = (&str, &str)> {
+        let entries = self.0.at(&["metadata", field]).map_or(&[][..], Value::entries);
+        entries
             .iter()
             .filter_map(|(name, value)| Some((&**name, value.as_text()?)))
     }
 
-    /// The template with the label `pod-template-hash` set, as a ReplicaSet has it (HS-7).
+    /// Returns a copy with the `pod-template-hash` label set, as in a ReplicaSet (HS-7).
     #[must_use]
     pub fn with_hash_label(&self, hash: &str) -> Template {
         let mut value = Value::clone(&self.0);
@@ -62,7 +60,7 @@ impl Template {
         Template(Arc::new(value))
     }
 
-    /// The template without that label (DF-29).
+    /// Returns a copy without the `pod-template-hash` label (DF-29).
     #[must_use]
     pub fn without_hash_label(&self) -> Template {
         if self.0.at(&["metadata", "labels", super::HASH_LABEL]).is_none() {
@@ -73,10 +71,10 @@ impl Template {
         Template(Arc::new(value))
     }
 
-    /// The template with one of its fields replaced: what a user's change of an image is.
+    /// Returns a copy with `change` applied, for example to set another image.
     ///
     /// # Errors
-    /// Where the changed template is beyond a limit.
+    /// Returns the same errors as [`Template::new`].
     pub fn changed(&self, change: impl FnOnce(&mut Value)) -> Result<Template, HashError> {
         let mut value = Value::clone(&self.0);
         change(&mut value);
@@ -84,6 +82,7 @@ impl Template {
     }
 }
 
+/// The remaining allowance under the size limits.
 struct Budget {
     values: usize,
     text_bytes: usize,
@@ -100,7 +99,7 @@ impl Budget {
             Value::Null | Value::Bool(_) | Value::Int(_) => Ok(()),
             Value::Number(text) | Value::Text(text) => self.spend_text(text),
             Value::List(elements) => elements.iter().try_for_each(|element| self.spend(element, depth)),
-            Value::Map(members) => members.iter().try_for_each(|(name, value)| {
+            Value::Map(entries) => entries.iter().try_for_each(|(name, value)| {
                 self.spend_text(name)?;
                 self.spend(value, depth)
             }),
@@ -124,8 +123,8 @@ mod tests {
 
     #[test]
     fn every_limit_is_checked() {
-        let member = |value| Value::from(vec![("spec".into(), value)]);
-        let limit = |value| match Template::new(member(value)) {
+        let with_spec = |value| Value::from(vec![("spec".into(), value)]);
+        let limit = |value| match Template::new(with_spec(value)) {
             Err(HashError::Limit(limit)) => Some(limit),
             _ => None,
         };
@@ -147,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn the_hash_label_comes_and_goes() {
+    fn hash_label_can_be_added_and_removed() {
         let template = Template::new(Value::from(vec![])).unwrap();
         let labelled = template.with_hash_label("abc");
         assert_eq!(

@@ -1,4 +1,4 @@
-//! `schema`: writes the core's table of types and fields from the tables in tests/schema.
+//! Regenerates `core/src/hash/schema/table.rs` from the tables in `tests/schema`.
 
 use kubeloupe_tests::schema::{read_tables, render};
 use std::path::Path;

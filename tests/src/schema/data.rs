@@ -1,3 +1,5 @@
+//! Reads the Go type definitions of each minor version from `tests/schema`.
+
 use flate2::read::GzDecoder;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use serde_json::Value;
@@ -6,15 +8,15 @@ use std::fs::File;
 use std::io;
 use std::path::Path;
 
-/// By minor version, by name of the type.
+/// Type definitions by minor version and type name.
 pub type Tables = BTreeMap<u32, BTreeMap<String, Definition>>;
 
 /// A named type of one version.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Definition {
-    /// `struct`, `map`, `slice`, or what the type is underneath.
+    /// `struct`, `map`, `slice`, or the underlying scalar type.
     pub kind: String,
-    /// As reflection prints it.
+    /// The name that Go reflection prints.
     pub printed: String,
     /// Key type of a map.
     pub key: String,
@@ -27,19 +29,19 @@ pub struct Definition {
 /// A field of a struct.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Member {
-    /// Name in Go.
+    /// The Go name.
     pub go: String,
-    /// Name in JSON, or empty.
+    /// The JSON name, or empty.
     pub json: String,
-    /// Type, with the names of the table.
+    /// The field's type, named as in [`Tables`].
     pub of: String,
-    /// Type as reflection prints it.
+    /// The field's type, as Go reflection prints it.
     pub printed: String,
-    /// Embedded, inline, omitempty, exported.
+    /// Whether the field is embedded, inline, omitempty and exported, in that order.
     pub flags: [bool; 4],
 }
 
-/// Reads the tables that `tests/schema` holds.
+/// Reads the tables of all supported versions.
 pub fn read_tables() -> io::Result<Tables> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema");
     (OLDEST_MINOR..=NEWEST_MINOR)
@@ -55,20 +57,20 @@ fn definitions(table: &Value) -> BTreeMap<String, Definition> {
     let types = table["types"].as_object().into_iter().flatten();
     types
         .map(|(name, definition)| {
-            let members = definition["fields"].as_array().into_iter().flatten();
+            let fields = definition["fields"].as_array().into_iter().flatten();
             let definition = Definition {
                 kind: text(definition, "kind"),
                 printed: text(definition, "dumpName"),
                 key: text(definition, "key"),
                 element: text(definition, "elem"),
-                fields: members.map(member).collect(),
+                fields: fields.map(field_definition).collect(),
             };
             (name.clone(), definition)
         })
         .collect()
 }
 
-fn member(field: &Value) -> Member {
+fn field_definition(field: &Value) -> Member {
     let flag = |name: &str| field[name].as_bool().unwrap_or(false);
     Member {
         go: text(field, "goName"),
@@ -84,6 +86,6 @@ fn member(field: &Value) -> Member {
     }
 }
 
-fn text(value: &Value, member: &str) -> String {
-    value[member].as_str().unwrap_or_default().to_owned()
+fn text(value: &Value, key: &str) -> String {
+    value[key].as_str().unwrap_or_default().to_owned()
 }

@@ -1,4 +1,4 @@
-//! The struct tables of every minor version, and the one compact table that the core has of them.
+//! Generates the core crate's schema table from the Go type definitions of each minor version.
 
 mod compact;
 mod data;

@@ -1,1 +1,74 @@
 //! Former names of items in [`crate::hash`].
+
+use crate::hash::{
+    Fnv1a, PodTemplateHash, Quantity, Value, ValueMap, hash_labels_differ, truncates_replica_set_names,
+    with_collision_count,
+};
+use alloc::boxed::Box;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ValueMap`")]
+pub type Members = ValueMap;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ExistingReplicaSet`")]
+pub use crate::hash::ExistingReplicaSet as NameHolder;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `truncates_replica_set_names`")]
+pub fn names_are_cut(minor: u32) -> bool {
+    truncates_replica_set_names(minor)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `hash_labels_differ`")]
+pub fn labels_tell_apart(left: &str, right: &str) -> bool {
+    hash_labels_differ(left, right)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `with_collision_count`")]
+pub fn with_count(state: Fnv1a, collision_count: Option<i32>) -> PodTemplateHash {
+    with_collision_count(state, collision_count)
+}
+
+impl Value {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `entries`")]
+    pub fn members(&self) -> &[(Box<str>, Value)] {
+        self.entries()
+    }
+}
+
+impl Quantity {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `cache_string`")]
+    pub fn keep_text(&mut self) {
+        self.cache_string()
+    }
+}
+
+pub(crate) mod analyse {
+    use crate::hash::analyse::{DEFAULT_MAX_COLLISION_COUNT, HashSource, find_hash_sources};
+    use crate::hash::{Form, HashError, Template};
+    use alloc::vec::Vec;
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `HashSource`")]
+    pub type Maker = HashSource;
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `DEFAULT_MAX_COLLISION_COUNT`")]
+    pub const MAX_COUNT: i32 = DEFAULT_MAX_COLLISION_COUNT;
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `find_hash_sources`")]
+    pub fn makers_of(
+        template: &Template,
+        form: Form,
+        label: &str,
+        max_count: i32,
+    ) -> Result<Vec<HashSource>, HashError> {
+        find_hash_sources(template, form, label, max_count)
+    }
+}

@@ -1,12 +1,12 @@
 //! The field changes between two templates, under the equality that the Deployment controller uses.
 
 use crate::Map;
-use crate::hash::decode::member_type;
+use crate::hash::decode::json_field_type;
 use crate::hash::equal::{equal, normal_form};
+use crate::hash::field_path::{FieldPath, Step};
 use crate::hash::leaf::leaf;
 use crate::hash::normalise::drop_hash_label;
 use crate::hash::schema::{self, Kind, Type, type_at};
-use crate::hash::way::{Step, Way};
 use crate::hash::{Prepared, Value};
 use crate::sorted::{dedup, sort};
 use alloc::string::String;
@@ -36,7 +36,7 @@ pub fn field_changes(before: &Prepared, after: &Prepared) -> Vec<FieldChange> {
     drop_hash_label(&mut new);
     let mut differ = Differ {
         minor: before.minor,
-        path: Way::default(),
+        path: FieldPath::default(),
         name: None,
         changes: Vec::new(),
     };
@@ -46,24 +46,24 @@ pub fn field_changes(before: &Prepared, after: &Prepared) -> Vec<FieldChange> {
 
 struct Differ<'v> {
     minor: u32,
-    path: Way<'v>,
+    path: FieldPath<'v>,
     name: Option<&'v str>,
     changes: Vec<FieldChange>,
 }
 
 impl<'v> Differ<'v> {
-    fn value(&mut self, of: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
-        if equal(of, before, after, self.minor) {
+    fn value(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
+        if equal(ty, before, after, self.minor) {
             return;
         }
         let child = |value: Option<&'v Value>, key: &str| value?.get(key);
-        match of.kind {
+        match ty.kind {
             Kind::Pointer(target) => self.optional(type_at(target), before, after),
-            Kind::Struct(..) if leaf(of).is_none() => {
+            Kind::Struct(..) if leaf(ty).is_none() => {
                 for key in keys(before, after) {
-                    if let Some(of) = member_type(of, key, self.minor) {
+                    if let Some(ty) = json_field_type(ty, key, self.minor) {
                         self.path.push(Step::Field(key));
-                        self.value(of, child(before, key), child(after, key));
+                        self.value(ty, child(before, key), child(after, key));
                         self.path.pop();
                     }
                 }
@@ -85,35 +85,35 @@ impl<'v> Differ<'v> {
     }
 
     /// Compares values for which absent and zero differ: pointers, map entries and list elements.
-    fn optional(&mut self, of: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
+    fn optional(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
         if before.is_some() && after.is_some() {
-            self.value(of, before, after);
+            self.value(ty, before, after);
         } else {
             self.report(before.cloned(), after.cloned(), false);
         }
     }
 
-    fn list(&mut self, of: &Type, before: &'v [Value], after: &'v [Value]) {
-        let Pairing { sources, kept } = Pairing::new(of, before, after, self.minor);
+    fn list(&mut self, ty: &Type, before: &'v [Value], after: &'v [Value]) {
+        let Pairing { sources, paired } = Pairing::new(ty, before, after, self.minor);
         if !sources.iter().flatten().is_sorted() {
             let by_name = !before.iter().map(name_of).eq(after.iter().map(name_of));
             let label = |value: &Value| value.get("name").filter(|_| by_name).unwrap_or(value).clone();
             let order = |list: &[Value]| Some(Value::List(list.iter().map(label).collect()));
             self.report(order(before), order(after), true);
         }
-        for index in (0..before.len()).filter(|&index| !kept[index]) {
-            self.element(of, index, before.get(index), None);
+        for index in (0..before.len()).filter(|&index| !paired[index]) {
+            self.element(ty, index, before.get(index), None);
         }
         for (index, source) in sources.into_iter().enumerate() {
-            self.element(of, index, source.map(|source| &before[source]), after.get(index));
+            self.element(ty, index, source.map(|source| &before[source]), after.get(index));
         }
     }
 
-    fn element(&mut self, of: &Type, index: usize, before: Option<&'v Value>, after: Option<&'v Value>) {
+    fn element(&mut self, ty: &Type, index: usize, before: Option<&'v Value>, after: Option<&'v Value>) {
         let outer = self.name;
         self.name = after.or(before).and_then(name_of).or(outer);
         self.path.push(Step::Index(index));
-        self.optional(of, before, after);
+        self.optional(ty, before, after);
         self.path.pop();
         self.name = outer;
     }
@@ -134,17 +134,17 @@ struct Pairing {
     /// For each newer element, the index of the older one.
     sources: Vec<Option<usize>>,
     /// For each older element, whether it is paired.
-    kept: Vec<bool>,
+    paired: Vec<bool>,
 }
 
 impl Pairing {
-    fn new(of: &Type, before: &[Value], after: &[Value], minor: u32) -> Self {
+    fn new(ty: &Type, before: &[Value], after: &[Value], minor: u32) -> Self {
         let mut pairing = Pairing {
             sources: alloc::vec![None; after.len()],
-            kept: alloc::vec![false; before.len()],
+            paired: alloc::vec![false; before.len()],
         };
         // The common ends come first, so that a repeated element, such as a flag, does not appear to move.
-        let same = |&(old, new): &(usize, usize)| equal(of, before.get(old), after.get(new), minor);
+        let same = |&(old, new): &(usize, usize)| equal(ty, before.get(old), after.get(new), minor);
         let start = (0..before.len()).zip(0..after.len()).take_while(same).count();
         let end = (start..before.len()).rev().zip((start..after.len()).rev());
         for (old, new) in (0..start).zip(0..start).chain(end.take_while(same)) {
@@ -152,14 +152,14 @@ impl Pairing {
         }
         pairing.pair_by(before, after, &|value| {
             let mut content = String::new();
-            normal_form(of, Some(value), minor, &mut content);
+            normal_form(ty, Some(value), minor, &mut content);
             Some(content)
         });
         pairing.pair_by(before, after, &|value| name_of(value).map(String::from));
         // An unnamed element that took the position of another one is a change of it.
         let mut next = 0;
         for (new, value) in after.iter().enumerate() {
-            let unpaired = pairing.sources[new].is_none() && pairing.kept.get(next) == Some(&false);
+            let unpaired = pairing.sources[new].is_none() && pairing.paired.get(next) == Some(&false);
             if unpaired && name_of(value).and(name_of(&before[next])).is_none() {
                 pairing.pair(next, new);
             }
@@ -170,13 +170,13 @@ impl Pairing {
 
     fn pair(&mut self, old: usize, new: usize) {
         self.sources[new] = Some(old);
-        self.kept[old] = true;
+        self.paired[old] = true;
     }
 
     /// Pairs the remaining elements that have the same key, in order.
     fn pair_by(&mut self, before: &[Value], after: &[Value], key: &dyn Fn(&Value) -> Option<String>) {
         let mut unpaired: Map<String, Vec<usize>> = Map::default();
-        for old in (0..before.len()).rev().filter(|&old| !self.kept[old]) {
+        for old in (0..before.len()).rev().filter(|&old| !self.paired[old]) {
             if let Some(key) = key(&before[old]) {
                 unpaired.entry(key).or_default().push(old);
             }
@@ -196,7 +196,7 @@ fn name_of(element: &Value) -> Option<&str> {
 }
 
 fn keys<'v>(before: Option<&'v Value>, after: Option<&'v Value>) -> Vec<&'v str> {
-    let fields = before.into_iter().chain(after).flat_map(Value::members);
+    let fields = before.into_iter().chain(after).flat_map(Value::entries);
     let mut keys: Vec<&str> = fields.map(|(key, _)| &**key).collect();
     sort(&mut keys);
     dedup(&mut keys);

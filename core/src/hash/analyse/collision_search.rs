@@ -1,3 +1,5 @@
+//! Finds an annotation value that gives one template the hash of another.
+
 use super::explain;
 use crate::hash::prepare::{Form, prepare};
 use crate::hash::{Fnv1a, HashError, PodTemplateHash, Template, Value};
@@ -5,152 +7,150 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// The annotation whose value is searched for.
+/// The annotation whose value the search varies.
 pub const COLLISION_ANNOTATION: &str = "kubeloupe/collides";
 
 const DIGITS: &[u8; 36] = b"0123456789abcdefghijklmnopqrstuvwxyz";
-/// Characters of each half of the value.
-const HALF: usize = 4;
-/// First halves that are remembered. 2^32 sums over these many make about 2^14 second halves to try.
+/// The number of characters in each half of the value.
+const HALF_LEN: usize = 4;
+/// The number of first halves to store. With 2^32 states, a match takes about 2^14 second halves on average.
 const FIRST_HALVES: u32 = 1 << 18;
-const HALVES: u32 = 36 * 36 * 36 * 36;
-/// Places for what is remembered: twice as many, so that looking for one takes a few steps.
-const PLACES: usize = 2 * FIRST_HALVES as usize;
+const POSSIBLE_HALVES: u32 = 36 * 36 * 36 * 36;
+/// The size of the hash table. It is at most half full, which keeps probe sequences short.
+const SLOTS: usize = 2 * FIRST_HALVES as usize;
 
-/// A search for a template that collides with another one in one version.
+/// An incremental search for a template that has the same hash as another one in a given version.
 ///
-/// Every step of FNV can be undone, so a collision is not found by trying whole templates: from the front, the states
-/// after the text before the annotation and each first half of its value are remembered; from the back, the state that
-/// is wanted is taken back over the text after it and each second half, until the two meet.
+/// FNV is invertible, so the search meets in the middle. It stores the hash state after the dump's prefix and each
+/// first half of the annotation value. It then runs the hash backwards from the target, over the dump's suffix and
+/// each second half, until it reaches a stored state.
 #[derive(Clone, Debug)]
 pub struct CollisionSearch {
     changed: Template,
     form: Form,
     minor: u32,
-    /// The state before the value, and the one wanted after it.
-    before: u32,
-    after: u32,
-    /// The states after first halves, each at the first free place from its own on; sorting them would take longer than a
-    /// slice may.
-    places: Vec<Option<(u32, u32)>>,
-    first: u32,
-    second: u32,
+    /// The hash state before the annotation value.
+    state_before: u32,
+    /// The hash state required after the annotation value.
+    state_after: u32,
+    /// A linear-probing table of (hash state, first half). Sorting the states instead would exceed one time slice.
+    slots: Vec<Option<(u32, u32)>>,
+    next_first: u32,
+    next_second: u32,
 }
 
-/// How far a search is.
+/// The progress of a [`CollisionSearch`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SearchState {
-    /// It goes on. Halves tried, and about how many it takes.
+    /// The search has not finished.
     Searching {
-        /// Halves tried so far.
+        /// The number of halves tried so far.
         tried: u32,
-        /// How many are tried on average.
+        /// The average number of halves that a search needs.
         expected: u32,
     },
-    /// It has found one.
     Found(Collision),
-    /// No value collides, which one search in 10^40 comes to.
+    /// No value collides. The probability of this is about 1 in 10^40.
     Exhausted,
 }
 
 /// A template that has the hash of another one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Collision {
-    /// The value of the annotation.
+    /// The value of [`COLLISION_ANNOTATION`].
     pub value: String,
-    /// The template with it.
+    /// The template with the annotation set.
     pub template: Template,
-    /// The hash of both without a collisionCount; with any, they are equal too.
+    /// The hash of both templates without a `collisionCount`. They also collide for every count.
     pub hash: PodTemplateHash,
 }
 
 impl CollisionSearch {
-    /// A search for a value of the annotation [`COLLISION_ANNOTATION`] that gives `changed` the hash of `wanted` in the
-    /// version `1.minor`.
+    /// Starts a search for a value of [`COLLISION_ANNOTATION`] that gives `changed` the hash of `target` in version
+    /// `1.minor`.
     ///
     /// # Errors
-    /// Where one of the templates cannot be read.
-    pub fn new(wanted: &Template, changed: &Template, form: Form, minor: u32) -> Result<Self, HashError> {
-        let target = prepare(wanted, form, minor)?.dump_state();
-        let marked = with_value(changed, &"0".repeat(2 * HALF))?;
-        let explained = explain(&prepare(&marked, form, minor)?, &marked)?;
-        let way = alloc::format!("metadata.annotations[{COLLISION_ANNOTATION}]");
-        let entry = explained.parts.iter().find(|part| part.field == way);
-        // It was just set.
+    /// Returns an error if either template cannot be decoded.
+    pub fn new(target: &Template, changed: &Template, form: Form, minor: u32) -> Result<Self, HashError> {
+        let target_state = prepare(target, form, minor)?.dump_state();
+        let with_placeholder = with_annotation(changed, &"0".repeat(2 * HALF_LEN))?;
+        let explained = explain(&prepare(&with_placeholder, form, minor)?, &with_placeholder)?;
+        let path = alloc::format!("metadata.annotations[{COLLISION_ANNOTATION}]");
+        let entry = explained.parts.iter().find(|part| part.field == path);
+        // The annotation was set above, so the entry exists.
         let end = entry.map_or(explained.text.len(), |part| part.end);
-        let start = end.saturating_sub(2 * HALF);
+        let start = end.saturating_sub(2 * HALF_LEN);
         let mut before = Fnv1a::default();
         before.write(&explained.text.as_bytes()[..start]);
-        let mut after = target;
+        let mut after = target_state;
         after.unwrite(&explained.text.as_bytes()[end..]);
         Ok(CollisionSearch {
             changed: changed.clone(),
             form,
             minor,
-            before: before.0,
-            after: after.0,
-            places: vec![None; PLACES],
-            first: 0,
-            second: 0,
+            state_before: before.0,
+            state_after: after.0,
+            slots: vec![None; SLOTS],
+            next_first: 0,
+            next_second: 0,
         })
     }
 
-    /// Tries up to `tries` more halves. Call it until it no longer says that it is searching; dropping the search
-    /// cancels it.
+    /// Tries up to `tries` more halves. Call this until it no longer returns [`SearchState::Searching`].
     ///
     /// # Errors
-    /// Where the template with the value found is beyond a limit.
+    /// Returns an error if the annotated template exceeds a size limit.
     pub fn run(&mut self, tries: u32) -> Result<SearchState, HashError> {
         for _ in 0..tries {
-            if self.first < FIRST_HALVES {
-                let mut state = Fnv1a(self.before);
-                state.write(&half(self.first));
-                self.remember(state.0);
-                self.first += 1;
-            } else if self.second < HALVES {
-                let second = half(self.second);
-                self.second += 1;
-                let mut state = Fnv1a(self.after);
+            if self.next_first < FIRST_HALVES {
+                let mut state = Fnv1a(self.state_before);
+                state.write(&half(self.next_first));
+                self.insert(state.0);
+                self.next_first += 1;
+            } else if self.next_second < POSSIBLE_HALVES {
+                let second = half(self.next_second);
+                self.next_second += 1;
+                let mut state = Fnv1a(self.state_after);
                 state.unwrite(&second);
-                if let Some(first) = self.recall(state.0) {
-                    return self.found(&half(first), &second);
+                if let Some(first) = self.lookup(state.0) {
+                    return self.collision(&half(first), &second);
                 }
             } else {
                 return Ok(SearchState::Exhausted);
             }
         }
         Ok(SearchState::Searching {
-            tried: self.first + self.second,
+            tried: self.next_first + self.next_second,
             expected: FIRST_HALVES + (1 << 14),
         })
     }
 
-    fn remember(&mut self, state: u32) {
-        let mut place = place_of(state);
-        while self.places[place].is_some() {
-            place = (place + 1) % PLACES;
+    fn insert(&mut self, state: u32) {
+        let mut slot = home_slot(state);
+        while self.slots[slot].is_some() {
+            slot = (slot + 1) % SLOTS;
         }
-        self.places[place] = Some((state, self.first));
+        self.slots[slot] = Some((state, self.next_first));
     }
 
-    fn recall(&self, state: u32) -> Option<u32> {
-        let mut place = place_of(state);
-        while let Some((other, first)) = self.places[place] {
+    fn lookup(&self, state: u32) -> Option<u32> {
+        let mut slot = home_slot(state);
+        while let Some((other, first)) = self.slots[slot] {
             if other == state {
                 return Some(first);
             }
-            place = (place + 1) % PLACES;
+            slot = (slot + 1) % SLOTS;
         }
         None
     }
 
-    fn found(&self, first: &[u8; HALF], second: &[u8; HALF]) -> Result<SearchState, HashError> {
+    fn collision(&self, first: &[u8; HALF_LEN], second: &[u8; HALF_LEN]) -> Result<SearchState, HashError> {
         let value: String = first
             .iter()
             .chain(second)
             .map(|&digit| char::from(digit))
             .collect();
-        let template = with_value(&self.changed, &value)?;
+        let template = with_annotation(&self.changed, &value)?;
         let hash = prepare(&template, self.form, self.minor)?.hash(None);
         Ok(SearchState::Found(Collision {
             value,
@@ -160,7 +160,7 @@ impl CollisionSearch {
     }
 }
 
-fn with_value(template: &Template, value: &str) -> Result<Template, HashError> {
+fn with_annotation(template: &Template, value: &str) -> Result<Template, HashError> {
     template.changed(|template| {
         let root = template.as_map_mut();
         let annotations = root.map_mut("metadata").map_mut("annotations");
@@ -168,13 +168,14 @@ fn with_value(template: &Template, value: &str) -> Result<Template, HashError> {
     })
 }
 
-/// States differ in their high bits as much as in their low ones.
-fn place_of(state: u32) -> usize {
-    (state.wrapping_mul(0x9e37_79b1) >> 13) as usize % PLACES
+/// Maps a state to its first slot by Fibonacci hashing.
+fn home_slot(state: u32) -> usize {
+    (state.wrapping_mul(0x9e37_79b1) >> 13) as usize % SLOTS
 }
 
-fn half(mut number: u32) -> [u8; HALF] {
-    let mut half = [b'0'; HALF];
+/// Formats `number` as one half of the value, in base 36.
+fn half(mut number: u32) -> [u8; HALF_LEN] {
+    let mut half = [b'0'; HALF_LEN];
     for digit in half.iter_mut().rev() {
         *digit = DIGITS[(number % 36) as usize];
         number /= 36;

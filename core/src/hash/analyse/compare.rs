@@ -3,76 +3,82 @@ use crate::Map;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A field that makes two dumps differ.
+/// A field whose text differs between two dumps.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Difference {
-    /// The way to it in JSON.
+    /// The JSON path of the field.
     pub field: String,
-    /// The way to it in Go.
+    /// The Go path of the field.
     pub go: String,
-    /// What is dumped of it.
     pub dumped: Sides,
 }
 
-/// What the two sides dump of a field.
+/// The text that each of two dumps has for a field.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sides {
-    /// Only the first has it: its version knows the field, or its list or mapping the entry.
+    /// Only the first dump has the field, list element or map entry.
     First(String),
-    /// Only the second has it.
+    /// Only the second dump has the field, list element or map entry.
     Second(String),
-    /// Both have it, and dump different texts.
+    /// Both dumps have the field, with different text.
     Both(String, String),
 }
 
-/// The fields that make two dumps differ, in the order of the first one; what only the second has comes last. A field
-/// inside one that the other side does not have at all is not told again.
+/// Returns the fields that differ between two dumps, in the order of `first`. Fields that only `second` has come last.
+///
+/// If one dump lacks a field, the fields nested in it are not reported separately.
 pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
-    let (ours, theirs) = (places(first), places(second));
+    let (first_index, second_index) = (index_by_go_path(first), index_by_go_path(second));
     let mut differences = Vec::new();
-    let mut told = 0;
+    let mut skip_until = 0;
     for part in &first.parts {
-        if part.start < told {
+        if part.start < skip_until {
             continue;
         }
         let text = text_of(first, part);
-        match theirs.get(part.go.as_str()).map(|&place| &second.parts[place]) {
+        match second_index
+            .get(part.go.as_str())
+            .map(|&index| &second.parts[index])
+        {
             None => {
-                told = part.end;
+                skip_until = part.end;
                 differences.push(difference(part, Sides::First(text.into())));
             }
             Some(other) => {
                 let other_text = text_of(second, other);
                 if text == other_text {
-                    told = part.end;
+                    skip_until = part.end;
                 } else if part.is_leaf || other.is_leaf {
-                    told = part.end;
+                    skip_until = part.end;
                     differences.push(difference(part, Sides::Both(text.into(), other_text.into())));
                 }
             }
         }
     }
-    let mut told = 0;
+    let mut skip_until = 0;
     for part in &second.parts {
-        if part.start < told {
+        if part.start < skip_until {
             continue;
         }
-        match ours.get(part.go.as_str()).map(|&place| &first.parts[place]) {
+        match first_index
+            .get(part.go.as_str())
+            .map(|&index| &first.parts[index])
+        {
             None => {
-                told = part.end;
+                skip_until = part.end;
                 differences.push(difference(part, Sides::Second(text_of(second, part).into())));
             }
-            // Told from the other side.
-            Some(other) if part.is_leaf || other.is_leaf => told = part.end,
+            // The first loop has compared this part.
+            Some(other) if part.is_leaf || other.is_leaf => skip_until = part.end,
             Some(_) => {}
         }
     }
     differences
 }
 
-fn places(explained: &Explained) -> Map<&str, usize> {
+fn index_by_go_path(explained: &Explained) -> Map<&str, usize> {
     let parts = explained.parts.iter().enumerate();
-    parts.map(|(place, part)| (part.go.as_str(), place)).collect()
+    parts.map(|(index, part)| (part.go.as_str(), index)).collect()
 }
 
 fn text_of<'e>(explained: &'e Explained, part: &Part) -> &'e str {

@@ -1,68 +1,68 @@
 use crate::hash::decode::decode;
 use crate::hash::dump::{Sink, dump};
+use crate::hash::field_path::{Step, append};
 use crate::hash::prepare::Prepared;
 use crate::hash::schema::Field;
-use crate::hash::way::{Step, append};
 use crate::hash::{HashError, Template, Value};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A dump with the fields that its pieces come from.
+/// A dump, annotated with the field that produced each byte range.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explained {
     /// The text that is hashed.
     pub text: String,
-    /// Every field, element and entry in the order of the text; those inside another come after it.
+    /// Every field, list element and map entry, in the order of the text. A parent precedes its children.
     pub parts: Vec<Part>,
 }
 
-/// The piece of a dump that one field contributes.
+/// The byte range that one field contributes to a dump.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Part {
-    /// Its first byte in the text.
+    /// The offset of the first byte.
     pub start: usize,
-    /// The byte after its last.
+    /// The offset after the last byte.
     pub end: usize,
-    /// How many parts it is inside of.
+    /// The number of enclosing parts.
     pub depth: usize,
-    /// The way to it in JSON: `spec.containers[0].image`. A struct that is inlined there has the way of the one around.
+    /// The JSON path, such as `spec.containers[0].image`. An inlined struct has the path of its parent.
     pub field: String,
-    /// The way to it in Go: `Spec.Containers[0].Image`.
+    /// The Go path, such as `Spec.Containers[0].Image`.
     pub go: String,
-    /// Where its value comes from.
     pub origin: Origin,
-    /// No other part is inside.
+    /// Whether the part has no children.
     pub is_leaf: bool,
 }
 
 /// Where a field's value comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Origin {
-    /// It is what was given.
+    /// The input has this value.
     Given,
-    /// Another text for what was given: a quantity that became canonical.
+    /// The input has the value in another spelling, such as a non-canonical quantity.
     Rewritten,
-    /// The API server sets it where nothing is given.
+    /// The API server defaults the field.
     Default,
-    /// Nobody sets it, so it is dumped as zero or nil.
+    /// The field is unset, so it is dumped as zero or nil.
     Zero,
 }
 
-/// Dumps a prepared template, and tells which field contributes what. `given` is what it was prepared from.
+/// Dumps a prepared template and records which field produces each byte range. `input` is the template that was
+/// passed to [`prepare`](crate::hash::prepare()).
 ///
 /// # Errors
-/// Where `given` cannot be read, which preparing it would have told.
-pub fn explain(prepared: &Prepared, given: &Template) -> Result<Explained, HashError> {
-    let given = decode(given.value(), prepared.minor)?.value;
+/// Returns an error if `input` cannot be decoded, in which case preparing it fails too.
+pub fn explain(prepared: &Prepared, input: &Template) -> Result<Explained, HashError> {
+    let input = decode(input.value(), prepared.minor)?.value;
     let mut explainer = Explainer {
         text: String::new(),
         parts: Vec::new(),
         open: Vec::new(),
-        values: alloc::vec![(Some(&prepared.value), Some(&given))],
+        values: alloc::vec![(Some(&prepared.value), Some(&input))],
         field: String::new(),
         go: String::new(),
     };
-    dump(&prepared.value, prepared.setting(), &mut explainer);
+    dump(&prepared.value, prepared.dump_options(), &mut explainer);
     Ok(Explained {
         text: explainer.text,
         parts: explainer.parts,
@@ -72,9 +72,9 @@ pub fn explain(prepared: &Prepared, given: &Template) -> Result<Explained, HashE
 struct Explainer<'v> {
     text: String,
     parts: Vec<Part>,
-    /// The parts that are not over: their place, and how long both ways were before.
+    /// For each unfinished part, its index and the lengths of the JSON and Go paths before it was entered.
     open: Vec<(usize, usize, usize)>,
-    /// The dumped and the given value of every open part, the whole template first.
+    /// The dumped value and the input value of each open part, starting with the whole template.
     values: Vec<(Option<&'v Value>, Option<&'v Value>)>,
     field: String,
     go: String,
@@ -87,12 +87,12 @@ impl Sink for Explainer<'_> {
 
     fn enter(&mut self, step: Step<'_>, field: Option<&'static Field>) {
         let lengths = (self.field.len(), self.go.len());
-        let around = self.values.last().copied().unwrap_or_default();
+        let parent = self.values.last().copied().unwrap_or_default();
         let inlined = field.is_some_and(Field::is_inline);
         let values = if inlined {
-            around
+            parent
         } else {
-            (child(around.0, step), child(around.1, step))
+            (child(parent.0, step), child(parent.1, step))
         };
         match field {
             Some(field) => append(&mut self.go, Step::Field(field.go)),
@@ -101,8 +101,8 @@ impl Sink for Explainer<'_> {
         if !inlined {
             append(&mut self.field, step);
         }
-        if let Some(&(around, ..)) = self.open.last() {
-            self.parts[around].is_leaf = false;
+        if let Some(&(parent, ..)) = self.open.last() {
+            self.parts[parent].is_leaf = false;
         }
         self.open.push((self.parts.len(), lengths.0, lengths.1));
         self.values.push(values);
@@ -119,8 +119,8 @@ impl Sink for Explainer<'_> {
 
     fn leave(&mut self) {
         self.values.pop();
-        if let Some((place, field, go)) = self.open.pop() {
-            self.parts[place].end = self.text.len();
+        if let Some((index, field, go)) = self.open.pop() {
+            self.parts[index].end = self.text.len();
             self.field.truncate(field);
             self.go.truncate(go);
         }
@@ -134,11 +134,11 @@ fn child<'v>(value: Option<&'v Value>, step: Step<'_>) -> Option<&'v Value> {
     }
 }
 
-fn origin(dumped: Option<&Value>, given: Option<&Value>) -> Origin {
-    match (dumped, given) {
+fn origin(dumped: Option<&Value>, input: Option<&Value>) -> Origin {
+    match (dumped, input) {
         (None, _) => Origin::Zero,
         (Some(_), None) => Origin::Default,
-        (Some(Value::Text(ours)), Some(Value::Text(theirs))) if ours != theirs => Origin::Rewritten,
+        (Some(Value::Text(dumped)), Some(Value::Text(input))) if dumped != input => Origin::Rewritten,
         (Some(Value::Text(_)), Some(Value::Null)) => Origin::Rewritten,
         (Some(_), Some(_)) => Origin::Given,
     }

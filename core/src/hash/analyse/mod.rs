@@ -1,14 +1,15 @@
-//! Questions about hashes: which field contributes what, what tells two templates or two versions apart, which version
-//! made a label, which template collides with another.
+//! Analyses of template hashes: which field contributes which bytes, how two templates or versions differ, which
+//! version produced a label, and how to construct a collision.
 
 mod changes;
 mod collision_search;
 mod compare;
 mod explain;
-mod forensics;
+mod hash_source;
 
+pub use crate::compat::renamed::hash::analyse::*;
 pub use changes::{FieldChange, field_changes};
 pub use collision_search::{COLLISION_ANNOTATION, Collision, CollisionSearch, SearchState};
 pub use compare::{Difference, Sides, compare};
 pub use explain::{Explained, Origin, Part, explain};
-pub use forensics::{MAX_COUNT, Maker, makers_of};
+pub use hash_source::{DEFAULT_MAX_COLLISION_COUNT, HashSource, find_hash_sources};

@@ -1,18 +1,20 @@
+//! Arithmetic on the two representations of a quantity, including upstream's overflow behaviour.
+
 use super::{Amount, write_int};
 use core::cmp::Ordering;
 use num_bigint::BigUint;
 
-/// `inf.Dec`: a number and how many of its digits are decimals.
+/// An arbitrary-precision decimal (upstream: `inf.Dec`).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Decimal {
     pub(super) negative: bool,
     pub(super) digits: BigUint,
-    /// Decimals; negative where zeros follow.
+    /// The number of decimal places. The magnitude is `digits * 10^-scale`.
     pub(super) scale: i32,
 }
 
 impl Decimal {
-    /// Gives it `scale` decimals, rounding away from zero; whether nothing was lost.
+    /// Changes the scale, rounding away from zero. Returns whether the result is exact.
     pub(super) fn rescale(&mut self, scale: i32) -> bool {
         let previous = core::mem::replace(&mut self.scale, scale);
         // The parser does not limit the exponent of zero, so its power of ten must not be computed.
@@ -33,7 +35,7 @@ impl Decimal {
         self.digits == BigUint::ZERO
     }
 
-    /// Divides the digits by `factor` as often as possible, and returns how often.
+    /// Divides the digits by `factor` while they are divisible, and returns the number of divisions.
     pub(super) fn remove_factors(&mut self, factor: u32) -> i32 {
         let mut count = 0;
         while !self.is_zero() && &self.digits % factor == BigUint::ZERO {
@@ -48,17 +50,19 @@ impl Decimal {
         self.digits.iter_u64_digits().next().unwrap_or(0)
     }
 
-    /// `scaledValue`: the number with `decimals` decimals as a 64-bit one. Rounded up, the lowest bits where it is larger;
-    /// of a number below the largest of 64 bits, so of every negative one, the lowest bits are taken first.
+    /// Returns the value in units of `10^-decimals`, rounded up (upstream: `scaledValue`).
+    ///
+    /// A result that overflows is truncated to 64 bits. Digits below `i64::MAX`, which includes all negative values, are
+    /// truncated before the division.
     pub(super) fn scaled_int64(&self, decimals: i32) -> i64 {
         let low = self.low_word() as i64;
         let low = if self.negative { low.wrapping_neg() } else { low };
-        let down = self.scale - decimals;
-        if down <= 0 {
-            return (0..down.unsigned_abs()).fold(low, |value, _| value.wrapping_mul(10));
+        let shift = self.scale - decimals;
+        if shift <= 0 {
+            return (0..shift.unsigned_abs()).fold(low, |value, _| value.wrapping_mul(10));
         }
         if self.negative || self.digits < BigUint::from(i64::MAX as u64) {
-            let divisor = 10_i64.checked_pow(down.unsigned_abs()).unwrap_or(i64::MAX);
+            let divisor = 10_i64.checked_pow(shift.unsigned_abs()).unwrap_or(i64::MAX);
             return low / divisor + i64::from(low % divisor != 0);
         }
         let mut scaled = self.clone();
@@ -66,15 +70,15 @@ impl Decimal {
         scaled.low_word() as i64
     }
 
-    /// Compares without the signs.
-    pub(super) fn compare_size(&self, other: &Decimal) -> Ordering {
-        // Whoever has more digits before the point is larger, and need not be written out in full.
-        let whole =
+    /// Compares absolute values.
+    pub(super) fn compare_abs(&self, other: &Decimal) -> Ordering {
+        // Compare the number of integer digits first, to avoid expanding a large exponent.
+        let integer_digits =
             |decimal: &Decimal| decimal.digits.to_str_radix(10).len() as i64 - i64::from(decimal.scale);
         if self.is_zero() || other.is_zero() {
             return self.digits.cmp(&other.digits);
         }
-        whole(self).cmp(&whole(other)).then_with(|| {
+        integer_digits(self).cmp(&integer_digits(other)).then_with(|| {
             let scale = self.scale.max(other.scale);
             let scaled = |decimal: &Decimal| {
                 let mut decimal = decimal.clone();
@@ -92,12 +96,12 @@ impl Decimal {
         if self.is_zero() {
             write("<nil>");
         } else {
-            let mut open = "[";
+            let mut separator = "[";
             // The hash includes Go's `big.nat` words, which are 64 bits wide even when this runs on wasm32.
             for word in self.digits.iter_u64_digits() {
-                write(open);
+                write(separator);
                 write_word(word, write);
-                open = " ";
+                separator = " ";
             }
             write("]");
         }
@@ -130,23 +134,23 @@ impl Amount {
     }
 }
 
-/// `value` times ten to the power of `scale`, in units of ten to the power of `to`, rounded away from zero; the second
-/// says whether nothing was lost. What does not fit is what the real functions give: the product's lowest bits for the
-/// scales that they have a function of their own for, and 0 for all others. The difference of the scales wraps as theirs
-/// does.
+/// Converts `value * 10^scale` to units of `10^to`, rounding away from zero. Also returns whether the result is exact.
+///
+/// Overflow matches upstream: the product wraps for the scale differences that upstream special-cases, and is 0 for all
+/// others. The scale difference itself also wraps.
 pub(super) fn scale_int64(value: i64, scale: i32, to: i32) -> (i64, bool) {
-    let up = scale.wrapping_sub(to);
+    let shift = scale.wrapping_sub(to);
     let mut scaled = value;
-    if matches!(up, 1 | 2 | 3 | 6 | 9) {
-        let factor = 10_i64.pow(up.unsigned_abs());
+    if matches!(shift, 1 | 2 | 3 | 6 | 9) {
+        let factor = 10_i64.pow(shift.unsigned_abs());
         return match value.checked_mul(factor) {
             Some(product) => (product, true),
             None if value == i64::MIN => (0, false),
             None => (value.wrapping_mul(factor), false),
         };
     }
-    if up >= 0 {
-        for _ in 0..up {
+    if shift >= 0 {
+        for _ in 0..shift {
             if scaled == 0 {
                 break;
             }
@@ -157,16 +161,16 @@ pub(super) fn scale_int64(value: i64, scale: i32, to: i32) -> (i64, bool) {
         }
         return (scaled, true);
     }
-    let mut lost = false;
-    for _ in 0..up.unsigned_abs() {
-        lost |= scaled % 10 != 0;
+    let mut inexact = false;
+    for _ in 0..shift.unsigned_abs() {
+        inexact |= scaled % 10 != 0;
         scaled /= 10;
         if scaled == 0 {
             break;
         }
     }
-    if lost {
+    if inexact {
         scaled += value.signum();
     }
-    (scaled, !lost)
+    (scaled, !inexact)
 }

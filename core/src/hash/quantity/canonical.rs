@@ -1,3 +1,5 @@
+//! Formats a quantity as a string.
+
 use super::amount::Decimal;
 use super::{Format, Quantity};
 use alloc::string::String;
@@ -5,7 +7,7 @@ use core::fmt::Write as _;
 use num_bigint::BigUint;
 
 impl Quantity {
-    /// The canonical text: `String()` (QT-7).
+    /// Returns the canonical string (upstream: `Quantity.String`, QT-7).
     pub fn canonical(&self) -> String {
         if !self.text.is_empty() {
             return self.text.clone();
@@ -22,8 +24,8 @@ impl Quantity {
         self.decimal(exponent_format)
     }
 
-    /// The number, whatever format it was given in: digits and a power of ten; nothing for zero.
-    pub(in crate::hash) fn plain(&self) -> String {
+    /// Formats the value as `<digits>e<exponent>`, regardless of its format. Returns an empty string for zero.
+    pub(in crate::hash) fn normal_form(&self) -> String {
         let mut decimal = self.amount.to_decimal();
         if decimal.is_zero() {
             return String::new();
@@ -31,13 +33,13 @@ impl Quantity {
         let zeros = decimal.remove_factors(10);
         let exponent = i64::from(zeros) - i64::from(decimal.scale);
         decimal.scale = 0;
-        let mut written = text(&decimal, "");
+        let mut formatted = with_suffix(&decimal, "");
         // Writing into a string cannot fail.
-        let _ = write!(written, "e{exponent}");
-        written
+        let _ = write!(formatted, "e{exponent}");
+        formatted
     }
 
-    /// The number with powers of 1024 taken out; `None` where it is small or has a fraction.
+    /// Formats the value with a binary suffix. Returns `None` if its magnitude is below 1024 or it is not an integer.
     fn binary(&self) -> Option<String> {
         let mut decimal = self.amount.to_decimal();
         let limit = Decimal {
@@ -45,7 +47,7 @@ impl Quantity {
             digits: BigUint::from(1024_u32),
             scale: 0,
         };
-        if decimal.compare_size(&limit).is_lt() || !decimal.rescale(0) {
+        if decimal.compare_abs(&limit).is_lt() || !decimal.rescale(0) {
             return None;
         }
         let powers = decimal.remove_factors(1024);
@@ -58,10 +60,10 @@ impl Quantity {
             6 => "Ei",
             _ => "",
         };
-        Some(text(&decimal, suffix))
+        Some(with_suffix(&decimal, suffix))
     }
 
-    /// The number with powers of 1000 taken out.
+    /// Formats the value with a decimal suffix, or with an exponent that is a multiple of 3.
     fn decimal(&self, exponent_format: bool) -> String {
         let mut decimal = self.amount.to_decimal();
         let mut exponent = decimal.scale.wrapping_neg();
@@ -71,11 +73,11 @@ impl Quantity {
             exponent = exponent.wrapping_sub(1);
         }
         if exponent_format {
-            let mut written = text(&decimal, "");
+            let mut formatted = with_suffix(&decimal, "");
             if exponent != 0 {
-                write!(written, "e{exponent}").expect("a string takes everything");
+                write!(formatted, "e{exponent}").expect("writing to a String cannot fail");
             }
-            return written;
+            return formatted;
         }
         let suffix = match exponent {
             -9 => "n",
@@ -89,11 +91,11 @@ impl Quantity {
             18 => "E",
             _ => "",
         };
-        text(&decimal, suffix)
+        with_suffix(&decimal, suffix)
     }
 }
 
-fn text(decimal: &Decimal, suffix: &str) -> String {
+fn with_suffix(decimal: &Decimal, suffix: &str) -> String {
     let mut text = String::new();
     if decimal.negative {
         text.push('-');

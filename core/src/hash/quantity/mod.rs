@@ -1,5 +1,6 @@
-//! Quantities as `apimachinery/pkg/api/resource` holds them: the dump prints their inner state, so it matters which of
-//! the two representations a number got and whether its text was kept (QT-1 … QT-11).
+//! Quantities as `apimachinery/pkg/api/resource` represents them (QT-1 … QT-11).
+//!
+//! The dump prints a quantity's internal state, so the hash depends on its representation and its cached string.
 
 mod amount;
 mod canonical;
@@ -11,11 +12,11 @@ use alloc::string::String;
 use amount::{Decimal, scale_int64};
 use core::cmp::Ordering;
 
-/// A quantity.
+/// A Kubernetes resource quantity (upstream: `resource.Quantity`).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Quantity {
     amount: Amount,
-    /// The text that was kept, or empty.
+    /// The cached string, or empty (upstream: `s`).
     text: String,
     format: Format,
 }
@@ -23,9 +24,9 @@ pub struct Quantity {
 /// The two representations of a number.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Amount {
-    /// `int64Amount`: a value and a power of ten.
+    /// `value * 10^scale` (upstream: `int64Amount`).
     Small { value: i64, scale: i32 },
-    /// `inf.Dec`: any number.
+    /// An arbitrary-precision value (upstream: `inf.Dec`).
     Large(Decimal),
 }
 
@@ -38,7 +39,7 @@ impl Default for Amount {
 /// How a quantity is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Format {
-    /// No format: a quantity that was never set.
+    /// The format of an unset quantity.
     #[default]
     Unset,
     /// `12M`.
@@ -50,7 +51,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// Its name, as the dump prints it.
+    /// Returns upstream's name for the format, which appears in the dump.
     pub fn name(self) -> &'static str {
         match self {
             Format::Unset => "",
@@ -62,7 +63,6 @@ impl Format {
 }
 
 impl Quantity {
-    /// Whether its number is 0.
     pub fn is_zero(&self) -> bool {
         match &self.amount {
             Amount::Small { value, .. } => *value == 0,
@@ -70,13 +70,13 @@ impl Quantity {
         }
     }
 
-    /// Keeps the canonical text, as encoding an object does for the quantities that it has pointers to (QT-10).
-    pub fn keep_text(&mut self) {
+    /// Caches the canonical string, as encoding an object does for its addressable quantities (QT-10).
+    pub fn cache_string(&mut self) {
         self.text = self.canonical();
     }
 
-    /// Rounds up to thousandths, away from zero, as API defaulting does in resource lists (QT-11); whether nothing was
-    /// lost.
+    /// Rounds away from zero to milli-units, as API defaulting does in resource lists (QT-11). Returns whether the
+    /// result is exact.
     pub fn round_up_to_milli(&mut self) -> bool {
         match &mut self.amount {
             Amount::Large(decimal) => {
@@ -93,13 +93,13 @@ impl Quantity {
         }
     }
 
-    /// The number as a whole one: `Value()`. Rounded away from zero, as far as the real function manages that, and
-    /// nonsense where it gives nonsense.
+    /// Returns the value as an integer, rounded away from zero (upstream: `Value`). Reproduces upstream's incorrect
+    /// results for extreme values.
     pub fn value(&self) -> i64 {
         self.scaled(0)
     }
 
-    /// The number in thousandths: `MilliValue()`.
+    /// Returns the value in milli-units (upstream: `MilliValue`).
     pub fn milli_value(&self) -> i64 {
         self.scaled(-3)
     }
@@ -111,7 +111,7 @@ impl Quantity {
         }
     }
 
-    /// -1, 0 or 1.
+    /// Returns -1, 0 or 1.
     pub fn sign(&self) -> i32 {
         match &self.amount {
             Amount::Small { value, .. } => value.signum() as i32,
@@ -121,20 +121,20 @@ impl Quantity {
         }
     }
 
-    /// Compares by number, whatever the formats and texts.
+    /// Compares by value, ignoring formats and cached strings.
     pub fn compare(&self, other: &Quantity) -> Ordering {
         match self.sign().cmp(&other.sign()) {
             Ordering::Equal => {}
             order => return order,
         }
-        let (ours, theirs) = (self.amount.to_decimal(), other.amount.to_decimal());
-        match ours.compare_size(&theirs) {
+        let (left, right) = (self.amount.to_decimal(), other.amount.to_decimal());
+        match left.compare_abs(&right) {
             order if self.sign() < 0 => order.reverse(),
             order => order,
         }
     }
 
-    /// Hands the text of its state to `write` in pieces, as the dump prints it.
+    /// Passes the go-spew dump of the internal state to `write`, in chunks.
     pub fn dump(&self, write: &mut impl FnMut(&str)) {
         write("{i:(resource.int64Amount){value:(int64)");
         let (value, scale) = match &self.amount {
@@ -157,7 +157,7 @@ impl Quantity {
     }
 }
 
-/// Writes a number in decimal digits.
+/// Writes an integer in decimal without allocating.
 pub(super) fn write_int(value: i64, write: &mut impl FnMut(&str)) {
     let mut buffer = [0_u8; 20];
     let mut at = buffer.len();

@@ -1,33 +1,35 @@
+//! Parses a quantity (upstream: `ParseQuantity`).
+
 use super::amount::Decimal;
 use super::{Amount, Format, Quantity};
 use alloc::string::String;
 use num_bigint::BigUint;
 
-/// Bytes of a quantity's text; the real parser knows no limit.
+/// The maximum length of a quantity string. Upstream's parser has no limit.
 pub const MAX_QUANTITY_BYTES: usize = 1_024;
-/// The power of ten up to which a number is written out. Where the real parser would have to write out more it does not
-/// come back (`1e2147483648` keeps it busy for longer than anybody waits), so such a number is refused (QT-3).
+/// The largest power of ten that the parser expands. A larger one is rejected, because upstream's parser effectively
+/// hangs on input such as `1e2147483648` (QT-3).
 pub const MAX_QUANTITY_EXPONENT: u32 = 2_000;
 
-/// Why a text is no quantity.
+/// The reason why a string is not a valid quantity.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QuantityError {
-    /// It is not written like one.
+    /// The string does not match the quantity syntax.
     Format,
-    /// It ends in what is no suffix.
+    /// The suffix is unknown.
     Suffix,
-    /// It has no digits.
+    /// The string has no digits.
     Numeric,
-    /// It is longer than [`MAX_QUANTITY_BYTES`].
+    /// The string is longer than [`MAX_QUANTITY_BYTES`].
     TooLong,
-    /// Its number has more digits than anybody writes out: beyond [`MAX_QUANTITY_EXPONENT`].
+    /// The exponent exceeds [`MAX_QUANTITY_EXPONENT`].
     Absurd,
 }
 
-/// The parts of a quantity's text (QT-3).
+/// The components of a quantity string (QT-3).
 struct Parts<'t> {
     negative: bool,
-    /// Sign, digits and point.
+    /// Everything before the suffix.
     number: &'t str,
     /// Digits before the point, without leading zeros, but never empty.
     whole: &'t str,
@@ -38,9 +40,9 @@ struct Parts<'t> {
 
 fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
-    let signed = text.strip_prefix(['-', '+']).unwrap_or(text);
+    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let negative = text.starts_with('-');
-    let rest = signed.trim_start_matches('0');
+    let rest = unsigned.trim_start_matches('0');
     if rest.is_empty() {
         return Ok(Parts {
             negative,
@@ -74,7 +76,7 @@ fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     })
 }
 
-/// What a suffix means: the power of the base 10 or 2, and how the quantity is written.
+/// Returns the exponent and format of a suffix. The base is 2 for binary suffixes, and 10 otherwise.
 fn suffix(text: &str) -> Option<(i32, Format)> {
     Some(match text {
         "" => (0, Format::DecimalSi),
@@ -95,17 +97,17 @@ fn suffix(text: &str) -> Option<(i32, Format)> {
         "Ei" => (60, Format::BinarySi),
         _ => {
             let exponent: i64 = text.strip_prefix(['e', 'E'])?.parse().ok()?;
-            // The real parser cuts it to 32 bits without asking.
+            // Upstream silently truncates the exponent to 32 bits.
             (exponent as i32, Format::DecimalExponent)
         }
     })
 }
 
 impl Quantity {
-    /// Reads a quantity, as `ParseQuantity` does.
+    /// Parses a quantity (upstream: `ParseQuantity`).
     ///
     /// # Errors
-    /// Where the text is refused by the real parser, or would keep it busy without end.
+    /// Returns an error if upstream rejects the string, or if the string exceeds a limit.
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Format);
@@ -122,15 +124,16 @@ impl Quantity {
         }
         let parts = split(text)?;
         let (exponent, format) = suffix(parts.suffix).ok_or(QuantityError::Suffix)?;
-        match fast(text, &parts, exponent, format)? {
+        match parse_int64(text, &parts, exponent, format)? {
             Some(quantity) => Ok(quantity),
-            None => slow(&parts, exponent, format),
+            None => parse_decimal(&parts, exponent, format),
         }
     }
 }
 
-/// Numbers of up to 18 digits become an `int64Amount` (QT-4); their text is kept if it looks canonical (QT-5).
-fn fast(
+/// Parses a number of up to 18 digits as an `int64Amount` (QT-4), and caches the string if it looks canonical (QT-5).
+/// Returns `None` if the number needs an `inf.Dec`.
+fn parse_int64(
     text: &str,
     parts: &Parts<'_>,
     exponent: i32,
@@ -180,8 +183,8 @@ fn fast(
     }))
 }
 
-/// Everything else becomes an `inf.Dec`, rounded away from zero to nine decimals (QT-6).
-fn slow(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity, QuantityError> {
+/// Parses a number as an `inf.Dec`, rounded away from zero to nine decimal places (QT-6).
+fn parse_decimal(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity, QuantityError> {
     let digits = parts.number.bytes().filter(u8::is_ascii_digit);
     if digits.clone().next().is_none() {
         return Err(QuantityError::Numeric);
@@ -203,7 +206,7 @@ fn slow(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity
         decimal.rescale(9);
     }
     if format == Format::BinarySi {
-        let most = Decimal {
+        let max = Decimal {
             negative: false,
             digits: BigUint::from(i64::MAX as u64),
             scale: 0,
@@ -213,9 +216,9 @@ fn slow(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity
             digits: BigUint::from(1_u32),
             scale: 0,
         };
-        if decimal.compare_size(&most).is_gt() {
-            decimal = most;
-        } else if !decimal.is_zero() && decimal.compare_size(&one).is_lt() {
+        if decimal.compare_abs(&max).is_gt() {
+            decimal = max;
+        } else if !decimal.is_zero() && decimal.compare_abs(&one).is_lt() {
             format = Format::DecimalSi;
         }
     }

@@ -1,5 +1,5 @@
-//! The Go types reachable from `v1.PodTemplateSpec`, for every minor version: one table whose fields say from which
-//! version to which they exist (specification section 6).
+//! The Go types reachable from `v1.PodTemplateSpec`. One table covers all minor versions, and each field records the
+//! range of versions that have it.
 
 mod table;
 
@@ -10,14 +10,13 @@ pub const OLDEST_MINOR: u32 = 8;
 /// The newest minor version whose types are known: 1.37.
 pub const NEWEST_MINOR: u32 = 37;
 
-/// One Go type, the same for all versions that have it but for its fields.
+/// A Go type. Only its fields vary between versions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Type {
-    /// The type's text as reflection prints it: `v1.PodSpec`, `*int64`, `[]v1.Container`.
+    /// The name that Go reflection prints, such as `v1.PodSpec`, `*int64` or `[]v1.Container`.
     pub printed: &'static str,
-    /// The package of a named type whose printed name does not tell it: core and meta are both `v1`.
+    /// Distinguishes core from meta types, because both packages print as `v1`.
     pub package: Package,
-    /// What kind of type it is.
     pub kind: Kind,
 }
 
@@ -28,100 +27,93 @@ pub enum Package {
     Core,
     /// `k8s.io/apimachinery/pkg/apis/meta/v1`, printed as `v1`.
     Meta,
-    /// Any other named type: its printed name has the package.
+    /// Any other package. The printed name identifies it.
     Named,
-    /// A type without a name: a basic one, a pointer, a slice, a map.
+    /// No package: a built-in type, pointer, slice or map.
     Plain,
 }
 
-/// The kind of a Go type; numbers are places in the table of types.
+/// The kind of a Go type. Other types are referenced by their index for [`type_at`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
-    /// `bool`.
     Bool,
-    /// `int32`.
     Int32,
-    /// `int64`.
     Int64,
     /// `int`, 64 bits wide.
     Int,
     /// `uint`, 64 bits wide.
     Uint,
-    /// `uint8`.
     Uint8,
-    /// `uint64`.
     Uint64,
-    /// `string`.
     String,
-    /// A struct: the place of its first field and how many there are, over all versions.
+    /// The index of the first field, and the number of fields across all versions.
     Struct(u16, u16),
-    /// A pointer to a type.
+    /// The index of the target type.
     Pointer(u16),
-    /// A slice of a type.
+    /// The index of the element type.
     Slice(u16),
-    /// A map from a type to a type.
+    /// The indexes of the key and value types.
     Map(u16, u16),
-    /// A type that is referred to and never looked into: `time.Location`.
+    /// A type whose fields are not modelled: `time.Location`.
     Opaque,
 }
 
 /// One field of a struct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Field {
-    /// Its name in Go, which the dump prints.
+    /// The Go name, which the dump prints.
     pub go: &'static str,
-    /// Its name in JSON; empty where it has none (inlined, or not exported).
+    /// The JSON name. Empty for inlined and unexported fields.
     pub json: &'static str,
-    /// Place of its type.
+    /// The index of the field's type, for [`type_at`].
     pub of: u16,
-    /// Flags: [`Field::EMBEDDED`] and the others.
+    /// A bit set of [`Field::EMBEDDED`], [`Field::INLINE`], [`Field::OMITEMPTY`] and [`Field::EXPORTED`].
     pub flags: u8,
-    /// The first minor version that has it.
+    /// The first minor version that has the field.
     pub since: u8,
-    /// The last minor version that has it.
+    /// The last minor version that has the field.
     pub until: u8,
 }
 
 impl Field {
-    /// Declared without a name of its own.
+    /// The field is a Go embedded field.
     pub const EMBEDDED: u8 = 1;
-    /// Its members stand among those of the struct around it in JSON.
+    /// In JSON, the struct's fields appear directly in its parent.
     pub const INLINE: u8 = 2;
-    /// Left out of JSON when empty.
+    /// The field is omitted from JSON when empty.
     pub const OMITEMPTY: u8 = 4;
-    /// Exported.
     pub const EXPORTED: u8 = 8;
 
-    /// Whether its members stand among those of the struct around it in JSON.
+    /// Whether [`Field::INLINE`] is set.
     pub const fn is_inline(&self) -> bool {
         self.flags & Self::INLINE != 0
     }
 
-    /// Whether it is left out of JSON when empty.
+    /// Whether [`Field::OMITEMPTY`] is set.
     pub const fn omits_empty(&self) -> bool {
         self.flags & Self::OMITEMPTY != 0
     }
 
-    /// Whether the version `1.minor` has it.
+    /// Whether version `1.minor` has the field.
     pub const fn is_in(&self, minor: u32) -> bool {
         self.since as u32 <= minor && minor <= self.until as u32
     }
 }
 
-/// The place of `v1.PodTemplateSpec`.
+/// The index of `v1.PodTemplateSpec`.
 pub const ROOT: u16 = 0;
 
-/// The type at a place of the table.
+/// Returns the type with this index.
 ///
 /// # Panics
-/// Where the table has no such place: places only come from the table itself.
-pub fn type_at(place: u16) -> &'static Type {
-    &TYPES[usize::from(place)]
+/// Panics if the index is out of range. Indexes taken from the table are always valid.
+pub fn type_at(index: u16) -> &'static Type {
+    &TYPES[usize::from(index)]
 }
 
-/// The fields of a struct in the version `1.minor`, in their order; none for other types.
-pub fn fields(of: &Type, minor: u32) -> impl Iterator<Item = &'static Field> + Clone {
-    let (first, count) = match of.kind {
+/// Returns the fields of a struct in version `1.minor`, in declaration order. Other types have no fields.
+pub fn fields(ty: &Type, minor: u32) -> impl Iterator<Item = &'static Field> + Clone {
+    let (first, count) = match ty.kind {
         Kind::Struct(first, count) => (usize::from(first), usize::from(count)),
         _ => (0, 0),
     };

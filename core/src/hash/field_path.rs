@@ -1,23 +1,25 @@
+//! Paths to the fields of a template, such as `spec.containers[0].image`.
+
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write as _;
 
-/// Where a walk through a template is. It is cheap to keep, and only written out when somebody asks.
+/// The current position of a template traversal. It is formatted only on demand.
 #[derive(Default)]
-pub(super) struct Way<'v>(Vec<Step<'v>>);
+pub(super) struct FieldPath<'v>(Vec<Step<'v>>);
 
-/// One step of a way.
+/// One segment of a [`FieldPath`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Step<'v> {
-    /// Into a member of a struct.
+    /// A struct field.
     Field(&'v str),
-    /// Into an element of a list.
+    /// A list index.
     Index(usize),
-    /// Into the value of a key.
+    /// A map key.
     Key(&'v str),
 }
 
-impl<'v> Way<'v> {
+impl<'v> FieldPath<'v> {
     pub(super) fn push(&mut self, step: Step<'v>) {
         self.0.push(step);
     }
@@ -34,29 +36,29 @@ impl<'v> Way<'v> {
         text
     }
 
-    /// The way to a member of where this one is.
-    pub(super) fn to_member(&self, name: &str) -> String {
+    /// Formats the path of the child field `name`.
+    pub(super) fn child_path(&self, name: &str) -> String {
         let mut text = self.text();
         append(&mut text, Step::Field(name));
         text
     }
 }
 
-/// Goes one step further on a way that is written out.
-pub(super) fn append(way: &mut String, step: Step<'_>) {
+/// Appends a segment to a formatted path.
+pub(super) fn append(path: &mut String, step: Step<'_>) {
     match step {
         Step::Field(name) => {
-            if !way.is_empty() {
-                way.push('.');
+            if !path.is_empty() {
+                path.push('.');
             }
-            way.push_str(name);
+            path.push_str(name);
         }
         // Writing into a string cannot fail.
         Step::Index(index) => {
-            let _ = write!(way, "[{index}]");
+            let _ = write!(path, "[{index}]");
         }
         Step::Key(key) => {
-            let _ = write!(way, "[{key}]");
+            let _ = write!(path, "[{key}]");
         }
     }
 }
