@@ -85,7 +85,7 @@ impl Caveat {
 
 /// The caveats of a finished run.
 pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
-    let mut found = Set::default();
+    let mut concerns = Set::default();
     let (question, schedules) = (&impact.forecast.question, world.config().pod_start.is_some());
     world.inspect(|cx| {
         for verdict in impact.caused() {
@@ -94,10 +94,10 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
                 .get(key)
                 .is_some_and(|now| matches!(&now.facts, Facts::Pod(pod) if pod.node == Name::EMPTY));
             if schedules && unbound && verdict.fate == Fate::Created {
-                found.insert((Concern::Unschedulable, key));
+                concerns.insert((Concern::Unschedulable, key));
             }
             let orphans = question.cascade == Cascade::Orphan && question.delete.contains(&key);
-            examine(cx, verdict, orphans, &mut found);
+            collect_concerns(cx, verdict, orphans, &mut concerns);
         }
     });
     let selected = world
@@ -106,41 +106,41 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
         .filter(|set| *set != ControllerSet::all())
         .unwrap_or_default();
     let ignored = selected.contains("nodelifecycle") || selected.contains("tainteviction");
-    let about = found.drain().map(|(concern, key)| Caveat::About(concern, key));
+    let about = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
     about
         .chain(ignored.then_some(Caveat::NodeControllersIgnored))
         .collect()
 }
 
-fn examine(
+fn collect_concerns(
     cx: &mut Sync<'_>,
     verdict: &Verdict,
     orphans: bool,
-    found: &mut Set<(Concern, ObjectKey)>,
+    concerns: &mut Set<(Concern, ObjectKey)>,
 ) -> Option<()> {
     let (object, key, gaps) = (&*verdict.object, verdict.object.key(), cx.gaps?);
     if verdict.follows(Rule("CTL-23"))
         && cx.get(key).is_some()
         && cx.fields(object)["status"]["lostBackend"] == true
     {
-        found.insert((Concern::DiscoveryBroken, key));
+        concerns.insert((Concern::DiscoveryBroken, key));
     }
     if !matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck) {
         return None;
     }
     if cx.is(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
-        found.insert((Concern::NamespaceAssumed, key));
+        concerns.insert((Concern::NamespaceAssumed, key));
     }
     if let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts
         && !cx.has_seen(kind)
     {
-        found.insert((Concern::DependentsMissing, key));
+        concerns.insert((Concern::DependentsMissing, key));
     }
     if !orphans && gaps.incomplete.contains(&object.meta.uid) && cx.fields(object)["spec"].is_object() {
-        found.insert((Concern::DependentsMissing, key));
+        concerns.insert((Concern::DependentsMissing, key));
     }
     if !orphans && cx.is(key.kind, STATEFUL_SET) {
-        found.extend(
+        concerns.extend(
             stateful_set::missing_claims(cx, object)
                 .into_iter()
                 .map(|claim| (Concern::VolumeUnknown, claim)),
@@ -148,7 +148,7 @@ fn examine(
     }
     if cx.is(key.kind, NAMESPACE) {
         if cx.list_ever(CLAIM, None).next().is_none() {
-            found.insert((Concern::ClaimsNotDumped, key));
+            concerns.insert((Concern::ClaimsNotDumped, key));
         }
         for volume in cx.list(VOLUME, None) {
             let fields = cx.fields(volume);
@@ -157,29 +157,32 @@ fn examine(
             let claim = cx
                 .referenced(CLAIM, &fields["spec"]["claimRef"])
                 .filter(|claim| destroyed && claim.namespace == key.name && cx.last_known(*claim).is_none());
-            found.extend(claim.map(|claim| (Concern::VolumeUnknown, claim)));
+            concerns.extend(claim.map(|claim| (Concern::VolumeUnknown, claim)));
         }
     }
     let owner = cx
         .controller(object)
         .filter(|owner| !owner.meta.is_deleting() && gaps.incomplete.contains(&owner.meta.uid));
-    found.extend(owner.map(|owner| (Concern::WorkloadIncomplete, owner.key())));
+    concerns.extend(owner.map(|owner| (Concern::WorkloadIncomplete, owner.key())));
     if !object.meta.finalizers.is_empty()
         && let Some(inventory) = operators::inventory(cx, object).filter(|inventory| inventory.incomplete)
     {
-        found.insert((Concern::InventoryIncomplete, key));
-        let claims = inventory.missing.into_iter().filter(|one| cx.is(one.kind, CLAIM));
-        found.extend(claims.map(|claim| (Concern::VolumeUnknown, claim)));
+        concerns.insert((Concern::InventoryIncomplete, key));
+        let claims = inventory
+            .missing
+            .into_iter()
+            .filter(|missing| cx.is(missing.kind, CLAIM));
+        concerns.extend(claims.map(|claim| (Concern::VolumeUnknown, claim)));
     }
     if cx.is(key.kind, CLAIM) {
-        found.extend(claim_concern(cx, object).map(|concern| (concern, key)));
+        concerns.extend(claim_concern(cx, object).map(|concern| (concern, key)));
     }
     // Claims that are deleted with this pod, but were not dumped.
     for mount in volumes::mounts(cx, object) {
         if cx.last_known(mount.claim).is_none()
             && (mount.template.is_some() || cx.is_terminating(key.namespace))
         {
-            found.insert((Concern::VolumeUnknown, mount.claim));
+            concerns.insert((Concern::VolumeUnknown, mount.claim));
         }
     }
     Some(())

@@ -1,8 +1,8 @@
-//! The complete answer to a deletion: the forecast, what follows behind operators' finalizers, and the caveats.
+//! The full impact of a deletion: the forecast, what happens after operators remove their finalizers, and caveats.
 
 use super::caveats::{Caveat, caveats};
+use super::object_id::ObjectId;
 use super::operators::{abandoned, removed_operators};
-use super::subject::Subject;
 use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
@@ -37,29 +37,29 @@ impl Impact {
         }
     }
 
-    /// Whether the verdict is part of the answer: the deletion causes it, or it is about a target or the content
+    /// Whether the verdict is relevant to the deletion: the deletion causes it, or it is about a target or the content
     /// of a target Namespace.
-    pub fn concerns(&self, verdict: &Verdict) -> bool {
-        concerns(&self.cluster, &self.forecast, verdict)
+    pub fn is_relevant(&self, verdict: &Verdict) -> bool {
+        is_relevant(&self.cluster, &self.forecast, verdict)
     }
 
-    /// The verdicts of both stages that are part of the answer.
+    /// Returns the relevant verdicts of both stages.
     pub fn caused(&self) -> impl Iterator<Item = &Verdict> {
         self.forecast
             .verdicts
             .iter()
             .chain(&self.if_finalized)
-            .filter(|verdict| self.concerns(verdict))
+            .filter(|verdict| self.is_relevant(verdict))
     }
 }
 
-pub(super) fn concerns(cluster: &Cluster, forecast: &Forecast, verdict: &Verdict) -> bool {
+pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verdict) -> bool {
     if !verdict.anyway {
         return true;
     }
-    // A volume belongs to the answer if its claim does.
-    let first = verdict.why.iter().find(|because| because.rule == Rule("CTL-14"));
-    let claim = first.and_then(|because| Subject::of_identity(&cluster.kinds, because.refs.first()?));
+    // A volume is relevant if its claim is.
+    let first = verdict.why.iter().find(|step| step.rule == Rule("CTL-14"));
+    let claim = first.and_then(|step| ObjectId::of_identity(&cluster.kinds, step.refs.first()?));
     let removed = claim.is_some() || matches!(verdict.fate, Fate::Deleted | Fate::Stuck);
     let key = claim.map_or(verdict.object.key(), |claim| claim.key);
     forecast.question.delete.iter().any(|target| {
@@ -80,9 +80,7 @@ impl Verdict {
     }
 
     pub(super) fn follows(&self, rule: Rule) -> bool {
-        self.why
-            .iter()
-            .any(|because| because.of.is_none() && because.rule == rule)
+        self.why.iter().any(|step| step.of.is_none() && step.rule == rule)
     }
 }
 
@@ -96,7 +94,7 @@ pub struct ImpactRun {
 }
 
 impl ImpactRun {
-    /// Wraps a run that has a question.
+    /// Wraps a run that deletes at least one object.
     pub fn new(run: ForecastRun) -> Self {
         ImpactRun {
             run,
@@ -122,23 +120,23 @@ impl ImpactRun {
                     .await
             })
         })?;
-        super::net_effect::name_claim_users(self.run.resume(), &mut latest.verdicts);
+        super::net_effect::add_claim_users(self.run.resume(), &mut latest.verdicts);
         let (forecast, if_finalized) = match self.first_stage.take() {
             Some(first) => {
                 let before: Map<Name, Fate> = first
                     .verdicts
                     .iter()
-                    .map(|one| (one.object.meta.uid, one.fate))
+                    .map(|verdict| (verdict.object.meta.uid, verdict.fate))
                     .collect();
-                let differs = |one: &Verdict| {
-                    !one.anyway
-                        && one.fate != Fate::Kept
-                        && before.get(&one.object.meta.uid) != Some(&one.fate)
+                let differs = |verdict: &Verdict| {
+                    !verdict.anyway
+                        && verdict.fate != Fate::Kept
+                        && before.get(&verdict.object.meta.uid) != Some(&verdict.fate)
                 };
                 (first, latest.verdicts.into_iter().filter(differs).collect())
             }
             None if self.waits_for_operators(&latest) => {
-                let abandoned = abandoned(self.run.parts().start, self.run.world(), &latest);
+                let abandoned = abandoned(self.run.view().start, self.run.world(), &latest);
                 self.run.resume().start_operators(abandoned);
                 self.first_stage = Some(latest);
                 return None;
@@ -147,13 +145,13 @@ impl ImpactRun {
         };
         let mut impact = Impact {
             if_finalized,
-            ..Impact::new(self.run.found(), forecast)
+            ..Impact::new(self.run.initial_cluster(), forecast)
         };
         if self.run.world().config().is_snapshot() {
-            impact.caveats = removed_operators(self.run.parts().start, &impact);
+            impact.caveats = removed_operators(self.run.view().start, &impact);
             let further = caveats(self.run.resume(), &impact);
             impact.caveats.extend(further);
-            impact.cluster = self.run.found();
+            impact.cluster = self.run.initial_cluster();
         }
         impact
             .cluster
@@ -167,9 +165,9 @@ impl ImpactRun {
         let stuck = forecast
             .verdicts
             .iter()
-            .filter(|one| one.fate == Fate::Stuck && concerns(world.cluster(), forecast, one));
-        let mut finalizers = stuck.flat_map(|one| &one.object.meta.finalizers);
+            .filter(|verdict| verdict.fate == Fate::Stuck && is_relevant(world.cluster(), forecast, verdict));
+        let mut finalizers = stuck.flat_map(|verdict| &verdict.object.meta.finalizers);
         world.config().is_snapshot()
-            && finalizers.any(|one| is_operator_finalizer(world.cluster().names.text(*one)))
+            && finalizers.any(|finalizer| is_operator_finalizer(world.cluster().names.text(*finalizer)))
     }
 }

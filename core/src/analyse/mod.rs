@@ -1,24 +1,25 @@
-//! Forecast and explanation: what becomes of every object, and why.
+//! Forecasts what happens to each object after a deletion, explains why, and diagnoses stuck objects.
 
+mod assumptions;
 mod caveats;
+mod derive_verdicts;
 pub mod diagnosis;
-mod fates;
 mod impact;
-mod island;
-mod ledger;
 mod net_effect;
+mod object_id;
 mod observer;
 mod operators;
-mod outside;
+mod ownership;
 mod run;
-mod subject;
+mod run_log;
 mod verdict;
 
+pub use crate::compat::renamed::analyse::*;
+pub use assumptions::{assumed_owners, unconfirmed_pods};
 pub use caveats::{Caveat, Concern};
 pub use impact::{Impact, ImpactRun};
 pub use observer::Observer;
-pub use outside::{owners_outside, unconfirmed_pods};
 pub use run::{Baseline, ForecastLimits, ForecastRun, baseline, delete_request, forecast, warm_up};
 pub use verdict::{
-    Assumption, Because, Cascade, Fate, Forecast, Question, Reason, Refusal, Verdict, WaitsFor,
+    Assumption, Cascade, ExplanationStep, Fate, Forecast, Question, Reason, Refusal, Verdict, WaitsFor,
 };

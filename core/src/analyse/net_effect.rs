@@ -1,7 +1,7 @@
 //! Reduces the verdicts of a run on a snapshot to its net effect: status updates and short-lived objects are omitted.
 
-use super::subject::{Subject, Uids};
-use super::{Baseline, Because, Fate, Reason, Verdict, WaitsFor};
+use super::object_id::{ObjectId, Uids};
+use super::{Baseline, ExplanationStep, Fate, Reason, Verdict, WaitsFor};
 use crate::model::{Identity, Rule};
 use crate::object::{KindId, Name, Object};
 use crate::sim::World;
@@ -12,15 +12,20 @@ use alloc::vec::Vec;
 /// the uid of its controller if that existed at the start.
 pub(super) type Origin = (KindId, Name, Option<Name>);
 
-pub(super) fn origin(object: &Object, known: &Uids) -> Origin {
+pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {
     let owner = controller_of(object)
         .map(|owner| owner.uid)
-        .filter(|uid| known.contains(uid));
+        .filter(|uid| initial_uids.contains(uid));
     (object.kind, object.meta.namespace, owner)
 }
 
-/// `known` has the uids of the objects that existed at the start.
-pub(super) fn reduce(verdicts: &mut Vec<Verdict>, world: &World, known: &Uids, baseline: Option<&Baseline>) {
+/// `initial_uids` has the UIDs of the objects that existed at the start.
+pub(super) fn reduce(
+    verdicts: &mut Vec<Verdict>,
+    world: &World,
+    initial_uids: &Uids,
+    baseline: Option<&Baseline>,
+) {
     let mut expected = baseline
         .map(|baseline| baseline.created.clone())
         .unwrap_or_default();
@@ -30,22 +35,22 @@ pub(super) fn reduce(verdicts: &mut Vec<Verdict>, world: &World, known: &Uids, b
             return false;
         }
         if verdict.fate != Fate::Kept {
-            verdict.why.retain(|because| because.reason != Reason::SolidOwner);
+            verdict.why.retain(|step| step.reason != Reason::SolidOwner);
         }
         let before = verdict.object.clone();
         let stored = world
             .api()
             .get(&before.key())
-            .filter(|now| Subject::of(now) == Subject::of(&before));
+            .filter(|now| ObjectId::of(now) == ObjectId::of(&before));
         let Some(now) = stored else {
-            return known.contains(&before.meta.uid);
+            return initial_uids.contains(&before.meta.uid);
         };
         let mut explain = |rule| {
-            if !verdict.why.iter().any(|because| because.rule.is_of_reconciler()) {
+            if !verdict.why.iter().any(|step| step.rule.is_of_reconciler()) {
                 let refs = Vec::from_iter(
                     controller_of(now).map(|owner| Identity::of_reference(owner, now.meta.namespace)),
                 );
-                verdict.why.push(Because {
+                verdict.why.push(ExplanationStep {
                     of: None,
                     rule,
                     reason: Reason::RECONCILED,
@@ -54,10 +59,10 @@ pub(super) fn reduce(verdicts: &mut Vec<Verdict>, world: &World, known: &Uids, b
                 });
             }
         };
-        if !known.contains(&before.meta.uid) {
+        if !initial_uids.contains(&before.meta.uid) {
             explain(Rule("CTL-1"));
             verdict.fate = Fate::Created;
-            let count = expected.entry(origin(&before, known)).or_default();
+            let count = expected.entry(origin(&before, initial_uids)).or_default();
             verdict.anyway = *count > 0;
             *count = count.saturating_sub(1);
             return true;
@@ -77,19 +82,19 @@ pub(super) fn reduce(verdicts: &mut Vec<Verdict>, world: &World, known: &Uids, b
         verdict.fate != Fate::Changed
             || (&old.owner_references, &old.finalizers, &old.labels)
                 != (&new.owner_references, &new.finalizers, &new.labels)
-            || verdict.why.iter().any(|because| because.rule.is_of_reconciler())
+            || verdict.why.iter().any(|step| step.rule.is_of_reconciler())
     });
 }
 
 /// Adds the pods that use a stuck claim to what the claim waits for.
-pub(super) fn name_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
+pub(super) fn add_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
     use crate::controllers::kinds::{CLAIM, POD};
     use crate::controllers::volumes::{mounts, uses};
     world.inspect(|cx| {
         let stuck = verdicts
             .iter_mut()
-            .filter(|one| one.fate == Fate::Stuck && cx.is(one.object.kind, CLAIM));
-        let mut claims: crate::Map<_, _> = stuck.map(|one| (one.object.key(), one)).collect();
+            .filter(|verdict| verdict.fate == Fate::Stuck && cx.is(verdict.object.kind, CLAIM));
+        let mut claims: crate::Map<_, _> = stuck.map(|verdict| (verdict.object.key(), verdict)).collect();
         if claims.is_empty() {
             return;
         }

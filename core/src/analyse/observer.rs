@@ -1,6 +1,6 @@
-use super::fates::verdicts;
-use super::ledger::Ledger;
-use super::run::Parts;
+use super::derive_verdicts::verdicts;
+use super::run::RunView;
+use super::run_log::RunLog;
 use super::{Baseline, Verdict};
 use crate::Set;
 use crate::job::{Pace, complete};
@@ -9,45 +9,45 @@ use crate::sim::{Effect, World};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Watches a world that somebody else takes through its steps, and tells what became of everything in it.
+/// Records the steps of a world that the caller drives, and derives a verdict for each object.
 #[derive(Clone, Debug)]
 pub struct Observer {
     start: Vec<Arc<Object>>,
-    ledger: Ledger,
-    outside: Set<Name>,
+    log: RunLog,
+    assumed_uids: Set<Name>,
 }
 
 impl Observer {
-    /// Begins with what is stored in `world` now.
+    /// Starts observing from the objects that are currently stored in `world`.
     pub fn new(world: &World) -> Self {
         Observer {
             start: world.api().objects().cloned().collect(),
-            ledger: Ledger::default(),
-            outside: world.gaps().map(|gaps| gaps.assumed.clone()).unwrap_or_default(),
+            log: RunLog::default(),
+            assumed_uids: world.gaps().map(|gaps| gaps.assumed.clone()).unwrap_or_default(),
         }
     }
 
-    /// Takes in what happened in one step of `world`. Every step has to be shown.
+    /// Records the effects of one step. Call this for every step of `world`.
     pub fn record(&mut self, world: &World, effects: &[Effect]) {
-        self.ledger.record(&world.cluster().kinds, effects, world.now());
+        self.log.record(&world.cluster().kinds, effects, world.now());
     }
 
-    /// The verdicts over everything that was there at the start or came later, without the untouched. `quiescent` says
-    /// that nothing will change any more.
+    /// Returns the verdicts for all initial and created objects, except untouched ones. `quiescent` means that nothing
+    /// will change any more.
     pub fn verdicts(&self, world: &World, quiescent: bool, baseline: Option<&Baseline>) -> Vec<Verdict> {
-        let run = Parts {
+        let run = RunView {
             start: &self.start,
-            found: world.cluster(),
-            outside: &self.outside,
+            initial_cluster: world.cluster(),
+            assumed_uids: &self.assumed_uids,
             world,
-            ledger: &self.ledger,
-            began: Time::START,
+            log: &self.log,
+            started_at: Time::START,
             quiescent,
         };
         complete(verdicts(&run, Time::START, baseline, &mut Pace::default()))
     }
 
-    /// What was stored at the start.
+    /// Returns the objects that were stored when observation started.
     pub fn start(&self) -> &[Arc<Object>] {
         &self.start
     }

@@ -1,7 +1,7 @@
 //! Finds the workload that removes a finalizer. Kubernetes does not record this, so it is inferred from ownership and
 //! from names.
 
-use super::island::owner_of;
+use super::ownership::owner_of;
 use super::{Caveat, Fate, Forecast, Impact};
 use crate::controllers::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
 use crate::controllers::operators::is_operator_finalizer;
@@ -13,7 +13,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Parts of a domain name that identify no operator.
-const GENERIC: [&str; 14] = [
+const GENERIC_DOMAIN_LABELS: [&str; 14] = [
     "app",
     "apps",
     "com",
@@ -37,9 +37,9 @@ fn is_workload(cluster: &Cluster, object: &Object) -> bool {
 }
 
 /// For each custom kind, the workloads that share an owner with its CRD, as in a Crossplane package.
-fn packaged<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<KindId, Vec<&'a Object>> {
+fn packaged_operators<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<KindId, Vec<&'a Object>> {
     let mut owned: Map<Name, Vec<&Object>> = Map::default();
-    for workload in start.iter().filter(|one| is_workload(cluster, one)) {
+    for workload in start.iter().filter(|object| is_workload(cluster, object)) {
         for owner in &workload.meta.owner_references {
             owned.entry(owner.uid).or_default().push(workload);
         }
@@ -60,30 +60,30 @@ fn packaged<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<KindId, Vec<
     operators.collect()
 }
 
-/// Uids of the objects that no operator will finalize: those that are stuck without the deletion, and those whose
+/// UIDs of the objects that no operator will finalize: those that are stuck without the deletion, and those whose
 /// packaged operator is being removed.
 pub(super) fn abandoned(start: &[Arc<Object>], world: &World, forecast: &Forecast) -> Set<Name> {
     let is_removed = |workload: &&Object| {
         world.api().get(&workload.key()).is_none_or(|now| {
-            let mut owners = now
-                .meta
-                .owner_references
-                .iter()
-                .map(|one| owner_of(&world.cluster().kinds, world.api(), one, now.meta.namespace));
+            let mut owners = now.meta.owner_references.iter().map(|reference| {
+                owner_of(&world.cluster().kinds, world.api(), reference, now.meta.namespace)
+            });
             now.meta.is_deleting()
                 || owners.len() > 0 && owners.all(|owner| owner.is_none_or(|owner| owner.meta.is_deleting()))
         })
     };
-    let mut operators = packaged(world.cluster(), start);
+    let mut operators = packaged_operators(world.cluster(), start);
     operators.retain(|_, workloads| workloads.iter().all(is_removed));
     let stuck = forecast
         .verdicts
         .iter()
-        .filter(|one| one.fate == Fate::Stuck && !super::impact::concerns(world.cluster(), forecast, one))
-        .map(|one| &one.object);
+        .filter(|verdict| {
+            verdict.fate == Fate::Stuck && !super::impact::is_relevant(world.cluster(), forecast, verdict)
+        })
+        .map(|verdict| &verdict.object);
     stuck
-        .chain(start.iter().filter(|one| operators.contains_key(&one.kind)))
-        .map(|one| one.meta.uid)
+        .chain(start.iter().filter(|object| operators.contains_key(&object.kind)))
+        .map(|object| object.meta.uid)
         .collect()
 }
 
@@ -94,14 +94,14 @@ pub(super) fn removed_operators(start: &[Arc<Object>], impact: &Impact) -> Vec<C
     let mut workloads: Map<Name, &Arc<Object>> = Map::default();
     for verdict in impact
         .caused()
-        .filter(|one| matches!(one.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck))
+        .filter(|verdict| matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck))
     {
         let object = &verdict.object;
         for &finalizer in object
             .meta
             .finalizers
             .iter()
-            .filter(|one| is_operator_finalizer(cluster.names.text(**one)))
+            .filter(|finalizer| is_operator_finalizer(cluster.names.text(**finalizer)))
         {
             waiting.entry((object.kind, finalizer)).or_insert(object);
         }
@@ -112,13 +112,15 @@ pub(super) fn removed_operators(start: &[Arc<Object>], impact: &Impact) -> Vec<C
     if waiting.is_empty() {
         return Vec::new();
     }
-    let packaged = packaged(cluster, start);
+    let packaged_operators = packaged_operators(cluster, start);
     let warnings = waiting.iter().filter_map(|(&(kind, finalizer), &object)| {
-        let operator = match packaged.get(&kind) {
-            Some(known) => known.iter().find_map(|one| workloads.get(&one.meta.uid)),
+        let operator = match packaged_operators.get(&kind) {
+            Some(known) => known
+                .iter()
+                .find_map(|workload| workloads.get(&workload.meta.uid)),
             None => workloads
                 .values()
-                .find(|one| is_named_for(cluster, one, kind, finalizer)),
+                .find(|workload| is_named_for(cluster, workload, kind, finalizer)),
         };
         Some(Caveat::OperatorRemoved {
             operator: Arc::clone(operator?),
@@ -151,7 +153,7 @@ fn is_named_for(cluster: &Cluster, workload: &Object, kind: KindId, finalizer: N
     let words = domain
         .split('.')
         .chain(names.text(kind.group).split('.'))
-        .filter(|word| !GENERIC.contains(word));
+        .filter(|word| !GENERIC_DOMAIN_LABELS.contains(word));
     let mentions =
         |word: &str| alloc::format!("-{name}-").contains(&alloc::format!("-{}-", word.to_lowercase()));
     words

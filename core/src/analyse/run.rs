@@ -1,8 +1,10 @@
+//! Runs the simulation for a forecast or a diagnosis.
+
+use super::derive_verdicts::verdicts;
 use super::diagnosis::{Coverage, Diagnosis, diagnose};
-use super::fates::verdicts;
-use super::ledger::Ledger;
 use super::net_effect::{Origin, origin};
-use super::subject::{Subject, Uids};
+use super::object_id::{ObjectId, Uids};
+use super::run_log::RunLog;
 use super::{Fate, Forecast, Question};
 use crate::job::{Pace, SLICE_STEPS, complete};
 use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
@@ -13,38 +15,40 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A forecast under way. It can be made in slices, so that whoever shows progress stays in charge.
+/// A forecast in progress. It advances a bounded number of steps at a time, so the caller can report progress.
 ///
-/// Before anything is asked, the controllers work off what they find at their start: a dump was printed by a cluster
-/// whose controllers had done so. What they change on the way belongs to the answer.
+/// The run first *settles*: the controllers process their initial work, as those of the dumped cluster already had.
+/// It then sends the delete requests. Changes made while settling are part of the forecast.
 #[derive(Clone, Debug)]
 pub struct ForecastRun {
     question: Question,
     start: Arc<[Arc<Object>]>,
-    /// Strings and kinds at the start: definitions may go on the way.
-    found: Cluster,
-    outside: Set<Name>,
+    /// The names and kinds at the start. The run can delete CRDs, which changes the world's kinds.
+    initial_cluster: Cluster,
+    /// The UIDs of the placeholders for owners that are assumed to exist.
+    assumed_uids: Set<Name>,
     world: World,
-    ledger: Arc<Ledger>,
+    log: Arc<RunLog>,
     steps: u64,
     limits: ForecastLimits,
-    /// When the run began: a world may have gone on for a while before.
-    began: Time,
-    /// When the question was asked; `None` while the start is worked off.
-    asked: Option<Time>,
-    /// What of the question changed nothing.
+    /// The world's time when the run started, which need not be zero.
+    started_at: Time,
+    /// When the delete requests were sent, or `None` while the run is settling.
+    requested_at: Option<Time>,
+    /// The targets that were already terminating, and that their delete request did not change.
     unchanged: Vec<ObjectKey>,
+    /// `Some(true)` once the world is quiescent, and `Some(false)` if the run stopped before that.
     done: Option<bool>,
-    /// How many parts of the world were copied since the last step.
+    /// The number of parts of the world that [`ForecastRun::unshare`] has copied since the last step.
     copies: u8,
 }
 
-/// When a forecast gives up.
+/// The limits at which a forecast stops early.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ForecastLimits {
-    /// Steps.
+    /// The maximum number of steps.
     pub steps: u64,
-    /// Virtual time, counted from the question.
+    /// The maximum virtual time, relative to the delete requests.
     pub until: Time,
 }
 
@@ -57,16 +61,16 @@ impl Default for ForecastLimits {
     }
 }
 
-/// What happens without anything being asked, so that a verdict can say that it has nothing to do with the question.
+/// The result of a run that deletes nothing. It identifies the verdicts that a deletion does not cause.
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
-    pub(super) fates: Arc<Map<Subject, (Fate, Option<Time>)>>,
-    /// How many objects are created.
+    pub(super) fates: Arc<Map<ObjectId, (Fate, Option<Time>)>>,
+    /// The number of created objects, by origin.
     pub(super) created: Map<Origin, usize>,
 }
 
-/// Lets every informer's initial list arrive and the graph be built, as a collector that has been running would have
-/// it. Returns the number of steps.
+/// Delivers every informer's initial list and builds the ownership graph, as in a garbage collector that is already
+/// running. Returns the number of steps.
 pub fn warm_up(world: &mut World) -> u64 {
     let mut steps = 0;
     while let Some(action) = world.next_of_start() {
@@ -78,7 +82,7 @@ pub fn warm_up(world: &mut World) -> u64 {
     steps
 }
 
-/// The request that `kubectl delete` makes for an object; without a policy it is a raw DELETE.
+/// Returns the request that `kubectl delete` sends for an object, with the propagation policy of `question`.
 pub fn delete_request(world: &World, key: ObjectKey, question: &Question) -> Request {
     let target = Target::object(key, world.cluster().kinds.get(key.kind).preferred());
     let options = DeleteOptions {
@@ -92,23 +96,28 @@ pub fn delete_request(world: &World, key: ObjectKey, question: &Question) -> Req
 }
 
 impl ForecastRun {
-    /// Begins to answer `question` from `world`, which should be warm ([`warm_up`]). `outside` are the uids of objects
-    /// that stand for owners outside the dump.
-    pub fn new(world: &World, question: Question, outside: Set<Name>, limits: ForecastLimits) -> Self {
-        Self::in_world(world.clone(), question, outside, limits)
+    /// Starts a run on a clone of `world`, which should have been passed to [`warm_up`]. `assumed_uids` identifies the
+    /// placeholders from [`assumed_owners`](super::assumed_owners).
+    pub fn new(world: &World, question: Question, assumed_uids: Set<Name>, limits: ForecastLimits) -> Self {
+        Self::from_world(world.clone(), question, assumed_uids, limits)
     }
 
-    /// The same in a world that nobody else needs.
-    pub fn in_world(world: World, question: Question, outside: Set<Name>, limits: ForecastLimits) -> Self {
+    /// Like [`ForecastRun::new`], but takes ownership of the world.
+    pub fn from_world(
+        world: World,
+        question: Question,
+        assumed_uids: Set<Name>,
+        limits: ForecastLimits,
+    ) -> Self {
         ForecastRun {
             start: world.api().objects().cloned().collect(),
-            found: world.cluster().clone(),
-            outside,
-            ledger: Arc::default(),
+            initial_cluster: world.cluster().clone(),
+            assumed_uids,
+            log: Arc::default(),
             steps: 0,
             limits,
-            began: world.now(),
-            asked: None,
+            started_at: world.now(),
+            requested_at: None,
             unchanged: Vec::new(),
             done: None,
             copies: 0,
@@ -117,20 +126,20 @@ impl ForecastRun {
         }
     }
 
-    /// A run without a question whose times count from now, whether or not the controllers are idle.
-    pub fn from_now(world: World, outside: Set<Name>) -> Self {
+    /// Starts a run that deletes nothing. Times are relative to now, whether or not the controllers are idle.
+    pub fn from_now(world: World, assumed_uids: Set<Name>) -> Self {
         let question = Question {
             delete: Vec::new(),
             cascade: super::Cascade::Background,
         };
         ForecastRun {
-            asked: Some(world.now()),
-            ..Self::in_world(world, question, outside, ForecastLimits::default())
+            requested_at: Some(world.now()),
+            ..Self::from_world(world, question, assumed_uids, ForecastLimits::default())
         }
     }
 
-    /// Works off the start, and stops before the question is asked. Several questions can go on from there
-    /// ([`ForecastRun::with_question`]).
+    /// Lets the controllers process their initial work, and stops before the delete requests. Use
+    /// [`ForecastRun::with_question`] to start several forecasts from that state.
     pub fn settle(&mut self) {
         while !self.settle_for(u64::MAX) {}
     }
@@ -138,7 +147,7 @@ impl ForecastRun {
     /// Takes up to `steps` steps of [`ForecastRun::settle`], and returns whether that is done.
     pub fn settle_for(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
-            if self.asked.is_some() || self.done.is_some() || self.world.is_settled() {
+            if self.requested_at.is_some() || self.done.is_some() || self.world.is_settled() {
                 return true;
             }
             self.next_step();
@@ -156,9 +165,12 @@ impl ForecastRun {
         copies
     }
 
-    /// The same run with another question, as long as none has been asked.
+    /// Returns a clone of the run with another question. The delete requests must not have been sent yet.
     pub fn with_question(&self, question: Question) -> Self {
-        debug_assert!(self.asked.is_none(), "the question was asked already");
+        debug_assert!(
+            self.requested_at.is_none(),
+            "the delete requests were already sent"
+        );
         ForecastRun {
             question,
             ..self.clone()
@@ -179,14 +191,14 @@ impl ForecastRun {
         &mut self.world
     }
 
-    fn ask(&mut self) {
-        // The client of a collector that has nothing to do has all its calls at hand; what the start took of them is back.
+    fn send_deletes(&mut self) {
+        // An idle garbage collector has a full rate-limit bucket, so wait for the tokens that settling used.
         let refill = self.world.throttle().fills_in(self.world.now());
         if refill > Duration::ZERO && !self.question.delete.is_empty() {
             let full = self.world.now() + refill;
             self.apply(&Action::Fault(Fault::Sleep(full)));
         }
-        self.asked = Some(self.world.now());
+        self.requested_at = Some(self.world.now());
         for key in self.question.delete.clone() {
             let request = delete_request(&self.world, key, &self.question);
             let was_deleting = self
@@ -194,9 +206,9 @@ impl ForecastRun {
                 .api()
                 .get(&key)
                 .is_some_and(|object| object.meta.is_deleting());
-            let written = self.world.api().last_version();
+            let version_before = self.world.api().last_version();
             self.apply(&Action::Client(Box::new(request)));
-            if was_deleting && self.world.api().last_version() == written {
+            if was_deleting && self.world.api().last_version() == version_before {
                 self.unchanged.push(key);
             }
         }
@@ -207,7 +219,7 @@ impl ForecastRun {
         let mut fx = Effects::default();
         self.world.apply_with(action, &mut fx).ok()?;
         let kinds = &self.world.cluster().kinds;
-        Arc::make_mut(&mut self.ledger).record(kinds, fx.as_slice(), self.world.now());
+        Arc::make_mut(&mut self.log).record(kinds, fx.as_slice(), self.world.now());
         self.steps += 1;
         self.done = None;
         self.copies = 0;
@@ -218,18 +230,23 @@ impl ForecastRun {
     pub fn objects(&self) -> impl Iterator<Item = &Arc<Object>> {
         self.start
             .iter()
-            .filter(|object| !self.outside.contains(&object.meta.uid))
+            .filter(|object| !self.assumed_uids.contains(&object.meta.uid))
     }
 
     /// A run from the same initial objects, before the controllers have seen them.
     pub(super) async fn restarted(&self, pace: &mut Pace) -> Self {
-        let mut world = self.world.emptied(self.found());
+        let mut world = self.world.emptied(self.initial_cluster());
         world.load_in_slices(self.start.to_vec(), pace).await;
-        Self::in_world(world, self.question.clone(), self.outside.clone(), self.limits)
+        Self::from_world(
+            world,
+            self.question.clone(),
+            self.assumed_uids.clone(),
+            self.limits,
+        )
     }
 
     fn next_step(&mut self) {
-        let waited = self.world.now() - self.asked.unwrap_or(self.began);
+        let waited = self.world.now() - self.requested_at.unwrap_or(self.started_at);
         if self.steps >= self.limits.steps || waited > self.limits.until - Time::START {
             self.done = Some(false);
             return;
@@ -256,8 +273,8 @@ impl ForecastRun {
             if self.done.is_some() {
                 return true;
             }
-            if self.asked.is_none() && self.world.is_settled() {
-                self.ask();
+            if self.requested_at.is_none() && self.world.is_settled() {
+                self.send_deletes();
             } else {
                 self.next_step();
             }
@@ -272,30 +289,30 @@ impl ForecastRun {
         }
     }
 
-    /// How many steps were taken.
+    /// Returns the number of steps taken.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// The world as far as the run has come.
+    /// Returns the current state of the world.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// The answer, for a run that is over (one that is not counts as cut off). Its times are counted from the question;
-    /// what came before it is at 0.
+    /// Returns the forecast. An unfinished run is treated as stopped by a limit. Times are relative to the delete
+    /// requests, and earlier events have time 0.
     pub fn finish(&self, baseline: Option<&Baseline>) -> Forecast {
         complete(self.finish_in_slices(baseline, &mut Pace::default()))
     }
 
     pub(super) async fn finish_in_slices(&self, baseline: Option<&Baseline>, pace: &mut Pace) -> Forecast {
         let quiescent = self.done == Some(true);
-        let asked = self.asked.unwrap_or(self.world.now());
+        let requested_at = self.requested_at.unwrap_or(self.world.now());
         Forecast {
             question: self.question.clone(),
-            verdicts: verdicts(&self.parts(), asked, baseline, pace).await,
+            verdicts: verdicts(&self.view(), requested_at, baseline, pace).await,
             end: since(
-                asked,
+                requested_at,
                 if quiescent {
                     self.world.last_write()
                 } else {
@@ -309,16 +326,15 @@ impl ForecastRun {
         }
     }
 
-    /// Kinds as they were at the beginning, with every string that there is now.
-    pub fn found(&self) -> Cluster {
+    /// Returns the cluster with its initial kinds and its current names.
+    pub fn initial_cluster(&self) -> Cluster {
         Cluster {
             names: self.world.cluster().names.clone(),
-            ..self.found.clone()
+            ..self.initial_cluster.clone()
         }
     }
 
-    /// What is wrong with the cluster, for a run in which nothing was asked and that is over. Times are counted from its
-    /// beginning.
+    /// Diagnoses the cluster from a finished run that deleted nothing. Times are relative to the start of the run.
     ///
     /// The fixes are candidates: they are neither simulated nor checked for safety, and `#v1/` links depend on their
     /// order. For advice to users, use `Findings` in `kubeloupe-formats`.
@@ -328,38 +344,41 @@ impl ForecastRun {
 
     /// [`ForecastRun::diagnosis`] for a [`Job`](crate::job::Job).
     pub async fn diagnosis_in_slices(&self, coverage: Coverage, pace: &mut Pace) -> Diagnosis {
-        debug_assert!(self.question.delete.is_empty(), "a diagnosis asks nothing");
+        debug_assert!(
+            self.question.delete.is_empty(),
+            "a diagnosis must not delete anything"
+        );
         diagnose(self, coverage, pace).await
     }
 
-    pub(super) fn parts(&self) -> Parts<'_> {
-        Parts {
+    pub(super) fn view(&self) -> RunView<'_> {
+        RunView {
             start: &self.start,
-            found: &self.found,
-            outside: &self.outside,
+            initial_cluster: &self.initial_cluster,
+            assumed_uids: &self.assumed_uids,
             world: &self.world,
-            ledger: &self.ledger,
-            began: self.began,
+            log: &self.log,
+            started_at: self.started_at,
             quiescent: self.done == Some(true),
         }
     }
 
-    /// What happened, to compare other runs with, for a run in which nothing was asked.
+    /// Returns the baseline for other runs. This run must not delete anything.
     pub fn baseline(&self) -> Baseline {
         complete(self.baseline_in_slices(&mut Pace::default()))
     }
 
     /// [`ForecastRun::baseline`] for a [`Job`](crate::job::Job).
     pub async fn baseline_in_slices(&self, pace: &mut Pace) -> Baseline {
-        let asked = self.asked.unwrap_or(self.world.now());
-        let verdicts = verdicts(&self.parts(), asked, None, pace).await;
+        let requested_at = self.requested_at.unwrap_or(self.world.now());
+        let verdicts = verdicts(&self.view(), requested_at, None, pace).await;
         let fates = verdicts
             .iter()
-            .map(|verdict| (Subject::of(&verdict.object), (verdict.fate, verdict.at)));
-        let known = Uids::of(&self.start);
+            .map(|verdict| (ObjectId::of(&verdict.object), (verdict.fate, verdict.at)));
+        let initial_uids = Uids::of(&self.start);
         let mut created: Map<Origin, usize> = Map::default();
         for verdict in verdicts.iter().filter(|verdict| verdict.fate == Fate::Created) {
-            *created.entry(origin(&verdict.object, &known)).or_default() += 1;
+            *created.entry(origin(&verdict.object, &initial_uids)).or_default() += 1;
         }
         Baseline {
             created,
@@ -368,41 +387,41 @@ impl ForecastRun {
     }
 }
 
-/// A run as a diagnosis reads it.
-pub(super) struct Parts<'a> {
+/// A borrowed view of a run, for deriving verdicts and diagnoses.
+pub(super) struct RunView<'a> {
     pub(super) start: &'a [Arc<Object>],
-    pub(super) found: &'a Cluster,
-    pub(super) outside: &'a Set<Name>,
+    pub(super) initial_cluster: &'a Cluster,
+    pub(super) assumed_uids: &'a Set<Name>,
     pub(super) world: &'a World,
-    pub(super) ledger: &'a Ledger,
-    pub(super) began: Time,
+    pub(super) log: &'a RunLog,
+    pub(super) started_at: Time,
     pub(super) quiescent: bool,
 }
 
-/// `at`, counted from `asked`.
-pub(super) fn since(asked: Time, at: Time) -> Time {
-    Time::START.max(Time::START + (at - asked))
+/// Returns `at` relative to `origin`, or 0 if it is earlier.
+pub(super) fn since(origin: Time, at: Time) -> Time {
+    Time::START.max(Time::START + (at - origin))
 }
 
-/// What becomes of everything when nothing is asked.
-pub fn baseline(world: &World, outside: &Set<Name>, limits: ForecastLimits) -> Baseline {
+/// Runs `world` to the end without deleting anything, and returns the result as a baseline.
+pub fn baseline(world: &World, assumed_uids: &Set<Name>, limits: ForecastLimits) -> Baseline {
     let question = Question {
         delete: Vec::new(),
         cascade: super::Cascade::Background,
     };
-    let mut run = ForecastRun::new(world, question, outside.clone(), limits);
+    let mut run = ForecastRun::new(world, question, assumed_uids.clone(), limits);
     while !run.advance(u64::MAX) {}
     run.baseline()
 }
 
-/// The answer to `question` in one go.
+/// Runs a forecast to the end with the default limits.
 pub fn forecast(
     world: &World,
     question: Question,
-    outside: &Set<Name>,
+    assumed_uids: &Set<Name>,
     baseline: Option<&Baseline>,
 ) -> Forecast {
-    let mut run = ForecastRun::new(world, question, outside.clone(), ForecastLimits::default());
+    let mut run = ForecastRun::new(world, question, assumed_uids.clone(), ForecastLimits::default());
     while !run.advance(u64::MAX) {}
     run.finish(baseline)
 }

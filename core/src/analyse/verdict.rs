@@ -1,3 +1,5 @@
+//! The input and result types of a forecast.
+
 use crate::model::{Identity, Policy};
 use crate::object::{Cause, KindId, Name, Object, ObjectKey, Time};
 use crate::sim::Rule;
@@ -7,87 +9,83 @@ use alloc::vec::Vec;
 /// The outcome for an object.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Fate {
-    /// It is gone.
+    /// The object was removed.
     Deleted,
-    /// It lives on and lost a reference to an owner.
+    /// The object remains, but lost an owner reference.
     Orphaned,
-    /// It was considered and has a solid owner.
+    /// The garbage collector examined the object and kept it, because it has a solid (live) owner.
     Kept,
-    /// deletionTimestamp is set and nothing that runs will remove it.
+    /// The object is terminating, and no running controller will remove it.
     Stuck,
-    /// No owner of it is reachable, and yet it is never collected.
+    /// The object has no reachable owner, but the garbage collector never deletes it.
     Uncollectable,
-    /// Its deletion is still under way at the end of the run.
+    /// The object was still terminating when a limit stopped the run.
     Deleting,
-    /// It was made during the run.
+    /// The object was created during the run.
     Created,
-    /// It was changed otherwise.
+    /// The object was modified in some other way.
     Changed,
-    /// Nothing happened to it.
     Untouched,
 }
 
-/// One link of the chain of reasons for a fate.
+/// One step in the explanation of a [`Fate`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Because {
-    /// Whose reason it is: an owner further up the chain, or `None` for the object itself.
+pub struct ExplanationStep {
+    /// The owner that this step is about, or `None` for the object itself.
     pub of: Option<Identity>,
-    /// The rule.
     pub rule: Rule,
-    /// What happened.
     pub reason: Reason,
-    /// The other objects that it is about.
+    /// The other objects involved.
     pub refs: Vec<Identity>,
-    /// When.
     pub at: Time,
 }
 
 /// Why something happened to an object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Reason {
-    /// The user asked for it.
+    /// The user deleted the object.
     Requested,
     /// All owners are absent.
     OwnersAbsent,
-    /// An owner waits for it in the foreground and no other owner lives.
+    /// An owner is being deleted in the foreground, and there is no live owner.
     OwnerWaits,
-    /// An owner lives.
+    /// The object has a live owner.
     SolidOwner,
     /// A reference was removed because the owner was deleted with policy Orphan.
     OrphanedByOwner,
-    /// References to absent or waiting owners were removed because another owner lives.
+    /// References to absent or waiting owners were removed because another owner is live.
     ReferencesStripped,
-    /// The last finalizer went.
+    /// The object's last finalizer was removed.
     LastFinalizerRemoved,
-    /// It waits for its dependents.
+    /// The object waits for its dependents to be deleted.
     WaitsForDependents,
-    /// A finalizer that nobody removes holds it.
+    /// The object has a finalizer that the garbage collector does not remove.
     HeldByFinalizer,
-    /// It has a grace period.
+    /// The deletion has a grace period.
     GracePeriod,
-    /// Its grace period is over.
+    /// The grace period ended.
     GraceOver,
-    /// Its namespace is being deleted.
+    /// The object's namespace is being deleted.
     NamespaceDeleted,
-    /// The definition of its kind is being deleted.
+    /// The object's CRD is being deleted.
     DefinitionDeleted,
-    /// The Service that it belongs to went; also [`Reason::RECONCILED`].
+    /// The object's Service was removed. This variant is also the value of [`Reason::RECONCILED`].
     ServiceRemoved,
-    /// Its node has a taint that it does not tolerate, or no longer.
+    /// The pod's node has a taint that the pod does not tolerate, or its toleration expired.
     Evicted,
-    /// Its ReplicaSet had more pods than wanted.
+    /// The pod's ReplicaSet had more pods than desired.
     ScaledDown,
-    /// Its Deployment keeps no more old ReplicaSets than its history limit says.
+    /// The ReplicaSet or ControllerRevision exceeded its owner's `revisionHistoryLimit`.
     HistoryCleanedUp,
-    /// One of its owners is of a kind that is not served.
+    /// The kind of one of the object's owners is not served.
     UnmappedOwner,
-    /// It is cluster-scoped and names an owner of a namespaced kind.
+    /// The object is cluster-scoped, but references an owner of a namespaced kind.
     ScopeMismatch,
-    /// A circle was broken by unblocking its references.
+    /// The garbage collector broke an ownership cycle by making the object's references non-blocking.
     CycleBroken,
-    /// Waiting objects wait for each other.
+    /// Terminating objects wait for each other.
     Deadlock,
-    /// A request of the user was refused.
+    /// The API server rejected the user's request.
     Refused,
 }
 
@@ -96,26 +94,25 @@ impl Reason {
     pub const RECONCILED: Reason = Reason::ServiceRemoved;
 }
 
-/// What an object that is being deleted waits for.
+/// What a terminating object waits for.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum WaitsFor {
-    /// A finalizer.
     Finalizer(Name),
     /// A blocking dependent.
     Dependent(Identity),
     /// The kubelet's confirmation that the pod has stopped.
     Kubelet,
-    /// A kubelet, though none is there to confirm: the pod is on no node.
+    /// The pod has a grace period but no node, so no kubelet can confirm its termination.
     NoNode,
-    /// The kubelet of a node that does not answer.
+    /// The kubelet of this node, which is unresponsive.
     SilentNode(Name),
-    /// An instance of the kind that it defines.
+    /// A custom resource of the kind that this CRD defines.
     Instance(Identity),
-    /// A dependent that cannot be orphaned: the API server refuses to take its reference off.
+    /// A dependent that cannot be orphaned, because the API server rejects the removal of its reference.
     Refusal(Identity),
-    /// Its namespace's remaining content.
+    /// The remaining content of this namespace.
     NamespaceContent,
-    /// An owner kind that is not served: the collector asks for ever.
+    /// An owner kind that is not served. The garbage collector retries indefinitely.
     UnmappedKind {
         /// The reference's apiVersion.
         api_version: Name,
@@ -124,82 +121,65 @@ pub enum WaitsFor {
     },
 }
 
-/// A patch of a dependent that the API server refused as invalid (422), so that its owner cannot be done with orphaning.
+/// A patch that the API server rejected as invalid (422), which prevents an owner from orphaning a dependent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Refusal {
-    /// The dependent.
     pub dependent: Identity,
-    /// What is wrong with it, as the answer says (API-8).
+    /// The validation errors in the response (API-8).
     pub causes: Vec<Cause>,
 }
 
-/// What a verdict takes for granted; the user can look at it and decide otherwise.
+/// An assumption that a verdict depends on. It is reported so that the user can check it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Assumption {
-    /// A kind of which only objects were seen is taken as served, with the scope of these objects.
+    /// A kind that is known only from its objects is assumed to be served, with the scope of those objects.
     KindFromObjects(KindId),
-    /// A kind that a reference names and nothing defines is taken as not served.
+    /// A referenced kind that is not defined anywhere is assumed not to be served.
     KindNotServed {
         /// apiVersion of the reference.
         api_version: Name,
         /// Kind of the reference.
         kind: Name,
     },
-    /// An owner that is not among the objects is taken as absent.
-    OwnerOutside {
-        /// Its kind.
-        kind: Name,
-        /// Its name.
-        name: Name,
-        /// Its uid.
-        uid: Name,
-    },
-    /// An owner of a kind of which the dump holds nothing at all is taken as existing.
-    OwnerExists {
-        /// Its kind.
-        kind: Name,
-        /// Its name.
-        name: Name,
-        /// Its uid.
-        uid: Name,
-    },
-    /// A reference came without a uid: the owner of that kind and name is taken for it.
+    /// This owner is not in the dump, and is assumed not to exist.
+    OwnerOutside { kind: Name, name: Name, uid: Name },
+    /// This owner is assumed to exist, because the dump has no objects of its kind.
+    OwnerExists { kind: Name, name: Name, uid: Name },
+    /// A reference had no UID, and is assumed to mean the object with this kind and name.
     OwnerGuessed {
-        /// Its kind.
         kind: Name,
-        /// Its name.
         name: Name,
-        /// The uid that the reference got.
+        /// The UID that was filled in.
         uid: Name,
     },
-    /// Nobody removes this finalizer.
+    /// No controller is assumed to remove this finalizer.
     FinalizerStays(Name),
-    /// The pod uses its whole grace period, in seconds, and its kubelet then confirms.
+    /// The pod uses its whole grace period of this many seconds, and its kubelet then confirms termination.
     PodUsesGrace(i64),
     /// No kubelet confirms that the pod stopped.
     NoKubelet,
 }
 
-/// The fate of one object with its reasons.
+/// The fate of one object, with its explanation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
     /// The object as it was at the start, or as created.
     pub object: Arc<Object>,
-    /// What becomes of it.
     pub fate: Fate,
-    /// When that is settled; `None` for what never moves.
+    /// When the fate takes effect. `None` if it has no time, as for a stuck object.
     pub at: Option<Time>,
-    /// Why: what happened to it in order of time, then why its owner went, and so on up to what was asked for.
-    pub why: Vec<Because>,
-    /// What it waits for at the end.
+    /// The object's own events in chronological order, followed by those of its owner, and so on up to the target of
+    /// the deletion.
+    pub why: Vec<ExplanationStep>,
+    /// What the object waits for at the end of the run.
     pub waits_for: Vec<WaitsFor>,
-    /// What the verdict takes for granted.
+    /// The assumptions that the verdict depends on.
     pub assumes: Vec<Assumption>,
-    /// The same happens without the question being asked: the cluster was not at rest.
+    /// Whether the object has the same fate in the baseline, so that the deletion is not the cause.
     pub anyway: bool,
 }
 
-/// The policy asked for.
+/// The propagation policy of a deletion.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Cascade {
     /// `kubectl delete --cascade=background`, kubectl's default.
@@ -213,7 +193,7 @@ pub enum Cascade {
 }
 
 impl Cascade {
-    /// All four, in the order in which they are shown.
+    /// All policies, in display order.
     pub const ALL: [Cascade; 4] = [
         Cascade::Background,
         Cascade::Foreground,
@@ -221,7 +201,7 @@ impl Cascade {
         Cascade::ApiDefault,
     ];
 
-    /// The policy that the request carries.
+    /// Returns the `propagationPolicy` of the request.
     pub fn policy(self) -> Option<Policy> {
         match self {
             Cascade::Background => Some(Policy::Background),
@@ -232,30 +212,27 @@ impl Cascade {
     }
 }
 
-/// What is asked: these objects are deleted, in this order, with this policy.
+/// The deletion to forecast.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
-    /// The objects.
+    /// The objects to delete, in order.
     pub delete: Vec<ObjectKey>,
-    /// How.
     pub cascade: Cascade,
 }
 
-/// The answer to a [`Question`].
+/// The predicted result of the deletion that a [`Question`] describes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Forecast {
-    /// What was asked.
     pub question: Question,
     /// Every object with a fate other than [`Fate::Untouched`], in the order of the dump.
     pub verdicts: Vec<Verdict>,
-    /// When the cluster came to rest; where it did not, up to when it was followed.
+    /// The time of the last write, or the time at which a limit stopped the run.
     pub end: Time,
-    /// It came to rest.
+    /// Whether the run reached a state in which nothing changes any more.
     pub quiescent: bool,
-    /// What of the question the API server accepts and nothing comes of: its deletion is under way, and asking for it
-    /// in this way again changes nothing (API-13, API-16, NS-2).
+    /// The targets that were already terminating, and that their delete request did not change (API-13, API-16, NS-2).
     pub unchanged: Vec<ObjectKey>,
-    /// How many steps that took.
+    /// The number of simulation steps.
     pub steps: u64,
     /// Digest of the final state.
     pub digest: u128,

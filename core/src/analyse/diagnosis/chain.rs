@@ -1,9 +1,11 @@
-use super::index::Index;
+//! Builds the wait chain of a terminating object.
+
+use super::index::ObjectIndex;
 use super::{Blocker, Link};
 use crate::Set;
-use crate::analyse::ledger::Ledger;
+use crate::analyse::object_id::ObjectId;
 use crate::analyse::run::since;
-use crate::analyse::subject::Subject;
+use crate::analyse::run_log::RunLog;
 use crate::model::Identity;
 use crate::object::{
     ConditionMessage, DiscoveryFailure, Facts, Name, NamespaceFacts, Object, OwnerReference, Time,
@@ -12,96 +14,96 @@ use crate::sim::Config;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// How many links a chain has at most; what is beyond is counted.
+/// The maximum number of links in a wait chain. Further links are only counted.
 pub const MAX_LINKS: usize = 200;
 
-/// What an object waits for, and what that waits for, down to what has to be dealt with.
+/// The transitive blockers of an object, in depth-first order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Chain {
     pub(super) links: Vec<Link>,
-    pub(super) more: usize,
+    /// The number of links omitted because of [`MAX_LINKS`].
+    pub(super) omitted: usize,
 }
 
 impl Chain {
-    /// Takes out what is not waited for in the end, and of which nothing tells when it is over: a controller that is about
-    /// to act.
-    pub(super) fn without_what_ends(&mut self, end: &Chain) {
+    /// Removes the links that are absent from `end` and have no known end time, such as a wait for a controller that
+    /// is about to act.
+    pub(super) fn remove_transient(&mut self, end: &Chain) {
         let stays = |link: &Link| {
-            let same = |left: &Link| left.of == link.of && left.blocker == link.blocker;
+            let same = |other: &Link| other.of == link.of && other.blocker == link.blocker;
             link.at.is_some() || end.links.iter().any(same)
         };
         self.links.retain(stays);
     }
 
-    /// Adds what is still waited for in the end and was not in the beginning.
+    /// Adds the links of `end` that this chain lacks, each after the other links of the same object.
     pub(super) fn extend(&mut self, end: &Chain) {
-        self.more += end.more;
+        self.omitted += end.omitted;
         for link in &end.links {
-            let same = |known: &Link| known.of == link.of && known.blocker == link.blocker;
+            let same = |existing: &Link| existing.of == link.of && existing.blocker == link.blocker;
             if self.links.iter().any(same) {
                 continue;
             }
             if self.links.len() >= MAX_LINKS {
-                self.more += 1;
+                self.omitted += 1;
                 continue;
             }
-            let after = self.links.iter().rposition(|known| known.of == link.of);
-            let place = after.map_or(self.links.len(), |last| last + 1);
-            self.links.insert(place, link.clone());
+            let after = self.links.iter().rposition(|existing| existing.of == link.of);
+            let position = after.map_or(self.links.len(), |last| last + 1);
+            self.links.insert(position, link.clone());
         }
     }
 }
 
-/// What a chain is made from.
-pub(super) struct Surroundings<'a> {
-    /// The objects as they are while the waiting lasts.
-    pub(super) index: Index<'a>,
+/// The cluster state from which chains are built.
+pub(super) struct ChainContext<'a> {
+    pub(super) index: ObjectIndex<'a>,
     pub(super) users: &'a super::storage::Users,
-    pub(super) ledger: &'a Ledger,
+    pub(super) log: &'a RunLog,
     pub(super) config: &'a Config,
-    /// The moment that times are counted from.
+    /// The origin of relative times.
     pub(super) now: Time,
-    /// Pods are seen to before all other content of a namespace (NS-12).
+    /// Whether the namespace controller deletes pods before all other content (NS-12).
     pub(super) pods_first: bool,
 }
 
-/// What one object waits for.
-pub(super) fn chain(around: &Surroundings<'_>, object: &Arc<Object>) -> Chain {
-    walk(around, object, false)
+/// Returns the wait chain of `object`.
+pub(super) fn chain(context: &ChainContext<'_>, object: &Arc<Object>) -> Chain {
+    walk(context, object, false)
 }
 
-/// Every link of depth 0.
-pub(super) fn direct_links(around: &Surroundings<'_>, object: &Arc<Object>) -> Vec<Link> {
-    walk(around, object, true).links
+/// Returns the links at depth 0, without a limit on their number.
+pub(super) fn direct_links(context: &ChainContext<'_>, object: &Arc<Object>) -> Vec<Link> {
+    walk(context, object, true).links
 }
 
-fn walk(around: &Surroundings<'_>, object: &Arc<Object>, direct: bool) -> Chain {
-    let mut walk = Walk {
-        around,
+fn walk(context: &ChainContext<'_>, object: &Arc<Object>, direct: bool) -> Chain {
+    let mut walk = ChainBuilder {
+        context,
         direct,
         chain: Chain::default(),
         path: Vec::new(),
         seen: Set::default(),
     };
-    if let Some(place) = around.index.place(&object.key()) {
-        walk.visit(place);
+    if let Some(position) = context.index.position(&object.key()) {
+        walk.visit(position);
     }
     walk.chain
 }
 
-struct Walk<'w, 'a> {
-    around: &'w Surroundings<'a>,
+struct ChainBuilder<'w, 'a> {
+    context: &'w ChainContext<'a>,
     direct: bool,
     chain: Chain,
-    /// From the object of the finding to the one that is looked at.
+    /// The positions of the objects from the root of the chain to the current object.
     path: Vec<u32>,
     seen: Set<u32>,
 }
 
-impl Walk<'_, '_> {
+impl ChainBuilder<'_, '_> {
     fn add(&mut self, blocker: Blocker, at: Option<Time>, is_cause: bool) {
         if !self.direct && self.chain.links.len() >= MAX_LINKS {
-            self.chain.more += 1;
+            self.chain.omitted += 1;
             return;
         }
         let Some(&of) = self.path.last() else { return };
@@ -114,35 +116,35 @@ impl Walk<'_, '_> {
         });
     }
 
-    fn cause(&mut self, blocker: Blocker) {
+    fn add_cause(&mut self, blocker: Blocker) {
         self.add(blocker, None, true);
     }
 
-    fn identity(&self, place: u32) -> Identity {
-        self.around.index.identity(self.around.index.at(place))
+    fn identity(&self, position: u32) -> Identity {
+        self.context.index.identity(self.context.index.at(position))
     }
 
-    /// Says that the object looked at waits for the one at `place`, and then what that waits for.
-    fn behind(&mut self, blocker: Blocker, place: u32) {
+    /// Adds a link from the current object to the object at `position`, then adds that object's own links.
+    fn follow(&mut self, blocker: Blocker, position: u32) {
         self.add(blocker, None, false);
-        if self.direct || self.seen.contains(&place) {
+        if self.direct || self.seen.contains(&position) {
             return;
         }
-        // Only ever as deep as there is room for links, however long a chain of owners is.
+        // Limit the recursion depth, because an ownership chain can be arbitrarily long.
         if self.path.len() < MAX_LINKS {
-            self.visit(place);
+            self.visit(position);
         }
     }
 
-    fn visit(&mut self, place: u32) {
-        self.seen.insert(place);
-        self.path.push(place);
-        let object = self.around.index.at(place).clone();
-        let before = (self.chain.links.len(), self.chain.more);
+    fn visit(&mut self, position: u32) {
+        self.seen.insert(position);
+        self.path.push(position);
+        let object = self.context.index.at(position).clone();
+        let before = (self.chain.links.len(), self.chain.omitted);
         for &finalizer in &object.meta.finalizers {
             self.finalizer(&object, finalizer);
         }
-        if !object.meta.grace_is_over() {
+        if !object.meta.grace_period_is_zero() {
             self.grace(&object);
         }
         if let Facts::Namespace(facts) = &object.facts
@@ -150,36 +152,38 @@ impl Walk<'_, '_> {
         {
             self.namespace(&object, facts);
         }
-        if (self.chain.links.len(), self.chain.more) == before && object.meta.is_deleting() {
-            self.cause(Blocker::Nothing);
+        if (self.chain.links.len(), self.chain.omitted) == before && object.meta.is_deleting() {
+            self.add_cause(Blocker::Nothing);
         }
         self.path.pop();
     }
 
     fn finalizer(&mut self, object: &Arc<Object>, finalizer: Name) {
         match finalizer {
-            // Without a deletion the collector's finalizers mean nothing.
+            // The garbage collector's finalizers have no effect until the object is being deleted.
             Name::FOREGROUND_DELETION | Name::ORPHAN if !object.meta.is_deleting() => {}
             Name::FOREGROUND_DELETION => self.foreground(object),
             Name::ORPHAN => self.orphan(object),
             Name::CUSTOM_RESOURCE_CLEANUP if matches!(object.facts, Facts::Crd(_)) => {
-                self.definition(object);
+                self.crd(object);
             }
             _ => {
                 let users = self
-                    .around
+                    .context
                     .users
                     .get(&(object.key(), finalizer))
                     .into_iter()
                     .flatten();
-                let users: Vec<u32> = users.filter_map(|user| self.around.index.place(user)).collect();
+                let users: Vec<u32> = users
+                    .filter_map(|user| self.context.index.position(user))
+                    .collect();
                 self.add(Blocker::Finalizer(finalizer), None, users.is_empty());
-                for place in users {
-                    let user = Blocker::Dependent(self.identity(place));
-                    if self.around.index.at(place).meta.is_deleting() {
-                        self.behind(user, place);
+                for position in users {
+                    let user = Blocker::Dependent(self.identity(position));
+                    if self.context.index.at(position).meta.is_deleting() {
+                        self.follow(user, position);
                     } else {
-                        self.cause(user);
+                        self.add_cause(user);
                     }
                 }
             }
@@ -187,31 +191,33 @@ impl Walk<'_, '_> {
     }
 
     fn foreground(&mut self, object: &Arc<Object>) {
-        let index = &self.around.index;
+        let index = &self.context.index;
         let blocking: Vec<u32> = index.blocking(object.meta.uid).to_vec();
         if blocking.is_empty() {
-            return self.cause(Blocker::Controller(Name::FOREGROUND_DELETION));
+            return self.add_cause(Blocker::Controller(Name::FOREGROUND_DELETION));
         }
-        for place in blocking {
-            let dependent = self.around.index.at(place).clone();
-            let identity = self.identity(place);
-            if let Some(from) = self.path.iter().position(|&one| one == place) {
-                let members: Vec<Identity> =
-                    self.path[from..].iter().map(|&one| self.identity(one)).collect();
-                self.cause(Blocker::Deadlock(members));
+        for position in blocking {
+            let dependent = self.context.index.at(position).clone();
+            let identity = self.identity(position);
+            if let Some(from) = self.path.iter().position(|&ancestor| ancestor == position) {
+                let cycle: Vec<Identity> = self.path[from..]
+                    .iter()
+                    .map(|&ancestor| self.identity(ancestor))
+                    .collect();
+                self.add_cause(Blocker::Deadlock(cycle));
             } else if dependent.meta.is_deleting() {
-                self.behind(Blocker::Dependent(identity), place);
+                self.follow(Blocker::Dependent(identity), position);
             } else {
-                let blocker = self.undecided(&dependent, identity);
+                let blocker = self.undeleted_dependent_blocker(&dependent, identity);
                 let is_cause = !matches!(blocker, Blocker::Dependent(_));
                 self.add(blocker, None, is_cause);
             }
         }
     }
 
-    /// Why a blocking dependent is not being deleted itself.
-    fn undecided(&self, dependent: &Object, identity: Identity) -> Blocker {
-        match self.stopping(dependent) {
+    /// Explains why a blocking dependent is not being deleted.
+    fn undeleted_dependent_blocker(&self, dependent: &Object, identity: Identity) -> Blocker {
+        match self.unresolvable_reference(dependent) {
             Some(reference) if self.is_served(&reference) => Blocker::ScopeMismatch(identity),
             Some(OwnerReference {
                 api_version, kind, ..
@@ -220,142 +226,146 @@ impl Walk<'_, '_> {
                 api_version,
                 kind,
             },
-            // The collector will come to it.
+            // The garbage collector will process the dependent eventually.
             None => Blocker::Dependent(identity),
         }
     }
 
-    /// The reference that keeps the collector from deciding about the object (GC-38, GC-39).
-    fn stopping(&self, dependent: &Object) -> Option<OwnerReference> {
-        let namespaced = |reference: &OwnerReference| {
-            let kinds = &self.around.index.cluster.kinds;
+    /// Returns the owner reference that prevents the garbage collector from processing the object (GC-38, GC-39).
+    fn unresolvable_reference(&self, dependent: &Object) -> Option<OwnerReference> {
+        let is_unresolvable = |reference: &OwnerReference| {
+            let kinds = &self.context.index.cluster.kinds;
             let kind = kinds.served(reference.api_version, reference.kind);
             kind.is_none_or(|kind| kinds.get(kind).is_namespaced() && dependent.meta.namespace == Name::EMPTY)
         };
         let references = dependent.meta.owner_references.iter();
-        references.copied().find(namespaced)
+        references.copied().find(is_unresolvable)
     }
 
     fn is_served(&self, reference: &OwnerReference) -> bool {
-        let kinds = &self.around.index.cluster.kinds;
+        let kinds = &self.context.index.cluster.kinds;
         kinds.served(reference.api_version, reference.kind).is_some()
     }
 
     fn orphan(&mut self, object: &Object) {
-        let entry = self.around.ledger.get(Subject::of(object));
+        let entry = self.context.log.get(ObjectId::of(object));
         let refusals = entry.map_or(&[][..], |entry| &entry.refusals);
         if refusals.is_empty() {
-            return self.cause(Blocker::Controller(Name::ORPHAN));
+            return self.add_cause(Blocker::Controller(Name::ORPHAN));
         }
         for refusal in refusals {
-            self.cause(Blocker::Refusal {
+            self.add_cause(Blocker::Refusal {
                 dependent: refusal.dependent,
                 causes: refusal.causes.clone(),
             });
         }
     }
 
-    fn definition(&mut self, definition: &Object) {
-        let kind = match definition.facts {
+    fn crd(&mut self, crd: &Object) {
+        let kind = match crd.facts {
             Facts::Crd(facts) => facts.defines,
             _ => None,
         };
         let instances = kind
-            .map_or(&[][..], |kind| self.around.index.instances(kind))
+            .map_or(&[][..], |kind| self.context.index.instances(kind))
             .to_vec();
         if instances.is_empty() {
-            return self.cause(Blocker::Controller(Name::CUSTOM_RESOURCE_CLEANUP));
+            return self.add_cause(Blocker::Controller(Name::CUSTOM_RESOURCE_CLEANUP));
         }
-        for place in instances {
-            let identity = self.identity(place);
-            self.behind(Blocker::Instance(identity), place);
+        for position in instances {
+            let identity = self.identity(position);
+            self.follow(Blocker::Instance(identity), position);
         }
     }
 
     fn grace(&mut self, object: &Object) {
-        let config = self.around.config;
+        let config = self.context.config;
         let Facts::Pod(pod) = &object.facts else {
-            return self.cause(Blocker::NoKubelet);
+            return self.add_cause(Blocker::NoKubelet);
         };
         if pod.node == Name::EMPTY {
-            self.cause(Blocker::NoNode);
+            self.add_cause(Blocker::NoNode);
         } else if !config.kubelet {
-            self.cause(Blocker::NoKubelet);
+            self.add_cause(Blocker::NoKubelet);
         } else if config.silent_nodes.contains(&pod.node) {
-            self.cause(Blocker::SilentNode(pod.node));
+            self.add_cause(Blocker::SilentNode(pod.node));
         } else if config.unconfirmed_pods.contains(&object.meta.uid) {
-            self.cause(Blocker::Unconfirmed(pod.node));
+            self.add_cause(Blocker::Unconfirmed(pod.node));
         } else {
             let ends = object.meta.deletion_timestamp;
-            let due = ends.map(|at| since(self.around.now, at));
+            let due = ends.map(|at| since(self.context.now, at));
             self.add(Blocker::Grace { node: pod.node }, due, true);
         }
     }
 
     fn namespace(&mut self, namespace: &Object, facts: &NamespaceFacts) {
-        for &token in facts
+        for &finalizer in facts
             .spec_finalizers
             .iter()
-            .filter(|&&token| token != Name::KUBERNETES)
+            .filter(|&&finalizer| finalizer != Name::KUBERNETES)
         {
-            self.cause(Blocker::SpecFinalizer(token));
+            self.add_cause(Blocker::SpecFinalizer(finalizer));
         }
         if !facts.spec_finalizers.contains(&Name::KUBERNETES) {
             return;
         }
-        match &self.around.index.cluster.discovery_failure {
+        match &self.context.index.cluster.discovery_failure {
             Some(DiscoveryFailure::Groups(groups)) => {
                 for &failure in groups {
-                    self.cause(Blocker::Discovery(failure));
+                    self.add_cause(Blocker::Discovery(failure));
                 }
             }
-            Some(DiscoveryFailure::Whole(error)) => self.cause(Blocker::WholeDiscovery(*error)),
+            Some(DiscoveryFailure::Whole(error)) => self.add_cause(Blocker::WholeDiscovery(*error)),
             None => {}
         }
-        let content = self.around.index.content(namespace.meta.name).to_vec();
+        let content = self.context.index.content(namespace.meta.name).to_vec();
         let (pods, others): (Vec<u32>, Vec<u32>) = content
             .into_iter()
-            .partition(|&place| matches!(self.around.index.at(place).facts, Facts::Pod(_)));
-        let after_pods = self.around.pods_first && !pods.is_empty();
-        let mut held = !pods.is_empty();
-        for place in pods {
-            let object = self.identity(place);
-            self.behind(
+            .partition(|&position| matches!(self.context.index.at(position).facts, Facts::Pod(_)));
+        let after_pods = self.context.pods_first && !pods.is_empty();
+        let mut has_content = !pods.is_empty();
+        for position in pods {
+            let object = self.identity(position);
+            self.follow(
                 Blocker::Content {
                     object,
                     after_pods: false,
                 },
-                place,
+                position,
             );
         }
-        for place in others {
-            let object = self.around.index.at(place);
-            // What nothing holds goes when its turn comes.
+        for position in others {
+            let object = self.context.index.at(position);
+            // An object without finalizers is removed as soon as the namespace controller deletes it.
             if !object.meta.is_deleting() && object.meta.finalizers.is_empty() {
                 continue;
             }
-            held = true;
-            let object = self.identity(place);
-            self.behind(Blocker::Content { object, after_pods }, place);
+            has_content = true;
+            let object = self.identity(position);
+            self.follow(Blocker::Content { object, after_pods }, position);
         }
-        let unseen = if held { None } else { remaining(facts) };
-        if let Some(condition) = unseen {
-            self.cause(Blocker::Condition(condition.clone()));
-        } else if !held && self.around.index.cluster.discovery_failure.is_none() {
-            self.cause(Blocker::Controller(Name::KUBERNETES));
+        let reported = if has_content {
+            None
+        } else {
+            remaining_content_condition(facts)
+        };
+        if let Some(condition) = reported {
+            self.add_cause(Blocker::Condition(condition.clone()));
+        } else if !has_content && self.context.index.cluster.discovery_failure.is_none() {
+            self.add_cause(Blocker::Controller(Name::KUBERNETES));
         }
     }
 }
 
-/// The condition that tells of content.
-fn remaining(facts: &NamespaceFacts) -> Option<&crate::object::ConditionFact> {
-    let tells = [
+/// Returns the first namespace condition that reports remaining content.
+fn remaining_content_condition(facts: &NamespaceFacts) -> Option<&crate::object::ConditionFact> {
+    let content_conditions = [
         Name::NAMESPACE_CONTENT_REMAINING,
         Name::NAMESPACE_FINALIZERS_REMAINING,
         Name::NAMESPACE_DELETION_CONTENT_FAILURE,
     ];
     facts.conditions.iter().find(|condition| {
-        tells.contains(&condition.kind)
+        content_conditions.contains(&condition.kind)
             && condition.status == Name::TRUE
             && condition.message != ConditionMessage::Fine
     })

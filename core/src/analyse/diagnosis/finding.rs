@@ -1,122 +1,118 @@
 use super::{Fix, Link};
-use crate::analyse::{Assumption, Because, Reason};
+use crate::analyse::{Assumption, ExplanationStep, Reason};
 use crate::model::Identity;
 use crate::object::{KindId, Name, Object, OwnerReference, Time};
 use crate::sim::Rule;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What is wrong with a cluster, found by letting its controllers go on without anybody's doing anything.
+/// The problems of a cluster, found by running its controllers without any user action.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Diagnosis {
-    /// Everything that is wrong, or that nothing can be said about; the gravest first, then in the order of the dump.
+    /// Problems and unverifiable cases, sorted by severity and then in dump order.
     pub findings: Vec<Finding>,
-    /// How many objects were looked at.
+    /// The number of objects examined.
     pub objects: usize,
-    /// How many of them are being deleted.
+    /// The number of examined objects that are terminating.
     pub deleting: usize,
-    /// How many owner references were looked at.
+    /// The number of owner references examined.
     pub references: usize,
-    /// The moment that it is about: what came before happened earlier, and all times of the findings are counted from it.
+    /// The time at which the run started. Times in the findings are relative to it.
     pub now: Time,
-    /// When the cluster came to rest, counted from that moment; where it did not, up to when it was followed.
+    /// The time of the last write, or the time at which a limit stopped the run. Relative to `now`.
     pub end: Time,
-    /// It came to rest.
+    /// Whether the run reached a state in which nothing changes any more.
     pub quiescent: bool,
-    /// How many steps that took.
+    /// The number of simulation steps.
     pub steps: u64,
-    /// The collector never begins to collect: it waits for its lists of these kinds, which do not come (GC-73).
+    /// The kinds whose monitors never sync, which prevents the garbage collector from starting (GC-73).
     pub waits_for_monitors: Vec<KindId>,
 }
 
-/// One thing that is wrong with one object.
+/// One problem with one object.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Finding {
-    /// The object, as it was found.
+    /// The object at the start of the run.
     pub object: Arc<Object>,
-    /// What is wrong.
     pub problem: Problem,
-    /// The rule that it follows.
+    /// The rule that explains the problem.
     pub rule: Rule,
-    /// What comes of it.
     pub outcome: Outcome,
-    /// When, counted from [`Diagnosis::now`]; `None` where that never comes, or is not known.
+    /// When the outcome occurs, relative to [`Diagnosis::now`]. `None` if it never occurs or the time is unknown.
     pub at: Option<Time>,
-    /// The other objects that it is about: the look-alike owner, the other members of a circle, the owners of an object
-    /// being deleted that are gone.
+    /// Related objects: the probably intended owner, the other objects in a cycle, or the absent owners of a
+    /// terminating object.
     pub others: Vec<Identity>,
-    /// What an object that is (or will be) held waits for: depth first, each object's own waiting below it.
+    /// What the object waits for, or will wait for. Links are in depth-first order.
     pub chain: Vec<Link>,
-    /// How many links of the chain are left out ([`MAX_LINKS`](super::MAX_LINKS)).
+    /// The number of links omitted from the chain because of [`MAX_LINKS`](super::MAX_LINKS).
     pub more_links: usize,
-    /// What happens to the object, in order of time, then why its owner goes, and so on.
-    pub why: Vec<Because>,
-    /// Ways to put it right, the least first. Each is whole: its edits belong together.
+    /// The explanation of the outcome. See [`Verdict::why`](crate::analyse::Verdict::why).
+    pub why: Vec<ExplanationStep>,
+    /// Alternative fixes, starting with the smallest.
     pub fixes: Vec<Fix>,
-    /// What the finding takes for granted.
+    /// The assumptions that the finding depends on.
     pub assumes: Vec<Assumption>,
-    /// What the dump would have to hold, where too little is known.
+    /// The information needed to verify the finding, if any.
     pub missing: Option<Missing>,
 }
 
-/// What a dump does not hold.
+/// Information that is needed to verify a finding, but is not available.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Missing {
     /// Objects of this kind.
     Kind(KindId),
-    /// CustomResourceDefinitions: whether a kind is served is theirs to say.
+    /// The CustomResourceDefinitions, which determine whether a custom kind is served.
     Definitions,
     /// Objects of a group version that discovery cannot list.
     GroupVersion(Name),
-    /// Objects of these resources in the namespace, which its conditions tell of: group and resource.
+    /// Objects of these (group, resource) pairs, which the namespace's conditions report as remaining.
     Content(Vec<(Name, Name)>),
-    /// What comes after the time or the steps for which the cluster was followed.
+    /// What happens after the run's time limit or step limit.
     Later,
 }
 
-/// What comes of a problem, the gravest first.
+/// The consequence of a problem for its object, ordered from most to least severe.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Outcome {
-    /// It is (or will be) half deleted, and nothing that runs will remove it.
+    /// The object is or will be terminating, and no running controller will remove it.
     Stuck,
-    /// It is gone soon, though nobody asks for it now.
+    /// The object will be removed without any further user action.
     WillBeDeleted,
-    /// It is being deleted, and takes its time.
+    /// The object is terminating, and its removal takes some time.
     Slow,
-    /// No owner of it can be reached, and yet it is never collected.
+    /// The object has no reachable owner, but the garbage collector never deletes it.
     Uncollectable,
-    /// It lives on, but loses an owner reference.
+    /// The object remains, but loses an owner reference.
     LosesReference,
-    /// It lives on as it is: what is wrong shows only when something else happens.
+    /// The object remains unchanged. The problem has an effect only if something else happens.
     Stays,
-    /// Too little is known: something is missing.
+    /// The outcome is unknown. See [`Finding::missing`].
     CannotVerify,
 }
 
 /// What is wrong with an object.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Problem {
-    /// Its deletion is under way: why it has not ended.
+    /// The object is terminating. The finding's chain says what it waits for.
     Terminating,
-    /// It goes because something else does: an owner, its namespace, the definition of its kind.
+    /// The object is deleted in a cascade, for example from its owner, namespace or CRD.
     Follows(Reason),
-    /// One of its owner references does not lead to a living owner.
+    /// An owner reference does not resolve to an existing owner.
     Reference {
-        /// The reference.
         reference: OwnerReference,
-        /// What is wrong with it.
         fault: ReferenceFault,
     },
-    /// Two references name controllers (API-1); such an object cannot be written any more.
+    /// Several owner references have `controller: true`, so the API server rejects updates of the object (API-1).
     TwoControllers,
-    /// Two references name one uid with different coordinates (GC-41a).
+    /// Two owner references have the same UID but otherwise identify different objects (GC-41a).
     UidNamedTwice(OwnerReference),
-    /// Other objects have the same uid, and the collector takes them for one (GC-1).
+    /// Other objects have the same UID, so the garbage collector treats them as one object (GC-1).
     SharedUid,
-    /// It owns itself by way of the others.
+    /// The object is part of an ownership cycle.
     Circle {
-        /// Every reference of the circle blocks: deleted in the foreground at once, its members wait for each other
-        /// for ever (GC-42).
+        /// Whether every object in the cycle blocks its owner's deletion. If they are all deleted in the foreground at
+        /// the same time, they deadlock (GC-42).
         blocking: bool,
     },
 }
@@ -124,46 +120,46 @@ pub enum Problem {
 /// How much of a cluster a world holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Coverage {
-    /// What somebody printed: there may be more of what it holds nothing of.
+    /// A partial dump. A kind with no objects in the dump may still have objects in the cluster.
     Dump,
-    /// Everything: what is not there does not exist.
+    /// The whole cluster. An object that is not in the world does not exist.
     Cluster,
 }
 
-/// What is wrong with an owner reference. The look-alike, where there is one, is the first of the finding's others.
+/// What is wrong with an owner reference. The probably intended owner, if any, is the first of [`Finding::others`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ReferenceFault {
     /// The owner is in another namespace.
     OtherNamespace,
-    /// The object is cluster-scoped, and owners of this kind live in namespaces.
+    /// The dependent is cluster-scoped, but the owner's kind is namespaced.
     NamespacedOwner,
-    /// The uid is that of an object of another kind.
+    /// The UID belongs to an object of another kind.
     WrongKind,
-    /// The uid is that of an object with another name.
+    /// The UID belongs to an object with another name.
     WrongName,
-    /// The uid is that of an object whose kind is not served under this apiVersion.
+    /// The UID belongs to an object whose kind is not served under this `apiVersion`.
     WrongApiVersion,
-    /// The owner was made anew: its name is there with another uid, younger than the object.
+    /// The owner was recreated: an object with its name has another UID and is newer than the dependent.
     Recreated,
-    /// The owner's name is there with another uid.
+    /// An object with the owner's name exists, but has another UID.
     WrongUid,
-    /// The reference has no uid.
+    /// The reference has no UID.
     NoUid,
-    /// The kind is not served, and nothing has the uid.
+    /// The kind is not served, and no object has the UID.
     UnknownKind,
-    /// There is no such owner.
+    /// The owner does not exist.
     Absent,
-    /// The dump holds no object of the owner's kind, so that nothing can be said.
+    /// The dump has no objects of the owner's kind, so the reference cannot be checked.
     NotInDump,
 }
 
 impl Finding {
-    /// Whether something is wrong, rather than unknown.
-    pub fn is_wrong(&self) -> bool {
+    /// Whether the problem is confirmed, that is, its outcome is not [`Outcome::CannotVerify`].
+    pub fn is_confirmed(&self) -> bool {
         self.outcome != Outcome::CannotVerify
     }
 
-    /// The links of the chain behind which there is nothing else: what has to be dealt with.
+    /// Returns the root causes in the chain: the links that wait for nothing further.
     pub fn causes(&self) -> impl Iterator<Item = &Link> {
         self.chain.iter().filter(|link| link.is_cause)
     }

@@ -1,3 +1,5 @@
+//! Fixes, and their translation into simulation actions.
+
 use crate::analyse::diagnosis::live;
 use crate::model::{Create, DeleteOptions, Finalize, OwnerPatch, Patch, Policy, Request, Target, Verb};
 use crate::object::{DiscoveryFailure, Facts, GroupFailure, List, Name, Object, ObjectKey, OwnerReference};
@@ -6,85 +8,78 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A way to put something right: edits that belong together.
+/// A sequence of edits that together resolve a problem.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Fix {
-    /// What it is good for.
-    pub aim: Aim,
-    /// What to do, in order.
+    pub aim: FixGoal,
+    /// The edits, in the order in which to apply them.
     pub edits: Vec<Edit>,
 }
 
-/// What a fix is good for.
+/// The intended result of a [`Fix`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Aim {
-    /// The object goes.
+pub enum FixGoal {
+    /// The object is removed.
     Frees,
-    /// The object stays.
+    /// The object is protected from deletion.
     Keeps,
-    /// The reference is right; what comes of the object then is up to its owner.
+    /// The object's references become valid. What happens to it afterwards depends on its owners.
     Repairs,
 }
 
-/// One edit: the change of one object, or one command.
+/// One step of a [`Fix`]: a change to one object, or one command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Edit {
-    /// Takes finalizers off.
+    /// Removes these finalizers from the object.
     RemoveFinalizers {
-        /// The object.
         object: Arc<Object>,
-        /// Which ones.
         finalizers: Vec<Name>,
     },
     /// Changes owner references.
     References {
-        /// The object that has them.
         object: Arc<Object>,
-        /// Each reference as it is, and how it changes.
+        /// Each current reference, with the change to make to it.
         changes: Vec<(OwnerReference, ReferenceChange)>,
     },
-    /// Takes a token off the namespace's `spec.finalizers`, by way of `finalize` (NS-11).
+    /// Removes an entry from the namespace's `spec.finalizers`, using the `finalize` subresource (NS-11).
     Finalize {
-        /// The namespace.
         namespace: Arc<Object>,
-        /// The token.
+        /// The entry to remove.
         token: Name,
     },
     /// Deletes the object.
     Delete {
-        /// The object.
         object: Arc<Object>,
-        /// How. Deleting again in the background takes the collector's own finalizers off (API-16).
+        /// Deleting a terminating object again with `Background` removes the garbage collector's finalizers (API-16).
         policy: Policy,
-        /// Without waiting for any kubelet (`--grace-period=0 --force`).
+        /// Whether to skip waiting for the kubelet (`--grace-period=0 --force`).
         force: bool,
     },
-    /// Writes the object out, deletes it and makes it anew, which gives it a uid of its own.
+    /// Exports, deletes and recreates the object, which gives it a unique UID.
     Recreate(Arc<Object>),
     /// Repairs the APIService of a group version, or deletes it.
     RepairDiscovery(GroupFailure),
-    /// Repairs whatever makes discovery fail as a whole.
+    /// Repairs the cause of a complete discovery failure.
     RepairWholeDiscovery,
 }
 
 /// How an owner reference changes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ReferenceChange {
-    /// It goes.
     Remove,
-    /// It no longer blocks.
+    /// Sets `blockOwnerDeletion` to false.
     Unblock,
-    /// It no longer names the controller.
+    /// Sets `controller` to false.
     Uncontrol,
-    /// It becomes this one.
+    /// Replaces the reference with this one.
     Correct(OwnerReference),
 }
 
 impl Fix {
-    /// The fix as actions on `world`. What is gone from it needs none.
+    /// Returns the actions that apply the fix to `world`. Edits of objects that no longer exist are skipped.
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
-        // Several edits may concern one object; the later ones have to see what the earlier ones change.
+        // Several edits can target one object, so each must see the result of the earlier ones.
         let mut edited: Vec<(ObjectKey, Object)> = Vec::new();
         for edit in &self.edits {
             edit.add_to(&mut actions, world, &mut edited);
@@ -94,14 +89,14 @@ impl Fix {
 }
 
 impl Edit {
-    /// The edit as actions on `world`; none if its object is gone.
+    /// Returns the actions that apply the edit to `world`. There are none if its object no longer exists.
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
         self.add_to(&mut actions, world, &mut Vec::new());
         actions
     }
 
-    /// The object that it changes; discovery is none.
+    /// Returns the object that the edit changes, or `None` for a discovery repair.
     pub fn object(&self) -> Option<&Arc<Object>> {
         match self {
             Edit::RemoveFinalizers { object, .. }
@@ -116,46 +111,48 @@ impl Edit {
     }
 
     fn add_to(&self, actions: &mut Vec<Action>, world: &World, edited: &mut Vec<(ObjectKey, Object)>) {
-        let now = self.object().map(|object| {
-            let known = edited.iter().find(|(key, _)| *key == object.key());
-            known.map_or_else(
+        let current = self.object().map(|object| {
+            let earlier = edited.iter().find(|(key, _)| *key == object.key());
+            earlier.map_or_else(
                 || live(world, object).map(|live| (**live).clone()),
-                |(_, known)| Some(known.clone()),
+                |(_, earlier)| Some(earlier.clone()),
             )
         });
-        let mut now = match now {
+        let mut current = match current {
             None => return self.add_discovery(actions, world),
             Some(None) => return,
-            Some(Some(now)) => now,
+            Some(Some(current)) => current,
         };
-        let api_version = world.cluster().kinds.get(now.kind).preferred();
-        let target = Target::object(now.key(), api_version);
-        let mut ask = |target, verb| actions.push(Action::Client(Box::new(Request { target, verb })));
+        let api_version = world.cluster().kinds.get(current.kind).preferred();
+        let target = Target::object(current.key(), api_version);
+        let mut send = |target, verb| actions.push(Action::Client(Box::new(Request { target, verb })));
         match self {
             Edit::RemoveFinalizers { finalizers, .. } => {
-                let left = now.meta.finalizers.iter().copied();
-                let left: List<Name> = left.filter(|one| !finalizers.contains(one)).collect();
-                now.meta.finalizers = left.clone();
-                ask(
+                let remaining = current.meta.finalizers.iter().copied();
+                let remaining: List<Name> = remaining
+                    .filter(|finalizer| !finalizers.contains(finalizer))
+                    .collect();
+                current.meta.finalizers = remaining.clone();
+                send(
                     target,
                     patch(Patch {
-                        finalizers: Some(left),
+                        finalizers: Some(remaining),
                         ..Patch::default()
                     }),
                 );
             }
             Edit::References { changes, .. } => {
-                let references = now.meta.owner_references.iter();
+                let references = current.meta.owner_references.iter();
                 let references: List<OwnerReference> = references
-                    .filter_map(
-                        |one| match changes.iter().find(|(reference, _)| reference == one) {
-                            Some((_, change)) => change.of(*one),
-                            None => Some(*one),
-                        },
-                    )
+                    .filter_map(|existing| {
+                        match changes.iter().find(|(reference, _)| reference == existing) {
+                            Some((_, change)) => change.apply(*existing),
+                            None => Some(*existing),
+                        }
+                    })
                     .collect();
-                now.meta.owner_references = references.clone();
-                ask(
+                current.meta.owner_references = references.clone();
+                send(
                     target,
                     patch(Patch {
                         owner_references: Some(OwnerPatch::Replace(references)),
@@ -164,17 +161,17 @@ impl Edit {
                 );
             }
             Edit::Finalize { token, .. } => {
-                let Facts::Namespace(facts) = &now.facts else {
+                let Facts::Namespace(facts) = &current.facts else {
                     return;
                 };
-                let left = facts.spec_finalizers.iter().copied();
+                let remaining = facts.spec_finalizers.iter().copied();
                 let finalize = Finalize {
-                    resource_version: now.meta.resource_version,
-                    spec_finalizers: left.filter(|one| one != token).collect(),
+                    resource_version: current.meta.resource_version,
+                    spec_finalizers: remaining.filter(|finalizer| finalizer != token).collect(),
                 };
-                ask(target, Verb::Finalize(Box::new(finalize)));
+                send(target, Verb::Finalize(Box::new(finalize)));
             }
-            Edit::Delete { policy, force, .. } => ask(
+            Edit::Delete { policy, force, .. } => send(
                 target,
                 Verb::Delete(DeleteOptions {
                     policy: Some(*policy),
@@ -183,44 +180,44 @@ impl Edit {
                 }),
             ),
             Edit::Recreate(_) => {
-                ask(target, Verb::Delete(DeleteOptions::default()));
-                let into = Target {
+                send(target, Verb::Delete(DeleteOptions::default()));
+                let collection = Target {
                     name: Name::EMPTY,
                     ..target
                 };
-                ask(into, Verb::Create(Box::new(Create::new(now.clone()))));
+                send(collection, Verb::Create(Box::new(Create::new(current.clone()))));
             }
             Edit::RepairDiscovery(_) | Edit::RepairWholeDiscovery => {}
         }
-        edited.retain(|(key, _)| *key != now.key());
-        edited.push((now.key(), now));
+        edited.retain(|(key, _)| *key != current.key());
+        edited.push((current.key(), current));
     }
 
     fn add_discovery(&self, actions: &mut Vec<Action>, world: &World) {
-        let left = match (self, &world.cluster().discovery_failure) {
+        let remaining = match (self, &world.cluster().discovery_failure) {
             (Edit::RepairDiscovery(repaired), Some(DiscoveryFailure::Groups(groups))) => {
-                let known = actions.iter().rev().find_map(|action| match action {
+                let earlier = actions.iter().rev().find_map(|action| match action {
                     Action::Fault(Fault::Discovery(failure)) => Some(failure.as_ref()),
                     _ => None,
                 });
-                let groups = match known {
-                    Some(Some(DiscoveryFailure::Groups(left))) => left,
+                let groups = match earlier {
+                    Some(Some(DiscoveryFailure::Groups(remaining))) => remaining,
                     Some(None) => return,
                     _ => groups,
                 };
-                let left = groups.iter().copied();
-                let left = left.filter(|failure| failure.group_version != repaired.group_version);
-                DiscoveryFailure::of_groups(&world.cluster().names, left)
+                let remaining = groups.iter().copied();
+                let remaining = remaining.filter(|failure| failure.group_version != repaired.group_version);
+                DiscoveryFailure::from_groups(&world.cluster().names, remaining)
             }
             _ => None,
         };
-        actions.push(Action::Fault(Fault::Discovery(left)));
+        actions.push(Action::Fault(Fault::Discovery(remaining)));
     }
 }
 
 impl ReferenceChange {
-    /// What becomes of `reference`; `None` when it goes.
-    pub fn of(self, reference: OwnerReference) -> Option<OwnerReference> {
+    /// Returns the changed reference, or `None` if it is removed.
+    pub fn apply(self, reference: OwnerReference) -> Option<OwnerReference> {
         match self {
             ReferenceChange::Remove => None,
             ReferenceChange::Unblock => Some(OwnerReference {
@@ -231,7 +228,7 @@ impl ReferenceChange {
                 controller: Some(false),
                 ..reference
             }),
-            ReferenceChange::Correct(right) => Some(right),
+            ReferenceChange::Correct(corrected) => Some(corrected),
         }
     }
 }

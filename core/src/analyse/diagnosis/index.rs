@@ -6,49 +6,48 @@ use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Objects at one moment, to be looked up by what leads to them.
-pub(super) struct Index<'a> {
+/// Lookup tables over the objects at one point in time. A *position* is an index into `objects`.
+pub(super) struct ObjectIndex<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) coverage: Coverage,
-    outside: &'a Set<Name>,
+    assumed_uids: &'a Set<Name>,
     pub(super) objects: Vec<&'a Arc<Object>>,
     by_key: Map<ObjectKey, u32>,
     by_uid: Map<Name, u32>,
-    /// The next object with the same uid; `NONE` where there is none, as nearly always.
-    same_uid: Vec<u32>,
-    /// By uid, the objects with a blocking reference to it.
+    /// For each position, the next position with the same UID. This is nearly always `NONE`.
+    next_with_same_uid: Vec<u32>,
+    /// For each owner UID, the dependents that have a blocking reference to it.
     blocking: Map<Name, Vec<u32>>,
-    /// The content of the namespaces that are being deleted.
+    /// For each terminating namespace, the objects in it.
     content: Map<Name, Vec<u32>>,
-    /// The objects of kinds whose definitions are being deleted.
+    /// For each kind whose CRD is terminating, the objects of that kind.
     instances: Map<KindId, Vec<u32>>,
-    /// Whether there is any definition.
-    pub(super) holds_definitions: bool,
+    pub(super) has_crds: bool,
 }
 
 const NONE: u32 = u32::MAX;
 
-impl<'a> Index<'a> {
-    /// `objects` without those whose uids are `outside`, which only stand for owners that a dump does not hold.
+impl<'a> ObjectIndex<'a> {
+    /// Indexes `objects`, excluding the placeholders whose UIDs are in `assumed_uids`.
     pub(super) async fn new(
         cluster: &'a Cluster,
         mut objects: Vec<&'a Arc<Object>>,
-        outside: &'a Set<Name>,
+        assumed_uids: &'a Set<Name>,
         coverage: Coverage,
         pace: &mut Pace,
     ) -> Self {
-        objects.retain(|object| !outside.contains(&object.meta.uid));
-        let mut index = Index {
+        objects.retain(|object| !assumed_uids.contains(&object.meta.uid));
+        let mut index = ObjectIndex {
             cluster,
             coverage,
-            outside,
+            assumed_uids,
             by_key: Map::default(),
             by_uid: Map::default(),
-            same_uid: alloc::vec![NONE; objects.len()],
+            next_with_same_uid: alloc::vec![NONE; objects.len()],
             blocking: Map::default(),
             content: Map::default(),
             instances: Map::default(),
-            holds_definitions: objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))),
+            has_crds: objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))),
             objects,
         };
         index.fill(pace).await;
@@ -56,7 +55,7 @@ impl<'a> Index<'a> {
     }
 
     async fn fill(&mut self, pace: &mut Pace) {
-        let namespace = self.cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE);
+        let namespace = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
         for object in self.objects.iter().filter(|object| object.meta.is_deleting()) {
             if Some(object.kind) == namespace {
                 self.content.insert(object.meta.name, Vec::new());
@@ -67,61 +66,61 @@ impl<'a> Index<'a> {
                 self.instances.insert(kind, Vec::new());
             }
         }
-        // The last of those with one uid is entered first, so that the first one heads the list.
-        for (place, object) in self.objects.iter().enumerate().rev() {
+        // Insert in reverse, so that each UID's linked list starts with its first object.
+        for (position, object) in self.objects.iter().enumerate().rev() {
             pace.spend(1).await;
-            let place = place as u32;
-            if let Some(later) = self.by_uid.insert(object.meta.uid, place) {
-                self.same_uid[place as usize] = later;
+            let position = position as u32;
+            if let Some(later) = self.by_uid.insert(object.meta.uid, position) {
+                self.next_with_same_uid[position as usize] = later;
             }
         }
-        for (place, object) in self.objects.iter().enumerate() {
-            let place = place as u32;
+        for (position, object) in self.objects.iter().enumerate() {
+            let position = position as u32;
             pace.spend(2).await;
-            self.by_key.insert(object.key(), place);
+            self.by_key.insert(object.key(), position);
             if let Some(content) = self.content.get_mut(&object.meta.namespace) {
-                content.push(place);
+                content.push(position);
             }
             if let Some(instances) = self.instances.get_mut(&object.kind) {
-                instances.push(place);
+                instances.push(position);
             }
-            // What the collector does not watch holds nobody.
+            // An object that the garbage collector does not watch cannot block its owner.
             let watched = self.cluster.kinds.get(object.kind).monitored;
             let references = object.meta.owner_references.iter();
             for reference in references.filter(|reference| watched && reference.blocks()) {
                 let blocking = self.blocking.entry(reference.uid).or_default();
-                if blocking.last() != Some(&place) {
-                    blocking.push(place);
+                if blocking.last() != Some(&position) {
+                    blocking.push(position);
                 }
             }
         }
     }
 
-    pub(super) fn at(&self, place: u32) -> &'a Arc<Object> {
-        self.objects[place as usize]
+    pub(super) fn at(&self, position: u32) -> &'a Arc<Object> {
+        self.objects[position as usize]
     }
 
-    pub(super) fn place(&self, key: &ObjectKey) -> Option<u32> {
+    pub(super) fn position(&self, key: &ObjectKey) -> Option<u32> {
         self.by_key.get(key).copied()
     }
 
     pub(super) fn get(&self, key: &ObjectKey) -> Option<&'a Arc<Object>> {
-        self.place(key).map(|place| self.at(place))
+        self.position(key).map(|position| self.at(position))
     }
 
-    /// The objects with this uid: one, but in a dump that was tampered with.
+    /// Returns the objects with this UID. Only an edited dump has more than one.
     pub(super) fn with_uid(&self, uid: Name) -> impl Iterator<Item = &'a Arc<Object>> {
         let mut next = self.by_uid.get(&uid).copied().unwrap_or(NONE);
         core::iter::from_fn(move || {
-            let place = (next != NONE).then_some(next)?;
-            next = self.same_uid[place as usize];
-            Some(self.at(place))
+            let position = (next != NONE).then_some(next)?;
+            next = self.next_with_same_uid[position as usize];
+            Some(self.at(position))
         })
     }
 
-    /// Whether an owner with this uid is only taken as existing, since the dump holds nothing of its kind.
-    pub(super) fn is_outside(&self, uid: Name) -> bool {
-        self.outside.contains(&uid)
+    /// Whether this owner is assumed to exist because the dump has no objects of its kind.
+    pub(super) fn is_assumed(&self, uid: Name) -> bool {
+        self.assumed_uids.contains(&uid)
     }
 
     pub(super) fn blocking(&self, uid: Name) -> &[u32] {
@@ -136,8 +135,8 @@ impl<'a> Index<'a> {
         self.instances.get(&kind).map_or(&[], Vec::as_slice)
     }
 
-    /// Where the owner that `reference` of an object in `namespace` names would be; `None` where its kind is not served,
-    /// or it would have to have a namespace.
+    /// Returns the key of the owner that `reference` names, for a dependent in `namespace`. Returns `None` if the kind
+    /// is not served, or if it is namespaced and the dependent is not.
     pub(super) fn key_of(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
         let kind = self.cluster.kinds.served(reference.api_version, reference.kind)?;
         let namespaced = self.cluster.kinds.get(kind).is_namespaced();
@@ -151,10 +150,10 @@ impl<'a> Index<'a> {
         })
     }
 
-    /// The living owner that `reference` leads to.
+    /// Returns the position of the owner whose key and UID match `reference`.
     pub(super) fn owner(&self, reference: &OwnerReference, namespace: Name) -> Option<u32> {
-        let place = self.place(&self.key_of(reference, namespace)?)?;
-        (self.at(place).meta.uid == reference.uid).then_some(place)
+        let position = self.position(&self.key_of(reference, namespace)?)?;
+        (self.at(position).meta.uid == reference.uid).then_some(position)
     }
 
     pub(super) fn identity(&self, object: &Object) -> Identity {

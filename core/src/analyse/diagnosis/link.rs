@@ -2,81 +2,74 @@ use crate::model::Identity;
 use crate::object::{Cause, ConditionFact, GroupFailure, Name, Time};
 use alloc::vec::Vec;
 
-/// One thing that an object waits for.
+/// One edge of a wait chain: an object and something that it waits for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Link {
-    /// Who waits: the object of the finding at depth 0, below it what it waits for.
+    /// The waiting object. At depth 0, this is the object of the finding.
     pub of: Identity,
-    /// How far down the chain, from 0.
+    /// The distance from the object of the finding.
     pub depth: u32,
-    /// What for.
     pub blocker: Blocker,
-    /// Nothing else is behind it.
+    /// Whether the blocker is a root cause, that is, it waits for nothing further.
     pub is_cause: bool,
-    /// When it is over, counted from [`Diagnosis::now`](super::Diagnosis::now); `None` where nothing ends it.
+    /// When the wait ends, relative to [`Diagnosis::now`](super::Diagnosis::now). `None` if it does not end.
     pub at: Option<Time>,
 }
 
-/// What keeps an object that is being deleted.
+/// Something that prevents the removal of a terminating object.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Blocker {
-    /// A finalizer of its own.
+    /// A finalizer on the object.
     Finalizer(Name),
-    /// A blocking dependent, since it is deleted in the foreground (GC-50). Also a pod that uses this claim, or the claim
+    /// A dependent that blocks foreground deletion (GC-50). Also used for a pod that uses this claim, and for the claim
     /// that is bound to this volume.
     Dependent(Identity),
-    /// A blocking dependent that the collector cannot decide about: the kind of one of its owners is not served (GC-38).
+    /// A blocking dependent that the garbage collector cannot process, because an owner's kind is not served (GC-38).
     UnmappedKind {
-        /// The dependent.
         dependent: Identity,
-        /// apiVersion of the reference that stops the collector.
+        /// The `apiVersion` of the unresolvable owner reference.
         api_version: Name,
-        /// Its kind.
+        /// The `kind` of the unresolvable owner reference.
         kind: Name,
     },
-    /// A blocking dependent that is cluster-scoped and names a namespaced owner, so that it is never looked at (GC-39).
+    /// A cluster-scoped blocking dependent that has a namespaced owner, and so is never collected (GC-39).
     ScopeMismatch(Identity),
-    /// A blocking dependent that waits in the foreground for an object that waits for it: these wait in a circle (GC-42).
+    /// A cycle of objects that wait for each other in foreground deletion (GC-42).
     Deadlock(Vec<Identity>),
-    /// A dependent that cannot be orphaned: the API server refuses to take its reference off (GC-55).
+    /// A dependent that cannot be orphaned, because the API server rejects the removal of its reference (GC-55).
     Refusal {
-        /// The dependent.
         dependent: Identity,
-        /// What is wrong with it.
+        /// The validation errors.
         causes: Vec<Cause>,
     },
-    /// An instance of the kind that the definition defines.
+    /// A custom resource of the kind that this CRD defines.
     Instance(Identity),
-    /// An object in the namespace. Pods are seen to before everything else (NS-12).
+    /// An object in this namespace. Pods are deleted before all other content (NS-12).
     Content {
-        /// The object.
         object: Identity,
-        /// Its turn comes when the pods are gone.
+        /// Whether the object is deleted only after the pods are gone.
         after_pods: bool,
     },
-    /// A group version that discovery cannot list: the namespace is not finished without it (NS-12).
+    /// A group version whose discovery fails, which prevents the namespace from being finalized (NS-12).
     Discovery(GroupFailure),
     /// Discovery as a whole fails with this error (NS-12).
     WholeDiscovery(Name),
-    /// A condition of the namespace tells of content that the dump does not hold (NS-15).
+    /// A namespace condition that reports content that is not in the dump (NS-15).
     Condition(ConditionFact),
-    /// A token in the namespace's `spec.finalizers` that the namespace controller does not take off (NS-11).
+    /// An entry in the namespace's `spec.finalizers` that the namespace controller does not remove (NS-11).
     SpecFinalizer(Name),
-    /// The grace period of a pod, which its kubelet ends (API-12).
-    Grace {
-        /// The pod's node.
-        node: Name,
-    },
-    /// The kubelet of this node, which does not answer.
+    /// The pod's grace period, which ends when its kubelet confirms termination (API-12).
+    Grace { node: Name },
+    /// The kubelet of this node, which is unresponsive.
     SilentNode(Name),
-    /// The kubelet of this node has not confirmed that the pod stopped, long after its grace period.
+    /// The kubelet of this node, which has not confirmed termination long after the pod's grace period ended.
     Unconfirmed(Name),
-    /// A kubelet, though the pod is on no node.
+    /// The pod has a grace period but no node, so no kubelet can confirm its termination.
     NoNode,
     /// Kubelets are not simulated.
     NoKubelet,
-    /// Nothing but the controller whose finalizer or token it has: the collector, the namespace controller.
+    /// Only the built-in controller that removes this finalizer, such as the garbage collector.
     Controller(Name),
-    /// Nothing at all: with no finalizer and no grace it should be gone. The next write removes it (API-17).
+    /// The object has no finalizers and no grace period. The next write removes it (API-17).
     Nothing,
 }

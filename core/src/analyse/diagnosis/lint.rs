@@ -1,122 +1,135 @@
-use super::index::Index;
-use super::reference::{corrected, fault};
-use super::remedy::second_controllers;
-use super::{Aim, Coverage, Edit, Fix, Missing, Outcome, Problem, ReferenceChange, ReferenceFault};
+//! Static checks of owner references and UIDs, and their fixes.
+
+use super::index::ObjectIndex;
+use super::reference::{corrected, find_fault};
+use super::remedy::extra_controller_references;
+use super::{Coverage, Edit, Fix, FixGoal, Missing, Outcome, Problem, ReferenceChange, ReferenceFault};
 use crate::Set;
 use crate::model::{Identity, Policy};
-use crate::object::{Kind, KnownFrom, Name, Object, OwnerReference};
+use crate::object::{Kind, KindSource, Name, Object, OwnerReference};
 use crate::sim::Rule;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// How many other objects with the same uid are named.
-const TWINS: usize = 100;
+/// The maximum number of other objects with the same UID that a finding lists.
+const MAX_DUPLICATES: usize = 100;
 
-/// One thing that is wrong with an object as it was found, whatever comes of it.
-pub(super) struct Suspicion {
+/// A problem with an object's initial state, independent of its simulated outcome.
+pub(super) struct Lint {
     pub(super) problem: Problem,
     pub(super) rule: Rule,
     pub(super) others: Vec<Identity>,
-    /// What would have to be known, where nothing can be said.
+    /// The information needed to verify the problem, if any.
     pub(super) missing: Option<Missing>,
-    /// The collector cannot decide about an object with such a reference, whatever its other owners do (GC-38).
+    /// Whether the reference prevents garbage collection of the object, regardless of its other owners (GC-38).
     pub(super) stops_collection: bool,
-    /// The object's references that do not lead to an owner which lives on.
-    bad: Vec<OwnerReference>,
-    /// The owner that was perhaps meant, as a reference.
-    right: Option<OwnerReference>,
+    /// All references of the object that are invalid or whose owner is terminating.
+    broken_references: Vec<OwnerReference>,
+    /// A reference to the probably intended owner.
+    corrected_reference: Option<OwnerReference>,
 }
 
-/// What is wrong with the owner references of `object`, and with its uid.
-pub(super) fn suspicions(index: &Index<'_>, object: &Arc<Object>) -> Vec<Suspicion> {
-    let mut all = Vec::new();
+/// Checks the owner references and the UID of `object`.
+pub(super) fn lints(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<Lint> {
+    let mut found_lints = Vec::new();
     let references = &object.meta.owner_references;
-    for (place, reference) in references.iter().enumerate() {
-        let Some((wrong, found)) = fault(index, object, reference) else {
+    for (position, reference) in references.iter().enumerate() {
+        let Some((fault, intended_owner)) = find_fault(index, object, reference) else {
             continue;
         };
-        let named_before = references[..place].iter().any(|other| other.uid == reference.uid);
-        let named_after = references[place + 1..]
+        let named_before = references[..position]
             .iter()
             .any(|other| other.uid == reference.uid);
-        let twice = reference.uid != Name::EMPTY && (named_before || named_after);
-        all.push(Suspicion {
-            problem: if twice {
+        let named_after = references[position + 1..]
+            .iter()
+            .any(|other| other.uid == reference.uid);
+        let duplicate_uid = reference.uid != Name::EMPTY && (named_before || named_after);
+        found_lints.push(Lint {
+            problem: if duplicate_uid {
                 Problem::UidNamedTwice(*reference)
             } else {
                 Problem::Reference {
                     reference: *reference,
-                    fault: wrong,
+                    fault,
                 }
             },
-            rule: if twice { Rule("GC-41a") } else { rule(wrong) },
-            others: found.map(|owner| index.identity(owner)).into_iter().collect(),
-            missing: missing(index, reference, wrong),
-            bad: bad_references(index, object),
+            rule: if duplicate_uid {
+                Rule("GC-41a")
+            } else {
+                rule(fault)
+            },
+            others: intended_owner
+                .map(|owner| index.identity(owner))
+                .into_iter()
+                .collect(),
+            missing: missing_information(index, reference, fault),
+            broken_references: broken_references(index, object),
             stops_collection: index.key_of(reference, object.meta.namespace).is_none(),
-            right: found.and_then(|owner| corrected(index, object, reference, owner)),
+            corrected_reference: intended_owner.and_then(|owner| corrected(index, object, reference, owner)),
         });
     }
-    if second_controllers(object).next().is_some() {
-        all.push(plain(Problem::TwoControllers, Rule("API-1"), Vec::new()));
+    if extra_controller_references(object).next().is_some() {
+        found_lints.push(simple_lint(Problem::TwoControllers, Rule("API-1"), Vec::new()));
     }
-    let mut same: Vec<Identity> = Vec::new();
+    let mut duplicates: Vec<Identity> = Vec::new();
     for other in index
         .with_uid(object.meta.uid)
         .filter(|other| other.key() != object.key())
-        .take(TWINS)
+        .take(MAX_DUPLICATES)
     {
-        same.push(index.identity(other));
+        duplicates.push(index.identity(other));
     }
-    if !same.is_empty() {
-        all.push(plain(Problem::SharedUid, Rule("GC-1"), same));
+    if !duplicates.is_empty() {
+        found_lints.push(simple_lint(Problem::SharedUid, Rule("GC-1"), duplicates));
     }
-    all
+    found_lints
 }
 
-/// The references of the object that do not lead to an owner which lives on, as far as the dump tells.
-fn bad_references(index: &Index<'_>, object: &Object) -> Vec<OwnerReference> {
+/// Returns the references that are invalid or whose owner is terminating. Excludes those that cannot be checked.
+fn broken_references(index: &ObjectIndex<'_>, object: &Object) -> Vec<OwnerReference> {
     let references = object.meta.owner_references.iter().copied();
-    let is_bad = |reference: &OwnerReference| match fault(index, object, reference) {
+    let is_broken = |reference: &OwnerReference| match find_fault(index, object, reference) {
         Some((fault, _)) => fault != ReferenceFault::NotInDump,
         None => {
             let owner = index
                 .owner(reference, object.meta.namespace)
-                .map(|place| index.at(place));
+                .map(|position| index.at(position));
             owner.is_some_and(|owner| owner.meta.is_deleting())
         }
     };
-    references.filter(is_bad).collect()
+    references.filter(is_broken).collect()
 }
 
-/// The circle of these members, for the first of them.
-pub(super) fn circle(index: &Index<'_>, members: &[u32]) -> Suspicion {
-    let inside: Set<u32> = members.iter().copied().collect();
-    let blocking = members.iter().all(|&place| {
-        let object = index.at(place);
+/// Returns the lint for an ownership cycle. It applies to the first object in `cycle`.
+pub(super) fn cycle_lint(index: &ObjectIndex<'_>, cycle: &[u32]) -> Lint {
+    let in_cycle: Set<u32> = cycle.iter().copied().collect();
+    let blocking = cycle.iter().all(|&position| {
+        let object = index.at(position);
         let references = object.meta.owner_references.iter();
         references
             .filter(|reference| {
                 index
                     .owner(reference, object.meta.namespace)
-                    .is_some_and(|owner| inside.contains(&owner))
+                    .is_some_and(|owner| in_cycle.contains(&owner))
             })
             .any(OwnerReference::blocks)
     });
     let rule = if blocking { Rule("GC-42") } else { Rule("GC-41") };
-    let others = members[1..].iter().map(|&place| index.identity(index.at(place)));
-    plain(Problem::Circle { blocking }, rule, others.collect())
+    let others = cycle[1..]
+        .iter()
+        .map(|&position| index.identity(index.at(position)));
+    simple_lint(Problem::Circle { blocking }, rule, others.collect())
 }
 
-fn plain(problem: Problem, rule: Rule, others: Vec<Identity>) -> Suspicion {
-    Suspicion {
+fn simple_lint(problem: Problem, rule: Rule, others: Vec<Identity>) -> Lint {
+    Lint {
         problem,
         rule,
         others,
         missing: None,
         stops_collection: false,
-        bad: Vec::new(),
-        right: None,
+        broken_references: Vec::new(),
+        corrected_reference: None,
     }
 }
 
@@ -128,68 +141,71 @@ fn rule(fault: ReferenceFault) -> Rule {
     }
 }
 
-/// What would have to be known about an owner that cannot be judged.
-fn missing(index: &Index<'_>, reference: &OwnerReference, fault: ReferenceFault) -> Option<Missing> {
+/// Returns the information that is needed to check the reference, if any.
+fn missing_information(
+    index: &ObjectIndex<'_>,
+    reference: &OwnerReference,
+    fault: ReferenceFault,
+) -> Option<Missing> {
     let kinds = &index.cluster.kinds;
     let failing = index.cluster.discovery_failure.as_ref();
     match fault {
         ReferenceFault::NotInDump => kinds
             .served(reference.api_version, reference.kind)
             .map(Missing::Kind),
-        // Without definitions nobody knows whether a kind is served that Kubernetes does not bring.
+        // A served kind needs no further information. For any other custom kind, only the CRDs can say if it exists.
         _ if kinds.served(reference.api_version, reference.kind).is_some() => None,
-        _ if failing.is_some_and(|failure| failure.concerns(reference.api_version)) => {
+        _ if failing.is_some_and(|failure| failure.affects(reference.api_version)) => {
             Some(Missing::GroupVersion(reference.api_version))
         }
-        _ if index.coverage == Coverage::Dump
-            && !is_built_in(index, reference)
-            && !index.holds_definitions =>
-        {
+        _ if index.coverage == Coverage::Dump && !is_built_in(index, reference) && !index.has_crds => {
             Some(Missing::Definitions)
         }
         _ => None,
     }
 }
 
-/// Whether the group is Kubernetes' own, so that it is known which kinds it has: definitions need a group with a dot.
-fn is_built_in(index: &Index<'_>, reference: &OwnerReference) -> bool {
+/// Whether the reference's group is built in, so that all of its kinds are known. A CRD's group must contain a dot.
+fn is_built_in(index: &ObjectIndex<'_>, reference: &OwnerReference) -> bool {
     let (names, kinds) = (&index.cluster.names, &index.cluster.kinds);
     let group = names
         .text(reference.api_version)
         .split_once('/')
         .map_or("", |(group, _)| group);
-    let built_in = |kind: &Kind| kind.known_from == KnownFrom::BuiltIn && names.text(kind.group) == group;
+    let built_in = |kind: &Kind| kind.known_from == KindSource::BuiltIn && names.text(kind.group) == group;
     !group.contains('.') || kinds.ids().any(|id| built_in(kinds.get(id)))
 }
 
-impl Suspicion {
-    /// Ways to put it right, given what comes of it.
+impl Lint {
+    /// Returns the fixes that apply, given the object's simulated outcome.
     pub(super) fn fixes(&self, object: &Arc<Object>, outcome: Outcome) -> Vec<Fix> {
         match &self.problem {
-            Problem::Reference { reference, fault } => self.for_reference(object, reference, *fault, outcome),
-            Problem::UidNamedTwice(_) => self.keeping(object).into_iter().collect(),
+            Problem::Reference { reference, fault } => {
+                self.reference_fixes(object, reference, *fault, outcome)
+            }
+            Problem::UidNamedTwice(_) => self.keep_fix(object).into_iter().collect(),
             Problem::TwoControllers => {
-                let changes =
-                    second_controllers(object).map(|reference| (reference, ReferenceChange::Uncontrol));
+                let changes = extra_controller_references(object)
+                    .map(|reference| (reference, ReferenceChange::Uncontrol));
                 let edits = alloc::vec![Edit::References {
                     object: object.clone(),
                     changes: changes.collect(),
                 }];
                 alloc::vec![Fix {
-                    aim: Aim::Repairs,
+                    aim: FixGoal::Repairs,
                     edits,
                 }]
             }
             Problem::SharedUid => alloc::vec![Fix {
-                aim: Aim::Repairs,
+                aim: FixGoal::Repairs,
                 edits: alloc::vec![Edit::Recreate(object.clone())],
             }],
-            Problem::Circle { .. } => self.for_circle(object, outcome),
+            Problem::Circle { .. } => self.cycle_fixes(object, outcome),
             Problem::Terminating | Problem::Follows(_) => Vec::new(),
         }
     }
 
-    fn for_reference(
+    fn reference_fixes(
         &self,
         object: &Arc<Object>,
         reference: &OwnerReference,
@@ -199,42 +215,47 @@ impl Suspicion {
         if fault == ReferenceFault::NotInDump || object.meta.is_deleting() {
             return Vec::new();
         }
-        let correct = self.right.map(|right| {
-            let changes = alloc::vec![(*reference, ReferenceChange::Correct(right))];
-            references(object, changes, Aim::Repairs)
+        let correct = self.corrected_reference.map(|corrected_reference| {
+            let changes = alloc::vec![(*reference, ReferenceChange::Correct(corrected_reference))];
+            references_fix(object, changes, FixGoal::Repairs)
         });
-        let delete = (outcome == Outcome::Uncollectable).then(|| delete(object));
+        let delete = (outcome == Outcome::Uncollectable).then(|| delete_fix(object));
         correct
             .into_iter()
             .chain(delete)
-            .chain(self.keeping(object))
+            .chain(self.keep_fix(object))
             .collect()
     }
 
-    /// The object stays when no reference is left that does not lead to an owner which lives on.
-    fn keeping(&self, object: &Arc<Object>) -> Option<Fix> {
+    /// Returns the fix that protects the object from collection by removing all of its broken references.
+    fn keep_fix(&self, object: &Arc<Object>) -> Option<Fix> {
         let changes = self
-            .bad
+            .broken_references
             .iter()
             .map(|&reference| (reference, ReferenceChange::Remove));
-        (!self.bad.is_empty()).then(|| references(object, changes.collect(), Aim::Keeps))
+        (!self.broken_references.is_empty())
+            .then(|| references_fix(object, changes.collect(), FixGoal::Keeps))
     }
 
-    fn for_circle(&self, object: &Arc<Object>, outcome: Outcome) -> Vec<Fix> {
-        let inside = |reference: &&OwnerReference| {
+    fn cycle_fixes(&self, object: &Arc<Object>, outcome: Outcome) -> Vec<Fix> {
+        let in_cycle = |reference: &&OwnerReference| {
             reference.uid == object.meta.uid || self.others.iter().any(|other| other.uid == reference.uid)
         };
-        let inner = object.meta.owner_references.iter().filter(inside);
-        let changes = inner
+        let cycle_references = object.meta.owner_references.iter().filter(in_cycle);
+        let changes = cycle_references
             .map(|&reference| (reference, ReferenceChange::Remove))
             .collect();
-        let open = references(object, changes, Aim::Repairs);
-        let delete = (outcome == Outcome::Uncollectable).then(|| delete(object));
-        delete.into_iter().chain([open]).collect()
+        let break_cycle = references_fix(object, changes, FixGoal::Repairs);
+        let delete = (outcome == Outcome::Uncollectable).then(|| delete_fix(object));
+        delete.into_iter().chain([break_cycle]).collect()
     }
 }
 
-fn references(object: &Arc<Object>, changes: Vec<(OwnerReference, ReferenceChange)>, aim: Aim) -> Fix {
+fn references_fix(
+    object: &Arc<Object>,
+    changes: Vec<(OwnerReference, ReferenceChange)>,
+    aim: FixGoal,
+) -> Fix {
     Fix {
         aim,
         edits: alloc::vec![Edit::References {
@@ -244,11 +265,13 @@ fn references(object: &Arc<Object>, changes: Vec<(OwnerReference, ReferenceChang
     }
 }
 
-/// The object is deleted, and what would hold it then goes first.
-fn delete(object: &Arc<Object>) -> Fix {
-    let ours = [Name::FOREGROUND_DELETION, Name::ORPHAN];
+/// Returns the fix that removes the finalizers that would block the object's deletion, then deletes it.
+fn delete_fix(object: &Arc<Object>) -> Fix {
+    let gc_finalizers = [Name::FOREGROUND_DELETION, Name::ORPHAN];
     let finalizers = object.meta.finalizers.iter().copied();
-    let finalizers: Vec<Name> = finalizers.filter(|finalizer| !ours.contains(finalizer)).collect();
+    let finalizers: Vec<Name> = finalizers
+        .filter(|finalizer| !gc_finalizers.contains(finalizer))
+        .collect();
     let mut edits = Vec::new();
     if !finalizers.is_empty() {
         edits.push(Edit::RemoveFinalizers {
@@ -262,7 +285,7 @@ fn delete(object: &Arc<Object>) -> Fix {
         force: false,
     });
     Fix {
-        aim: Aim::Frees,
+        aim: FixGoal::Frees,
         edits,
     }
 }

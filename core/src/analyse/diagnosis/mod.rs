@@ -1,7 +1,7 @@
-//! Diagnosis: why things are stuck, why things will be deleted, and which owner references are wrong.
+//! Explains why objects are stuck, why objects will be deleted, and which owner references are invalid.
 
 mod chain;
-mod circle;
+mod cycle;
 mod finding;
 mod fix;
 mod index;
@@ -13,16 +13,17 @@ mod storage;
 mod trial;
 mod waits;
 
+pub use crate::compat::renamed::analyse::diagnosis::*;
 pub use chain::MAX_LINKS;
 pub use finding::{Coverage, Diagnosis, Finding, Missing, Outcome, Problem, ReferenceFault};
-pub use fix::{Aim, Edit, Fix, ReferenceChange};
+pub use fix::{Edit, Fix, FixGoal, ReferenceChange};
 pub use link::{Blocker, Link};
 pub use trial::{TrialResult, trial};
 pub use waits::Wait;
 
-use super::fates::verdicts;
+use super::derive_verdicts::verdicts;
+use super::object_id::ObjectId;
 use super::run::{ForecastRun, since};
-use super::subject::Subject;
 use super::{Fate, Reason, Verdict};
 use crate::job::Pace;
 use crate::model::Identity;
@@ -33,65 +34,72 @@ use crate::versions::Switch;
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use chain::{Chain, Surroundings, chain};
-use circle::circles;
-use index::Index;
-use lint::{Suspicion, circle, suspicions};
-use remedy::freeing;
+use chain::{Chain, ChainContext, chain};
+use cycle::cycles;
+use index::ObjectIndex;
+use lint::{Lint, cycle_lint, lints};
+use remedy::removal_fixes;
 
-/// A deletion that takes no longer than this is on its way: the controllers are about to see to it.
+/// A deletion that completes within this time is not reported as slow.
 const SOON: Time = Time::from_secs(5);
 
-/// The stored object that `object` was, if it is still there.
+/// Returns the currently stored version of `object`, or `None` if it was removed or replaced.
 pub(super) fn live<'w>(world: &'w World, object: &Object) -> Option<&'w Arc<Object>> {
     let live = world.api().get(&object.key())?;
     (live.meta.uid == object.meta.uid).then_some(live)
 }
 
-/// What is wrong, from a run in which nothing was asked and that is over.
+/// Diagnoses the cluster from a finished run that deleted nothing.
 pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut Pace) -> Diagnosis {
-    let parts = run.parts();
-    let (world, ledger, outside) = (parts.world, parts.ledger, parts.outside);
-    let quiescent = parts.quiescent;
-    let found = Index::new(parts.found, parts.start.iter().collect(), outside, coverage, pace).await;
+    let view = run.view();
+    let (world, log, assumed_uids) = (view.world, view.log, view.assumed_uids);
+    let quiescent = view.quiescent;
+    let index = ObjectIndex::new(
+        view.initial_cluster,
+        view.start.iter().collect(),
+        assumed_uids,
+        coverage,
+        pace,
+    )
+    .await;
     let pods_first = world.config().switches().has(Switch::NamespacePodsFirst);
-    let verdicts = verdicts(&parts, parts.began, None, pace).await;
-    let fates: Map<Subject, &Verdict> = verdicts
+    let verdicts = verdicts(&view, view.started_at, None, pace).await;
+    let fates: Map<ObjectId, &Verdict> = verdicts
         .iter()
-        .map(|verdict| (Subject::of(&verdict.object), verdict))
+        .map(|verdict| (ObjectId::of(&verdict.object), verdict))
         .collect();
     let users = &storage::users(world);
-    let before = Surroundings {
-        index: found,
+    let before = ChainContext {
+        index,
         users,
-        ledger,
+        log,
         config: world.config(),
-        now: parts.began,
+        now: view.started_at,
         pods_first,
     };
-    let after = Surroundings {
-        index: Index::new(
+    let after = ChainContext {
+        index: ObjectIndex::new(
             world.cluster(),
             world.api().objects().collect(),
-            outside,
+            assumed_uids,
             coverage,
             pace,
         )
         .await,
         users,
-        ledger,
+        log,
         config: world.config(),
-        now: parts.began,
+        now: view.started_at,
         pods_first,
     };
-    let examination = Examination {
+    let diagnoser = Diagnoser {
         before,
         after,
         fates,
         quiescent,
     };
-    let findings = examination.findings(pace).await;
-    let objects = &examination.before.index.objects;
+    let findings = diagnoser.findings(pace).await;
+    let objects = &diagnoser.before.index.objects;
     Diagnosis {
         findings,
         objects: objects.len(),
@@ -100,9 +108,9 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
             .iter()
             .map(|object| object.meta.owner_references.len())
             .sum(),
-        now: parts.began,
+        now: view.started_at,
         end: since(
-            parts.began,
+            view.started_at,
             if quiescent {
                 world.last_write()
             } else {
@@ -120,62 +128,68 @@ fn waits_for_monitors(world: &World) -> Vec<KindId> {
         return Vec::new();
     }
     let monitors = world.informers().iter();
-    let waits = monitors.filter(|one| one.id.watcher == Watcher::GarbageCollector && !one.is_synced());
-    waits.map(|one| one.id.kind).collect()
+    let waits =
+        monitors.filter(|monitor| monitor.id.watcher == Watcher::GarbageCollector && !monitor.is_synced());
+    waits.map(|monitor| monitor.id.kind).collect()
 }
 
-struct Examination<'a> {
-    /// As it was found.
-    before: Surroundings<'a>,
-    /// As it is left.
-    after: Surroundings<'a>,
-    fates: Map<Subject, &'a Verdict>,
+struct Diagnoser<'a> {
+    /// The state at the start of the run.
+    before: ChainContext<'a>,
+    /// The state at the end of the run.
+    after: ChainContext<'a>,
+    fates: Map<ObjectId, &'a Verdict>,
     quiescent: bool,
 }
 
-impl Examination<'_> {
+impl Diagnoser<'_> {
     async fn findings(&self, pace: &mut Pace) -> Vec<Finding> {
         let index = &self.before.index;
-        let mut circle_of: Map<u32, Vec<u32>> = Map::default();
-        for members in circles(index, pace).await {
-            if let Some(&first) = members.first() {
-                circle_of.insert(first, members);
+        let mut cycles_by_first: Map<u32, Vec<u32>> = Map::default();
+        for cycle in cycles(index, pace).await {
+            if let Some(&first) = cycle.first() {
+                cycles_by_first.insert(first, cycle);
             }
         }
         let mut findings = Vec::new();
-        for (place, object) in index.objects.iter().enumerate() {
+        for (position, object) in index.objects.iter().enumerate() {
             pace.spend(4).await;
-            let mut suspicions = suspicions(index, object);
-            // A circle whose members are being deleted shows in what they wait for.
-            let circle_here = circle_of
-                .get(&(place as u32))
+            let mut lints = lints(index, object);
+            // A cycle of terminating objects is reported in their wait chains instead.
+            let own_cycle = cycles_by_first
+                .get(&(position as u32))
                 .filter(|_| !object.meta.is_deleting());
-            suspicions.extend(circle_here.map(|members| circle(index, members)));
-            let verdict = self.fates.get(&Subject::of(object)).copied();
+            lints.extend(own_cycle.map(|cycle| cycle_lint(index, cycle)));
+            let verdict = self.fates.get(&ObjectId::of(object)).copied();
             if object.meta.is_deleting() {
-                let gone = absent_owners(object, &mut suspicions);
+                let absent = take_absent_owners(object, &mut lints);
                 findings.push(Finding {
-                    others: gone,
-                    ..self.terminating(object, verdict)
+                    others: absent,
+                    ..self.terminating_finding(object, verdict)
                 });
             } else if let Some(verdict) = verdict {
                 // In a snapshot, an owner that cannot be checked is assumed to exist, so it explains no deletion.
-                let explained = suspicions
+                let explained = lints
                     .iter()
-                    .filter(|one| one.missing.is_none() || !self.before.config.is_snapshot())
-                    .any(|one| matches!(one.problem, Problem::Reference { .. } | Problem::UidNamedTwice(_)));
-                findings.extend(self.follows(object, verdict, explained));
+                    .filter(|lint| lint.missing.is_none() || !self.before.config.is_snapshot())
+                    .any(|lint| {
+                        matches!(
+                            lint.problem,
+                            Problem::Reference { .. } | Problem::UidNamedTwice(_)
+                        )
+                    });
+                findings.extend(self.cascade_finding(object, verdict, explained));
             }
-            for suspicion in suspicions {
-                findings.push(self.suspected(object, verdict, suspicion));
+            for lint in lints {
+                findings.push(self.lint_finding(object, verdict, lint));
             }
         }
         sort_by_key(&mut findings, |finding| finding.outcome);
         findings
     }
 
-    /// An object whose deletion is under way.
-    fn terminating(&self, object: &Arc<Object>, verdict: Option<&Verdict>) -> Finding {
+    /// Returns the finding for an object that was terminating at the start.
+    fn terminating_finding(&self, object: &Arc<Object>, verdict: Option<&Verdict>) -> Finding {
         let (mut outcome, at) = match verdict.map(|verdict| (verdict.fate, verdict.at)) {
             Some((Fate::Deleted, at)) => {
                 let soon = at.is_none_or(|at| at <= SOON);
@@ -192,20 +206,20 @@ impl Examination<'_> {
             _ => (Outcome::Stuck, None),
         };
         let stuck = outcome == Outcome::Stuck;
-        let left = if stuck {
+        let final_chain = if stuck {
             chain(&self.after, object)
         } else {
             Chain::default()
         };
-        let mut held = chain(&self.before, object);
-        self.time(&mut held);
+        let mut wait_chain = chain(&self.before, object);
+        self.set_end_times(&mut wait_chain);
         if stuck {
-            held.without_what_ends(&left);
+            wait_chain.remove_transient(&final_chain);
         }
-        held.extend(&left);
+        wait_chain.extend(&final_chain);
         let mut missing = None;
         if outcome != Outcome::Stuck {
-            missing = self.unseen_content(object);
+            missing = self.missing_content(object);
             if outcome == Outcome::Slow && at.is_none() && !self.quiescent {
                 missing = missing.or(Some(Missing::Later));
             }
@@ -213,13 +227,13 @@ impl Examination<'_> {
                 outcome = Outcome::CannotVerify;
             }
         }
-        let rule = held
+        let rule = wait_chain
             .links
             .first()
             .map_or(Rule("API-17"), |link| rule_of(&link.blocker));
         Finding {
             fixes: if stuck {
-                freeing(&self.after.index, object, &held)
+                removal_fixes(&self.after.index, object, &wait_chain)
             } else {
                 Vec::new()
             },
@@ -229,12 +243,12 @@ impl Examination<'_> {
                 at
             },
             missing,
-            ..self.finding(object, Problem::Terminating, rule, outcome, verdict, held)
+            ..self.finding(object, Problem::Terminating, rule, outcome, verdict, wait_chain)
         }
     }
 
-    /// An object that goes though nothing is wrong with it; and one that something is wrong with, but that then is held.
-    fn follows(&self, object: &Arc<Object>, verdict: &Verdict, explained: bool) -> Option<Finding> {
+    /// Returns the finding for an object that is deleted in a cascade, unless a lint already `explained` the deletion.
+    fn cascade_finding(&self, object: &Arc<Object>, verdict: &Verdict, explained: bool) -> Option<Finding> {
         let (outcome, at) = self.outcome(Some(verdict));
         if !matches!(outcome, Outcome::WillBeDeleted | Outcome::Slow | Outcome::Stuck) || explained {
             return None;
@@ -246,17 +260,14 @@ impl Examination<'_> {
             Reason::DefinitionDeleted,
             Reason::ServiceRemoved,
         ];
-        let because = verdict
-            .why
-            .iter()
-            .find(|because| reasons.contains(&because.reason))?;
-        let held = if outcome == Outcome::Stuck {
+        let step = verdict.why.iter().find(|step| reasons.contains(&step.reason))?;
+        let wait_chain = if outcome == Outcome::Stuck {
             chain(&self.after, object)
         } else {
             Chain::default()
         };
-        let keeps = matches!(because.reason, Reason::OwnersAbsent | Reason::OwnerWaits).then(|| Fix {
-            aim: Aim::Keeps,
+        let keep_fix = matches!(step.reason, Reason::OwnersAbsent | Reason::OwnerWaits).then(|| Fix {
+            aim: FixGoal::Keeps,
             edits: alloc::vec![Edit::References {
                 object: object.clone(),
                 changes: object
@@ -267,45 +278,45 @@ impl Examination<'_> {
                     .collect(),
             }],
         });
-        let frees = if outcome == Outcome::Stuck {
-            freeing(&self.after.index, object, &held)
+        let removal = if outcome == Outcome::Stuck {
+            removal_fixes(&self.after.index, object, &wait_chain)
         } else {
             Vec::new()
         };
         Some(Finding {
-            others: because.refs.clone(),
-            fixes: frees.into_iter().chain(keeps).collect(),
+            others: step.refs.clone(),
+            fixes: removal.into_iter().chain(keep_fix).collect(),
             at,
             ..self.finding(
                 object,
-                Problem::Follows(because.reason),
-                because.rule,
+                Problem::Follows(step.reason),
+                step.rule,
                 outcome,
                 Some(verdict),
-                held,
+                wait_chain,
             )
         })
     }
 
-    /// An object that something is wrong with as it was found.
-    fn suspected(&self, object: &Arc<Object>, verdict: Option<&Verdict>, suspicion: Suspicion) -> Finding {
+    /// Returns the finding for a lint, with the object's simulated outcome.
+    fn lint_finding(&self, object: &Arc<Object>, verdict: Option<&Verdict>, lint: Lint) -> Finding {
         let (mut outcome, mut at) = self.outcome(verdict);
-        if suspicion.missing.is_some() {
+        if lint.missing.is_some() {
             (outcome, at) = (Outcome::CannotVerify, None);
-        } else if outcome == Outcome::Stays && suspicion.stops_collection {
+        } else if outcome == Outcome::Stays && lint.stops_collection {
             outcome = Outcome::Uncollectable;
         }
-        let held = if outcome == Outcome::Stuck {
+        let wait_chain = if outcome == Outcome::Stuck {
             chain(&self.after, object)
         } else {
             Chain::default()
         };
         Finding {
-            fixes: suspicion.fixes(object, outcome),
-            others: suspicion.others,
-            missing: suspicion.missing,
+            fixes: lint.fixes(object, outcome),
+            others: lint.others,
+            missing: lint.missing,
             at,
-            ..self.finding(object, suspicion.problem, suspicion.rule, outcome, verdict, held)
+            ..self.finding(object, lint.problem, lint.rule, outcome, verdict, wait_chain)
         }
     }
 
@@ -316,7 +327,7 @@ impl Examination<'_> {
         rule: Rule,
         outcome: Outcome,
         verdict: Option<&Verdict>,
-        held: Chain,
+        wait_chain: Chain,
     ) -> Finding {
         Finding {
             object: object.clone(),
@@ -325,8 +336,8 @@ impl Examination<'_> {
             outcome,
             at: None,
             others: Vec::new(),
-            chain: held.links,
-            more_links: held.more,
+            chain: wait_chain.links,
+            more_links: wait_chain.omitted,
             why: verdict.map_or_else(Vec::new, |verdict| verdict.why.clone()),
             fixes: Vec::new(),
             assumes: verdict.map_or_else(Vec::new, |verdict| verdict.assumes.clone()),
@@ -334,7 +345,7 @@ impl Examination<'_> {
         }
     }
 
-    /// What becomes of an object that nobody was deleting.
+    /// Maps a verdict to an outcome and its time.
     fn outcome(&self, verdict: Option<&Verdict>) -> (Outcome, Option<Time>) {
         let Some(verdict) = verdict else {
             return (Outcome::Stays, None);
@@ -349,9 +360,9 @@ impl Examination<'_> {
         }
     }
 
-    /// When each object of the chain is gone, where it goes.
-    fn time(&self, held: &mut Chain) {
-        for link in &mut held.links {
+    /// Sets the end time of each link that waits for an object that the run removes.
+    fn set_end_times(&self, wait_chain: &mut Chain) {
+        for link in &mut wait_chain.links {
             if link.at.is_some() {
                 continue;
             }
@@ -360,28 +371,28 @@ impl Examination<'_> {
                 Blocker::Content { object, .. } => object,
                 _ => continue,
             };
-            let subject = Subject::of_identity(&self.before.index.cluster.kinds, next);
-            let verdict = subject.and_then(|subject| self.fates.get(&subject));
+            let id = ObjectId::of_identity(&self.before.index.cluster.kinds, next);
+            let verdict = id.and_then(|id| self.fates.get(&id));
             link.at = verdict
                 .filter(|verdict| verdict.fate == Fate::Deleted)
                 .and_then(|verdict| verdict.at);
         }
     }
 
-    /// Content of a namespace that its conditions tell of and the dump does not hold.
-    fn unseen_content(&self, object: &Object) -> Option<Missing> {
+    /// Returns the resources that a namespace's conditions report as remaining, but that the dump lacks.
+    fn missing_content(&self, object: &Object) -> Option<Missing> {
         let Facts::Namespace(facts) = &object.facts else {
             return None;
         };
         let index = &self.before.index;
         let kinds = &index.cluster.kinds;
-        let held: Set<(Name, Name)> = index
+        let dumped: Set<(Name, Name)> = index
             .content(object.meta.name)
             .iter()
-            .map(|&place| kinds.get(index.at(place).kind))
+            .map(|&position| kinds.get(index.at(position).kind))
             .map(|kind| (kind.group, kind.resource))
             .collect();
-        let mut unseen = Vec::new();
+        let mut missing = Vec::new();
         for condition in facts
             .conditions
             .iter()
@@ -389,22 +400,23 @@ impl Examination<'_> {
         {
             if let ConditionMessage::Remaining(counts) = &condition.message {
                 let resources = counts.iter().map(|count| (count.group, count.resource));
-                unseen.extend(resources.filter(|resource| !held.contains(resource)));
+                missing.extend(resources.filter(|resource| !dumped.contains(resource)));
             }
         }
-        (!unseen.is_empty()).then_some(Missing::Content(unseen))
+        (!missing.is_empty()).then_some(Missing::Content(missing))
     }
 }
 
-/// Takes the owners that do not exist out of what is suspicious: that they are gone is why most objects are deleted.
-fn absent_owners(object: &Object, suspicions: &mut Vec<Suspicion>) -> Vec<Identity> {
-    let mut gone = Vec::new();
-    suspicions.retain(|suspicion| match &suspicion.problem {
+/// Removes the lints for absent and unverifiable owners, and returns the absent owners. For a terminating object, an
+/// absent owner is usually the cause of the deletion and not a problem.
+fn take_absent_owners(object: &Object, lints: &mut Vec<Lint>) -> Vec<Identity> {
+    let mut absent = Vec::new();
+    lints.retain(|lint| match &lint.problem {
         Problem::Reference {
             reference,
             fault: ReferenceFault::Absent,
         } => {
-            gone.push(Identity::of_reference(reference, object.meta.namespace));
+            absent.push(Identity::of_reference(reference, object.meta.namespace));
             false
         }
         Problem::Reference {
@@ -413,7 +425,7 @@ fn absent_owners(object: &Object, suspicions: &mut Vec<Suspicion>) -> Vec<Identi
         } => false,
         _ => true,
     });
-    gone
+    absent
 }
 
 fn rule_of(blocker: &Blocker) -> Rule {

@@ -1,24 +1,26 @@
+//! Classifies invalid owner references.
+
 use super::ReferenceFault;
-use super::index::Index;
+use super::index::ObjectIndex;
 use crate::object::{Name, Object, OwnerReference};
 use alloc::sync::Arc;
 
-/// How many objects with one uid are looked at; in a real cluster there is one.
-const LOOK_ALIKES: usize = 100;
+/// The maximum number of objects with one UID to consider. A real cluster has only one.
+const MAX_CANDIDATES: usize = 100;
 
-/// What is wrong with one reference of `object`, and the object that was perhaps meant; `None` when it leads to a living
-/// owner.
-pub(super) fn fault<'a>(
-    index: &Index<'a>,
+/// Returns what is wrong with a reference of `object`, and the probably intended owner. Returns `None` if the reference
+/// resolves to an existing owner.
+pub(super) fn find_fault<'a>(
+    index: &ObjectIndex<'a>,
     object: &Object,
     reference: &OwnerReference,
 ) -> Option<(ReferenceFault, Option<&'a Arc<Object>>)> {
     let kinds = &index.cluster.kinds;
     let namespace = object.meta.namespace;
-    let with_uid = look_alike(index, object, reference);
+    let with_uid = best_uid_match(index, object, reference);
     if reference.uid == Name::EMPTY {
-        let there = index.key_of(reference, namespace).and_then(|key| index.get(&key));
-        return Some((ReferenceFault::NoUid, there));
+        let with_name = index.key_of(reference, namespace).and_then(|key| index.get(&key));
+        return Some((ReferenceFault::NoUid, with_name));
     }
     let Some(kind) = kinds.served(reference.api_version, reference.kind) else {
         return Some(match with_uid {
@@ -32,8 +34,8 @@ pub(super) fn fault<'a>(
     let Some(key) = index.key_of(reference, namespace) else {
         return Some((ReferenceFault::NamespacedOwner, with_uid));
     };
-    let there = index.get(&key);
-    if there.is_some_and(|owner| owner.meta.uid == reference.uid) {
+    let with_name = index.get(&key);
+    if with_name.is_some_and(|owner| owner.meta.uid == reference.uid) {
         return None;
     }
     if let Some(owner) = with_uid {
@@ -46,16 +48,16 @@ pub(super) fn fault<'a>(
         };
         return Some((fault, Some(owner)));
     }
-    if let Some(owner) = there {
-        let younger = owner.meta.creation_timestamp > object.meta.creation_timestamp;
-        let fault = if younger {
+    if let Some(owner) = with_name {
+        let newer = owner.meta.creation_timestamp > object.meta.creation_timestamp;
+        let fault = if newer {
             ReferenceFault::Recreated
         } else {
             ReferenceFault::WrongUid
         };
         return Some((fault, Some(owner)));
     }
-    let fault = if index.is_outside(reference.uid) {
+    let fault = if index.is_assumed(reference.uid) {
         ReferenceFault::NotInDump
     } else {
         ReferenceFault::Absent
@@ -63,9 +65,13 @@ pub(super) fn fault<'a>(
     Some((fault, None))
 }
 
-/// The object with the reference's uid; of several the one that fits it best.
-fn look_alike<'a>(index: &Index<'a>, object: &Object, reference: &OwnerReference) -> Option<&'a Arc<Object>> {
-    let fit = |owner: &Object| {
+/// Returns the object with the reference's UID. If there are several, returns the one that matches the reference best.
+fn best_uid_match<'a>(
+    index: &ObjectIndex<'a>,
+    object: &Object,
+    reference: &OwnerReference,
+) -> Option<&'a Arc<Object>> {
+    let score = |owner: &Object| {
         let kind = index.cluster.kinds.get(owner.kind).kind;
         let same_kind = u8::from(kind == reference.kind);
         let same_name = u8::from(owner.meta.name == reference.name);
@@ -74,20 +80,20 @@ fn look_alike<'a>(index: &Index<'a>, object: &Object, reference: &OwnerReference
     if reference.uid == Name::EMPTY {
         return None;
     }
-    // The first of those that fit equally well.
+    // The first candidate wins a tie.
     index
         .with_uid(reference.uid)
-        .take(LOOK_ALIKES)
+        .take(MAX_CANDIDATES)
         .fold(None, |best: Option<&Arc<Object>>, owner| match best {
-            Some(known) if fit(known) >= fit(owner) => Some(known),
+            Some(best) if score(best) >= score(owner) => Some(best),
             _ => Some(owner),
         })
 }
 
-/// The reference that leads to `owner`, otherwise as `reference` is; `None` where an object like this cannot be owned by
-/// it: an owner in another namespace, or a namespaced owner of something cluster-scoped.
+/// Returns `reference` changed to point to `owner`. Returns `None` if the owner's kind is not served, or if the owner
+/// is namespaced and `object` is not in its namespace.
 pub(super) fn corrected(
-    index: &Index<'_>,
+    index: &ObjectIndex<'_>,
     object: &Object,
     reference: &OwnerReference,
     owner: &Object,

@@ -1,109 +1,115 @@
+//! Derives fixes for a stuck object from its wait chain.
+
 use super::chain::Chain;
-use super::index::Index;
-use super::{Aim, Blocker, Edit, Fix, Link, ReferenceChange};
+use super::index::ObjectIndex;
+use super::{Blocker, Edit, Fix, FixGoal, Link, ReferenceChange};
 use crate::model::{Identity, Policy};
 use crate::object::{Facts, Name, Object, ObjectKey, OwnerReference};
 use crate::sorted::{dedup, sort_by_key};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Ways to let an object go that the chain holds, the least first: to deal with every cause, or with the object alone.
-pub(super) fn freeing(index: &Index<'_>, object: &Arc<Object>, chain: &Chain) -> Vec<Fix> {
-    let causes = from_causes(index, chain);
-    let own = if has_special_end(object) {
+/// Returns the fixes that let a stuck object be removed, smallest first. One resolves every root cause in the chain,
+/// and the other edits only the object itself.
+pub(super) fn removal_fixes(index: &ObjectIndex<'_>, object: &Arc<Object>, chain: &Chain) -> Vec<Fix> {
+    let causes = root_cause_edits(index, chain);
+    let own = if needs_finalization(object) {
         None
     } else {
-        from_object(object)
+        object_edits(object)
     };
-    let mut fixes: Vec<Fix> = causes.into_iter().chain(own).map(frees).collect();
-    // A tie goes to the causes, which the sort keeps in front.
+    let mut fixes: Vec<Fix> = causes.into_iter().chain(own).map(removal_fix).collect();
+    // The sort is stable, so the root-cause fix wins a tie.
     sort_by_key(&mut fixes, |fix| fix.edits.len());
     dedup(&mut fixes);
     fixes
 }
 
-fn frees(edits: Vec<Edit>) -> Fix {
+fn removal_fix(edits: Vec<Edit>) -> Fix {
     Fix {
-        aim: Aim::Frees,
+        aim: FixGoal::Frees,
         edits,
     }
 }
 
-/// Whether taking the object's own finalizers off would leave something behind that nobody looks after: the content of a
-/// namespace, the instances of a definition; or would have dependents collected that were to be orphaned.
-fn has_special_end(object: &Object) -> bool {
+/// Whether removing the object's own finalizers is harmful: it would leave behind a namespace's content or a CRD's
+/// custom resources, or let the garbage collector delete dependents that should be orphaned.
+fn needs_finalization(object: &Object) -> bool {
     matches!(object.facts, Facts::Namespace(_) | Facts::Crd(_)) || object.meta.has_finalizer(Name::ORPHAN)
 }
 
-/// The edits that deal with every cause; `None` where one cannot be dealt with by an edit.
-fn from_causes(index: &Index<'_>, chain: &Chain) -> Option<Vec<Edit>> {
-    if chain.more > 0 {
+/// Returns the edits that resolve every root cause, or `None` if any cause has no such edit.
+fn root_cause_edits(index: &ObjectIndex<'_>, chain: &Chain) -> Option<Vec<Edit>> {
+    if chain.omitted > 0 {
         return None;
     }
     let mut edits: Vec<Edit> = Vec::new();
     for link in chain.links.iter().filter(|link| link.is_cause) {
-        let edit = for_cause(index, link)?;
-        join(&mut edits, edit);
+        let edit = edit_for_link(index, link)?;
+        push_merged(&mut edits, edit);
     }
-    // A deletion takes off finalizers that an edit of the object would then put back.
+    // Delete last: a deletion removes finalizers that a later patch of the object would restore.
     sort_by_key(&mut edits, |edit| matches!(edit, Edit::Delete { .. }));
     (!edits.is_empty()).then_some(edits)
 }
 
-/// Adds an edit to others, as one with the one of the same kind that the object has already.
-fn join(edits: &mut Vec<Edit>, edit: Edit) {
-    for known in edits.iter_mut() {
-        match (known, &edit) {
+/// Adds an edit, merging it into an existing edit of the same type for the same object.
+fn push_merged(edits: &mut Vec<Edit>, edit: Edit) {
+    for existing in edits.iter_mut() {
+        match (existing, &edit) {
             (
                 Edit::RemoveFinalizers { object, finalizers },
                 Edit::RemoveFinalizers {
-                    object: same,
+                    object: other,
                     finalizers: more,
                 },
-            ) if object.key() == same.key() => return finalizers.extend(more),
+            ) if object.key() == other.key() => return finalizers.extend(more),
             (
                 Edit::References { object, changes },
                 Edit::References {
-                    object: same,
+                    object: other,
                     changes: more,
                 },
-            ) if object.key() == same.key() => return changes.extend(more),
-            (known, edit) if known == edit => return,
+            ) if object.key() == other.key() => return changes.extend(more),
+            (existing, edit) if existing == edit => return,
             _ => {}
         }
     }
     edits.push(edit);
 }
 
-pub(super) fn for_cause(index: &Index<'_>, link: &Link) -> Option<Edit> {
-    let of = find(index, &link.of)?;
-    let again = |force| Edit::Delete {
-        object: of.clone(),
+/// Returns the edit that resolves the link's blocker, if there is one.
+pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit> {
+    let waiter = find(index, &link.of)?;
+    let delete_again = |force| Edit::Delete {
+        object: waiter.clone(),
         policy: Policy::Background,
         force,
     };
     Some(match &link.blocker {
         Blocker::Finalizer(finalizer) => Edit::RemoveFinalizers {
-            object: of,
+            object: waiter,
             finalizers: alloc::vec![*finalizer],
         },
-        Blocker::Controller(Name::FOREGROUND_DELETION | Name::ORPHAN) | Blocker::Nothing => again(false),
-        Blocker::Deadlock(members) => unblock(find(index, members.first()?)?, of.meta.uid)?,
-        Blocker::UnmappedKind { dependent, .. } | Blocker::ScopeMismatch(dependent) => {
-            unblock(find(index, dependent)?, of.meta.uid)?
+        Blocker::Controller(Name::FOREGROUND_DELETION | Name::ORPHAN) | Blocker::Nothing => {
+            delete_again(false)
         }
-        Blocker::Refusal { dependent, .. } => without_invalid(find(index, dependent)?)?,
+        Blocker::Deadlock(cycle) => unblock(find(index, cycle.first()?)?, waiter.meta.uid)?,
+        Blocker::UnmappedKind { dependent, .. } | Blocker::ScopeMismatch(dependent) => {
+            unblock(find(index, dependent)?, waiter.meta.uid)?
+        }
+        Blocker::Refusal { dependent, .. } => repair_invalid_references(find(index, dependent)?)?,
         Blocker::Discovery(failure) => Edit::RepairDiscovery(*failure),
         Blocker::WholeDiscovery(_) => Edit::RepairWholeDiscovery,
         Blocker::SpecFinalizer(token) => Edit::Finalize {
-            namespace: of,
+            namespace: waiter,
             token: *token,
         },
         Blocker::Grace { .. }
         | Blocker::SilentNode(_)
         | Blocker::Unconfirmed(_)
         | Blocker::NoNode
-        | Blocker::NoKubelet => again(true),
+        | Blocker::NoKubelet => delete_again(true),
         Blocker::Controller(_)
         | Blocker::Condition(_)
         | Blocker::Dependent(_)
@@ -112,13 +118,17 @@ pub(super) fn for_cause(index: &Index<'_>, link: &Link) -> Option<Edit> {
     })
 }
 
-/// The edits of the object alone that let it go.
-fn from_object(object: &Arc<Object>) -> Option<Vec<Edit>> {
-    let ours = [Name::FOREGROUND_DELETION, Name::ORPHAN];
+/// Returns the edits that let the object be removed without changing any other object.
+fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
+    let gc_finalizers = [Name::FOREGROUND_DELETION, Name::ORPHAN];
     let finalizers = object.meta.finalizers.iter().copied();
-    let foreign: Vec<Name> = finalizers.filter(|one| !ours.contains(one)).collect();
-    let force = !object.meta.grace_is_over();
-    let collected = ours.iter().any(|&one| object.meta.has_finalizer(one));
+    let foreign: Vec<Name> = finalizers
+        .filter(|finalizer| !gc_finalizers.contains(finalizer))
+        .collect();
+    let force = !object.meta.grace_period_is_zero();
+    let has_gc_finalizer = gc_finalizers
+        .iter()
+        .any(|&finalizer| object.meta.has_finalizer(finalizer));
     let mut edits = Vec::new();
     if !foreign.is_empty() {
         edits.push(Edit::RemoveFinalizers {
@@ -126,7 +136,7 @@ fn from_object(object: &Arc<Object>) -> Option<Vec<Edit>> {
             finalizers: foreign,
         });
     }
-    if force || collected {
+    if force || has_gc_finalizer {
         edits.push(Edit::Delete {
             object: object.clone(),
             policy: Policy::Background,
@@ -136,12 +146,14 @@ fn from_object(object: &Arc<Object>) -> Option<Vec<Edit>> {
     (!edits.is_empty()).then_some(edits)
 }
 
-/// The references of `dependent` to `owner` no longer block. The collector compares only the last of the references to
-/// an owner with what it was (GC-18), so that nothing that is done to several is sure to reach it.
+/// Returns the edit that clears `blockOwnerDeletion` on the reference from `dependent` to `owner`.
+///
+/// Returns `None` if there are several such references. The garbage collector compares only the last one with its
+/// previous state (GC-18), so it might not notice the change.
 fn unblock(dependent: Arc<Object>, owner: Name) -> Option<Edit> {
     let references = dependent.meta.owner_references.iter().copied();
-    let named: Vec<OwnerReference> = references.filter(|reference| reference.uid == owner).collect();
-    let [reference] = named.as_slice() else {
+    let matching: Vec<OwnerReference> = references.filter(|reference| reference.uid == owner).collect();
+    let [reference] = matching.as_slice() else {
         return None;
     };
     let changes: Vec<(OwnerReference, ReferenceChange)> = reference
@@ -155,10 +167,10 @@ fn unblock(dependent: Arc<Object>, owner: Name) -> Option<Edit> {
     })
 }
 
-/// The references that the API server would refuse to store go, so that it takes patches of the object again (API-1).
-fn without_invalid(object: Arc<Object>) -> Option<Edit> {
+/// Returns the edit that removes or repairs invalid references, so that the API server accepts patches again (API-1).
+fn repair_invalid_references(object: Arc<Object>) -> Option<Edit> {
     let references = &object.meta.owner_references;
-    let incomplete = |reference: &OwnerReference| {
+    let is_invalid = |reference: &OwnerReference| {
         let OwnerReference {
             api_version,
             kind,
@@ -171,22 +183,24 @@ fn without_invalid(object: Arc<Object>) -> Option<Edit> {
     };
     let mut changes: Vec<(OwnerReference, ReferenceChange)> = references
         .iter()
-        .filter(|reference| incomplete(reference))
+        .filter(|reference| is_invalid(reference))
         .map(|&reference| (reference, ReferenceChange::Remove))
         .collect();
-    changes.extend(second_controllers(&object).map(|reference| (reference, ReferenceChange::Uncontrol)));
+    changes.extend(
+        extra_controller_references(&object).map(|reference| (reference, ReferenceChange::Uncontrol)),
+    );
     (!changes.is_empty()).then_some(Edit::References { object, changes })
 }
 
-/// The references after the first that name a controller.
-pub(super) fn second_controllers(object: &Object) -> impl Iterator<Item = OwnerReference> {
+/// Returns the controller references other than the first.
+pub(super) fn extra_controller_references(object: &Object) -> impl Iterator<Item = OwnerReference> {
     let references = object.meta.owner_references.iter().copied();
     references
         .filter(|reference| reference.controller == Some(true))
         .skip(1)
 }
 
-pub(super) fn find(index: &Index<'_>, identity: &Identity) -> Option<Arc<Object>> {
+pub(super) fn find(index: &ObjectIndex<'_>, identity: &Identity) -> Option<Arc<Object>> {
     let kind = index.cluster.kinds.known(identity.api_version, identity.kind)?;
     let key = ObjectKey {
         kind,

@@ -1,4 +1,4 @@
-//! What the protection finalizers of claims and volumes wait for.
+//! Finds what the protection finalizers of PersistentVolumeClaims and PersistentVolumes wait for.
 
 use crate::Map;
 use crate::controllers::kinds::{CLAIM, POD, VOLUME};
@@ -18,7 +18,7 @@ pub(super) fn users(world: &World) -> Users {
         .filter_map(|kind| world.cluster().kind_named(kind));
     if !kinds
         .flat_map(|kind| world.api().of_kind(kind))
-        .any(|one| one.meta.is_deleting())
+        .any(|object| object.meta.is_deleting())
     {
         return users;
     }

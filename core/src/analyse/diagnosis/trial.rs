@@ -1,8 +1,8 @@
 //! Simulates a fix, and compares the result with a baseline run in which nothing is done.
 
-use super::{Aim, Edit, Fix, live};
+use super::{Edit, Fix, FixGoal, live};
 use crate::analyse::ForecastRun;
-use crate::analyse::subject::Subject;
+use crate::analyse::object_id::ObjectId;
 use crate::job::Pace;
 use crate::model::{Effect, Policy, Rule};
 use crate::object::{Object, ObjectKey};
@@ -30,7 +30,7 @@ pub struct TrialResult {
     pub complete: bool,
 }
 
-/// Simulates a fix. `baseline` is a finished run without a question.
+/// Simulates a fix. `baseline` is a finished run that deleted nothing.
 ///
 /// The first stage applies the fix alone. The second applies the related fixes, and lets operators and kubelets finish
 /// the deletions that have started. It finds the deletions that no single fix causes.
@@ -38,7 +38,7 @@ pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &m
     // A fix that keeps an object has to come before the baseline's deletion of it.
     let is_deleted =
         |object: &Arc<Object>| live(baseline.world(), object).is_none_or(|now| now.meta.is_deleting());
-    let restarts = fix.aim != Aim::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);
+    let restarts = fix.aim != FixGoal::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);
     let mut run = if restarts {
         baseline.restarted(pace).await
     } else {
@@ -57,14 +57,14 @@ pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &m
             .world()
             .api()
             .objects()
-            .filter(|one| one.meta.is_deleting());
+            .filter(|object| object.meta.is_deleting());
         run.resume()
-            .start_operators(stuck.map(|one| one.meta.uid).collect());
+            .start_operators(stuck.map(|object| object.meta.uid).collect());
     }
     loop {
         run.run_in_slices(pace).await;
         compare(&mut result, baseline, &run, false, pace).await;
-        result.complete = run.parts().quiescent;
+        result.complete = run.view().quiescent;
         let (stops, version) = (stop_pods(baseline, &run), run.world().api().last_version());
         apply(&mut run, &stops, pace).await;
         if run.world().api().last_version() == version {
@@ -75,10 +75,11 @@ pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &m
 
 /// The forced deletions of the pods that terminate in `run` and not in the baseline.
 fn stop_pods(baseline: &ForecastRun, run: &ForecastRun) -> Vec<Edit> {
-    let was_active =
-        |object: &&Arc<Object>| live(baseline.world(), object).is_some_and(|one| !one.meta.is_deleting());
+    let was_active = |object: &&Arc<Object>| {
+        live(baseline.world(), object).is_some_and(|stored| !stored.meta.is_deleting())
+    };
     let objects = run.world().api().objects();
-    let pods = objects.filter(|one| one.meta.is_deleting() && !one.meta.grace_is_over());
+    let pods = objects.filter(|object| object.meta.is_deleting() && !object.meta.grace_period_is_zero());
     let stops = pods.filter(was_active).map(|pod| Edit::Delete {
         object: pod.clone(),
         policy: Policy::Background,
@@ -95,10 +96,10 @@ async fn compare(
     pace: &mut Pace,
 ) {
     result.destroyed.clear();
-    let parts = baseline.parts();
-    for object in parts.start {
+    let view = baseline.view();
+    for object in view.start {
         pace.spend(3).await;
-        if parts.outside.contains(&object.meta.uid) {
+        if view.assumed_uids.contains(&object.meta.uid) {
             continue;
         }
         let terminating = |run: &ForecastRun| live(run.world(), object).map(|now| now.meta.is_deleting());
@@ -127,12 +128,12 @@ async fn compare(
 
 fn destroys(run: &ForecastRun, volume: &Object) -> bool {
     let mut reasons = run
-        .parts()
-        .ledger
-        .get(Subject::of(volume))
+        .view()
+        .log
+        .get(ObjectId::of(volume))
         .into_iter()
         .flat_map(|entry| &entry.why);
-    reasons.any(|because| [Rule("CTL-15"), Rule("CTL-16")].contains(&because.rule))
+    reasons.any(|step| [Rule("CTL-15"), Rule("CTL-16")].contains(&step.rule))
 }
 
 /// Returns the objects whose edits were refused.

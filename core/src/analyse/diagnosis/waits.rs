@@ -1,8 +1,8 @@
 //! The wait graph of a finished run. Unlike the chains of findings, it is never truncated.
 
-use super::chain::{Surroundings, direct_links};
-use super::index::Index;
-use super::remedy::{find, for_cause};
+use super::chain::{ChainContext, direct_links};
+use super::index::ObjectIndex;
+use super::remedy::{edit_for_link, find};
 use super::{Blocker, Coverage, Edit, storage};
 use crate::Map;
 use crate::analyse::ForecastRun;
@@ -12,13 +12,12 @@ use crate::object::{Object, ObjectKey};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// One thing that a terminating object directly waits for.
+/// A direct blocker of a terminating object.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Wait {
     /// The terminating object, at the end of the run.
     pub object: Arc<Object>,
-    /// What it waits for.
     pub blocker: Blocker,
     /// The object that the blocker names.
     pub target: Option<Arc<Object>>,
@@ -48,26 +47,26 @@ impl Blocker {
 impl ForecastRun {
     /// The direct waits of every object that is still terminating.
     pub async fn waits(&self, pace: &mut Pace) -> Vec<Wait> {
-        let (parts, world) = (self.parts(), self.world());
+        let (view, world) = (self.view(), self.world());
         if !world.api().objects().any(|object| object.meta.is_deleting()) {
             return Vec::new();
         }
         let objects = world.api().objects().collect();
-        let around = Surroundings {
-            index: Index::new(world.cluster(), objects, parts.outside, Coverage::Dump, pace).await,
+        let context = ChainContext {
+            index: ObjectIndex::new(world.cluster(), objects, view.assumed_uids, Coverage::Dump, pace).await,
             users: &storage::users(world),
-            ledger: parts.ledger,
+            log: view.log,
             config: world.config(),
-            now: parts.began,
+            now: view.started_at,
             pods_first: false,
         };
-        let index = &around.index;
+        let index = &context.index;
         let terminating = index.objects.iter().filter(|object| object.meta.is_deleting());
         let waits = terminating.flat_map(|&object| {
-            direct_links(&around, object).into_iter().map(move |link| Wait {
+            direct_links(&context, object).into_iter().map(move |link| Wait {
                 object: object.clone(),
                 target: link.blocker.target().and_then(|target| find(index, target)),
-                edit: for_cause(index, &link),
+                edit: edit_for_link(index, &link),
                 blocker: link.blocker,
             })
         });

@@ -1,61 +1,58 @@
-use super::island::{islands, owner_of};
-use super::ledger::{Entry, Ledger};
-use super::run::{Parts, since};
-use super::subject::{Subject, Uids};
-use super::{Assumption, Baseline, Because, Fate, Reason, Verdict, WaitsFor};
+//! Derives the verdict for each object from the history and final state of a run.
+
+use super::object_id::{ObjectId, Uids};
+use super::ownership::{owner_of, rootless_objects};
+use super::run::{RunView, since};
+use super::run_log::{ObjectHistory, RunLog};
+use super::{Assumption, Baseline, ExplanationStep, Fate, Reason, Verdict, WaitsFor};
 use crate::job::Pace;
 use crate::model::Identity;
-use crate::object::{Facts, KnownFrom, Name, Object, ObjectKey, OwnerReference, Time};
+use crate::object::{Facts, KindSource, Name, Object, ObjectKey, OwnerReference, Time};
 use crate::sim::{Agent, Rule, World};
 use crate::sorted::{SortedSet, sort_by_key};
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// How far a chain of reasons is followed from owner to owner.
-const CHAIN: usize = 12;
+/// The maximum number of objects, from the dependent up through its owners, that an explanation covers.
+const MAX_EXPLANATION_DEPTH: usize = 12;
 
-/// The verdicts over everything that was there at the start or came later, without the untouched.
+/// Returns the verdicts for all initial and created objects, except untouched ones.
+/// Times are relative to `time_origin`.
 pub(super) async fn verdicts(
-    run: &Parts<'_>,
-    asked: Time,
+    run: &RunView<'_>,
+    time_origin: Time,
     baseline: Option<&Baseline>,
     pace: &mut Pace,
 ) -> Vec<Verdict> {
-    let Parts {
+    let RunView {
         start,
         world,
-        ledger,
-        outside,
+        log,
+        assumed_uids,
         quiescent,
         ..
     } = *run;
-    let known = Uids::of(start);
+    let initial_uids = Uids::of(start);
     pace.spend(start.len()).await;
-    let is_found = |subject: &Subject| {
-        known.contains(&subject.uid) && start.iter().any(|one| Subject::of(one) == *subject)
+    let is_initial = |id: &ObjectId| {
+        initial_uids.contains(&id.uid) && start.iter().any(|object| ObjectId::of(object) == *id)
     };
-    let mut created: Vec<Arc<Object>> = ledger
-        .subjects()
-        .filter_map(|subject| {
-            ledger
-                .get(subject)?
-                .created
-                .clone()
-                .filter(|_| !is_found(&subject))
-        })
+    let mut created: Vec<Arc<Object>> = log
+        .ids()
+        .filter_map(|id| log.get(id)?.created.clone().filter(|_| !is_initial(&id)))
         .collect();
     sort_by_key(&mut created, |object| object.meta.resource_version);
-    let end = End {
+    let final_state = FinalState {
         world,
-        ledger,
-        outside,
-        known,
-        islands: islands(&world.cluster().kinds, world.api(), pace).await,
-        due: if quiescent {
+        log,
+        assumed_uids,
+        initial_uids,
+        rootless_objects: rootless_objects(&world.cluster().kinds, world.api(), pace).await,
+        kubelet_deadlines: if quiescent {
             Map::default()
         } else {
-            kubelets_due(world)
+            kubelet_deadlines(world)
         },
         quiescent,
     };
@@ -63,56 +60,52 @@ pub(super) async fn verdicts(
     let mut verdicts = Vec::new();
     for object in start.iter().chain(&created) {
         pace.spend(2).await;
-        let requested = |entry: &Entry| {
-            entry
-                .why
-                .iter()
-                .any(|because| because.reason == Reason::Requested)
-        };
-        if outside.contains(&object.meta.uid) && !end.entry(object).is_some_and(requested) {
+        let requested = |entry: &ObjectHistory| entry.why.iter().any(|step| step.reason == Reason::Requested);
+        if assumed_uids.contains(&object.meta.uid) && !final_state.entry(object).is_some_and(requested) {
             continue;
         }
-        let (fate, at) = end.fate(object);
+        let (fate, at) = final_state.fate(object);
         if fate == Fate::Untouched {
             continue;
         }
         pace.spend(16).await;
-        let same = baseline.and_then(|baseline| baseline.fates.get(&Subject::of(object)));
-        let mut why = end.why(object, asked);
+        let baseline_fate = baseline.and_then(|baseline| baseline.fates.get(&ObjectId::of(object)));
+        let mut why = final_state.why(object, time_origin);
         why.shrink_to_fit();
         verdicts.push(Verdict {
             object: object.clone(),
             fate,
-            at: at.map(|at| since(asked, at)),
+            at: at.map(|at| since(time_origin, at)),
             why,
-            waits_for: end.waits_for(object, fate, &blocking),
-            assumes: end.assumes(object, fate),
-            anyway: same.is_some_and(|(same, _)| *same == fate),
+            waits_for: final_state.waits_for(object, fate, &blocking),
+            assumes: final_state.assumes(object, fate),
+            anyway: baseline_fate.is_some_and(|(baseline_fate, _)| *baseline_fate == fate),
         });
     }
     if world.config().is_snapshot() {
-        super::net_effect::reduce(&mut verdicts, world, &end.known, baseline);
+        super::net_effect::reduce(&mut verdicts, world, &final_state.initial_uids, baseline);
     }
     verdicts
 }
 
-struct End<'a> {
+/// The state at the end of a run.
+struct FinalState<'a> {
     world: &'a World,
-    ledger: &'a Ledger,
-    outside: &'a Set<Name>,
-    known: Uids,
-    islands: Set<ObjectKey>,
-    /// When which pod's kubelet confirms, where the run was cut off before.
-    due: Map<ObjectKey, Time>,
+    log: &'a RunLog,
+    assumed_uids: &'a Set<Name>,
+    initial_uids: Uids,
+    rootless_objects: Set<ObjectKey>,
+    /// If a limit stopped the run, the time at which each pod's kubelet would confirm its termination.
+    kubelet_deadlines: Map<ObjectKey, Time>,
     quiescent: bool,
 }
 
-impl End<'_> {
-    fn entry(&self, object: &Object) -> Option<&Entry> {
-        self.ledger.get(Subject::of(object))
+impl FinalState<'_> {
+    fn entry(&self, object: &Object) -> Option<&ObjectHistory> {
+        self.log.get(ObjectId::of(object))
     }
 
-    /// The object as it is stored now; `None` once it is gone, though another may have its name.
+    /// Returns the currently stored version of the object, or `None` if it was removed or replaced.
     fn stored(&self, object: &Object) -> Option<&Arc<Object>> {
         let stored = self.world.api().get(&object.key())?;
         (stored.meta.uid == object.meta.uid).then_some(stored)
@@ -121,20 +114,21 @@ impl End<'_> {
     fn fate(&self, object: &Object) -> (Fate, Option<Time>) {
         let entry = self.entry(object);
         let Some(now) = self.stored(object) else {
-            return (Fate::Deleted, entry.and_then(|entry| entry.removed));
+            return (Fate::Deleted, entry.and_then(|entry| entry.removed_at));
         };
         if now.meta.is_deleting() {
             return if self.quiescent {
                 (Fate::Stuck, None)
             } else {
-                (Fate::Deleting, self.due.get(&object.key()).copied())
+                (Fate::Deleting, self.kubelet_deadlines.get(&object.key()).copied())
             };
         }
-        if let Some(at) = entry.and_then(|entry| entry.reference_removed) {
+        if let Some(at) = entry.and_then(|entry| entry.reference_removed_at) {
             return (Fate::Orphaned, Some(at));
         }
-        let kept = entry.is_some_and(|entry| entry.kept.is_some());
-        if (!kept && self.obstacle(now).is_some()) || self.islands.contains(&object.key()) {
+        let kept = entry.is_some_and(|entry| entry.kept_at.is_some());
+        if (!kept && self.collection_obstacle(now).is_some()) || self.rootless_objects.contains(&object.key())
+        {
             return (Fate::Uncollectable, None);
         }
         let Some(entry) = entry else {
@@ -142,20 +136,21 @@ impl End<'_> {
         };
         if entry.created.is_some() {
             let at = entry.created_at.filter(|_| self.world.config().is_snapshot());
-            return (Fate::Created, at.or(entry.written));
+            return (Fate::Created, at.or(entry.written_at));
         }
-        if let Some(at) = entry.kept {
+        if let Some(at) = entry.kept_at {
             return (Fate::Kept, Some(at));
         }
-        match entry.written {
+        match entry.written_at {
             Some(at) => (Fate::Changed, Some(at)),
             None => (Fate::Untouched, None),
         }
     }
 
-    /// Why the collector can never decide about the object, and the reference that stops it: from the last attempt at
-    /// it, or, where only its virtual owner was ever attempted, from its references alone.
-    fn obstacle(&self, object: &Object) -> Option<(Reason, OwnerReference)> {
+    /// Returns why the garbage collector can never process the object, and the reference responsible.
+    ///
+    /// Uses the last attempt to delete the object. If only its virtual owner was attempted, inspects its references.
+    fn collection_obstacle(&self, object: &Object) -> Option<(Reason, OwnerReference)> {
         if let Some(blocked) = self.entry(object).and_then(|entry| entry.blocked) {
             return Some(blocked);
         }
@@ -172,47 +167,45 @@ impl End<'_> {
             };
             Some((reason, *reference))
         });
-        let lives = |reference: &OwnerReference| owner_of(kinds, api, reference, namespace).is_some();
-        obstacle.filter(|_| !object.meta.owner_references.iter().any(lives))
+        let owner_exists = |reference: &OwnerReference| owner_of(kinds, api, reference, namespace).is_some();
+        obstacle.filter(|_| !object.meta.owner_references.iter().any(owner_exists))
     }
 
-    /// What happened to the object, then why the first owner that this was about went, and so on.
-    fn why(&self, object: &Object, asked: Time) -> Vec<Because> {
+    /// Returns the object's own explanation, followed by that of the first owner that caused its deletion, and so on.
+    fn why(&self, object: &Object, time_origin: Time) -> Vec<ExplanationStep> {
         let kinds = &self.world.cluster().kinds;
-        let mut chain: Vec<Because> = Vec::new();
-        let mut seen: Vec<Subject> = Vec::with_capacity(CHAIN);
-        let mut next: Option<(Subject, Option<Identity>)> = Some((Subject::of(object), None));
-        while let Some((subject, of)) = next.take() {
-            if seen.len() == CHAIN || seen.contains(&subject) {
+        let mut chain: Vec<ExplanationStep> = Vec::new();
+        let mut seen: Vec<ObjectId> = Vec::with_capacity(MAX_EXPLANATION_DEPTH);
+        let mut next: Option<(ObjectId, Option<Identity>)> = Some((ObjectId::of(object), None));
+        while let Some((id, of)) = next.take() {
+            if seen.len() == MAX_EXPLANATION_DEPTH || seen.contains(&id) {
                 break;
             }
-            seen.push(subject);
-            let Some(entry) = self.ledger.get(subject) else {
+            seen.push(id);
+            let Some(entry) = self.log.get(id) else {
                 break;
             };
             let from = chain.len();
-            chain.extend(entry.why.iter().map(|because| Because {
+            chain.extend(entry.why.iter().map(|step| ExplanationStep {
                 of,
-                at: since(asked, because.at),
-                ..because.clone()
+                at: since(time_origin, step.at),
+                ..step.clone()
             }));
-            if let Some(cause) = self.world.cause_of(subject.uid)
-                && let Some(first) = chain[from..]
-                    .iter_mut()
-                    .find(|because| because.rule.is_of_reconciler())
+            if let Some(cause) = self.world.cause_of(id.uid)
+                && let Some(first) = chain[from..].iter_mut().find(|step| step.rule.is_of_reconciler())
             {
                 first.refs.push(self.identity(cause));
             }
-            let gone =
-                |because: &&Because| matches!(because.reason, Reason::OwnersAbsent | Reason::OwnerWaits);
+            let is_caused_by_owner =
+                |step: &&ExplanationStep| matches!(step.reason, Reason::OwnersAbsent | Reason::OwnerWaits);
             next = chain[from..]
                 .iter()
-                .find(gone)
-                .and_then(|because| because.refs.first())
-                .and_then(|owner| Some((Subject::of_identity(kinds, owner)?, Some(*owner))));
+                .find(is_caused_by_owner)
+                .and_then(|step| step.refs.first())
+                .and_then(|owner| Some((ObjectId::of_identity(kinds, owner)?, Some(*owner))));
         }
         let obstacle = if chain.is_empty() {
-            self.obstacle(object)
+            self.collection_obstacle(object)
         } else {
             None
         };
@@ -223,7 +216,7 @@ impl End<'_> {
                 "GC-39"
             });
             let refs = alloc::vec![Identity::of_reference(&reference, object.meta.namespace)];
-            chain.push(Because {
+            chain.push(ExplanationStep {
                 of: None,
                 rule,
                 reason,
@@ -242,7 +235,7 @@ impl End<'_> {
     ) -> Vec<WaitsFor> {
         let mut waits = Vec::new();
         if fate == Fate::Uncollectable {
-            if let Some((Reason::UnmappedOwner, reference)) = self.obstacle(object) {
+            if let Some((Reason::UnmappedOwner, reference)) = self.collection_obstacle(object) {
                 let OwnerReference {
                     api_version, kind, ..
                 } = reference;
@@ -257,20 +250,20 @@ impl End<'_> {
             match finalizer {
                 Name::FOREGROUND_DELETION if blocking.contains_key(&object.meta.uid) => {
                     let dependents = blocking[&object.meta.uid].iter();
-                    waits.extend(dependents.map(|one| WaitsFor::Dependent(self.identity(one))));
+                    waits.extend(dependents.map(|dependent| WaitsFor::Dependent(self.identity(dependent))));
                 }
                 _ => waits.push(WaitsFor::Finalizer(finalizer)),
             }
-            // What these finalizers themselves wait for.
+            // Add what these finalizers wait for in turn.
             if finalizer == Name::CUSTOM_RESOURCE_CLEANUP {
                 let instances = self.instances(now);
-                waits.extend(instances.map(|one| WaitsFor::Instance(self.identity(one))));
+                waits.extend(instances.map(|instance| WaitsFor::Instance(self.identity(instance))));
             } else if finalizer == Name::ORPHAN {
                 let refusals = self.entry(object).into_iter().flat_map(|entry| &entry.refusals);
                 waits.extend(refusals.map(|refusal| WaitsFor::Refusal(refusal.dependent)));
             }
         }
-        if !now.meta.grace_is_over() {
+        if !now.meta.grace_period_is_zero() {
             waits.push(match &now.facts {
                 Facts::Pod(pod) if pod.node == Name::EMPTY => WaitsFor::NoNode,
                 Facts::Pod(pod) if self.world.is_silent(pod.node) => WaitsFor::SilentNode(pod.node),
@@ -285,9 +278,9 @@ impl End<'_> {
         waits
     }
 
-    /// The instances that are left of the kind that `definition` defines.
-    fn instances(&self, definition: &Object) -> impl Iterator<Item = &Arc<Object>> {
-        let kind = match definition.facts {
+    /// Returns the remaining custom resources of the kind that `crd` defines.
+    fn instances(&self, crd: &Object) -> impl Iterator<Item = &Arc<Object>> {
+        let kind = match crd.facts {
             Facts::Crd(facts) => facts.defines,
             _ => None,
         };
@@ -302,7 +295,7 @@ impl End<'_> {
     fn assumes(&self, object: &Object, fate: Fate) -> Vec<Assumption> {
         let kinds = &self.world.cluster().kinds;
         let mut assumes = SortedSet::new();
-        if kinds.get(object.kind).known_from == KnownFrom::Objects {
+        if kinds.get(object.kind).known_from == KindSource::Objects {
             assumes.insert(Assumption::KindFromObjects(object.kind));
         }
         for reference in &object.meta.owner_references {
@@ -311,7 +304,7 @@ impl End<'_> {
             if guessed.contains(&(object.meta.uid, uid)) {
                 assumes.insert(Assumption::OwnerGuessed { kind, name, uid });
             }
-            let crd_deleted = self.known.contains(&uid)
+            let crd_deleted = self.initial_uids.contains(&uid)
                 && kinds
                     .known(reference.api_version, kind)
                     .is_some_and(|id| !kinds.get(id).is_served());
@@ -320,16 +313,16 @@ impl End<'_> {
                     api_version: reference.api_version,
                     kind,
                 });
-            } else if self.outside.contains(&uid) {
+            } else if self.assumed_uids.contains(&uid) {
                 assumes.insert(Assumption::OwnerExists { kind, name, uid });
-            } else if !self.known.contains(&uid) && self.known.contains(&object.meta.uid) {
+            } else if !self.initial_uids.contains(&uid) && self.initial_uids.contains(&object.meta.uid) {
                 assumes.insert(Assumption::OwnerOutside { kind, name, uid });
             }
         }
         let now = self.stored(object);
         if fate == Fate::Stuck {
             for &finalizer in now.into_iter().flat_map(|now| &now.meta.finalizers) {
-                let collectors = [
+                let is_built_in = [
                     Name::FOREGROUND_DELETION,
                     Name::ORPHAN,
                     Name::CUSTOM_RESOURCE_CLEANUP,
@@ -339,23 +332,27 @@ impl End<'_> {
                     self.world.config(),
                     self.world.cluster().names.text(finalizer),
                 );
-                if !collectors && !simulated {
+                if !is_built_in && !simulated {
                     assumes.insert(Assumption::FinalizerStays(finalizer));
                 }
             }
         }
         if let Facts::Pod(facts) = &object.facts {
             let graceful = facts.node != Name::EMPTY && !facts.phase.is_finished();
-            let moves = matches!(fate, Fate::Deleted | Fate::Deleting | Fate::Stuck);
+            let is_deleted = matches!(fate, Fate::Deleted | Fate::Deleting | Fate::Stuck);
             let config = self.world.config();
-            let answers = config.kubelet && !self.world.is_silent(facts.node);
-            if graceful && moves && answers && !config.unconfirmed_pods.contains(&object.meta.uid) {
-                let asked = self.entry(object).and_then(|entry| entry.grace_s);
-                let grace_s = asked.or(object.meta.deletion_grace_period_s);
+            let kubelet_responds = config.kubelet && !self.world.is_silent(facts.node);
+            if graceful
+                && is_deleted
+                && kubelet_responds
+                && !config.unconfirmed_pods.contains(&object.meta.uid)
+            {
+                let requested_s = self.entry(object).and_then(|entry| entry.grace_s);
+                let grace_s = requested_s.or(object.meta.deletion_grace_period_s);
                 assumes.insert(Assumption::PodUsesGrace(
                     grace_s.unwrap_or(facts.termination_grace_period_s),
                 ));
-            } else if graceful && moves {
+            } else if graceful && is_deleted {
                 assumes.insert(Assumption::NoKubelet);
             }
         }
@@ -363,7 +360,7 @@ impl End<'_> {
     }
 }
 
-fn kubelets_due(world: &World) -> Map<ObjectKey, Time> {
+fn kubelet_deadlines(world: &World) -> Map<ObjectKey, Time> {
     let kubelets = world.agents().iter().filter_map(|(due, agent)| match agent {
         Agent::Kubelet(key) => Some((key, due)),
         Agent::Finalizer { .. } | Agent::CrdCleanup(_) | Agent::PodStart(_) => None,

@@ -1,17 +1,20 @@
-use super::subject::Uids;
+//! Assumptions about the parts of a cluster that a dump does not show.
+
+use super::object_id::Uids;
 use crate::Set;
 use crate::model::Cluster;
 use crate::object::{Duration, Facts, KindId, List, Name, Object, ObjectMeta, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The owners that references name and a dump does not hold though it may simply not have been asked for them: those
-/// of served kinds of which there is no object at all. They are taken as existing, since nobody prints pods to say
-/// that there are no ReplicaSets; every verdict that leans on one says so.
-pub fn owners_outside(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Object>> {
+/// Returns placeholders for referenced owners whose kind is served, but has no objects in the dump.
+///
+/// Such owners are assumed to exist, because a dump of only pods does not imply that there are no ReplicaSets. Verdicts
+/// that depend on one report [`Assumption::OwnerExists`](super::Assumption::OwnerExists).
+pub fn assumed_owners(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Object>> {
     let seen_kinds: Set<KindId> = objects.iter().map(|object| object.kind).collect();
     let (dumped, mut assumed) = (Uids::of(objects), Set::default());
-    let mut outside = Vec::new();
+    let mut placeholders = Vec::new();
     for object in objects {
         let references = object.meta.owner_references.iter();
         for reference in references.filter(|reference| !dumped.contains(&reference.uid)) {
@@ -23,7 +26,7 @@ pub fn owners_outside(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Obj
             if seen_kinds.contains(&kind) || impossible || !assumed.insert(reference.uid) {
                 continue;
             }
-            outside.push(Arc::new(Object {
+            placeholders.push(Arc::new(Object {
                 kind,
                 meta: ObjectMeta {
                     name: reference.name,
@@ -41,19 +44,19 @@ pub fn owners_outside(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Obj
             }));
         }
     }
-    outside
+    placeholders
 }
 
-/// How long after the end of its grace period a pod may still be there while its kubelet is well.
-const OVERDUE: Duration = Duration::from_secs(60);
+/// How long a pod can remain after its grace period ends if its kubelet is healthy.
+const OVERDUE_AFTER: Duration = Duration::from_secs(60);
 
-/// uids of the pods that should have been confirmed to have stopped long before the moment of the dump, and were not:
-/// whatever keeps their kubelets from it will go on doing so.
+/// Returns the UIDs of the pods whose grace period ended long before the dump was taken. Their kubelets are assumed
+/// never to confirm their termination.
 pub fn unconfirmed_pods<'a>(objects: impl Iterator<Item = &'a Object>) -> Set<Name> {
     let overdue = |pod: &&Object| {
         let ended = pod.meta.deletion_timestamp;
-        let waits = matches!(pod.facts, Facts::Pod(_)) && !pod.meta.grace_is_over();
-        waits && ended.is_some_and(|at| at + OVERDUE < Time::START)
+        let awaits_kubelet = matches!(pod.facts, Facts::Pod(_)) && !pod.meta.grace_period_is_zero();
+        awaits_kubelet && ended.is_some_and(|at| at + OVERDUE_AFTER < Time::START)
     };
     objects.filter(overdue).map(|pod| pod.meta.uid).collect()
 }

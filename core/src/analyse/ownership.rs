@@ -1,3 +1,5 @@
+//! Resolves owner references, and finds objects that only an ownership cycle keeps alive.
+
 use crate::apiserver::ApiServer;
 use crate::job::Pace;
 use crate::object::{Kinds, Name, Object, ObjectKey, OwnerReference};
@@ -5,8 +7,7 @@ use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The stored object that a reference of an object in `namespace` leads to: the one at its coordinates, if that has
-/// its uid (GC-39).
+/// Returns the stored owner whose key and UID match `reference`, for a dependent in `namespace` (GC-39).
 pub(super) fn owner_of<'a>(
     kinds: &Kinds,
     api: &'a ApiServer,
@@ -27,9 +28,9 @@ pub(super) fn owner_of<'a>(
     (owner.meta.uid == reference.uid).then_some(owner)
 }
 
-/// The objects that live only because they own each other: no chain of owners leads from any of them to an object
-/// without owners.
-pub(super) async fn islands(kinds: &Kinds, api: &ApiServer, pace: &mut Pace) -> Set<ObjectKey> {
+/// Returns the objects from which no chain of owners leads to an object without existing owners. Each one is in an
+/// ownership cycle, or is a transitive dependent of one.
+pub(super) async fn rootless_objects(kinds: &Kinds, api: &ApiServer, pace: &mut Pace) -> Set<ObjectKey> {
     let mut unreached: Map<ObjectKey, &Object> = Map::default();
     for object in api.objects() {
         if !is_near_root(kinds, api, object) {
@@ -38,25 +39,26 @@ pub(super) async fn islands(kinds: &Kinds, api: &ApiServer, pace: &mut Pace) -> 
         pace.spend(2).await;
     }
     let mut dependents: Map<ObjectKey, Vec<ObjectKey>> = Map::default();
-    let mut open: Vec<ObjectKey> = Vec::new();
+    let mut reached: Vec<ObjectKey> = Vec::new();
     for (&key, object) in &unreached {
         for owner in owners(kinds, api, object) {
             if unreached.contains_key(&owner.key()) {
                 dependents.entry(owner.key()).or_default().push(key);
             } else {
-                open.push(key);
+                reached.push(key);
             }
         }
     }
-    while let Some(key) = open.pop() {
+    while let Some(key) = reached.pop() {
         if unreached.remove(&key).is_some() {
-            open.extend(dependents.get(&key).into_iter().flatten());
+            reached.extend(dependents.get(&key).into_iter().flatten());
         }
     }
     unreached.into_keys().collect()
 }
 
-/// Whether a few first owners lead to an object without owners. This is true of nearly every object, and needs no memory.
+/// Whether following the first existing owner a few times leads to an object without one. This fast path covers nearly
+/// every object and does not allocate.
 fn is_near_root(kinds: &Kinds, api: &ApiServer, object: &Object) -> bool {
     const DEPTH: usize = 6;
     let mut chain = core::iter::successors(Some(object), |object| owners(kinds, api, object).next());

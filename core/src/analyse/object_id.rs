@@ -1,9 +1,11 @@
+//! Identifies objects within a run.
+
 use crate::model::Identity;
 use crate::object::{Kinds, Name, Object, ObjectKey};
 use crate::queue::BitSet;
 use alloc::sync::Arc;
 
-/// The uids of a list of objects.
+/// The UIDs of a list of objects.
 pub(super) struct Uids(BitSet);
 
 impl Uids {
@@ -20,24 +22,24 @@ impl Uids {
     }
 }
 
-/// One object of a run: where it is stored and with which uid. Neither alone tells objects apart: a namesake may come
-/// after it, and a dump may hold two objects with one uid.
+/// Identifies an object by key and UID. Neither is sufficient alone: an object can be recreated with the same name, and
+/// a dump can have two objects with the same UID.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Subject {
+pub(super) struct ObjectId {
     pub(super) key: ObjectKey,
     pub(super) uid: Name,
 }
 
-impl Subject {
+impl ObjectId {
     pub(super) fn of(object: &Object) -> Self {
-        Subject {
+        ObjectId {
             key: object.key(),
             uid: object.meta.uid,
         }
     }
 
-    /// The object that the collector calls so; `None` for a kind that nothing defines. It gives owners the namespace of
-    /// their dependent, which those of cluster-scoped kinds do not have.
+    /// Resolves an identity from the garbage collector, or returns `None` for an unknown kind. The collector gives an
+    /// owner the namespace of its dependent, so the namespace is cleared for cluster-scoped kinds.
     pub(super) fn of_identity(kinds: &Kinds, identity: &Identity) -> Option<Self> {
         let kind = kinds.known(identity.api_version, identity.kind)?;
         let namespace = if kinds.get(kind).is_namespaced() {
@@ -45,7 +47,7 @@ impl Subject {
         } else {
             Name::EMPTY
         };
-        Some(Subject {
+        Some(ObjectId {
             key: ObjectKey {
                 kind,
                 namespace,

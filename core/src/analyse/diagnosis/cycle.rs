@@ -1,0 +1,119 @@
+//! Finds cycles of owner references.
+
+use super::index::ObjectIndex;
+use crate::job::Pace;
+use crate::sorted::sort;
+use alloc::vec::Vec;
+
+/// Returns the ownership cycles, each as a sorted list of positions in `index`.
+pub(super) async fn cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<u32>> {
+    let count = index.objects.len();
+    let owners = |position: u32| {
+        let object = index.at(position);
+        let references = object.meta.owner_references.iter();
+        references.filter_map(move |reference| index.owner(reference, object.meta.namespace))
+    };
+    // Topologically remove the objects that no cycle leads to (Kahn's algorithm). This removes nearly all of them.
+    let mut pending_owners: Vec<u32> = alloc::vec![0; count];
+    let mut ready: Vec<u32> = Vec::new();
+    let mut edges: Vec<(u32, u32)> = Vec::new();
+    for position in 0..count as u32 {
+        pace.spend(1).await;
+        for owner in owners(position) {
+            edges.push((owner, position));
+            pending_owners[position as usize] += 1;
+        }
+        if pending_owners[position as usize] == 0 {
+            ready.push(position);
+        }
+    }
+    sort(&mut edges);
+    pace.spend(count).await;
+    while let Some(owner) = ready.pop() {
+        pace.spend(1).await;
+        let from = edges.partition_point(|edge| edge.0 < owner);
+        for &(_, dependent) in edges[from..].iter().take_while(|edge| edge.0 == owner) {
+            let pending = &mut pending_owners[dependent as usize];
+            *pending -= 1;
+            if *pending == 0 {
+                ready.push(dependent);
+            }
+        }
+    }
+    let remaining: Vec<u32> = (0..count as u32)
+        .filter(|&position| pending_owners[position as usize] > 0)
+        .collect();
+    let mut components = components(&remaining, count, owners);
+    components.retain(|component| match component.as_slice() {
+        [only] => owners(*only).any(|owner| owner == *only),
+        _ => true,
+    });
+    for component in &mut components {
+        sort(component);
+    }
+    sort(&mut components);
+    components
+}
+
+/// Returns the strongly connected components among `nodes`, using Tarjan's algorithm. It is iterative because an
+/// ownership chain can be long enough to overflow the stack.
+fn components<I: Iterator<Item = u32>>(
+    nodes: &[u32],
+    count: usize,
+    next: impl Fn(u32) -> I,
+) -> Vec<Vec<u32>> {
+    const UNSEEN: u32 = u32::MAX;
+    let mut visit_order: Vec<u32> = alloc::vec![UNSEEN; count];
+    let mut low_link: Vec<u32> = alloc::vec![UNSEEN; count];
+    let mut on_stack: Vec<bool> = alloc::vec![false; count];
+    let mut is_node: Vec<bool> = alloc::vec![false; count];
+    for &node in nodes {
+        is_node[node as usize] = true;
+    }
+    let mut stack: Vec<u32> = Vec::new();
+    let mut found = Vec::new();
+    let mut counter = 0;
+    for &root in nodes {
+        if visit_order[root as usize] != UNSEEN {
+            continue;
+        }
+        let mut work: Vec<(u32, Vec<u32>)> = Vec::new();
+        let mut enter = Some(root);
+        loop {
+            if let Some(node) = enter.take() {
+                visit_order[node as usize] = counter;
+                low_link[node as usize] = counter;
+                counter += 1;
+                stack.push(node);
+                on_stack[node as usize] = true;
+                let neighbours = next(node).filter(|&other| is_node[other as usize]);
+                work.push((node, neighbours.collect()));
+            }
+            let Some((node, neighbours)) = work.last_mut() else {
+                break;
+            };
+            let node = *node;
+            if let Some(other) = neighbours.pop() {
+                if visit_order[other as usize] == UNSEEN {
+                    enter = Some(other);
+                } else if on_stack[other as usize] {
+                    low_link[node as usize] = low_link[node as usize].min(visit_order[other as usize]);
+                }
+                continue;
+            }
+            work.pop();
+            if let Some((parent, _)) = work.last() {
+                low_link[*parent as usize] = low_link[*parent as usize].min(low_link[node as usize]);
+            }
+            if low_link[node as usize] == visit_order[node as usize] {
+                let from = stack.iter().rposition(|&other| other == node).unwrap_or(0);
+                let component = stack.split_off(from);
+                for &popped in &component {
+                    on_stack[popped as usize] = false;
+                }
+                found.push(component);
+            }
+        }
+    }
+    found
+}
