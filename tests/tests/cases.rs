@@ -1,18 +1,26 @@
-//! The cases of `tests/cases` as scenarios: each `*.scenario.yaml` is run, and what its `*.expect.json` says beside the
-//! scenario's own expectations is compared: every object that is left, every one that is not, Events, and calls.
+//! Runs each `tests/cases/*.scenario.yaml`, and checks its own expectations and those in its `*.expect.json`.
 //!
-//! Members of `*.expect.json`: `final` (`ref`, `finalizers`, `deleting`, `owners` as `Kind name`) and `absent` together
-//! name every object; `events` are all Events; `calls` are among the calls, in order (an empty list: the controllers
-//! made none); `namespaces` says of some what they are like in the end (`phase`, `specFinalizers`, `conditions` as
-//! type to `status reason`); `refused` are all actions that were refused (`verb ref code reason rule`); `order: fair` says that the end depends on the order of steps, else it is the same for random ones;
-//! `known_failure` must fail.
+//! Fields of `*.expect.json`:
 //!
-//! Of nodes: `taints` are all taints that are left, by node; `ready` is what Ready says in the end, by node; `evictions`
-//! are all NoExecute taints that were put, in order, as node, and between which seconds; `zones` is what the last
-//! judgement of each zone says (`state`, `qps`, `notReady`, `size`); `passed` are states that a zone was in at some time;
-//! `pods` says how many pods there are in the end on the nodes whose names begin so; `turns` is how often a node became Unknown, at least
-//! and at most.
+//! - `final` (`ref`, `finalizers`, `deleting`, `owners` as `Kind name`) and `absent`: together, every object.
+//! - `events`: all Events.
+//! - `calls`: a subsequence of the controllers' calls. An empty list means that they made none.
+//! - `namespaces`: the final `phase`, `specFinalizers` and `conditions` (type to `status reason`) of some namespaces.
+//! - `refused`: all refused actions, as `verb ref code reason rule`.
+//! - `order: fair`: the result depends on the order of steps, so random schedules are not run.
+//! - `known_failure`: the reason why the case must fail.
+//!
+//! Fields for nodes:
+//!
+//! - `taints`: all remaining taints, by node.
+//! - `ready`: the final status of the Ready condition, by node.
+//! - `evictions`: all added NoExecute taints in order, as `[node, earliest second, latest second]`.
+//! - `zones`: the last evaluation of each zone (`state`, `qps`, `notReady`, `size`).
+//! - `passed`: states that a zone was in at some point, by zone.
+//! - `pods`: the final number of pods, by prefix of the node name.
+//! - `turns`: how often a node became Unknown, as `[minimum, maximum]`, by node.
 
+use crate::support::data_path;
 use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_formats::input::Source;
@@ -23,12 +31,12 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-/// How many random orders each case is run in, too.
+/// How many random schedules each case runs under, in addition to the fair one.
 const RANDOM_ORDERS: u64 = 8;
 
 #[test]
-fn cases() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("cases");
+fn all_cases_meet_their_expectations() {
+    let directory = data_path("cases");
     let mut scenarios: Vec<PathBuf> = std::fs::read_dir(&directory)
         .expect("the directory is readable")
         .map(|entry| entry.expect("the entry is readable").path())
@@ -43,7 +51,7 @@ fn cases() {
             .unwrap_or_default()
             .to_string_lossy()
             .into_owned();
-        if let Err(difference) = case(path) {
+        if let Err(difference) = check_case(path) {
             failures.push(format!("{name}:\n  {difference}"));
         }
     }
@@ -55,17 +63,17 @@ fn cases() {
     );
 }
 
-fn case(path: &Path) -> Result<(), String> {
-    let beside = path.to_string_lossy().replace(".scenario.yaml", ".expect.json");
-    let expected = match std::fs::read_to_string(&beside) {
-        Ok(text) => serde_json::from_str(&text).map_err(|error| format!("{beside}: {error}"))?,
+fn check_case(path: &Path) -> Result<(), String> {
+    let expect_path = path.to_string_lossy().replace(".scenario.yaml", ".expect.json");
+    let expected = match std::fs::read_to_string(&expect_path) {
+        Ok(text) => serde_json::from_str(&text).map_err(|error| format!("{expect_path}: {error}"))?,
         Err(_) => Value::Null,
     };
     let result = run(path, &expected);
     match (expected["known_failure"].as_str(), result) {
         (None, result) => result,
         (Some(_), Err(_)) => Ok(()),
-        (Some(why), Ok(())) => Err(format!("passes now: take off known_failure ({why})")),
+        (Some(reason), Ok(())) => Err(format!("passes now: remove known_failure ({reason})")),
     }
 }
 
@@ -104,48 +112,54 @@ fn read(path: &Path) -> Result<Scenario, String> {
     read_scenario(source, &mut load, Limits::default()).map_err(|error| error.to_string())
 }
 
-/// `in_time` is false for random orders, in which times are others.
+/// `check_timing` is false for random schedules, under which times and Events differ.
 fn compare(
     scenario: &Scenario,
     result: &ScenarioResult,
     expected: &Value,
-    in_time: bool,
+    check_timing: bool,
 ) -> Result<(), String> {
-    let mut wrong = Vec::new();
+    let mut mismatches = Vec::new();
     if !result.quiescent {
-        wrong.push(format!("no rest after {} steps", result.steps));
+        mismatches.push(format!("not quiescent after {} steps", result.steps));
     }
-    for (expectation, stated) in result.expectations.iter().zip(&scenario.expectations) {
-        if !expectation.ok && (in_time || stated.at.is_none()) {
+    for (expectation, declared) in result.expectations.iter().zip(&scenario.expectations) {
+        if !expectation.ok && (check_timing || declared.at.is_none()) {
             let (reference, expected, actual) =
                 (&expectation.reference, &expectation.expected, &expectation.actual);
-            wrong.push(format!("{reference}: expected {expected}; actual {actual}"));
+            mismatches.push(format!("{reference}: expected {expected}; actual {actual}"));
         }
     }
     if let Some(objects) = expected["final"].as_array() {
-        compare_objects(scenario, result, objects, &texts(&expected["absent"]), &mut wrong);
+        compare_objects(
+            scenario,
+            result,
+            objects,
+            &strings(&expected["absent"]),
+            &mut mismatches,
+        );
     }
-    for (reference, about) in expected["namespaces"].as_object().into_iter().flatten() {
-        compare_namespace(result, reference, about, &mut wrong);
+    for (reference, expected_state) in expected["namespaces"].as_object().into_iter().flatten() {
+        compare_namespace(result, reference, expected_state, &mut mismatches);
     }
     if let Some(refused) = expected["refused"].as_array() {
-        let ours: Vec<String> = result
+        let actual: Vec<String> = result
             .refused
             .iter()
-            .map(|one| {
-                let reason = one.reason.unwrap_or_default();
+            .map(|refusal| {
+                let reason = refusal.reason.unwrap_or_default();
                 format!(
                     "{} {} {} {reason} {}",
-                    one.verb, one.reference, one.code, one.rule
+                    refusal.verb, refusal.reference, refusal.code, refusal.rule
                 )
             })
             .collect();
-        if refused.iter().filter_map(Value::as_str).ne(ours.iter()) {
-            wrong.push(format!("refused: ours {ours:?}, expected {refused:?}"));
+        if refused.iter().filter_map(Value::as_str).ne(actual.iter()) {
+            mismatches.push(format!("refused: actual {actual:?}, expected {refused:?}"));
         }
     }
-    if let (Some(events), true) = (expected["events"].as_array(), in_time) {
-        let ours: Vec<String> = result
+    if let (Some(events), true) = (expected["events"].as_array(), check_timing) {
+        let actual: Vec<String> = result
             .events
             .iter()
             .map(|event| format!("{} {} {}", event.event_type, event.reason, event.reference))
@@ -155,17 +169,17 @@ fn compare(
             .filter_map(Value::as_str)
             .map(str::to_owned)
             .collect();
-        if ours != events {
-            wrong.push(format!("events: ours {:?}, expected {events:?}", result.events));
+        if actual != events {
+            mismatches.push(format!("events: actual {:?}, expected {events:?}", result.events));
         }
     }
     if let Some(calls) = expected["calls"].as_array() {
-        compare_calls(result, calls, &mut wrong);
+        compare_calls(result, calls, &mut mismatches);
     }
-    if wrong.is_empty() {
+    if mismatches.is_empty() {
         Ok(())
     } else {
-        Err(wrong.join("\n  "))
+        Err(mismatches.join("\n  "))
     }
 }
 
@@ -177,10 +191,10 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             nodes.insert(names.text(object.meta.name), facts);
         }
     }
-    let mut wrong = Vec::new();
-    let mut same = |what: &str, ours: Value, expected: &Value| {
-        if !expected.is_null() && ours != *expected {
-            wrong.push(format!("{what}: ours {ours}, expected {expected}"));
+    let mut mismatches = Vec::new();
+    let mut check_equal = |what: &str, actual: Value, expected: &Value| {
+        if !expected.is_null() && actual != *expected {
+            mismatches.push(format!("{what}: actual {actual}, expected {expected}"));
         }
     };
     let taints = nodes.iter().filter(|(_, facts)| !facts.taints.is_empty());
@@ -188,27 +202,27 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
         let text = |taint: &kubeloupe_core::object::Taint| {
             format!("{}:{}", names.text(taint.key), names.text(taint.effect))
         };
-        let mut texts: Vec<String> = facts.taints.iter().map(text).collect();
-        texts.sort();
-        (node, texts)
+        let mut strings: Vec<String> = facts.taints.iter().map(text).collect();
+        strings.sort();
+        (node, strings)
     });
     let taints: BTreeMap<_, _> = taints.collect();
-    same("taints", json!(taints), &expected["taints"]);
+    check_equal("taints", json!(taints), &expected["taints"]);
     let ready = nodes.iter().map(|(&node, facts)| {
         let ready = facts.condition(Name::READY).map(|ready| ready.status.text());
         (node, ready)
     });
     let ready: BTreeMap<_, _> = ready.collect();
-    same("ready", json!(ready), &expected["ready"]);
+    check_equal("ready", json!(ready), &expected["ready"]);
     let mut zones = BTreeMap::new();
     for zone in result.zones.iter().filter(|zone| zone.size.is_some()) {
         let last =
             json!({ "state": zone.state, "qps": zone.qps, "notReady": zone.not_ready, "size": zone.size });
         zones.insert(zone.zone.as_str(), last);
     }
-    same("zones", json!(zones), &expected["zones"]);
+    check_equal("zones", json!(zones), &expected["zones"]);
     if let Some(evictions) = expected["evictions"].as_array() {
-        let ours: Vec<(&str, f64)> = result
+        let actual: Vec<(&str, f64)> = result
             .nodes
             .iter()
             .filter(|change| change.change == "taint")
@@ -220,22 +234,22 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             })
             .map(|change| (change.node.as_str(), seconds(&change.at)))
             .collect();
-        let fits = |((node, at), wanted): (&(&str, f64), &Value)| {
-            let bound = |place: usize| wanted[place].as_f64().unwrap_or(f64::NAN);
-            wanted[0] == *node && bound(1) <= *at && *at <= bound(2)
+        let is_match = |((node, at), entry): (&(&str, f64), &Value)| {
+            let bound = |index: usize| entry[index].as_f64().unwrap_or(f64::NAN);
+            entry[0] == *node && bound(1) <= *at && *at <= bound(2)
         };
-        if ours.len() != evictions.len() || !ours.iter().zip(evictions).all(fits) {
-            wrong.push(format!("evictions: ours {ours:?}, expected {evictions:?}"));
+        if actual.len() != evictions.len() || !actual.iter().zip(evictions).all(is_match) {
+            mismatches.push(format!("evictions: actual {actual:?}, expected {evictions:?}"));
         }
     }
     for (zone, states) in expected["passed"].as_object().into_iter().flatten() {
-        for state in texts(states) {
+        for state in strings(states) {
             if !result
                 .zones
                 .iter()
-                .any(|one| one.zone == *zone && one.state == Some(state.as_str()))
+                .any(|change| change.zone == *zone && change.state == Some(state.as_str()))
             {
-                wrong.push(format!("zone {zone:?} was never {state}"));
+                mismatches.push(format!("zone {zone:?} was never {state}"));
             }
         }
     }
@@ -246,7 +260,7 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
         });
         let pods = pods.count() as u64;
         if *count != pods {
-            wrong.push(format!("{pods} pods on {prefix}, expected {count}"));
+            mismatches.push(format!("{pods} pods on {prefix}, expected {count}"));
         }
     }
     for (node, bounds) in expected["turns"].as_object().into_iter().flatten() {
@@ -255,15 +269,15 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             .iter()
             .filter(|change| change.node == *node && change.status == Some("Unknown"));
         let turns = turns.count() as u64;
-        let bound = |place: usize| bounds[place].as_u64().unwrap_or(0);
+        let bound = |index: usize| bounds[index].as_u64().unwrap_or(0);
         if !(bound(0)..=bound(1)).contains(&turns) {
-            wrong.push(format!("{node} became Unknown {turns} times, expected {bounds}"));
+            mismatches.push(format!("{node} became Unknown {turns} times, expected {bounds}"));
         }
     }
-    if wrong.is_empty() {
+    if mismatches.is_empty() {
         Ok(())
     } else {
-        Err(wrong.join("\n  "))
+        Err(mismatches.join("\n  "))
     }
 }
 
@@ -272,26 +286,43 @@ fn seconds(text: &str) -> f64 {
     number.parse().unwrap_or(f64::NAN)
 }
 
-fn compare_namespace(result: &ScenarioResult, reference: &str, about: &Value, wrong: &mut Vec<String>) {
-    let Some(ours) = result.namespaces.iter().find(|one| one.reference == reference) else {
-        wrong.push(format!("{reference}: no pass was made over it"));
+fn compare_namespace(
+    result: &ScenarioResult,
+    reference: &str,
+    expected_state: &Value,
+    mismatches: &mut Vec<String>,
+) {
+    let Some(actual) = result
+        .namespaces
+        .iter()
+        .find(|namespace| namespace.reference == reference)
+    else {
+        mismatches.push(format!("{reference}: the namespace controller never synced it"));
         return;
     };
-    if about["phase"].as_str() != ours.phase {
-        wrong.push(format!("{reference}: phase {:?}", ours.phase));
+    if expected_state["phase"].as_str() != actual.phase {
+        mismatches.push(format!("{reference}: phase {:?}", actual.phase));
     }
-    if texts(&about["specFinalizers"]) != ours.spec_finalizers {
-        wrong.push(format!("{reference}: spec.finalizers {:?}", ours.spec_finalizers));
+    if strings(&expected_state["specFinalizers"]) != actual.spec_finalizers {
+        mismatches.push(format!(
+            "{reference}: spec.finalizers {:?}",
+            actual.spec_finalizers
+        ));
     }
-    let conditions = ours.conditions.iter();
+    let conditions = actual.conditions.iter();
     let conditions: Vec<(&str, String)> = conditions
-        .map(|one| (one.condition.as_str(), format!("{} {}", one.status, one.reason)))
+        .map(|entry| {
+            (
+                entry.condition.as_str(),
+                format!("{} {}", entry.status, entry.reason),
+            )
+        })
         .collect();
-    for (condition, expected) in about["conditions"].as_object().into_iter().flatten() {
+    for (condition, expected_condition) in expected_state["conditions"].as_object().into_iter().flatten() {
         let found = conditions.iter().find(|(known, _)| known == condition);
-        if found.map(|(_, state)| state.as_str()) != expected.as_str() {
-            wrong.push(format!(
-                "{reference}: {condition} is {found:?}, expected {expected}"
+        if found.map(|(_, state)| state.as_str()) != expected_condition.as_str() {
+            mismatches.push(format!(
+                "{reference}: {condition} is {found:?}, expected {expected_condition}"
             ));
         }
     }
@@ -302,32 +333,32 @@ fn compare_objects(
     result: &ScenarioResult,
     expected: &[Value],
     absent: &[String],
-    wrong: &mut Vec<String>,
+    mismatches: &mut Vec<String>,
 ) {
     let mut named: BTreeSet<String> = absent.iter().cloned().collect();
-    for wanted in expected {
-        let reference = wanted["ref"].as_str().unwrap_or_default();
+    for entry in expected {
+        let reference = entry["ref"].as_str().unwrap_or_default();
         named.insert(reference.to_owned());
         let Some(stored) = result
             .stored
             .iter()
             .find(|object| reference_of(object) == reference)
         else {
-            wrong.push(format!("{reference} is gone"));
+            mismatches.push(format!("{reference} is gone"));
             continue;
         };
         let metadata = &stored["metadata"];
-        let ours = serde_json::json!({
+        let actual = serde_json::json!({
             "ref": reference,
-            "finalizers": texts(&metadata["finalizers"]),
+            "finalizers": strings(&metadata["finalizers"]),
             "deleting": !metadata["deletionTimestamp"].is_null(),
             "owners": metadata["ownerReferences"].as_array().into_iter().flatten().map(owner).collect::<Vec<_>>(),
         });
-        for (member, value) in wanted.as_object().into_iter().flatten() {
-            if ours[member] != *value {
-                wrong.push(format!(
-                    "{reference}: {member} {}, expected {value}",
-                    ours[member]
+        for (field, value) in entry.as_object().into_iter().flatten() {
+            if actual[field] != *value {
+                mismatches.push(format!(
+                    "{reference}: {field} {}, expected {value}",
+                    actual[field]
                 ));
             }
         }
@@ -335,20 +366,22 @@ fn compare_objects(
     for stored in &result.stored {
         let reference = reference_of(stored);
         if absent.contains(&reference) {
-            wrong.push(format!("{reference} is still there"));
+            mismatches.push(format!("{reference} is still there"));
         } else if !named.contains(&reference) {
-            wrong.push(format!("{reference} is there, and nothing is said of it"));
+            mismatches.push(format!(
+                "{reference} exists, but is in neither `final` nor `absent`"
+            ));
         }
     }
     for object in &scenario.objects {
         let reference = kubeloupe_formats::reference::ObjectRef::of(&scenario.cluster, object).to_string();
         if !named.contains(&reference) {
-            wrong.push(format!("nothing is said of {reference}"));
+            mismatches.push(format!("{reference} is in neither `final` nor `absent`"));
         }
     }
 }
 
-fn compare_calls(result: &ScenarioResult, expected: &[Value], wrong: &mut Vec<String>) {
+fn compare_calls(result: &ScenarioResult, expected: &[Value], mismatches: &mut Vec<String>) {
     let calls: Vec<Value> = result
         .calls
         .iter()
@@ -356,16 +389,16 @@ fn compare_calls(result: &ScenarioResult, expected: &[Value], wrong: &mut Vec<St
         .filter(|call| call["by"] != "client")
         .collect();
     if expected.is_empty() && !calls.is_empty() {
-        wrong.push(format!("{} calls of controllers, expected none", calls.len()));
+        mismatches.push(format!("{} calls of controllers, expected none", calls.len()));
     }
-    let mut left = calls.iter();
-    for wanted in expected {
-        let fits = |call: &&Value| {
-            let members = wanted.as_object().into_iter().flatten();
-            members.into_iter().all(|(member, value)| call[member] == *value)
+    let mut remaining = calls.iter();
+    for entry in expected {
+        let is_match = |call: &&Value| {
+            let fields = entry.as_object().into_iter().flatten();
+            fields.into_iter().all(|(field, value)| call[field] == *value)
         };
-        if left.find(fits).is_none() {
-            wrong.push(format!("no call {wanted} in its place"));
+        if remaining.find(is_match).is_none() {
+            mismatches.push(format!("call {entry} is missing or out of order"));
         }
     }
 }
@@ -393,7 +426,7 @@ fn owner(reference: &Value) -> String {
     )
 }
 
-fn texts(list: &Value) -> Vec<String> {
+fn strings(list: &Value) -> Vec<String> {
     list.as_array()
         .into_iter()
         .flatten()

@@ -1,6 +1,7 @@
-//! The same question gives the same digest of everything that is left, natively and in WebAssembly: the digests in
-//! `tests/digests/expected.txt` are those of this test, and the test of the npm package compares its own with them.
+//! Native and WebAssembly builds reach the same final state. This test checks the native digests against
+//! `tests/digests/expected.txt`, and a test of the npm package checks its digests against the same file.
 
+use crate::support::{data_path, read_data};
 use expect_test::expect_file;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
@@ -11,7 +12,6 @@ use kubeloupe_formats::forecast::{Answer, Forecaster};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
 
 const FORECASTS: &[(&str, &str)] = &[
     ("dumps/shop-cluster/everything.json", "deploy/shop/web"),
@@ -28,16 +28,8 @@ const RUNS: &[(&str, &str, u64)] = &[
     ("digests/shop.scenario.yaml", "random", u64::MAX),
 ];
 
-fn path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
-}
-
-fn read(path: &Path) -> Vec<u8> {
-    std::fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
-}
-
 #[test]
-fn digests_are_the_expected_ones() {
+fn digests_match_expected_file() {
     let mut lines = String::new();
     // The library's default, and the configuration that the npm package uses for dumps.
     let configs = [
@@ -48,7 +40,7 @@ fn digests_are_the_expected_ones() {
         .iter()
         .flat_map(|config| FORECASTS.iter().map(move |case| (config, case)));
     for ((label, config), (dump, target)) in cases {
-        let bytes = read(&path(dump));
+        let bytes = read_data(dump);
         let source = Source {
             name: dump,
             bytes: &bytes,
@@ -63,13 +55,13 @@ fn digests_are_the_expected_ones() {
                 "{label} {dump} {target} {} {}",
                 forecast.cascade, forecast.digest
             )
-            .expect("memory takes it");
+            .expect("writing to memory cannot fail");
         }
     }
     for &(file, schedule, seed) in RUNS {
-        let place = path(file);
-        let bytes = read(&place);
-        let folder = place.parent().expect("a file is in a folder");
+        let scenario_path = data_path(file);
+        let bytes = read_data(file);
+        let folder = scenario_path.parent().expect("a file is in a folder");
         let mut load = |name: &str| std::fs::read(folder.join(name)).map_err(|error| error.to_string());
         let source = Source {
             name: file,
@@ -88,7 +80,8 @@ fn digests_are_the_expected_ones() {
             ..RunOptions::default()
         };
         let result = run_scenario(&scenario, options);
-        writeln!(lines, "run {file} {schedule} {seed} {}", result.digest).expect("memory takes it");
+        writeln!(lines, "run {file} {schedule} {seed} {}", result.digest)
+            .expect("writing to memory cannot fail");
     }
     expect_file!["../digests/expected.txt"].assert_eq(&lines);
 }

@@ -1,5 +1,6 @@
-//! The collector's own picture of its graph is read, compared, and asked about (GC-62).
+//! Parsing and comparing the garbage collector's DOT graph, and forecasting from it (GC-62).
 
+use crate::support::read_data;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
@@ -10,7 +11,8 @@ use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::{LoadError, Problem, Source};
 
-/// A ReplicaSet with a pod, as the debug endpoint prints them, and an owner that is missing.
+/// A ReplicaSet, its pod and a missing owner, as the debug endpoint prints them. Upstream repeats the missing
+/// owner's node and attaches an extra edge to it.
 const DUMP: &str = r#"strict digraph full {
   // Node definitions.
   "p" [
@@ -54,13 +56,13 @@ fn graph(text: &str) -> DotGraph {
 
 fn error(text: &str) -> LoadError {
     match read("graph.dot", text, &Limits::default()) {
-        Ok(graph) => panic!("read: {graph:?}"),
+        Ok(graph) => panic!("expected an error, but read: {graph:?}"),
         Err(error) => error,
     }
 }
 
 #[test]
-fn a_dump_is_read_with_its_mistake() {
+fn upstream_graph_with_repeated_nodes_is_parsed() {
     let graph = graph(DUMP);
     assert_eq!(
         (graph.vertices.len(), graph.edges.len(), graph.repeated),
@@ -77,11 +79,11 @@ fn a_dump_is_read_with_its_mistake() {
         .filter(|edge| edge.is_doubtful)
         .map(|edge| edge.dependent.as_str())
         .collect();
-    assert_eq!(doubtful, ["p", "r"], "either may be meant for the other");
+    assert_eq!(doubtful, ["p", "r"], "either edge may have been misdirected");
 }
 
 #[test]
-fn an_edge_that_the_mistake_led_astray_is_no_difference() {
+fn misdirected_upstream_edge_is_not_a_difference() {
     let simulated = graph(&DUMP.replace("  \"p\" -> \"d\";\n", ""));
     let real = graph(&DUMP.replace("  \"p\" -> \"r\";\n", ""));
     let found = diff(&real, &simulated);
@@ -91,7 +93,7 @@ fn an_edge_that_the_mistake_led_astray_is_no_difference() {
 }
 
 #[test]
-fn differences_are_told() {
+fn diff_reports_each_difference() {
     let real = graph(DUMP);
     let other = DUMP
         .replace("beingDeleted=\"true\"", "beingDeleted=\"false\"")
@@ -115,15 +117,14 @@ fn differences_are_told() {
     let json: serde_json::Value = serde_json::from_str(&found.to_json()).expect("JSON");
     assert_eq!(json["differences"][1]["type"], "flag");
     assert_eq!(json["differences"][3]["owner"], "r");
-    let back = diff(&graph(&other), &real);
-    // The other way round the edge that is lacking may be the one that leads to the missing owner.
-    assert_eq!((back.differences.len(), back.edges_put_right), (3, 1));
+    let reversed = diff(&graph(&other), &real);
+    // In this direction, the absent edge may be the one that upstream misdirected to the missing owner.
+    assert_eq!((reversed.differences.len(), reversed.edges_put_right), (3, 1));
 }
 
 #[test]
-fn the_graph_of_a_dump_is_that_of_its_cluster() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/dumps/shop-cluster/everything.json");
-    let bytes = std::fs::read(path).expect("readable");
+fn simulated_graph_matches_its_own_dot_output() {
+    let bytes = read_data("dumps/shop-cluster/everything.json");
     let source = Source {
         name: "everything.json",
         bytes: &bytes,
@@ -149,7 +150,7 @@ fn the_graph_of_a_dump_is_that_of_its_cluster() {
 }
 
 #[test]
-fn objects_come_from_a_dump() {
+fn forecast_accepts_a_dot_graph_as_input() {
     let source = Source {
         name: "graph.dot",
         bytes: DUMP.as_bytes(),
@@ -158,10 +159,10 @@ fn objects_come_from_a_dump() {
         .unwrap_or_else(|error| panic!("{error}"));
     let pod = forecaster
         .object("pod/web-1-a", Some("shop"))
-        .expect("it is there");
+        .expect("the object exists");
     let forecast = forecaster.forecast(&[pod], Cascade::Background);
     assert!(forecast.quiescent);
-    let told = forecaster.notes().iter().find_map(|note| match note {
+    let counts = forecaster.notes().iter().find_map(|note| match note {
         Note::FromGraph {
             objects,
             unobserved,
@@ -170,11 +171,11 @@ fn objects_come_from_a_dump() {
         } => Some((*objects, *unobserved, *doubtful_edges)),
         _ => None,
     });
-    assert_eq!(told, Some((2, 1, 2)));
+    assert_eq!(counts, Some((2, 1, 2)));
 }
 
 #[test]
-fn other_digraphs_with_the_same_attributes_are_read() {
+fn hand_written_digraph_is_parsed() {
     let text = "/* by hand */ digraph g { rankdir=LR; node [shape=box]; 1 [uid=a, version=v1; kind=Pod name=x]\n # so\n 2 [uid=b] 3 -> 1 -> 2 [color=red] }";
     let graph = graph(text);
     let edges: Vec<(&str, &str)> = graph
@@ -187,7 +188,7 @@ fn other_digraphs_with_the_same_attributes_are_read() {
 }
 
 #[test]
-fn broken_dumps_are_refused_with_their_place() {
+fn syntax_errors_report_line_and_column() {
     for text in [
         "",
         "strict digraph",
@@ -217,12 +218,12 @@ fn broken_dumps_are_refused_with_their_place() {
 }
 
 #[test]
-fn limits_hold() {
+fn size_limits_are_enforced() {
     let few = Limits::default().with(Limit::Objects, 2);
     let many = "digraph g { a [uid=a] b [uid=b] c [uid=c] }";
-    let refused = read("graph.dot", many, &few).expect_err("three nodes");
+    let rejected = read("graph.dot", many, &few).expect_err("three nodes");
     assert!(matches!(
-        refused.problem,
+        rejected.problem,
         Problem::Limit {
             limit: Limit::Objects,
             value: 2
@@ -233,22 +234,22 @@ fn limits_hold() {
     assert!(read("graph.dot", &edges, &few).is_err());
     let short = Limits::default().with(Limit::MessageBytes, 8);
     for long in ["digraph g { \"123456789\" [] }", "digraph g { a123456789 }"] {
-        let refused = read("graph.dot", long, &short).expect_err("nine bytes");
+        let rejected = read("graph.dot", long, &short).expect_err("nine bytes");
         assert!(
             matches!(
-                refused.problem,
+                rejected.problem,
                 Problem::Limit {
                     limit: Limit::MessageBytes,
                     value: 8
                 }
             ),
-            "{refused}"
+            "{rejected}"
         );
     }
 }
 
 #[test]
-fn no_garbage_panics() {
+fn truncated_or_corrupted_input_does_not_panic() {
     for cut in 0..DUMP.len() {
         let _ = read("graph.dot", &DUMP[..cut], &Limits::default());
         let mut bytes = DUMP.as_bytes().to_vec();

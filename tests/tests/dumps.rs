@@ -1,37 +1,23 @@
-//! Dumps of real clusters and files as people write them are read as what they are.
+//! Reading dumps of real clusters and manifests as users write them.
 
+use crate::support::{data_path, read_data};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Facts, KnownFrom, Name, Object, builtin_kinds};
+use kubeloupe_core::object::{Facts, KnownFrom, Name, Object};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{Dump, Epoch, Note, Options, Skipped, read_dump};
+use kubeloupe_formats::forecast::built_in;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::{Expected, Found, LoadError, Problem};
 use std::collections::BTreeMap;
-use std::path::Path;
-use std::sync::Arc;
 
 struct Loaded {
     cluster: Cluster,
     dump: Dump,
 }
 
-fn cluster() -> Cluster {
-    let mut cluster = Cluster {
-        minor: 37,
-        ..Cluster::default()
-    };
-    cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), 37));
-    cluster
-}
-
-fn file(name: &str) -> Vec<u8> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
-    std::fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
-}
-
-fn try_with(sources: &[(&str, &[u8])], options: &Options) -> Result<Loaded, LoadError> {
-    let mut cluster = cluster();
+fn try_read_sources(sources: &[(&str, &[u8])], options: &Options) -> Result<Loaded, LoadError> {
+    let mut cluster = built_in(37);
     let sources: Vec<Source<'_>> = sources
         .iter()
         .map(|&(name, bytes)| Source { name, bytes })
@@ -41,7 +27,7 @@ fn try_with(sources: &[(&str, &[u8])], options: &Options) -> Result<Loaded, Load
 }
 
 fn try_read(text: &str) -> Result<Loaded, LoadError> {
-    try_with(&[("input", text.as_bytes())], &Options::default())
+    try_read_sources(&[("input", text.as_bytes())], &Options::default())
 }
 
 fn read(text: &str) -> Loaded {
@@ -49,12 +35,13 @@ fn read(text: &str) -> Loaded {
 }
 
 fn read_file(name: &str) -> Loaded {
-    try_with(&[(name, &file(name))], &Options::default()).unwrap_or_else(|error| panic!("{error}"))
+    try_read_sources(&[(name, &read_data(name))], &Options::default())
+        .unwrap_or_else(|error| panic!("{error}"))
 }
 
 fn error(text: &str) -> LoadError {
     match try_read(text) {
-        Ok(loaded) => panic!("read: {:?}", loaded.refs()),
+        Ok(loaded) => panic!("expected an error, but read: {:?}", loaded.refs()),
         Err(error) => error,
     }
 }
@@ -82,18 +69,18 @@ impl Loaded {
         found.unwrap_or_else(|| panic!("no {name} among {:?}", self.refs()))
     }
 
-    /// Everything about every object, in words, so that two readings can be compared.
-    fn described(&self) -> BTreeMap<String, String> {
+    /// Describes every object as a string, so that two loaded dumps can be compared.
+    fn descriptions(&self) -> BTreeMap<String, String> {
         let describe = |object: &Object| {
             let meta = &object.meta;
             let owners: Vec<String> = meta
                 .owner_references
                 .iter()
                 .map(|owner| {
-                    let words =
+                    let parts =
                         [owner.api_version, owner.kind, owner.name, owner.uid].map(|name| self.text(name));
                     format!(
-                        "{words:?} {:?} {:?}",
+                        "{parts:?} {:?} {:?}",
                         owner.controller, owner.block_owner_deletion
                     )
                 })
@@ -114,12 +101,16 @@ impl Loaded {
                     pod.termination_grace_period_s
                 ),
                 Facts::Namespace(namespace) => {
-                    let tokens: Vec<&str> = namespace
+                    let spec_finalizers: Vec<&str> = namespace
                         .spec_finalizers
                         .iter()
                         .map(|&name| self.text(name))
                         .collect();
-                    format!("{tokens:?} {:?} {}", namespace.phase, namespace.conditions.len())
+                    format!(
+                        "{spec_finalizers:?} {:?} {}",
+                        namespace.phase,
+                        namespace.conditions.len()
+                    )
                 }
                 facts => format!("{}", matches!(facts, Facts::None)),
             };
@@ -140,7 +131,7 @@ impl Loaded {
 }
 
 #[test]
-fn real_dumps_hold_what_kubectl_printed() {
+fn real_dumps_have_the_expected_object_counts() {
     for (name, count) in [
         ("dumps/shop-cluster/everything.json", 139),
         ("dumps/shop-cluster/apps.json", 65),
@@ -157,7 +148,7 @@ fn real_dumps_hold_what_kubectl_printed() {
             .iter()
             .filter(|note| !matches!(note, Note::KindAssumed(_)))
             .count();
-        // An APIService that is not available, or the namespace that tells of it.
+        // The stuck cluster has one note, from its unavailable APIService or the namespace that reports it.
         let expected = usize::from(name.contains("stuck-cluster"));
         assert_eq!(assumed, expected, "{name}: {:?}", loaded.dump.notes);
     }
@@ -165,34 +156,34 @@ fn real_dumps_hold_what_kubectl_printed() {
 
 #[test]
 fn json_and_yaml_of_one_cluster_agree() {
-    let json = read_file("dumps/shop-cluster/everything.json").described();
-    let yaml = read_file("dumps/shop-cluster/all-cm-secret.yaml").described();
-    for (name, described) in &yaml {
-        assert_eq!(Some(described), json.get(name), "{name}");
+    let json = read_file("dumps/shop-cluster/everything.json").descriptions();
+    let yaml = read_file("dumps/shop-cluster/all-cm-secret.yaml").descriptions();
+    for (name, description) in &yaml {
+        assert_eq!(Some(description), json.get(name), "{name}");
     }
-    let json = read_file("dumps/stuck-cluster/everything.json").described();
-    let yaml = read_file("dumps/stuck-cluster/short.yaml").described();
-    for (name, described) in &yaml {
-        assert_eq!(Some(described), json.get(name), "{name}");
+    let json = read_file("dumps/stuck-cluster/everything.json").descriptions();
+    let yaml = read_file("dumps/stuck-cluster/short.yaml").descriptions();
+    for (name, description) in &yaml {
+        assert_eq!(Some(description), json.get(name), "{name}");
     }
 }
 
 #[test]
-fn files_of_one_cluster_merge() {
+fn overlapping_files_are_merged() {
     let names = [
         "dumps/shop-cluster/apps.json",
         "dumps/shop-cluster/everything.json",
         "dumps/shop-cluster/shop.yaml",
     ];
-    let files = names.map(|name| (name, file(name)));
+    let files = names.map(|name| (name, read_data(name)));
     let sources: Vec<(&str, &[u8])> = files
         .iter()
         .map(|(name, bytes)| (*name, bytes.as_slice()))
         .collect();
-    let merged = try_with(&sources, &Options::default()).unwrap();
+    let merged = try_read_sources(&sources, &Options::default()).unwrap();
     assert_eq!(
-        merged.described(),
-        read_file("dumps/shop-cluster/everything.json").described()
+        merged.descriptions(),
+        read_file("dumps/shop-cluster/everything.json").descriptions()
     );
     let duplicates = merged.dump.notes.iter().find_map(|note| match note {
         Note::Duplicates(keys) => Some(keys.len()),
@@ -202,7 +193,7 @@ fn files_of_one_cluster_merge() {
 }
 
 #[test]
-fn definitions_make_kinds() {
+fn crds_define_kinds() {
     let loaded = read_file("dumps/shop-cluster/everything.json");
     let kind = loaded
         .cluster
@@ -241,7 +232,7 @@ fn definitions_make_kinds() {
 }
 
 #[test]
-fn kinds_without_a_definition_are_assumed_from_their_objects() {
+fn kinds_without_a_crd_are_inferred_from_their_objects() {
     let loaded = read_file("dumps/shop-cluster/apps.json");
     let kind = loaded
         .cluster
@@ -265,7 +256,7 @@ fn kinds_without_a_definition_are_assumed_from_their_objects() {
 }
 
 #[test]
-fn what_is_wrong_with_discovery_is_seen() {
+fn unavailable_api_service_causes_discovery_failure() {
     let loaded = read_file("dumps/stuck-cluster/everything.json");
     assert!(loaded.cluster.discovery_failure.is_some());
     let [Note::ApiServiceUnavailable { name, reason }] = loaded.dump.notes.as_slice() else {
@@ -278,7 +269,7 @@ fn what_is_wrong_with_discovery_is_seen() {
 }
 
 #[test]
-fn nothing_of_a_secret_is_kept() {
+fn secret_values_are_not_retained() {
     let text = r#"
 apiVersion: v1
 kind: Secret
@@ -316,7 +307,7 @@ spec:
 }
 
 #[test]
-fn windows_line_ends_are_no_part_of_a_value() {
+fn crlf_line_endings_are_stripped_from_values() {
     let loaded = read_file("cases/59-crlf-multidoc.yaml");
     assert_eq!(
         loaded.refs(),
@@ -332,7 +323,7 @@ fn windows_line_ends_are_no_part_of_a_value() {
 }
 
 #[test]
-fn separators_may_be_written_in_many_ways() {
+fn document_separator_variants_are_accepted() {
     let loaded = read_file("cases/61-separator-variants.yaml");
     assert_eq!(
         loaded.refs(),
@@ -341,7 +332,7 @@ fn separators_may_be_written_in_many_ways() {
 }
 
 #[test]
-fn a_cluster_info_dump_is_a_stream_with_logs_in_it() {
+fn cluster_info_dump_with_logs_is_read() {
     let loaded = read_file("cases/62-cluster-info-dump-stream.json");
     assert_eq!(
         loaded.refs(),
@@ -350,13 +341,13 @@ fn a_cluster_info_dump_is_a_stream_with_logs_in_it() {
     let owner = loaded.object("Pod default/web-1-a").meta.owner_references[0];
     assert_eq!(owner.uid, loaded.object("ReplicaSet default/web-1").meta.uid);
     let Facts::Pod(pod) = &loaded.object("Pod default/web-1-a").facts else {
-        panic!("no pod")
+        panic!("not a pod")
     };
     assert_eq!(loaded.text(pod.node), "n1");
 }
 
 #[test]
-fn messages_of_kubectl_are_passed_over_and_told() {
+fn kubectl_warnings_are_skipped_and_reported() {
     let loaded = read_file("cases/64-warnings-mixed-in.yaml.txt");
     assert_eq!(loaded.refs(), ["ConfigMap team-a/x"]);
     let groups = loaded.dump.notes.iter().find_map(|note| match note {
@@ -370,7 +361,7 @@ fn messages_of_kubectl_are_passed_over_and_told() {
 }
 
 #[test]
-fn lists_are_told_from_what_looks_like_one() {
+fn objects_that_resemble_lists_are_not_unpacked() {
     let loaded = read_file("cases/65-typed-lists-and-list-lookalikes.podlist.json");
     assert_eq!(loaded.refs(), ["Pod default/p1"]);
     assert_eq!(loaded.dump.objects[0].meta.owner_references.len(), 1);
@@ -382,20 +373,20 @@ fn lists_are_told_from_what_looks_like_one() {
 }
 
 #[test]
-fn elements_of_a_typed_list_get_their_kind_wherever_it_stands() {
+fn typed_list_items_get_their_kind_in_any_field_order() {
     let items = r#""items":[{"metadata":{"name":"p","namespace":"n"},"spec":{"nodeName":"n1"},"status":{"phase":"Running"}}]"#;
     let first = read(&format!(r#"{{"kind":"PodList","apiVersion":"v1",{items}}}"#));
     let last = read(&format!(r#"{{"apiVersion":"v1",{items},"kind":"PodList"}}"#));
     for loaded in [first, last] {
         let Facts::Pod(pod) = &loaded.object("Pod n/p").facts else {
-            panic!("no pod")
+            panic!("not a pod")
         };
         assert_eq!(loaded.text(pod.node), "n1");
     }
 }
 
 #[test]
-fn lists_may_be_nested_and_bare() {
+fn nested_lists_arrays_and_concatenated_objects_are_read() {
     let object = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"n"}}"#;
     let nested =
         format!(r#"{{"kind":"List","items":[{{"kind":"List","apiVersion":"v1","items":[{object}]}}]}}"#);
@@ -409,7 +400,7 @@ fn lists_may_be_nested_and_bare() {
 }
 
 #[test]
-fn aliases_are_expanded_within_bounds() {
+fn aliases_are_expanded_up_to_the_limit() {
     let loaded = read_file("cases/67-anchors-and-aliases.yaml");
     assert_eq!(
         loaded.refs(),
@@ -427,9 +418,9 @@ fn aliases_are_expanded_within_bounds() {
         read_file("cases/67-anchors-and-aliases.many.yaml").refs(),
         ["ConfigMap team-a/tpl"]
     );
-    let bomb = file("cases/67-anchors-and-aliases.bomb.yaml");
-    let Err(error) = try_with(&[("bomb", &bomb)], &Options::default()) else {
-        panic!("read")
+    let bomb = read_data("cases/67-anchors-and-aliases.bomb.yaml");
+    let Err(error) = try_read_sources(&[("bomb", &bomb)], &Options::default()) else {
+        panic!("expected an error")
     };
     assert!(
         matches!(
@@ -445,7 +436,7 @@ fn aliases_are_expanded_within_bounds() {
 }
 
 #[test]
-fn incomplete_objects_are_read_as_far_as_they_go() {
+fn missing_fields_are_filled_in_and_noted() {
     let loaded = read_file("cases/69-missing-uid-and-nulls.yaml");
     assert_eq!(
         loaded.refs(),
@@ -467,15 +458,15 @@ fn incomplete_objects_are_read_as_far_as_they_go() {
         })
         .collect();
     assert_eq!(skipped, [(7, Skipped::Scalar), (8, Skipped::List)]);
-    let made_up = loaded.object("Pod qa/cron-1-abcde");
-    assert!(made_up.meta.uid != Name::EMPTY && made_up.meta.is_deleting());
+    let without_uid = loaded.object("Pod qa/cron-1-abcde");
+    assert!(without_uid.meta.uid != Name::EMPTY && without_uid.meta.is_deleting());
     let owner_uid = |name: &str| loaded.object(name).meta.owner_references[0].uid;
     assert!(owner_uid("Pod qa/cron-1-abcde") != Name::EMPTY);
     assert_eq!(
         owner_uid("Pod qa/cron-2-fghij"),
         loaded.object("Job qa/cron-2").meta.uid
     );
-    // Whoever leans on the guess says so.
+    // The guess is recorded, so that results that depend on it can report it.
     let guessed = (
         loaded.object("Pod qa/cron-2-fghij").meta.uid,
         owner_uid("Pod qa/cron-2-fghij"),
@@ -488,7 +479,7 @@ fn incomplete_objects_are_read_as_far_as_they_go() {
             .guessed_owners
             .contains(&guessed)
     );
-    for (wanted, count) in [
+    for (variant, count) in [
         ("UidMadeUp", 2),
         ("OwnerWithoutUid", 1),
         ("OwnerGuessed", 1),
@@ -496,20 +487,20 @@ fn incomplete_objects_are_read_as_far_as_they_go() {
         ("NamespaceAssumed", 1),
     ] {
         let found = notes.iter().find_map(|note| match note {
-            Note::UidMadeUp(keys) if wanted == "UidMadeUp" => Some(keys.len()),
-            Note::OwnerGuessed(keys) if wanted == "OwnerGuessed" => Some(keys.len()),
-            Note::OwnerWithoutUid(keys) if wanted == "OwnerWithoutUid" => Some(keys.len()),
-            Note::ApiVersionAssumed(keys) if wanted == "ApiVersionAssumed" => Some(keys.len()),
-            Note::NamespaceAssumed(keys) if wanted == "NamespaceAssumed" => Some(keys.len()),
+            Note::UidMadeUp(keys) if variant == "UidMadeUp" => Some(keys.len()),
+            Note::OwnerGuessed(keys) if variant == "OwnerGuessed" => Some(keys.len()),
+            Note::OwnerWithoutUid(keys) if variant == "OwnerWithoutUid" => Some(keys.len()),
+            Note::ApiVersionAssumed(keys) if variant == "ApiVersionAssumed" => Some(keys.len()),
+            Note::NamespaceAssumed(keys) if variant == "NamespaceAssumed" => Some(keys.len()),
             _ => None,
         });
-        assert_eq!(found, Some(count), "{wanted}: {notes:?}");
+        assert_eq!(found, Some(count), "{variant}: {notes:?}");
     }
 }
 
 #[test]
 fn every_case_is_readable() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("cases");
+    let directory = data_path("cases");
     let mut read = 0;
     for entry in std::fs::read_dir(directory).unwrap() {
         let path = entry.unwrap().path();
@@ -528,7 +519,7 @@ fn every_case_is_readable() {
 }
 
 #[test]
-fn the_newest_moment_of_the_dump_is_time_zero() {
+fn newest_timestamp_becomes_time_zero() {
     let text = r#"{"kind":"List","items":[
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","namespace":"n","creationTimestamp":"2024-05-01T10:00:00Z",
             "deletionTimestamp":"2024-05-01T10:01:00Z","deletionGracePeriodSeconds":30}},
@@ -544,12 +535,12 @@ fn the_newest_moment_of_the_dump_is_time_zero() {
         epoch: Some(Epoch::DEFAULT),
         ..Options::default()
     };
-    let loaded = try_with(&[("input", text.as_bytes())], &options).unwrap();
+    let loaded = try_read_sources(&[("input", text.as_bytes())], &options).unwrap();
     assert_eq!(loaded.dump.epoch, Epoch::DEFAULT);
 }
 
 #[test]
-fn of_two_states_of_an_object_the_newer_is_kept() {
+fn newer_copy_of_a_duplicate_object_wins() {
     let object = |uid: &str, version: u32, created: u32| {
         format!(
             r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"a","namespace":"n","uid":"{uid}",
@@ -571,18 +562,18 @@ fn of_two_states_of_an_object_the_newer_is_kept() {
 }
 
 #[test]
-fn powershell_writes_utf16() {
+fn utf16_input_from_powershell_is_read() {
     let text = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"ä","namespace":"n"}}"#;
     let bytes: Vec<u8> = format!("\u{feff}{text}")
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
-    let loaded = try_with(&[("input", &bytes)], &Options::default()).unwrap();
+    let loaded = try_read_sources(&[("input", &bytes)], &Options::default()).unwrap();
     assert_eq!(loaded.refs(), ["ConfigMap n/ä"]);
 }
 
 #[test]
-fn errors_name_place_and_member() {
+fn errors_report_position_and_field() {
     let text = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  \
                 name: b\n  finalizers: x\n";
     let found = error(text);
@@ -647,7 +638,7 @@ fn errors_name_place_and_member() {
 }
 
 #[test]
-fn plain_scalars_are_what_kubectl_takes_them_for() {
+fn plain_scalars_are_typed_as_in_kubectl() {
     let labelled = |value: &str| {
         format!(
             "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, namespace: b, labels: {{x: {value}}}}}\n"
@@ -692,7 +683,7 @@ fn plain_scalars_are_what_kubectl_takes_them_for() {
 }
 
 #[test]
-fn what_is_no_dump_is_refused() {
+fn input_that_is_not_a_dump_is_rejected() {
     for (text, problem) in [
         ("", Problem::NothingFound),
         ("NAME READY STATUS\nweb-1 1/1 Running\n", Problem::NothingFound),
@@ -709,8 +700,8 @@ fn what_is_no_dump_is_refused() {
         (b"\xff\xfe{", Problem::NotText),
         (b"a: \xff\n", Problem::NotText),
     ] {
-        let Err(found) = try_with(&[("input", bytes)], &Options::default()) else {
-            panic!("read")
+        let Err(found) = try_read_sources(&[("input", bytes)], &Options::default()) else {
+            panic!("expected an error")
         };
         assert_eq!(found.problem, problem);
     }
@@ -718,8 +709,8 @@ fn what_is_no_dump_is_refused() {
 }
 
 #[test]
-fn a_broken_source_loads_nothing() {
-    let mut cluster = cluster();
+fn invalid_source_leaves_the_cluster_unchanged() {
+    let mut cluster = built_in(37);
     let kinds = cluster.kinds.len();
     let good = br#"{"apiVersion":"x.example.com/v1","kind":"Thing","metadata":{"name":"a"}}"#;
     let sources = [

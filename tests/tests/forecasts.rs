@@ -1,6 +1,6 @@
-//! What a forecast says beside the fates: what changes nothing, how long it looked, and which of two objects is meant.
+//! Edge cases of forecasts: shared uids, deletions without effect, the time limit and guessed owners.
 
-use crate::notation::dump;
+use crate::support::notation::dump;
 use kubeloupe_core::analyse::{Cascade, Fate, Forecast, WaitsFor};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
@@ -15,7 +15,7 @@ fn forecaster(objects: &str) -> Forecaster {
         name: "input",
         bytes: &bytes,
     };
-    Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is sound")
+    Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is valid")
 }
 
 fn fates(forecaster: &Forecaster, forecast: &Forecast) -> BTreeMap<String, Fate> {
@@ -26,9 +26,9 @@ fn fates(forecaster: &Forecaster, forecast: &Forecast) -> BTreeMap<String, Fate>
         .collect()
 }
 
-/// Two objects with one uid are one node to the collector, but each has a fate of its own.
+/// Objects that share a uid are one node in the garbage collector's graph.
 #[test]
-fn objects_with_one_uid_keep_their_fates_apart() {
+fn objects_sharing_a_uid_have_separate_fates() {
     let forecaster = forecaster(
         "v1 ConfigMap a/one#same
          v1 ConfigMap a/two#same
@@ -44,23 +44,23 @@ fn objects_with_one_uid_keep_their_fates_apart() {
         let forecast = forecaster.forecast(&[key], Cascade::Background);
         let fates = fates(&forecaster, &forecast);
         for name in ["one", "two", "three"] {
-            let wanted = if name == deleted {
+            let expected = if name == deleted {
                 Some(Fate::Deleted)
             } else if Some(name) == stuck {
                 Some(Fate::Stuck)
             } else {
                 None
             };
-            assert_eq!(fates.get(name).copied(), wanted, "{target}: {name}: {fates:?}");
+            assert_eq!(fates.get(name).copied(), expected, "{target}: {name}: {fates:?}");
         }
-        // The dependent of the one is looked at whichever of them goes, and loses its owner with the one alone.
+        // Deleting any of the three requeues the dependent, but its owner reference only names `one`.
         let is_gone = fates.get("child") == Some(&Fate::Deleted);
         assert_eq!(is_gone, target == "cm/a/one", "{target}: {fates:?}");
     }
 }
 
 #[test]
-fn a_deletion_that_is_under_way_already_is_said_to_change_nothing() {
+fn repeated_deletion_is_reported_as_having_no_effect() {
     let forecaster = forecaster(
         "v1 ConfigMap a/held#h del=60/0 fin=example.com/hold
          v1 ConfigMap a/waits#w del=60/0 fin=foregroundDeletion
@@ -71,8 +71,8 @@ fn a_deletion_that_is_under_way_already_is_said_to_change_nothing() {
         let key = forecaster.object(target, None).expect(target);
         forecaster.forecast(&[key], cascade).unchanged.contains(&key)
     };
-    // API-16, row by row.
-    for (target, cascade, wanted) in [
+    // The rows of API-16.
+    for (target, cascade, expected) in [
         ("cm/a/held", Cascade::Background, true),
         ("cm/a/held", Cascade::ApiDefault, true),
         ("cm/a/held", Cascade::Orphan, false),
@@ -81,10 +81,10 @@ fn a_deletion_that_is_under_way_already_is_said_to_change_nothing() {
         ("cm/a/waits", Cascade::Background, false),
         ("cm/a/free", Cascade::Background, false),
     ] {
-        assert_eq!(unchanged(target, cascade), wanted, "{target} {cascade:?}");
+        assert_eq!(unchanged(target, cascade), expected, "{target} {cascade:?}");
     }
     let answer =
-        Answer::new(&forecaster, &["cm/a/held".to_owned()], None, &Cascade::ALL).expect("it is there");
+        Answer::new(&forecaster, &["cm/a/held".to_owned()], None, &Cascade::ALL).expect("the object exists");
     let json = answer.report().to_json();
     assert!(json.contains(r#""unchanged":["ConfigMap a/held"]"#), "{json}");
     let table = answer.table(Lang::En);
@@ -96,13 +96,13 @@ fn a_deletion_that_is_under_way_already_is_said_to_change_nothing() {
     assert!(answer.table(Lang::Zh).contains("不起作用"));
 }
 
-/// A grace period that is longer than a forecast looks ahead.
+/// The pod's grace period is longer than the time that a forecast simulates.
 #[test]
-fn what_does_not_end_in_time_is_said_to_last_longer_than_that() {
+fn deletion_beyond_the_time_limit_is_reported_as_still_in_progress() {
     let year_s = 365 * 86_400;
     let forecaster = forecaster(&format!("v1 Pod a/p#p node=n1 del=10/{year_s}"));
-    let answer =
-        Answer::new(&forecaster, &["pod/a/p".to_owned()], None, &[Cascade::Background]).expect("it is there");
+    let answer = Answer::new(&forecaster, &["pod/a/p".to_owned()], None, &[Cascade::Background])
+        .expect("the object exists");
     let forecast = &answer.forecasts()[0];
     let verdict = &forecast.verdicts[0];
     assert_eq!(verdict.fate, Fate::Deleting);
@@ -115,20 +115,20 @@ fn what_does_not_end_in_time_is_said_to_last_longer_than_that() {
 }
 
 #[test]
-fn orphaning_that_is_refused_names_the_dependent() {
+fn rejected_orphaning_patch_blocks_the_owner() {
     let forecaster = forecaster(
         "v1 ConfigMap a/owner#o
          v1 ConfigMap a/one#x
          v1 ConfigMap a/two#y
          v1 ConfigMap a/child#c own=v1|ConfigMap|owner|o own=v1|ConfigMap|one|x|c own=v1|ConfigMap|two|y|c",
     );
-    let key = forecaster.object("cm/a/owner", None).expect("it is there");
+    let key = forecaster.object("cm/a/owner", None).expect("the object exists");
     let forecast = forecaster.forecast(&[key], Cascade::Orphan);
     let verdict = forecast
         .verdicts
         .iter()
         .find(|verdict| verdict.object.key() == key)
-        .expect("it is touched");
+        .expect("the object has a verdict");
     assert_eq!(verdict.fate, Fate::Stuck);
     let refused = verdict
         .waits_for
@@ -138,20 +138,20 @@ fn orphaning_that_is_refused_names_the_dependent() {
 }
 
 #[test]
-fn a_pod_on_no_node_waits_for_nobodys_kubelet() {
+fn unscheduled_pod_does_not_wait_for_a_kubelet() {
     let forecaster = forecaster("v1 Pod a/p#p del=10/30\nv1 Pod a/q#q node=n1 del=10/30");
-    let key = forecaster.object("pod/a/p", None).expect("it is there");
+    let key = forecaster.object("pod/a/p", None).expect("the object exists");
     let verdicts = forecaster.forecast(&[key], Cascade::Background).verdicts;
     let pod = verdicts
         .iter()
         .find(|verdict| verdict.object.key() == key)
-        .expect("it is touched");
+        .expect("the object has a verdict");
     assert!(!pod.waits_for.contains(&WaitsFor::Kubelet), "{:?}", pod.waits_for);
 }
 
-/// An owner reference without a uid is taken for the object of that name: whoever is told what follows is told that too.
+/// An owner reference without a uid is resolved by name.
 #[test]
-fn a_guessed_owner_is_an_assumption_of_the_verdict() {
+fn guessed_owner_is_listed_as_an_assumption() {
     let text = br#"{"kind":"List","apiVersion":"v1","items":[
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"namespace":"a","name":"owner","uid":"o"}},
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"namespace":"a","name":"guessed","uid":"g","ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"owner"}]}},
@@ -162,7 +162,7 @@ fn a_guessed_owner_is_an_assumption_of_the_verdict() {
         bytes: text,
     };
     let forecaster =
-        Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is sound");
+        Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is valid");
     let answer = Answer::new(
         &forecaster,
         &["cm/a/owner".to_owned()],
@@ -175,9 +175,9 @@ fn a_guessed_owner_is_an_assumption_of_the_verdict() {
         let object = forecast.objects.iter().find(|object| object.reference == name);
         object.expect(name).assumes.join("\n")
     };
-    let words = "An owner reference without a uid refers to ConfigMap owner";
+    let assumption = "An owner reference without a uid refers to ConfigMap owner";
     assert!(
-        assumed("ConfigMap a/guessed").contains(words),
+        assumed("ConfigMap a/guessed").contains(assumption),
         "{}",
         assumed("ConfigMap a/guessed")
     );

@@ -1,5 +1,5 @@
-//! The collector's graph stays sound, and nothing is kept for nothing, however clients, watches, several workers and
-//! faults are interleaved.
+//! The garbage collector's graph stays consistent and leaks no nodes under any interleaving of clients, watch
+//! events, workers and faults.
 
 use kubeloupe_core::apiserver::{
     Create, DeleteOptions, OwnerPatch, Patch, Policy, Reason, Request, Target, Verb,
@@ -19,12 +19,13 @@ const KINDS: [(&str, &str); 5] = [
 const NAMES: [&str; 4] = ["w", "x", "y", "z"];
 const STEPS: usize = 600;
 
-struct Chaos {
+/// A world and a generator of random actions on it.
+struct Fuzzer {
     world: World,
     random: Random,
 }
 
-impl Chaos {
+impl Fuzzer {
     fn new(seed: u64) -> Self {
         let config = Config {
             concurrent_gc_syncs: 3,
@@ -44,7 +45,7 @@ impl Chaos {
                 .expect("namespaces are built in");
             create(&mut world, kind, Name::V1, meta);
         }
-        Chaos {
+        Fuzzer {
             world,
             random: Random::new(seed),
         }
@@ -54,17 +55,17 @@ impl Chaos {
         list[self.random.below(list.len())]
     }
 
-    /// Some path, with the namespace that the kind wants.
+    /// A random target, with a namespace if its kind is namespaced.
     fn target(&mut self) -> Target {
         let ((api_version, kind), object) = (self.pick(&KINDS), self.pick(&NAMES));
         let namespace = self.pick(&["a", "a", "b"]);
         let cluster = self.world.cluster_mut();
-        let [api_version, word, object, namespace] =
+        let [api_version, kind_name, object, namespace] =
             [api_version, kind, object, namespace].map(|text| name(cluster, text));
         let kind = cluster
             .kinds
-            .known(api_version, word)
-            .expect("a kind of the recordings");
+            .known(api_version, kind_name)
+            .expect("the oracle cluster has this kind");
         let namespaced = cluster.kinds.get(kind).is_namespaced();
         Target {
             kind,
@@ -74,7 +75,7 @@ impl Chaos {
         }
     }
 
-    /// References to what is stored, some with a wrong name, kind or uid, some twice.
+    /// Random references to stored objects. Some are repeated or have a wrong name, kind, version or uid.
     fn owners(&mut self) -> List<OwnerReference> {
         let stored: Vec<Arc<Object>> = self.world.api().objects().cloned().collect();
         let mut owners = Vec::new();
@@ -136,7 +137,7 @@ impl Chaos {
                     owner_references,
                     ..ObjectMeta::default()
                 };
-                return created(target.kind, target.api_version, meta);
+                return create_action(target.kind, target.api_version, meta);
             }
             4 => Verb::Patch(Box::new(Patch {
                 owner_references: Some(OwnerPatch::Replace(self.owners())),
@@ -170,8 +171,8 @@ impl Chaos {
         }
         let action = enabled.swap_remove(self.random.below(enabled.len()));
         match action {
-            // What has entered the store with others cannot be lost any more.
-            Action::Deliver(informer) if self.random.below(40) == 0 && !self.is_taken(informer) => {
+            // An event that has already entered the store as part of a batch cannot be dropped.
+            Action::Deliver(informer) if self.random.below(40) == 0 && !self.has_pending_batch(informer) => {
                 Action::Drop(informer)
             }
             Action::Call { worker, .. } if self.random.below(12) == 0 => {
@@ -185,7 +186,7 @@ impl Chaos {
         }
     }
 
-    fn is_taken(&self, informer: InformerId) -> bool {
+    fn has_pending_batch(&self, informer: InformerId) -> bool {
         let informer = self.world.informers().get(informer);
         informer.is_some_and(|informer| informer.taken().len() > 0)
     }
@@ -200,7 +201,7 @@ fn name(cluster: &mut kubeloupe_core::apiserver::Cluster, text: &str) -> Name {
     Arc::make_mut(&mut cluster.names).intern(text)
 }
 
-fn created(kind: KindId, api_version: Name, meta: ObjectMeta) -> Action {
+fn create_action(kind: KindId, api_version: Name, meta: ObjectMeta) -> Action {
     let target = Target {
         kind,
         api_version,
@@ -220,38 +221,38 @@ fn created(kind: KindId, api_version: Name, meta: ObjectMeta) -> Action {
 
 fn create(world: &mut World, kind: KindId, api_version: Name, meta: ObjectMeta) {
     world
-        .apply_silently(&created(kind, api_version, meta))
+        .apply_silently(&create_action(kind, api_version, meta))
         .expect("a request is always possible");
 }
 
 #[test]
-fn the_graph_is_sound_under_any_interleaving() {
+fn graph_stays_consistent_under_random_interleavings() {
     for seed in 0..150 {
-        let mut chaos = Chaos::new(seed);
-        let mut again = chaos.world.clone();
+        let mut fuzzer = Fuzzer::new(seed);
+        let mut replica = fuzzer.world.clone();
         for step in 0..STEPS {
-            let action = chaos.action();
-            // The texts that a request needs are interned when it is made up.
-            *again.cluster_mut() = chaos.world.cluster().clone();
-            chaos
+            let action = fuzzer.action();
+            // Generating a request interns names, which the copy needs too.
+            *replica.cluster_mut() = fuzzer.world.cluster().clone();
+            fuzzer
                 .world
                 .apply_silently(&action)
                 .expect("an enabled action is accepted");
-            again.apply(&action).expect("an enabled action is accepted");
-            chaos.check(&format!("seed {seed}, step {step}, {action:?}"));
+            replica.apply(&action).expect("an enabled action is accepted");
+            fuzzer.check(&format!("seed {seed}, step {step}, {action:?}"));
         }
         assert_eq!(
-            chaos.world.digest(),
-            again.digest(),
-            "seed {seed}: telling effects changes nothing"
+            fuzzer.world.digest(),
+            replica.digest(),
+            "seed {seed}: recording effects must not change the state"
         );
-        chaos.world.run_silently(Schedule::Fair, None, 20_000);
-        chaos.check(&format!("seed {seed}, at the end"));
-        let held = chaos.world.gc().graph().kept();
-        let own = chaos.world.gc().graph().len();
+        fuzzer.world.run_silently(Schedule::Fair, None, 20_000);
+        fuzzer.check(&format!("seed {seed}, at the end"));
+        let allocated = fuzzer.world.gc().graph().kept();
+        let in_graph = fuzzer.world.gc().graph().len();
         assert!(
-            held <= 3 * own + 200,
-            "seed {seed}: {held} nodes are kept for a graph of {own}"
+            allocated <= 3 * in_graph + 200,
+            "seed {seed}: {allocated} nodes are allocated for a graph of {in_graph}"
         );
     }
 }

@@ -1,5 +1,5 @@
-//! How what an informer received gets into its store and to the handlers: in order or object by object, in batches,
-//! and after a relist.
+//! How watch events reach an informer's store and handlers: in order or grouped by object, in batches, and after a
+//! relist.
 
 use kubeloupe_core::object::KindId;
 use kubeloupe_core::sim::{Action, Effect, Fault, InformerId, Rejected, Schedule, Watcher, World};
@@ -8,7 +8,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_scenario_as;
 use kubeloupe_formats::versions::VersionChoice;
 
-const SETS: &str = "
+const SCENARIO: &str = "
 kubeloupe: v1
 controllers: [garbagecollector, namespace, replicaset]
 objects:
@@ -22,15 +22,16 @@ actions:
 - {at: 1s, delete: {kind: ReplicaSet, namespace: shop, name: c}}
 ";
 
-/// A world at rest, and the actions of its scenario, which are not taken yet.
+/// Returns the settled world and the scenario's actions, which have not been applied yet.
 fn world(kubernetes: &str) -> (World, Vec<Action>) {
     let source = Source {
         name: "test.yaml",
-        bytes: SETS.as_bytes(),
+        bytes: SCENARIO.as_bytes(),
     };
     let choice = VersionChoice::of_words(Some(kubernetes), &[], &[]).expect("a known version");
     let mut no_files = |name: &str| Err(format!("no file {name}"));
-    let scenario = read_scenario_as(source, &mut no_files, Limits::default(), &choice).expect("readable");
+    let scenario =
+        read_scenario_as(source, &mut no_files, Limits::default(), &choice).expect("the input is readable");
     let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
@@ -41,20 +42,24 @@ fn world(kubernetes: &str) -> (World, Vec<Action>) {
 
 fn informer(world: &World, watcher: Watcher) -> InformerId {
     let names = &world.cluster().names;
-    let [group, kind] = ["apps", "ReplicaSet"].map(|text| names.find(text).expect("known"));
-    let kind: KindId = world.cluster().kinds.of_group(group, kind).expect("known");
+    let [group, kind] = ["apps", "ReplicaSet"].map(|text| names.find(text).expect("the name is known"));
+    let kind: KindId = world
+        .cluster()
+        .kinds
+        .of_group(group, kind)
+        .expect("the name is known");
     InformerId { watcher, kind }
 }
 
-fn take(world: &mut World, action: &Action) -> Vec<Effect> {
-    world.apply(action).expect("possible").effects
+fn apply(world: &mut World, action: &Action) -> Vec<Effect> {
+    world.apply(action).expect("the action is enabled").effects
 }
 
-/// What one delivery tells the handlers, what the store holds then, and what the ReplicaSet controller reads.
+/// Delivers one event. Returns it, the size of the store, and the size of the ReplicaSet controller's cache.
 fn deliver(world: &mut World, watcher: Watcher) -> (String, usize, usize) {
     let id = informer(world, watcher);
-    let effects = take(world, &Action::Deliver(id));
-    let told = effects.iter().find_map(|effect| match effect {
+    let effects = apply(world, &Action::Deliver(id));
+    let event = effects.iter().find_map(|effect| match effect {
         Effect::Delivered { change, object, .. } => Some(format!(
             "{change:?} {}",
             world.cluster().names.text(object.meta.name)
@@ -63,46 +68,46 @@ fn deliver(world: &mut World, watcher: Watcher) -> (String, usize, usize) {
     });
     let store = world.informers().get(id).map_or(0, |informer| informer.len());
     let cached = world.workloads().cache().replica_sets.iter().len();
-    (told.expect("something was delivered"), store, cached)
+    (event.expect("something was delivered"), store, cached)
 }
 
-/// Everything that was asked for at once, as the handlers are told of it.
+/// Applies all actions at once, then delivers the resulting events.
 fn run(kubernetes: &str, watcher: Watcher) -> Vec<(String, usize, usize)> {
     let (mut world, actions) = world(kubernetes);
     for action in &actions {
-        take(&mut world, action);
+        apply(&mut world, action);
     }
-    take(&mut world, &Action::Advance);
+    apply(&mut world, &Action::Advance);
     (0..4).map(|_| deliver(&mut world, watcher)).collect()
 }
 
-fn told(deliveries: &[(String, usize, usize)]) -> Vec<&str> {
-    deliveries.iter().map(|(told, ..)| told.as_str()).collect()
+fn events(deliveries: &[(String, usize, usize)]) -> Vec<&str> {
+    deliveries.iter().map(|(event, ..)| event.as_str()).collect()
 }
 
 #[test]
-fn changes_of_one_object_came_together_up_to_1_32() {
+fn events_are_grouped_by_object_up_to_1_32() {
     let together = ["Modified a", "Modified a", "Deleted b", "Deleted c"];
     let in_order = ["Modified a", "Deleted b", "Modified a", "Deleted c"];
     for watcher in [Watcher::GarbageCollector, Watcher::Workloads] {
-        assert_eq!(told(&run("1.32", watcher)), together);
+        assert_eq!(events(&run("1.32", watcher)), together);
         for kubernetes in ["1.33", "1.34", "1.35", "1.37"] {
-            assert_eq!(told(&run(kubernetes, watcher)), in_order, "{kubernetes}");
+            assert_eq!(events(&run(kubernetes, watcher)), in_order, "{kubernetes}");
         }
     }
 }
 
 #[test]
-fn nothing_comes_between_the_changes_of_one_object_up_to_1_32() {
+fn drop_cannot_split_the_events_of_one_object_up_to_1_32() {
     let (mut world, actions) = world("1.32");
     for action in &actions {
-        take(&mut world, action);
+        apply(&mut world, action);
     }
-    take(&mut world, &Action::Advance);
+    apply(&mut world, &Action::Advance);
     let id = informer(&world, Watcher::GarbageCollector);
     assert_eq!(deliver(&mut world, id.watcher).0, "Modified a");
-    // The second change is out of the queue; what is lost is the next thing in it.
-    let lost = take(&mut world, &Action::Drop(id));
+    // The second change of `a` has already left the queue, so the event after it is dropped.
+    let lost = apply(&mut world, &Action::Drop(id));
     assert!(
         matches!(&lost[..], [Effect::Dropped { object, .. }] if world.cluster().names.text(object.meta.name) == "b")
     );
@@ -114,10 +119,10 @@ fn nothing_comes_between_the_changes_of_one_object_up_to_1_32() {
 fn stores_run_ahead_of_the_handlers_since_1_35() {
     let stores = |kubernetes| -> Vec<usize> {
         let deliveries = run(kubernetes, Watcher::Workloads);
-        for (told, store, cached) in &deliveries {
+        for (event, store, cached) in &deliveries {
             assert_eq!(
                 store, cached,
-                "{kubernetes}: {told}: controllers read what the store holds"
+                "{kubernetes}: {event}: controllers read what the store holds"
             );
         }
         deliveries.into_iter().map(|(_, store, _)| store).collect()
@@ -132,19 +137,19 @@ fn stores_run_ahead_of_the_handlers_since_1_35() {
 }
 
 #[test]
-fn what_is_in_the_store_can_no_longer_be_lost() {
+fn event_already_in_the_store_cannot_be_dropped() {
     let (mut world, actions) = world("1.37");
     for action in &actions {
-        take(&mut world, action);
+        apply(&mut world, action);
     }
-    take(&mut world, &Action::Advance);
+    apply(&mut world, &Action::Advance);
     let id = informer(&world, Watcher::Workloads);
-    let effects = take(&mut world, &Action::Deliver(id));
+    let effects = apply(&mut world, &Action::Deliver(id));
     assert!(effects.contains(&Effect::TakenIn {
         informer: id,
         count: 2
     }));
-    take(
+    apply(
         &mut world,
         &Action::Fault(Fault::LoseEvents {
             kind: id.kind,
@@ -152,7 +157,7 @@ fn what_is_in_the_store_can_no_longer_be_lost() {
         }),
     );
     assert_eq!(deliver(&mut world, id.watcher).0, "Deleted b");
-    let lost = take(&mut world, &Action::Deliver(id));
+    let lost = apply(&mut world, &Action::Deliver(id));
     assert!(
         matches!(lost[..], [Effect::Dropped { .. }]),
         "the second change of `a` is lost"
@@ -161,11 +166,11 @@ fn what_is_in_the_store_can_no_longer_be_lost() {
     assert_eq!(world.apply(&Action::Drop(id)), Err(Rejected::NothingToDeliver));
 }
 
-/// What a relist tells the handlers, and what the store holds after each.
+/// Returns the events that a relist delivers, each with the size of the store afterwards.
 fn relisted(kubernetes: &str) -> Vec<(String, usize)> {
     let (mut world, actions) = world(kubernetes);
     let id = informer(&world, Watcher::Workloads);
-    take(
+    apply(
         &mut world,
         &Action::Fault(Fault::LoseEvents {
             kind: id.kind,
@@ -173,21 +178,21 @@ fn relisted(kubernetes: &str) -> Vec<(String, usize)> {
         }),
     );
     for action in &actions {
-        take(&mut world, action);
+        apply(&mut world, action);
     }
-    take(&mut world, &Action::Advance);
+    apply(&mut world, &Action::Advance);
     for _ in 0..4 {
-        take(&mut world, &Action::Deliver(id));
+        apply(&mut world, &Action::Deliver(id));
     }
-    take(&mut world, &Action::Fault(Fault::Relist(id.kind)));
+    apply(&mut world, &Action::Fault(Fault::Relist(id.kind)));
     let deliveries = (0..3).map(|_| deliver(&mut world, id.watcher));
-    deliveries.map(|(told, store, _)| (told, store)).collect()
+    deliveries.map(|(event, store, _)| (event, store)).collect()
 }
 
 #[test]
 fn a_relist_replaces_the_store_at_once_since_1_36() {
-    let expected = |told: [&str; 3], stores: [usize; 3]| -> Vec<(String, usize)> {
-        told.into_iter().map(str::to_owned).zip(stores).collect()
+    let expected = |events: [&str; 3], stores: [usize; 3]| -> Vec<(String, usize)> {
+        events.into_iter().map(str::to_owned).zip(stores).collect()
     };
     let deleted_first = ["Deleted b", "Deleted c", "Modified a"];
     assert_eq!(
@@ -221,16 +226,17 @@ fn a_relist_of_more_than_a_batch_replaces_the_store_at_once() {
             bytes: text.as_bytes(),
         };
         let mut no_files = |name: &str| Err(format!("no file {name}"));
-        let scenario = read_scenario_as(source, &mut no_files, Limits::default(), &choice).expect("readable");
+        let scenario = read_scenario_as(source, &mut no_files, Limits::default(), &choice)
+            .expect("the input is readable");
         let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
         world.assume_namespaces();
         world.load(scenario.objects.iter().cloned());
         assert!(world.run_silently(Schedule::Fair, None, 10_000));
         for timed in &scenario.actions {
-            take(&mut world, &timed.action);
+            apply(&mut world, &timed.action);
         }
         let id = informer(&world, Watcher::Workloads);
-        take(&mut world, &Action::Fault(Fault::Relist(id.kind)));
+        apply(&mut world, &Action::Fault(Fault::Relist(id.kind)));
         assert_eq!(deliver(&mut world, id.watcher).1, left, "{kubernetes}");
     }
 }

@@ -1,15 +1,24 @@
-//! Inputs of every shape: each case of `tests/inputs/*.json` is read at once, in slices and as a stream of chunks, and gives
-//! the same objects, notes and left-out parts each time: those that it names.
+//! Reads each case of `tests/inputs/*.json` at once, in slices and as a stream of chunks. Every method must give the
+//! objects, notes and omissions that the case lists.
 //!
-//! Members of a case: `inputs` (`name`, and `text`, `file` or `tar`; `as`: what is done to the bytes, in order; `found`:
-//! it comes from a folder); `objects`: all of them, in order; `owners`: by object, what its references mean by uid (`-`:
-//! nothing that is there); `uids`; `versions`: resourceVersions; `notes`: a part of each sentence that must be told;
-//! `silent`: there are no other notes than `notes` and `leftOut`; `leftOut`: all of it, members that are given;
-//! `failing`: group versions whose discovery fails; `graphs`; `limits`; `error`: a part of the message; `at`: document
-//! and line of the error; `incomplete`: input is reported as missing; `first`: a part of the first remark.
+//! Fields of a case:
+//!
+//! - `inputs`: each has a `name`, and `text`, `file` or `tar`. `as` lists transformations of the bytes, in order.
+//!   `found` marks a file that was found in a folder.
+//! - `objects`: all objects, in order.
+//! - `owners`: by object, the objects that its owner references resolve to by uid, or `-` for none.
+//! - `uids`, `versions`: uid and resourceVersion, by object.
+//! - `notes`: a substring of each expected note.
+//! - `first`: a substring of the first note.
+//! - `silent`: there are no notes other than `notes` and `leftOut`.
+//! - `leftOut`: all omissions. Only the given fields are compared.
+//! - `failing`: the group versions whose discovery fails.
+//! - `graphs`: the names of the inputs that are DOT graphs.
+//! - `limits`: limits to override.
+//! - `error`, `at`: a substring of the error message, and its document and line.
+//! - `incomplete`: some input is reported as missing.
 
-use flate2::Compression;
-use flate2::write::GzEncoder;
+use crate::support::{data_path, gzip, json_list, read_data};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Name, Object};
 use kubeloupe_formats::LoadError;
@@ -22,10 +31,8 @@ use kubeloupe_formats::text::{Lang, describe_note, describe_notes};
 use kubeloupe_tests::replay::recorded_metadata;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-use std::io::Write;
-use std::path::Path;
 
-/// How much is read at a time: one thing, a few, some, everything.
+/// The slice sizes that every input is read with.
 const SLICES: [usize; 4] = [1, 97, 4_096, usize::MAX];
 
 struct Input {
@@ -34,14 +41,14 @@ struct Input {
     found: bool,
 }
 
-struct Read {
+struct ReadResult {
     cluster: Cluster,
     dump: Result<Dump, LoadError>,
 }
 
 #[test]
-fn inputs_of_every_shape() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("inputs");
+fn input_cases_give_the_expected_result_for_any_slice_size() {
+    let folder = data_path("inputs");
     let mut topics: Vec<_> = std::fs::read_dir(&folder)
         .expect("the folder is readable")
         .map(|entry| entry.expect("the entry is readable").path())
@@ -91,12 +98,12 @@ fn check(case: &Value) -> Result<(), String> {
         "incomplete",
         "first",
     ];
-    for member in case.as_object().into_iter().flatten().map(|(member, _)| member) {
-        if !known.contains(&member.as_str()) {
-            return Err(format!("a case has no member {member}"));
+    for field in case.as_object().into_iter().flatten().map(|(field, _)| field) {
+        if !known.contains(&field.as_str()) {
+            return Err(format!("unknown field {field}"));
         }
     }
-    let inputs: Vec<Input> = list(&case["inputs"]).iter().map(input).collect();
+    let inputs: Vec<Input> = json_list(&case["inputs"]).iter().map(input).collect();
     let mut first: Option<String> = None;
     for (slice, streamed) in SLICES
         .into_iter()
@@ -120,7 +127,7 @@ fn check(case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Result<Read, String> {
+fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Result<ReadResult, String> {
     let options = Options {
         limits,
         ..Options::default()
@@ -147,7 +154,7 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
             Err(_) => break,
             Ok(progress) => {
                 if progress.added != added || progress.read < last || progress.read > added {
-                    return Err(format!("progress goes wrong: {progress:?} after {last}"));
+                    return Err(format!("invalid progress: {progress:?} after {last}"));
                 }
                 last = progress.read;
                 if progress.done {
@@ -160,10 +167,10 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
         }
     }
     let (cluster, dump) = reader.finish();
-    Ok(Read { cluster, dump })
+    Ok(ReadResult { cluster, dump })
 }
 
-fn compare(case: &Value, read: &Read) -> Result<(), String> {
+fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
     let dump = match (&read.dump, case["error"].as_str()) {
         (Err(error), Some(expected)) => {
             let message = error.to_string();
@@ -180,17 +187,19 @@ fn compare(case: &Value, read: &Read) -> Result<(), String> {
         (Ok(_), Some(_)) => return Err(format!("read: {:?}", read.references())),
         (Ok(dump), None) => dump,
     };
-    let mut wrong = Vec::new();
-    let mut same = |what: &str, ours: Value, expected: &Value| {
-        if !expected.is_null() && ours != *expected {
-            wrong.push(format!("{what}: {ours}, expected {expected}"));
+    let mut mismatches = Vec::new();
+    let mut check_equal = |what: &str, actual: Value, expected: &Value| {
+        if !expected.is_null() && actual != *expected {
+            mismatches.push(format!("{what}: {actual}, expected {expected}"));
         }
     };
     let is_incomplete = dump.notes.iter().any(Note::is_missing_input);
-    let has_failed =
-        case["failing"].is_array() || list(&case["leftOut"]).iter().any(|one| one["reason"] == "file");
+    let has_failed = case["failing"].is_array()
+        || json_list(&case["leftOut"])
+            .iter()
+            .any(|omission| omission["reason"] == "file");
     if !has_failed || case["incomplete"] == true {
-        same(
+        check_equal(
             "incomplete",
             json!(is_incomplete),
             &json!(case["incomplete"] == true),
@@ -198,26 +207,29 @@ fn compare(case: &Value, read: &Read) -> Result<(), String> {
     }
     if let Some(part) = case["first"].as_str() {
         let lines = describe_notes(&dump.notes, &read.cluster, Lang::En);
-        same(&lines[0], json!(lines[0].contains(part)), &json!(true));
+        check_equal(&lines[0], json!(lines[0].contains(part)), &json!(true));
     }
-    same("objects", json!(read.references()), &case["objects"]);
+    check_equal("objects", json!(read.references()), &case["objects"]);
     for (object, owners) in case["owners"].as_object().into_iter().flatten() {
-        same(&format!("owners of {object}"), json!(read.owners(object)), owners);
+        check_equal(&format!("owners of {object}"), json!(read.owners(object)), owners);
     }
-    let member = |object: &str, value: fn(&Read, &Object) -> Value| {
-        let found = dump.objects.iter().find(|one| read.reference(one) == object);
+    let field = |object: &str, value: fn(&ReadResult, &Object) -> Value| {
+        let found = dump
+            .objects
+            .iter()
+            .find(|candidate| read.reference(candidate) == object);
         found.map_or(Value::Null, |found| value(read, found))
     };
     for (object, uid) in case["uids"].as_object().into_iter().flatten() {
-        same(
+        check_equal(
             &format!("uid of {object}"),
-            member(object, |read, object| read.text(object.meta.uid).into()),
+            field(object, |read, object| read.text(object.meta.uid).into()),
             uid,
         );
     }
     for (object, version) in case["versions"].as_object().into_iter().flatten() {
-        let ours = member(object, |_, object| object.meta.resource_version.into());
-        same(&format!("version of {object}"), ours, version);
+        let actual = field(object, |_, object| object.meta.resource_version.into());
+        check_equal(&format!("version of {object}"), actual, version);
     }
     let failing: BTreeSet<&str> = read
         .cluster
@@ -230,64 +242,64 @@ fn compare(case: &Value, read: &Read) -> Result<(), String> {
         .map(|group| read.text(group.group_version))
         .collect();
     let expected = case.get("failing").cloned().unwrap_or(json!([]));
-    same("failing", json!(failing), &expected);
+    check_equal("failing", json!(failing), &expected);
     let graphs: Vec<&str> = dump.graphs.iter().map(|graph| graph.source.as_str()).collect();
-    same(
+    check_equal(
         "graphs",
         json!(graphs),
         &case.get("graphs").cloned().unwrap_or(json!([])),
     );
-    let told: Vec<String> = dump
+    let messages: Vec<String> = dump
         .notes
         .iter()
         .map(|note| describe_note(note, &read.cluster, Lang::En))
         .collect();
-    for note in list(&case["notes"]) {
-        if !told
+    for note in json_list(&case["notes"]) {
+        if !messages
             .iter()
-            .any(|told| told.contains(note.as_str().unwrap_or_default()))
+            .any(|message| message.contains(note.as_str().unwrap_or_default()))
         {
-            wrong.push(format!("nobody says {note}: {told:?}"));
+            mismatches.push(format!("no note contains {note}: {messages:?}"));
         }
     }
     let left_out = LeftOut::of_notes(&dump.notes, &read.cluster);
-    let expected = list(&case["leftOut"]);
+    let expected = json_list(&case["leftOut"]);
     if left_out.len() != expected.len()
         || !left_out
             .iter()
             .zip(expected)
-            .all(|(ours, expected)| fits(ours, expected))
+            .all(|(actual, expected)| has_fields(actual, expected))
     {
-        wrong.push(format!(
+        mismatches.push(format!(
             "left out {}, expected {}",
             json!(left_out),
             case["leftOut"]
         ));
     }
-    let others = told.len() - left_out.len();
-    if case["silent"] == true && others != list(&case["notes"]).len() {
-        wrong.push(format!("told {told:?}"));
+    let others = messages.len() - left_out.len();
+    if case["silent"] == true && others != json_list(&case["notes"]).len() {
+        mismatches.push(format!("unexpected notes: {messages:?}"));
     }
     for lang in Lang::ALL {
         let lines = describe_notes(&dump.notes, &read.cluster, lang);
-        if lines.len() > told.len() || lines.is_empty() != told.is_empty() {
-            wrong.push(format!("folded to {lines:?}"));
+        if lines.len() > messages.len() || lines.is_empty() != messages.is_empty() {
+            mismatches.push(format!("folded to {lines:?}"));
         }
     }
-    if wrong.is_empty() {
+    if mismatches.is_empty() {
         Ok(())
     } else {
-        Err(wrong.join("\n  "))
+        Err(mismatches.join("\n  "))
     }
 }
 
-fn fits(ours: &LeftOut, expected: &Value) -> bool {
-    let ours = json!(ours);
-    let members = expected.as_object().into_iter().flatten();
-    members.into_iter().all(|(member, value)| ours[member] == *value)
+fn has_fields(actual: &LeftOut, expected: &Value) -> bool {
+    let actual = json!(actual);
+    let fields = expected.as_object().into_iter().flatten();
+    fields.into_iter().all(|(field, value)| actual[field] == *value)
 }
 
-impl Read {
+impl ReadResult {
     fn text(&self, name: Name) -> &str {
         self.cluster.names.text(name)
     }
@@ -311,19 +323,25 @@ impl Read {
             .collect()
     }
 
-    /// What the owner references of `object` mean by their uids.
+    /// The objects that the owner references of `object` resolve to by uid.
     fn owners(&self, object: &str) -> Vec<String> {
-        let found = self.objects().iter().filter(|one| self.reference(one) == object);
+        let found = self
+            .objects()
+            .iter()
+            .filter(|candidate| self.reference(candidate) == object);
         found
             .flat_map(|object| object.meta.owner_references.iter())
             .map(|reference| {
-                let owner = self.objects().iter().find(|one| one.meta.uid == reference.uid);
+                let owner = self
+                    .objects()
+                    .iter()
+                    .find(|candidate| candidate.meta.uid == reference.uid);
                 owner.map_or("-".to_owned(), |owner| self.reference(owner))
             })
             .collect()
     }
 
-    /// Everything that was read.
+    /// Describes the whole result, for comparison.
     fn describe(&self) -> String {
         match &self.dump {
             Err(error) => error.to_string(),
@@ -358,15 +376,11 @@ fn limits(given: &Value) -> Limits {
         })
 }
 
-fn list(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
-}
-
 fn input(given: &Value) -> Input {
     let bytes = if let Some(entries) = given["tar"].as_array() {
         tar(entries)
     } else if let Some(file) = given["file"].as_str() {
-        std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).expect(file)
+        read_data(file)
     } else {
         let text = given["text"]
             .as_str()
@@ -375,8 +389,8 @@ fn input(given: &Value) -> Input {
         let times = given["times"].as_u64().unwrap_or(1);
         text.repeat(usize::try_from(times).expect("a small number"))
     };
-    let bytes = list(&given["as"]).iter().fold(bytes, |bytes, change| {
-        changed(bytes, change.as_str().expect("a change is a text"))
+    let bytes = json_list(&given["as"]).iter().fold(bytes, |bytes, operation| {
+        transform(bytes, operation.as_str().expect("a transformation is a string"))
     });
     Input {
         name: given["name"]
@@ -389,9 +403,9 @@ fn input(given: &Value) -> Input {
     }
 }
 
-fn changed(bytes: Vec<u8>, change: &str) -> Vec<u8> {
+fn transform(bytes: Vec<u8>, operation: &str) -> Vec<u8> {
     let text = || String::from_utf8(bytes.clone()).expect("text");
-    match change {
+    match operation {
         "crlf" => text().replace('\n', "\r\n").into_bytes(),
         "bom" => [b"\xef\xbb\xbf", bytes.as_slice()].concat(),
         "marked" => format!("\u{feff}{}", text()).into_bytes(),
@@ -410,18 +424,12 @@ fn changed(bytes: Vec<u8>, change: &str) -> Vec<u8> {
         "padded" => [bytes.as_slice(), &[0; 700]].concat(),
         "no end marker" => bytes[..bytes.len() - 1024].to_vec(),
         "not utf-8" => [bytes.as_slice(), b"\xff\n"].concat(),
-        other => panic!("no change {other}"),
+        other => panic!("unknown transformation {other}"),
     }
 }
 
-fn gzip(bytes: &[u8]) -> Vec<u8> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
-    encoder.write_all(bytes).expect("memory takes it");
-    encoder.finish().expect("memory takes it")
-}
-
-/// An archive as tar writes it: `name`, and what an input has, or `link`, `folder`, `device`; `pax` and `gnu` give the
-/// name as those formats give long ones.
+/// Builds a tar archive. An entry has a `name`, and the fields of an input or `link`, `folder` or `device`.
+/// `pax` and `gnu` store the name in that format's extension for long names.
 fn tar(entries: &[Value]) -> Vec<u8> {
     let mut archive = Vec::new();
     for entry in entries {
@@ -439,20 +447,20 @@ fn tar(entries: &[Value]) -> Vec<u8> {
             let length = " path=\n".len() + name.len();
             let digits = (length + 2).to_string().len();
             let record = format!("{} path={name}\n", length + digits);
-            archive.extend(entry_of("records", b'x', record.as_bytes()));
-            archive.extend(entry_of("shortened", kind, &content));
+            archive.extend(tar_entry("records", b'x', record.as_bytes()));
+            archive.extend(tar_entry("shortened", kind, &content));
         } else if entry["gnu"] == true {
-            archive.extend(entry_of("././@LongLink", b'L', format!("{name}\0").as_bytes()));
-            archive.extend(entry_of(&name[..20], kind, &content));
+            archive.extend(tar_entry("././@LongLink", b'L', format!("{name}\0").as_bytes()));
+            archive.extend(tar_entry(&name[..20], kind, &content));
         } else {
-            archive.extend(entry_of(name, kind, &content));
+            archive.extend(tar_entry(name, kind, &content));
         }
     }
     archive.extend([0; 1024]);
     archive
 }
 
-fn entry_of(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
+fn tar_entry(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
     let mut header = [0; 512];
     let mut put = |at: usize, text: &[u8]| header[at..at + text.len()].copy_from_slice(text);
     match name.len() {
@@ -470,14 +478,14 @@ fn entry_of(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
     put(257, b"ustar\x0000");
     let sum: u32 = header.iter().map(|&byte| u32::from(byte)).sum();
     header[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
-    let filling = content.len().next_multiple_of(512) - content.len();
-    [&header, content, &vec![0; filling]].concat()
+    let padding = content.len().next_multiple_of(512) - content.len();
+    [&header, content, &vec![0; padding]].concat()
 }
 
-/// `text`, and the same with an anchor that nobody uses: a list that is not so plain is read as a whole.
-fn in_both_ways(text: &str) -> [String; 2] {
-    let told = |text: &str| {
-        let mut told: Vec<String> = Vec::new();
+/// Describes `text` as read element by element and as read whole. An unused anchor forces the latter.
+fn read_by_element_and_whole(text: &str) -> [String; 2] {
+    let describe = |text: &str| {
+        let mut results: Vec<String> = Vec::new();
         for slice in SLICES {
             let mut reader = DumpReader::new(built_in(37), Options::default());
             reader.add("list.yaml", text.as_bytes());
@@ -490,7 +498,7 @@ fn in_both_ways(text: &str) -> [String; 2] {
                 "{slices} slices"
             );
             let (cluster, dump) = reader.finish();
-            told.push(match dump {
+            results.push(match dump {
                 Ok(dump) => {
                     let notes = describe_notes(&dump.notes, &cluster, Lang::En).join("\n");
                     let objects = dump.objects.iter().map(|object| {
@@ -502,49 +510,52 @@ fn in_both_ways(text: &str) -> [String; 2] {
                 Err(error) => format!("{}: {:?}", error.place.line, error.problem),
             });
         }
-        told.dedup();
-        assert_eq!(told.len(), 1, "slices of another size read something else");
-        told.remove(0)
+        results.dedup();
+        assert_eq!(results.len(), 1, "the result depends on the slice size");
+        results.remove(0)
     };
     [
-        told(text),
-        told(&text.replacen("apiVersion: v1", "apiVersion: &anchor v1", 1)),
+        describe(text),
+        describe(&text.replacen("apiVersion: v1", "apiVersion: &anchor v1", 1)),
     ]
 }
 
 #[test]
-fn a_list_in_yaml_read_element_by_element_is_the_same() {
-    let dumps = Path::new(env!("CARGO_MANIFEST_DIR")).join("dumps");
+fn yaml_list_gives_the_same_result_by_element_and_whole() {
+    let dumps = data_path("dumps");
     for name in ["shop-cluster/all-cm-secret.yaml", "stuck-cluster/short.yaml"] {
-        let text = std::fs::read_to_string(dumps.join(name)).expect("readable");
-        assert!(text.len() > 64 << 10, "{name} is long enough to be read so");
-        let [by_element, whole] = in_both_ways(&text);
+        let text = std::fs::read_to_string(dumps.join(name)).expect("the input is readable");
+        assert!(
+            text.len() > 64 << 10,
+            "{name} is long enough to be read element by element"
+        );
+        let [by_element, whole] = read_by_element_and_whole(&text);
         assert!(by_element.len() > 10_000, "{name}");
         assert!(by_element == whole, "{name}");
         let plain = by_element;
-        // Things that are no objects, between two that are.
+        // Elements that are not objects, between two objects.
         let odd = text.replacen(
             "\n- apiVersion",
             "\n- just words\n-\n# nothing\n- - 1\n- apiVersion",
             3,
         );
-        let [by_element, whole] = in_both_ways(&odd);
-        // The line of what is left out is known better: of a whole document it is the first.
-        let lines = |told: &str| -> Vec<String> {
+        let [by_element, whole] = read_by_element_and_whole(&odd);
+        // Line numbers of skipped elements differ: reading the whole document only knows its first line.
+        let lines = |description: &str| -> Vec<String> {
             let of_list = |line: &str| match (line.find(", line "), line.find(", items[")) {
                 (Some(from), Some(to)) if from < to => format!("{}{}", &line[..from], &line[to..]),
                 _ => line.to_owned(),
             };
-            told.lines().map(of_list).collect()
+            description.lines().map(of_list).collect()
         };
-        let differs = std::iter::zip(lines(&by_element), lines(&whole)).find(|(one, other)| one != other);
+        let differs = std::iter::zip(lines(&by_element), lines(&whole)).find(|(left, other)| left != other);
         assert_eq!(differs, None, "{name}");
         assert_eq!(lines(&by_element).len(), lines(&whole).len(), "{name}");
         assert!(
             by_element.lines().count() > plain.lines().count(),
-            "what was left out is told"
+            "skipped elements are reported"
         );
-        // An anchor in the middle is still known at the end, and items may be indented, as yq prints them.
+        // An anchor in the middle still resolves at the end, and items may be indented, as yq prints them.
         let (last, middle) = (text.rfind("\n  kind: ").unwrap(), text.len() / 4 * 3);
         let middle = middle + text[middle..].find("\n  kind: ").unwrap();
         let (head, body, tail) = (&text[..middle], &text[middle..last], &text[last..]);
@@ -552,21 +563,29 @@ fn a_list_in_yaml_read_element_by_element_is_the_same() {
         let indent = |line: &str| if line.starts_with([' ', '-']) { "  " } else { "" };
         let indented: String = text.lines().flat_map(|line| [indent(line), line, "\n"]).collect();
         assert!(
-            in_both_ways(&aliased)[0] == plain && in_both_ways(&indented)[0] == plain,
+            read_by_element_and_whole(&aliased)[0] == plain
+                && read_by_element_and_whole(&indented)[0] == plain,
             "{name}"
         );
         let cut = &text[..text.len() / 10 * 9];
-        assert!(in_both_ways(cut)[0].contains("<list-cut-off>"), "{name}");
-        // Faults are where they are, and called what they are.
-        for fault in [
+        assert!(
+            read_by_element_and_whole(cut)[0].contains("<list-cut-off>"),
+            "{name}"
+        );
+        // Both methods report the same error at the same line.
+        for invalid_item in [
             "\n- apiVersion: v1\n  kind: Pod\n  metadata: {name: [x}\n- apiVersion",
             "\n- apiVersion: v1\n  kind: Pod\n  metadata:\n    name: 7\n- apiVersion",
             "\n- apiVersion: v1\n  kind: Pod\n  spec: *unknown\n- apiVersion",
         ] {
-            let places: Vec<usize> = text.match_indices("\n- apiVersion").map(|(at, _)| at).collect();
-            let at = places[places.len() / 2];
-            let broken = format!("{}{fault}{}", &text[..at], &text[at + "\n- apiVersion".len()..]);
-            let [by_element, whole] = in_both_ways(&broken);
+            let offsets: Vec<usize> = text.match_indices("\n- apiVersion").map(|(at, _)| at).collect();
+            let at = offsets[offsets.len() / 2];
+            let broken = format!(
+                "{}{invalid_item}{}",
+                &text[..at],
+                &text[at + "\n- apiVersion".len()..]
+            );
+            let [by_element, whole] = read_by_element_and_whole(&broken);
             assert!(by_element.len() < 300, "{by_element}");
             assert_eq!(by_element, whole, "{name}");
         }
@@ -595,23 +614,18 @@ fn hashes(name: &str, bytes: &[u8]) -> Result<(Vec<String>, Vec<String>), String
     };
     let report = HashReport::of_templates(&templates, &question, |error| format!("{error:?}"));
     let report: Value = serde_json::from_str(&report.to_json()).expect("the report is JSON");
-    let hash = |one: &Value| {
-        one["hashes"][0]["hash"]
+    let hash = |template: &Value| {
+        template["hashes"][0]["hash"]
             .as_str()
-            .unwrap_or_else(|| panic!("{one}"))
+            .unwrap_or_else(|| panic!("{template}"))
             .to_owned()
     };
     let notes = describe_notes(templates.notes(), &Cluster::default(), Lang::En);
-    Ok((list(&report["templates"]).iter().map(hash).collect(), notes))
+    Ok((json_list(&report["templates"]).iter().map(hash).collect(), notes))
 }
 
 fn sample(name: &str) -> Vec<u8> {
-    std::fs::read(
-        Path::new(env!("CARGO_MANIFEST_DIR"))
-            .join("inputs/files")
-            .join(name),
-    )
-    .expect(name)
+    read_data(&format!("inputs/files/{name}"))
 }
 
 #[test]

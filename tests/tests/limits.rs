@@ -1,6 +1,6 @@
-//! Each limit accepts an input of exactly its value and refuses a larger one. `cargo xtask limits` tries the real values.
+//! Each limit accepts an input of exactly its value and rejects a larger one. `cargo xtask limits` tests the defaults.
 
-use flate2::{Compression, write::GzEncoder};
+use crate::support::gzip;
 use kubeloupe_formats::dump::{Options, read_dump};
 use kubeloupe_formats::forecast::built_in;
 use kubeloupe_formats::limits::{Limit, Limits};
@@ -8,7 +8,6 @@ use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
 use kubeloupe_formats::template::read_templates;
 use kubeloupe_formats::{LoadError, Problem, Source};
 use serde_json::{Value, json};
-use std::io::Write;
 
 const OBJECT: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: shop}\n";
 
@@ -92,7 +91,7 @@ fn inputs(limit: Limit) -> Vec<(u64, Input)> {
     let pods = ["a", "b", "c"].map(|name| object("Pod", json!({"metadata": {"name": name}})));
     let generated = || scenario(json!({"generate": {"nodesPerZone": 3, "podsPerNode": 1}}));
     let two_files = || Input::Dumps(vec![OBJECT.into(); 2]);
-    let gzipped = || Input::Dumps(vec![gzip(&format!("{OBJECT:500}"))]);
+    let gzipped = || Input::Dumps(vec![gzip(format!("{OBJECT:500}").as_bytes())]);
     let template =
         r#"{"apiVersion":"v1","kind":"PodTemplate","template":{"spec":{"containers":[{"name":"a"}]}}}"#;
     let length = OBJECT.len() as u64;
@@ -148,7 +147,7 @@ fn inputs(limit: Limit) -> Vec<(u64, Input)> {
         Limit::Steps => vec![(70, scenario(json!({"maxSteps": 70})))],
         Limit::Nodes => vec![(3, generated())],
         Limit::TemplateValues => vec![(7, Input::Template(template.into()))],
-        // It truncates a result and refuses nothing.
+        // This limit truncates a result and rejects no input.
         Limit::Recorded => Vec::new(),
     }
 }
@@ -175,10 +174,4 @@ fn scenario(mut fields: Value) -> Input {
 
 fn source(bytes: &[u8]) -> Source<'_> {
     Source { name: "input", bytes }
-}
-
-fn gzip(text: &str) -> Vec<u8> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
-    encoder.write_all(text.as_bytes()).unwrap();
-    encoder.finish().unwrap()
 }

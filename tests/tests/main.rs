@@ -1,39 +1,36 @@
 //! The cross-crate tests. They form one binary, so that the workspace is linked once.
+//!
+//! To run one module: `cargo test -p kubeloupe-tests --test suite nodes::`. The tests share a process, so they must
+//! not change the environment or the current directory.
 
 mod advice;
+mod api_server;
 mod cases;
+mod controller_manager;
 mod controllers;
 mod diagnosis;
 mod digest;
 mod dot;
 mod dumps;
+mod export;
 mod forecasts;
-mod garbage;
+mod fuzz;
 mod gc_graph;
+mod gc_vectors;
 mod hash;
-mod hash_cases;
-mod hash_questions;
-mod history_worlds;
 mod informers;
 mod inputs;
 mod limits;
+mod messages;
 mod namespace;
-mod node_orders;
-mod node_vectors;
-mod node_worlds;
-mod notation;
+mod nodes;
 mod outcomes;
-mod pages;
 mod properties;
-mod protocol;
-mod real;
 mod recordings;
 mod rules;
+mod scenario_docs;
 mod scenarios;
-mod texts;
-mod vectors;
+mod support;
 mod version_cases;
 mod versions;
-mod workload_worlds;
 mod workloads;
-mod written;

@@ -1,30 +1,27 @@
-//! Namespace termination: recordings of the deleter of Kubernetes 1.37 and of older minors, what they do not reach, and
-//! a real cluster with stuck namespaces.
+//! Namespace termination: recordings of 1.37 and older versions, behavior that they do not cover, and a real cluster
+//! with stuck namespaces.
 
-use kubeloupe_core::apiserver::{Cluster, Reason, Verb};
+use crate::support::data_path;
+use kubeloupe_core::apiserver::{Reason, Verb};
 use kubeloupe_core::object::{
-    ConditionMessage, Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time, builtin_kinds,
+    ConditionMessage, Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time,
 };
 use kubeloupe_core::sim::{
     Action, Actor, Config, Effect, Fault, Injected, QueueName, Schedule, WorkerId, World,
 };
 use kubeloupe_formats::dump::{Options, read_dump};
+use kubeloupe_formats::forecast::built_in;
 use kubeloupe_formats::{Source, condition, wire};
 use kubeloupe_tests::replay::check_recordings;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-fn file(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
-}
-
 #[test]
-fn recordings() {
+fn namespace_deleter_matches_recordings() {
     check_recordings("namespace.jsonl.gz", 161, 5340);
 }
 
 #[test]
-fn recordings_of_older_minors() {
+fn namespace_deleter_of_older_versions_matches_recordings() {
     check_recordings("namespace-older.jsonl.gz", 44, 2311);
 }
 
@@ -33,35 +30,31 @@ const WORKER: WorkerId = WorkerId {
     number: 0,
 };
 
-/// A world of which the namespace controller is the only controller.
-struct Bench {
+/// A world in which only the namespace controller runs.
+struct Harness {
     world: World,
     /// The calls of the controller: verb, resource, name, code.
     calls: Vec<String>,
 }
 
-impl Bench {
+impl Harness {
     fn new(config: Config, dump: &str) -> Self {
         let minor = config.minor;
-        let mut cluster = Cluster {
-            minor,
-            ..Cluster::default()
-        };
-        cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), minor));
+        let mut cluster = built_in(minor);
         let source = Source {
             name: "dump",
             bytes: dump.as_bytes(),
         };
         let dump =
             read_dump(&[source], &mut cluster, &Options::default()).unwrap_or_else(|error| panic!("{error}"));
-        let only = Config {
+        let namespace_only = Config {
             garbage_collector: false,
             kubelet: false,
             ..config
         };
-        let mut world = World::new(only, cluster, 0);
+        let mut world = World::new(namespace_only, cluster, 0);
         world.load(dump.objects.into_iter().map(Arc::new));
-        Bench {
+        Harness {
             world,
             calls: Vec::new(),
         }
@@ -85,15 +78,15 @@ impl Bench {
                 Verb::Finalize(_) => "finalize",
                 ref verb => wire::verb(verb),
             };
-            let mut shown = format!("{verb} {resource}");
+            let mut line = format!("{verb} {resource}");
             if target.name != Name::EMPTY {
-                shown = format!("{shown} {}", cluster.names.text(target.name));
+                line = format!("{line} {}", cluster.names.text(target.name));
             }
-            self.calls.push(format!("{shown} {}", call.response.code));
+            self.calls.push(format!("{line} {}", call.response.code));
         }
     }
 
-    /// Lets everything take its course.
+    /// Runs until no step is left.
     fn settle(&mut self) {
         for _ in 0..10_000 {
             match self.world.next(Schedule::Fair) {
@@ -101,13 +94,16 @@ impl Bench {
                 None => return,
             }
         }
-        panic!("does not come to rest");
+        panic!("the world does not settle");
     }
 
-    /// Lets things happen until a worker could take a namespace, and takes it.
-    fn take(&mut self) {
+    /// Runs until a namespace is queued, and lets the worker dequeue it.
+    fn dequeue(&mut self) {
         while self.world.namespaces().head().is_none() {
-            let action = self.world.next(Schedule::Fair).expect("a namespace is put off");
+            let action = self
+                .world
+                .next(Schedule::Fair)
+                .expect("a namespace is waiting to be queued");
             self.apply(action);
         }
         self.calls.clear();
@@ -122,14 +118,14 @@ impl Bench {
         });
     }
 
-    /// Makes calls as long as they are about anything but namespaces.
-    fn calls_about_content(&mut self) {
+    /// Makes the worker's calls until the next one is about the Namespace object.
+    fn run_content_calls(&mut self) {
         let namespace = self.kind("namespaces");
         while self
             .world
             .namespaces()
             .request(WORKER)
-            .is_some_and(|one| one.target.kind != namespace)
+            .is_some_and(|request| request.target.kind != namespace)
         {
             self.call(None);
         }
@@ -137,10 +133,10 @@ impl Bench {
 
     fn kind(&self, resource: &str) -> KindId {
         let cluster = self.world.cluster();
-        let fits = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
+        let is_match = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
             kind.group == Name::EMPTY && names.text(kind.resource) == resource
         };
-        wire::resolve(cluster, None, fits).expect("a kind").0
+        wire::resolve(cluster, None, is_match).expect("a kind").0
     }
 
     fn get(&self, resource: &str, namespace: &str, name: &str) -> Option<Arc<Object>> {
@@ -160,36 +156,36 @@ impl Bench {
         }
     }
 
-    /// The conditions that hold, with their messages.
-    fn holding(&self, namespace: &str) -> Vec<String> {
+    /// The reason and message of each condition whose status is True.
+    fn true_conditions(&self, namespace: &str) -> Vec<String> {
         let names = &self.world.cluster().names;
         let facts = self.facts(namespace).expect("the namespace is there");
-        let holding = facts.conditions.iter().filter(|one| one.status == Name::TRUE);
-        holding
-            .map(|one| {
+        let true_conditions = facts.conditions.iter().filter(|entry| entry.status == Name::TRUE);
+        true_conditions
+            .map(|entry| {
                 format!(
                     "{}: {}",
-                    names.text(one.reason),
-                    condition::message(names, namespace, one)
+                    names.text(entry.reason),
+                    condition::message(names, namespace, entry)
                 )
             })
             .collect()
     }
 }
 
-/// Discovery shows nothing to the controller, so that only its calls about the namespace itself are left.
-fn nothing_shown() -> Config {
+/// Discovery returns no resources, so the controller only makes calls about the namespace itself.
+fn empty_discovery() -> Config {
     Config {
         namespace_resources: Some(Vec::new()),
         ..Config::default()
     }
 }
 
-/// A world in which discovery shows only these resources of the core group.
-fn limited(config: Config, resources: &[&str], dump: &str) -> Bench {
-    let probe = Bench::new(config.clone(), dump);
+/// A world in which discovery returns only these resources of the core group.
+fn with_resources(config: Config, resources: &[&str], dump: &str) -> Harness {
+    let probe = Harness::new(config.clone(), dump);
     let kinds = resources.iter().map(|resource| probe.kind(resource)).collect();
-    Bench::new(
+    Harness::new(
         Config {
             namespace_resources: Some(kinds),
             ..config
@@ -224,11 +220,11 @@ status: { phase: Running }
 ";
 
 #[test]
-fn an_empty_namespace_goes() {
-    let mut bench = Bench::new(nothing_shown(), TERMINATING);
-    bench.settle();
+fn empty_namespace_is_deleted() {
+    let mut harness = Harness::new(empty_discovery(), TERMINATING);
+    harness.settle();
     assert_eq!(
-        bench.calls,
+        harness.calls,
         [
             "get namespaces a 200",
             "status namespaces a 200",
@@ -237,17 +233,17 @@ fn an_empty_namespace_goes() {
             "finalize namespaces a 200",
         ]
     );
-    assert!(bench.get("namespaces", "", "a").is_none());
-    // What the status update had put off is forgotten without a call: the informer no longer has the namespace.
-    assert!(bench.world.now() >= Time::from_secs(5));
-    assert_eq!(bench.world.namespaces().delayed_items().count(), 0);
+    assert!(harness.get("namespaces", "", "a").is_none());
+    // The sync that the status update queued ends without a call, because the informer no longer has the namespace.
+    assert!(harness.world.now() >= Time::from_secs(5));
+    assert_eq!(harness.world.namespaces().delayed_items().count(), 0);
 }
 
 #[test]
-fn every_namespaced_resource_is_asked_for() {
-    let mut bench = Bench::new(Config::default(), TERMINATING);
-    bench.settle();
-    let lists: Vec<&String> = bench
+fn every_namespaced_resource_is_listed() {
+    let mut harness = Harness::new(Config::default(), TERMINATING);
+    harness.settle();
+    let lists: Vec<&String> = harness
         .calls
         .iter()
         .filter(|call| call.starts_with("list "))
@@ -270,16 +266,16 @@ fn every_namespaced_resource_is_asked_for() {
 }
 
 #[test]
-fn the_phase_is_set_first_and_again_after_a_conflict() {
+fn phase_update_comes_first_and_is_retried_on_conflict() {
     let active = TERMINATING.replace("phase: Terminating", "phase: Active");
-    let mut bench = Bench::new(nothing_shown(), &active);
-    bench.take();
+    let mut harness = Harness::new(empty_discovery(), &active);
+    harness.dequeue();
     for answer in [None, Some(Reason::Conflict), None, None] {
-        bench.call(answer);
+        harness.call(answer);
     }
-    bench.call(None);
+    harness.call(None);
     assert_eq!(
-        bench.calls,
+        harness.calls,
         [
             "get namespaces a 200",
             "status namespaces a 409",
@@ -288,46 +284,50 @@ fn the_phase_is_set_first_and_again_after_a_conflict() {
             "status namespaces a 200",
         ]
     );
-    let facts = bench.facts("a").expect("a namespace");
+    let facts = harness.facts("a").expect("a namespace");
     assert_eq!(facts.phase, kubeloupe_core::object::NamespacePhase::Terminating);
     assert_eq!(facts.conditions.len(), 5);
 }
 
 #[test]
-fn a_namespace_that_is_gone_ends_the_pass_and_an_error_puts_it_off() {
-    for (answer, put_off) in [(Reason::NotFound, false), (Reason::InternalError, true)] {
-        let mut bench = Bench::new(nothing_shown(), TERMINATING);
-        bench.take();
-        bench.call(Some(answer));
-        assert!(bench.world.namespaces().request(WORKER).is_none());
+fn not_found_ends_the_sync_and_other_errors_requeue() {
+    for (answer, requeued) in [(Reason::NotFound, false), (Reason::InternalError, true)] {
+        let mut harness = Harness::new(empty_discovery(), TERMINATING);
+        harness.dequeue();
+        harness.call(Some(answer));
+        assert!(harness.world.namespaces().request(WORKER).is_none());
         assert_eq!(
-            bench.world.namespaces().delayed_items().count(),
-            usize::from(put_off),
+            harness.world.namespaces().delayed_items().count(),
+            usize::from(requeued),
             "{answer:?}"
         );
     }
 }
 
 #[test]
-fn other_tokens_are_left_sorted() {
-    let tokens = TERMINATING.replace("[kubernetes]", "[z.example.com/z, kubernetes, a.example.com/a]");
-    let mut bench = Bench::new(nothing_shown(), &tokens);
-    bench.settle();
-    let facts = bench.facts("a").expect("a namespace");
-    let names = &bench.world.cluster().names;
-    let left: Vec<&str> = facts.spec_finalizers.iter().map(|&one| names.text(one)).collect();
+fn remaining_spec_finalizers_are_sorted() {
+    let dump = TERMINATING.replace("[kubernetes]", "[z.example.com/z, kubernetes, a.example.com/a]");
+    let mut harness = Harness::new(empty_discovery(), &dump);
+    harness.settle();
+    let facts = harness.facts("a").expect("a namespace");
+    let names = &harness.world.cluster().names;
+    let left: Vec<&str> = facts
+        .spec_finalizers
+        .iter()
+        .map(|&finalizer| names.text(finalizer))
+        .collect();
     assert_eq!(left, ["a.example.com/a", "z.example.com/z"]);
 }
 
 #[test]
 fn without_deletecollection_objects_are_deleted_one_by_one() {
-    let mut bench = limited(Config::default(), &["configmaps"], TERMINATING);
-    bench.take();
-    bench.call(None);
-    bench.call(Some(Reason::MethodNotAllowed));
-    bench.calls_about_content();
+    let mut harness = with_resources(Config::default(), &["configmaps"], TERMINATING);
+    harness.dequeue();
+    harness.call(None);
+    harness.call(Some(Reason::MethodNotAllowed));
+    harness.run_content_calls();
     assert_eq!(
-        bench.calls,
+        harness.calls,
         [
             "get namespaces a 200",
             "deletecollection configmaps 405",
@@ -337,19 +337,19 @@ fn without_deletecollection_objects_are_deleted_one_by_one() {
             "list configmaps 200",
         ]
     );
-    bench.settle();
-    assert!(bench.get("namespaces", "", "a").is_none());
+    harness.settle();
+    assert!(harness.get("namespaces", "", "a").is_none());
 }
 
 #[test]
 fn an_error_of_one_resource_does_not_stop_the_others() {
-    let mut bench = limited(Config::default(), &["configmaps", "secrets"], TERMINATING);
-    bench.take();
-    bench.call(None);
-    bench.call(Some(Reason::InternalError));
-    bench.calls_about_content();
+    let mut harness = with_resources(Config::default(), &["configmaps", "secrets"], TERMINATING);
+    harness.dequeue();
+    harness.call(None);
+    harness.call(Some(Reason::InternalError));
+    harness.run_content_calls();
     assert_eq!(
-        bench.calls,
+        harness.calls,
         [
             "get namespaces a 200",
             "deletecollection configmaps 500",
@@ -357,59 +357,59 @@ fn an_error_of_one_resource_does_not_stop_the_others() {
             "list secrets 200",
         ]
     );
-    bench.call(None);
-    let held = bench.holding("a");
+    harness.call(None);
+    let conditions = harness.true_conditions("a");
     assert!(
-        held.len() == 1 && held[0].starts_with("ContentDeletionFailed: "),
-        "{held:?}"
+        conditions.len() == 1 && conditions[0].starts_with("ContentDeletionFailed: "),
+        "{conditions:?}"
     );
-    bench.settle();
-    assert!(bench.get("namespaces", "", "a").is_none());
+    harness.settle();
+    assert!(harness.get("namespaces", "", "a").is_none());
 }
 
 #[test]
-fn pods_that_outlast_their_grace_are_an_error() {
-    let mut bench = limited(
+fn pods_that_outlast_their_grace_period_set_an_error_condition() {
+    let mut harness = with_resources(
         Config::default(),
         &["configmaps", "pods"],
         &format!("{TERMINATING}{RUNNING_POD}"),
     );
-    bench.settle();
+    harness.settle();
     assert_eq!(
-        bench.holding("a"),
+        harness.true_conditions("a"),
         [
             "ContentDeletionFailed: Failed to delete all resource types, 1 remaining: unexpected items still remain in \
           namespace: a for gvr: /v1, Resource=pods"
         ]
     );
-    assert!(bench.world.now() >= Time::from_secs(30));
+    assert!(harness.world.now() >= Time::from_secs(30));
     assert!(
-        bench
+        harness
             .get("configmaps", "a", "c1")
-            .is_some_and(|one| !one.meta.is_deleting())
+            .is_some_and(|object| !object.meta.is_deleting())
     );
 }
 
 #[test]
-fn pods_go_first_since_1_33() {
+fn pods_are_deleted_first_since_1_33() {
     for (minor, stays) in [(32, false), (33, true)] {
         let config = Config {
             minor,
             ..Config::default()
         };
-        let held = RUNNING_POD.replace("name: p,", "name: p, finalizers: [example.com/x],");
-        let mut bench = limited(config, &["configmaps", "pods"], &format!("{TERMINATING}{held}"));
-        bench.take();
-        bench.call(None);
-        bench.calls_about_content();
-        bench.call(None);
-        assert_eq!(bench.get("configmaps", "a", "c1").is_some(), stays, "1.{minor}");
+        let pod = RUNNING_POD.replace("name: p,", "name: p, finalizers: [example.com/x],");
+        let mut harness = with_resources(config, &["configmaps", "pods"], &format!("{TERMINATING}{pod}"));
+        harness.dequeue();
+        harness.call(None);
+        harness.run_content_calls();
+        harness.call(None);
+        assert_eq!(harness.get("configmaps", "a", "c1").is_some(), stays, "1.{minor}");
         assert!(
-            bench
+            harness
                 .get("pods", "a", "p")
                 .is_some_and(|pod| pod.meta.is_deleting())
         );
-        let held: Vec<String> = if stays {
+        let conditions: Vec<String> = if stays {
             Vec::new()
         } else {
             vec![
@@ -419,45 +419,50 @@ fn pods_go_first_since_1_33() {
                     .to_owned(),
             ]
         };
-        assert_eq!(bench.holding("a"), held, "1.{minor}");
+        assert_eq!(harness.true_conditions("a"), conditions, "1.{minor}");
     }
 }
 
 #[test]
-fn a_new_controller_begins_anew() {
-    let mut bench = limited(Config::default(), &["configmaps"], TERMINATING);
-    bench.take();
-    bench.call(None);
-    bench.apply(Action::Fault(Fault::RestartControllers));
-    assert!(bench.world.namespaces().request(WORKER).is_none());
-    bench.settle();
-    assert!(bench.get("namespaces", "", "a").is_none());
+fn restarted_controller_finishes_the_deletion() {
+    let mut harness = with_resources(Config::default(), &["configmaps"], TERMINATING);
+    harness.dequeue();
+    harness.call(None);
+    harness.apply(Action::Fault(Fault::RestartControllers));
+    assert!(harness.world.namespaces().request(WORKER).is_none());
+    harness.settle();
+    assert!(harness.get("namespaces", "", "a").is_none());
 }
 
-/// The dump was taken when the real controller had nothing more to write: neither has this one.
+/// The real controller had nothing left to write when the dump was taken, so the simulated one must write nothing.
 #[test]
 fn stuck_namespaces_of_a_real_cluster_stay_as_they_are_until_discovery_works() {
-    let dump =
-        std::fs::read_to_string(file("dumps/stuck-cluster/everything.json")).expect("the dump is readable");
-    let mut bench = Bench::new(Config::default(), &dump);
-    let before = bench.world.api().last_version();
+    let dump = std::fs::read_to_string(data_path("dumps/stuck-cluster/everything.json"))
+        .expect("the dump is readable");
+    let mut harness = Harness::new(Config::default(), &dump);
+    let before = harness.world.api().last_version();
     for namespace in ["legacy", "team-x"] {
-        let facts = bench.facts(namespace).expect("a namespace");
-        let understood = facts
+        let facts = harness.facts(namespace).expect("a namespace");
+        let parsed = facts
             .conditions
             .iter()
-            .all(|one| !matches!(one.message, ConditionMessage::Text(_)));
-        assert!(understood && facts.conditions.len() == 5, "{facts:?}");
+            .all(|entry| !matches!(entry.message, ConditionMessage::Text(_)));
+        assert!(parsed && facts.conditions.len() == 5, "{facts:?}");
     }
-    bench.settle();
-    assert_eq!(bench.world.api().last_version(), before, "{:?}", bench.calls);
-    assert!(bench.calls.iter().any(|call| call == "get namespaces legacy 200"));
-    bench.apply(Action::Fault(Fault::Discovery(None)));
-    bench.settle();
-    assert!(bench.get("namespaces", "", "legacy").is_none());
-    let held = bench.holding("team-x");
+    harness.settle();
+    assert_eq!(harness.world.api().last_version(), before, "{:?}", harness.calls);
+    assert!(
+        harness
+            .calls
+            .iter()
+            .any(|call| call == "get namespaces legacy 200")
+    );
+    harness.apply(Action::Fault(Fault::Discovery(None)));
+    harness.settle();
+    assert!(harness.get("namespaces", "", "legacy").is_none());
+    let conditions = harness.true_conditions("team-x");
     assert_eq!(
-        held,
+        conditions,
         [
             "SomeResourcesRemain: Some resources are remaining: configmaps. has 1 resource instances",
             "SomeFinalizersRemain: Some content in the namespace has finalizers remaining: example.com/backup in 1 \

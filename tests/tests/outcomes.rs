@@ -1,6 +1,7 @@
-//! Every deletion that was tried on a real cluster: the forecast from a dump of it gives every object the fate that it
-//! had there, and touches no other object.
+//! Compares forecasts with deletions recorded on a real cluster. Every object must get its recorded fate, and no
+//! other object may be affected.
 
+use crate::support::read_data;
 use kubeloupe_core::analyse::{Cascade, Fate, Forecast, ForecastRun, Verdict};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::Config;
@@ -16,23 +17,23 @@ const OUTCOMES: &str = include_str!("../dumps/shop-cluster/outcomes.json");
 /// How many deletions are recorded, without the run in which nothing is deleted.
 const DELETIONS: usize = 31;
 
-/// The fate of one object as recorded: `deleted`, `stuck finalizers=…`, `orphaned owners=…`.
+/// Fates by object, in the recording's notation: `deleted`, `stuck finalizers=…`, `orphaned owners=…`.
 type Fates = BTreeMap<String, String>;
 
 #[derive(Clone)]
 struct Recorded {
-    /// What was deleted, as the forecast is asked for it; `None` for nothing.
+    /// The deleted object in target syntax, or `None` if nothing was deleted.
     target: Option<String>,
     cascade: Cascade,
     fates: Fates,
 }
 
 fn recorded() -> BTreeMap<String, Recorded> {
-    let outcomes: BTreeMap<String, Value> = serde_json::from_str(OUTCOMES).expect("the record is JSON");
+    let outcomes: BTreeMap<String, Value> = serde_json::from_str(OUTCOMES).expect("the recording is JSON");
     outcomes
         .into_iter()
         .map(|(key, entries)| {
-            let (target, cascade) = question(&key);
+            let (target, cascade) = parse_key(&key);
             let entries = entries.as_array().expect("a list of fates");
             let fates = entries.iter().map(recorded_fate).collect();
             (
@@ -47,15 +48,15 @@ fn recorded() -> BTreeMap<String, Recorded> {
         .collect()
 }
 
-/// `KIND/NAME -n NAMESPACE POLICY`, `raw KIND/NAME`, or `none`.
-fn question(key: &str) -> (Option<String>, Cascade) {
+/// Parses `KIND/NAME -n NAMESPACE POLICY`, `raw KIND/NAME` or `none`.
+fn parse_key(key: &str) -> (Option<String>, Cascade) {
     let words: Vec<&str> = key.split(' ').collect();
     let (target, namespace, cascade) = match words.as_slice() {
         ["none"] => return (None, Cascade::Background),
         ["raw", target] => (*target, None, Cascade::ApiDefault),
         [target, "-n", namespace, policy] => (*target, Some(*namespace), policy_of(policy)),
         [target, policy] => (*target, None, policy_of(policy)),
-        _ => panic!("no deletion: {key}"),
+        _ => panic!("invalid key: {key}"),
     };
     let (kind, name) = target.split_once('/').expect("KIND/NAME");
     let name = if name == "OLD" { "web-c77b46694" } else { name };
@@ -66,20 +67,20 @@ fn question(key: &str) -> (Option<String>, Cascade) {
     (Some(target), cascade)
 }
 
-fn policy_of(word: &str) -> Cascade {
-    match word {
+fn policy_of(name: &str) -> Cascade {
+    match name {
         "background" => Cascade::Background,
         "foreground" => Cascade::Foreground,
         "orphan" => Cascade::Orphan,
-        _ => panic!("no policy: {word}"),
+        _ => panic!("unknown policy: {name}"),
     }
 }
 
 fn recorded_fate(entry: &Value) -> (String, String) {
-    let text = |member: &str| entry[member].as_str().expect("a text").to_owned();
-    let list = |member: &str| {
-        let items = entry[member].as_array().into_iter().flatten();
-        sorted(items.map(|item| item.as_str().expect("a text").to_owned()))
+    let text = |field: &str| entry[field].as_str().expect("a string").to_owned();
+    let list = |field: &str| {
+        let items = entry[field].as_array().into_iter().flatten();
+        sorted(items.map(|item| item.as_str().expect("a string").to_owned()))
     };
     let fate = match text("fate").as_str() {
         "stuck" => format!("stuck finalizers={}", list("finalizers")),
@@ -96,8 +97,7 @@ fn sorted(texts: impl Iterator<Item = String>) -> String {
 }
 
 fn forecaster(file: &str) -> Forecaster {
-    let path = format!("{}/dumps/shop-cluster/{file}", env!("CARGO_MANIFEST_DIR"));
-    let bytes = std::fs::read(&path).expect("the dump is there");
+    let bytes = read_data(&format!("dumps/shop-cluster/{file}"));
     let source = Source {
         name: file,
         bytes: &bytes,
@@ -124,18 +124,18 @@ fn reference(forecaster: &Forecaster, object: &Object) -> String {
     }
 }
 
-/// The fates of the forecast in the words of the record. What is kept, uncollectable or created has nothing to record.
+/// The forecast's fates in the recording's notation. Kept, uncollectable and untouched objects are omitted.
 fn forecast_fates(forecaster: &Forecaster, run: &ForecastRun, forecast: &Forecast) -> Fates {
     let mut fates = Fates::new();
     for verdict in &forecast.verdicts {
-        if let Some(fate) = in_words(run, verdict) {
+        if let Some(fate) = recorded_notation(run, verdict) {
             fates.insert(reference(forecaster, &verdict.object), fate);
         }
     }
     fates
 }
 
-fn in_words(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
+fn recorded_notation(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
     let now = || {
         run.world()
             .api()
@@ -150,7 +150,7 @@ fn in_words(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
                 .meta
                 .finalizers
                 .iter()
-                .map(|&one| names.text(one).to_owned());
+                .map(|&finalizer| names.text(finalizer).to_owned());
             Some(format!("stuck finalizers={}", sorted(finalizers)))
         }
         Fate::Orphaned => {
@@ -158,7 +158,7 @@ fn in_words(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
                 .meta
                 .owner_references
                 .iter()
-                .map(|one| names.text(one.uid).to_owned());
+                .map(|owner| names.text(owner.uid).to_owned());
             Some(format!("orphaned owners={}", sorted(owners)))
         }
         Fate::Changed => Some("changed".to_owned()),
@@ -168,18 +168,20 @@ fn in_words(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
     }
 }
 
-/// The differences between what happened and what was forecast, a line each.
-fn differences(happened: &Fates, forecast: &Fates) -> String {
+/// One line for each difference between the recording and the forecast.
+fn differences(actual: &Fates, forecast: &Fates) -> String {
     let mut lines = String::new();
-    for (object, fate) in happened {
+    for (object, fate) in actual {
         if forecast.get(object) != Some(fate) {
             let instead = forecast.get(object).map_or("untouched", String::as_str);
-            writeln!(lines, "  {object}: really {fate}, forecast {instead}").expect("memory takes it");
+            writeln!(lines, "  {object}: really {fate}, forecast {instead}")
+                .expect("writing to memory cannot fail");
         }
     }
     for (object, fate) in forecast {
-        if !happened.contains_key(object) {
-            writeln!(lines, "  {object}: really untouched, forecast {fate}").expect("memory takes it");
+        if !actual.contains_key(object) {
+            writeln!(lines, "  {object}: really untouched, forecast {fate}")
+                .expect("writing to memory cannot fail");
         }
     }
     lines
@@ -204,10 +206,10 @@ fn a_full_dump_gives_every_object_its_real_fate() {
     for (key, deletion) in &recorded {
         let (run, forecast) =
             forecast_of(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
-        assert!(forecast.quiescent, "{key}: the cluster never comes to rest");
+        assert!(forecast.quiescent, "{key}: the cluster never settles");
         let lines = differences(&deletion.fates, &forecast_fates(&forecaster, &run, &forecast));
         if !lines.is_empty() {
-            write!(report, "{key}\n{lines}").expect("memory takes it");
+            write!(report, "{key}\n{lines}").expect("writing to memory cannot fail");
         }
     }
     assert!(
@@ -217,7 +219,7 @@ fn a_full_dump_gives_every_object_its_real_fate() {
 }
 
 #[test]
-fn what_happens_without_a_question_is_marked_so() {
+fn deletions_that_happen_regardless_of_the_target_are_marked() {
     let forecaster = forecaster("everything.json");
     let recorded = recorded();
     let anyway = &recorded["none"].fates;
@@ -235,57 +237,56 @@ fn what_happens_without_a_question_is_marked_so() {
     }
 }
 
-/// A smaller dump holds fewer objects. For those that it does hold the fate is the real one, or the verdict names what
-/// it takes for granted.
-fn check_smaller(file: &str) {
+/// Each object in a partial dump must get its recorded fate, unless its verdict lists an assumption.
+fn check_partial_dump(file: &str) {
     let forecaster = forecaster(file);
-    let held: Vec<String> = forecaster
+    let in_dump: Vec<String> = forecaster
         .objects()
         .map(|object| reference(&forecaster, object))
         .collect();
     let mut report = String::new();
     for (key, deletion) in recorded() {
         let (run, forecast) = match forecast_of(&forecaster, &deletion) {
-            Ok(answer) => answer,
+            Ok(result) => result,
             Err(TargetError::NotFound { .. } | TargetError::UnknownKind { .. }) => continue,
             Err(error) => panic!("{key}: {error:?}"),
         };
-        let mut happened = deletion.fates.clone();
-        happened.retain(|object, _| held.contains(object));
-        let mut foreseen = forecast_fates(&forecaster, &run, &forecast);
+        let mut actual = deletion.fates.clone();
+        actual.retain(|object, _| in_dump.contains(object));
+        let mut predicted = forecast_fates(&forecaster, &run, &forecast);
         // A target that the dump only implies has a verdict too.
-        foreseen.retain(|object, _| held.contains(object));
+        predicted.retain(|object, _| in_dump.contains(object));
         for verdict in forecast
             .verdicts
             .iter()
             .filter(|verdict| !verdict.assumes.is_empty())
         {
             let object = reference(&forecaster, &verdict.object);
-            happened.remove(&object);
-            foreseen.remove(&object);
+            actual.remove(&object);
+            predicted.remove(&object);
         }
-        let lines = differences(&happened, &foreseen);
+        let lines = differences(&actual, &predicted);
         if !lines.is_empty() {
-            write!(report, "{key}\n{lines}").expect("memory takes it");
+            write!(report, "{key}\n{lines}").expect("writing to memory cannot fail");
         }
     }
     assert!(
         report.is_empty(),
-        "the forecast from {file} differs without saying what it assumes:\n{report}"
+        "the forecast from {file} differs without listing an assumption:\n{report}"
     );
 }
 
 #[test]
-fn the_dump_of_common_kinds_differs_only_where_it_says_why() {
-    check_smaller("apps.json");
+fn dump_of_common_kinds_differs_only_with_stated_assumptions() {
+    check_partial_dump("apps.json");
 }
 
 #[test]
-fn the_yaml_dump_differs_only_where_it_says_why() {
-    check_smaller("all-cm-secret.yaml");
+fn yaml_dump_differs_only_with_stated_assumptions() {
+    check_partial_dump("all-cm-secret.yaml");
 }
 
 #[test]
-fn the_dump_of_one_namespace_differs_only_where_it_says_why() {
-    check_smaller("shop.yaml");
+fn dump_of_one_namespace_differs_only_with_stated_assumptions() {
+    check_partial_dump("shop.yaml");
 }

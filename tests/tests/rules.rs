@@ -1,5 +1,6 @@
 //! Checks that the rule table covers every cited id, and generates `docs/rules/` from it.
 
+use crate::support::repo_root;
 use expect_test::expect_file;
 use kubeloupe_formats::text::{Lang, RULES, rule, rule_entry};
 use serde_json::Value;
@@ -8,10 +9,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const GENERATED: &str = "<!-- Generated from formats/rules.json by tests/tests/rules.rs. Do not edit. -->";
-
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
 
 /// Returns every text file below a directory, except hidden files and build output.
 fn text_files(directory: &Path) -> Vec<(PathBuf, String)> {
@@ -54,11 +51,11 @@ fn citations_are_found_in_code_and_prose() {
 #[test]
 fn every_cited_id_has_an_entry() {
     let mut cited = BTreeSet::new();
-    let files = text_files(&root());
+    let files = text_files(&repo_root());
     for (path, text) in &files {
         cited.extend(cited_ids(text).map(|id| (id, path)));
         // These calls also reveal ids whose prefix is not in the table yet.
-        if path.starts_with(root().join("core/src")) {
+        if path.starts_with(repo_root().join("core/src")) {
             let calls = text
                 .split("Rule(\"")
                 .skip(1)
@@ -69,7 +66,7 @@ fn every_cited_id_has_an_entry() {
     assert!(
         cited
             .iter()
-            .any(|(_, path)| path.starts_with(root().join("core/src")))
+            .any(|(_, path)| path.starts_with(repo_root().join("core/src")))
     );
     cited.retain(|(id, _)| rule(id, Lang::En).is_none());
     assert!(
@@ -80,7 +77,7 @@ fn every_cited_id_has_an_entry() {
 
 #[test]
 fn vectors_name_rules_that_exist() {
-    let vectors = kubeloupe_tests::vectors::discover(&root().join("tests/vectors/gc"));
+    let vectors = kubeloupe_tests::vectors::discover(&repo_root().join("tests/vectors/gc"));
     for (name, vector) in vectors.expect("vectors are readable") {
         for id in vector["rules"]
             .as_array()
@@ -131,7 +128,7 @@ fn rule_pages_are_current() {
         serde_json::from_str(include_str!("../../formats/rules.json")).expect("the table is JSON");
     let version = string(&table["kubernetes"]);
     let topics = table["topics"].as_array().expect("topics is an array");
-    let directory = root().join("docs/rules");
+    let directory = repo_root().join("docs/rules");
     let mut rows = String::new();
     for topic in topics {
         let (name, title) = (string(&topic["id"]), string(&topic["title"]["en"]));

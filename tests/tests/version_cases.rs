@@ -1,10 +1,16 @@
-//! What each switch comes to: `tests/versions/SWITCH.scenario.yaml` is run with the switch off and on, first as the
-//! versions have it and then set by hand in the newest version, and `SWITCH.expect.json` says what is different.
+//! Runs each `tests/versions/SWITCH.scenario.yaml` with the switch off and on: once by choosing a version, and once
+//! by overriding the switch in the newest version.
 //!
-//! Members of `off` and `on`: `kubernetes` (the last version without, the first with it); `fates` by reference
-//! (`untouched` also for what is not in the result); `at` by reference; `final` (metadata by reference, as far as named);
-//! `codes` of the client's requests; `before: delete`: the file's actions come just before the collector's first DELETE.
+//! Fields of `off` and `on` in `SWITCH.expect.json`:
+//!
+//! - `kubernetes`: the last version without the switch, or the first with it.
+//! - `fates`: by reference. `untouched` also matches objects that are not in the result.
+//! - `at`: the time of the fate, by reference.
+//! - `final`: metadata by reference. Only the given fields are compared.
+//! - `codes`: the status codes of the client's requests.
+//! - `before: delete`: the scenario's actions run just before the garbage collector's first DELETE.
 
+use crate::support::data_path;
 use kubeloupe_core::analyse::Observer;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::sim::{Action, Effect, Effects, Schedule, World};
@@ -15,24 +21,24 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario_as, run_sc
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("versions")
+    data_path("versions")
 }
 
 #[test]
-fn every_switch_that_changes_outcomes_is_shown_to_do_so() {
+fn every_outcome_switch_has_a_passing_case() {
     let mut failures = Vec::new();
     for &switch in Switch::ALL {
         // Nodes and workloads have their own recordings and tests by version.
         let elsewhere = matches!(switch.part(), Part::Nodes | Part::TaintEviction | Part::Workloads);
-        let wanted = switch.priority() == Priority::Outcome && switch.is_simulated() && !elsewhere;
+        let needs_case = switch.priority() == Priority::Outcome && switch.is_simulated() && !elsewhere;
         let scenario = folder().join(format!("{}.scenario.yaml", switch.name()));
-        if !wanted && !scenario.exists() {
+        if !needs_case && !scenario.exists() {
             continue;
         }
-        if let Err(difference) = case(switch) {
+        if let Err(difference) = check_case(switch) {
             failures.push(format!("{}: {difference}", switch.name()));
         }
     }
@@ -40,7 +46,7 @@ fn every_switch_that_changes_outcomes_is_shown_to_do_so() {
 }
 
 #[test]
-fn every_case_is_about_a_switch() {
+fn every_case_is_named_after_a_switch() {
     for entry in fs::read_dir(folder()).expect("the folder of cases") {
         let name = entry
             .expect("an entry")
@@ -52,29 +58,29 @@ fn every_case_is_about_a_switch() {
     }
 }
 
-fn case(switch: Switch) -> Result<(), String> {
+fn check_case(switch: Switch) -> Result<(), String> {
     let name = switch.name();
     let text = read(&format!("{name}.scenario.yaml"))?;
     let expected: Value =
         serde_json::from_str(&read(&format!("{name}.expect.json"))?).map_err(|error| error.to_string())?;
     if without_version(&expected["off"]) == without_version(&expected["on"]) {
-        return Err("off and on are expected to be the same".to_owned());
+        return Err("the expectations for off and on must differ".to_owned());
     }
     for (on, expected) in [(false, &expected["off"]), (true, &expected["on"])] {
         let version = expected["kubernetes"].as_str().ok_or("kubernetes is missing")?;
         let by_version =
             VersionChoice::of_words(Some(version), &[], &[]).map_err(|error| error.to_string())?;
         if switch.is_on_in(by_version.minor()) != on {
-            return Err(format!("{version} does not have it {on}"));
+            return Err(format!("{version} does not default the switch to {on}"));
         }
-        let by_hand = VersionChoice {
+        let by_override = VersionChoice {
             switches: vec![(switch, on)],
             ..VersionChoice::default()
         };
-        for choice in [by_version, by_hand] {
+        for choice in [by_version, by_override] {
             let scenario = scenario(&text, &choice)?;
             let result = if expected["before"] == "delete" {
-                interrupted(&scenario)
+                run_with_actions_before_delete(&scenario)
             } else {
                 serde_json::to_value(run_scenario(&scenario, RunOptions::default()))
                     .map_err(|error| error.to_string())?
@@ -93,8 +99,8 @@ fn read(name: &str) -> Result<String, String> {
 
 fn without_version(expected: &Value) -> Value {
     let mut rest = expected.clone();
-    if let Some(members) = rest.as_object_mut() {
-        members.remove("kubernetes");
+    if let Some(fields) = rest.as_object_mut() {
+        fields.remove("kubernetes");
     }
     rest
 }
@@ -110,24 +116,24 @@ fn scenario(text: &str, choice: &VersionChoice) -> Result<Scenario, String> {
 
 fn compare(result: &Value, expected: &Value) -> Result<(), String> {
     let objects = result["objects"].as_array().ok_or("no objects")?;
-    let object = |reference: &str| objects.iter().find(|one| one["ref"] == reference);
-    for (reference, fate) in members(&expected["fates"]) {
-        let found = object(reference).map_or(json!("untouched"), |one| one["fate"].clone());
-        same(&format!("fate of {reference}"), &found, fate)?;
+    let object = |reference: &str| objects.iter().find(|entry| entry["ref"] == reference);
+    for (reference, fate) in fields(&expected["fates"]) {
+        let found = object(reference).map_or(json!("untouched"), |entry| entry["fate"].clone());
+        check_equal(&format!("fate of {reference}"), &found, fate)?;
     }
-    for (reference, at) in members(&expected["at"]) {
-        let found = object(reference).map_or(Value::Null, |one| one["at"].clone());
-        same(&format!("time of {reference}"), &found, at)?;
+    for (reference, at) in fields(&expected["at"]) {
+        let found = object(reference).map_or(Value::Null, |entry| entry["at"].clone());
+        check_equal(&format!("time of {reference}"), &found, at)?;
     }
-    for (reference, metadata) in members(&expected["final"]) {
+    for (reference, metadata) in fields(&expected["final"]) {
         let stored = result["final"].as_array().into_iter().flatten();
-        let stored = stored.map(|one| (text_of(one), &one["metadata"]));
+        let stored = stored.map(|entry| (reference_of(entry), &entry["metadata"]));
         let (_, found) = stored
             .into_iter()
             .find(|(text, _)| text == reference)
             .ok_or_else(|| format!("{reference} is not stored"))?;
-        for (member, value) in members(metadata) {
-            same(&format!("{member} of {reference}"), &found[member], value)?;
+        for (field, value) in fields(metadata) {
+            check_equal(&format!("{field} of {reference}"), &found[field], value)?;
         }
     }
     if let Some(codes) = expected["codes"].as_array() {
@@ -136,16 +142,16 @@ fn compare(result: &Value, expected: &Value) -> Result<(), String> {
             .filter(|call| call["by"] == "client")
             .map(|call| &call["code"])
             .collect();
-        same("codes", &json!(found), &json!(codes))?;
+        check_equal("codes", &json!(found), &json!(codes))?;
     }
     Ok(())
 }
 
-fn members(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
+fn fields(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
 }
 
-fn same(what: &str, found: &Value, expected: &Value) -> Result<(), String> {
+fn check_equal(what: &str, found: &Value, expected: &Value) -> Result<(), String> {
     if found == expected {
         Ok(())
     } else {
@@ -153,18 +159,17 @@ fn same(what: &str, found: &Value, expected: &Value) -> Result<(), String> {
     }
 }
 
-fn text_of(object: &Value) -> String {
-    let word = |member: &str| object["metadata"][member].as_str().unwrap_or_default();
+fn reference_of(object: &Value) -> String {
+    let string = |field: &str| object["metadata"][field].as_str().unwrap_or_default();
     let kind = object["kind"].as_str().unwrap_or_default();
-    match word("namespace") {
-        "" => format!("{kind} {}", word("name")),
-        namespace => format!("{kind} {namespace}/{}", word("name")),
+    match string("namespace") {
+        "" => format!("{kind} {}", string("name")),
+        namespace => format!("{kind} {namespace}/{}", string("name")),
     }
 }
 
-/// Runs the scenario's world to its rest, call by call; the scenario's actions come just before the first DELETE of the
-/// collector.
-fn interrupted(scenario: &Scenario) -> Value {
+/// Runs the scenario call by call, applying its actions just before the garbage collector's first DELETE.
+fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
     let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     if scenario.namespaces_assumed {
         world.assume_namespaces();
@@ -196,9 +201,11 @@ fn interrupted(scenario: &Scenario) -> Value {
             other => vec![other],
         };
         for action in actions {
-            let mut fx = Effects::default();
-            world.apply_with(&action, &mut fx).expect("the step is possible");
-            let effects: Vec<Effect> = fx.take();
+            let mut effects_log = Effects::default();
+            world
+                .apply_with(&action, &mut effects_log)
+                .expect("the step is possible");
+            let effects: Vec<Effect> = effects_log.take();
             observer.record(&world, &effects);
         }
     }

@@ -1,5 +1,6 @@
-//! What the versions of Kubernetes do differently: the table of switches against the code that asks for them.
+//! Version switches and feature gates: their tables, the code that reads them, and how scenarios set them.
 
+use crate::support::repo_root;
 use kubeloupe_core::versions::{COMPARED, Gate, GateState, Switch};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario_as, run_scenario};
@@ -7,13 +8,8 @@ use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::{VersionChoice, switch_table};
 use kubeloupe_formats::{LoadError, Source};
 use std::fs;
-use std::path::{Path, PathBuf};
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
-
-/// Every source file of the core and the formats, but for those that hold the table and its texts.
+/// The path and content of every source file in core and formats, except the switch table and its descriptions.
 fn sources() -> Vec<(String, String)> {
     let mut found = Vec::new();
     let mut folders = vec!["core/src".to_owned(), "formats/src".to_owned()];
@@ -21,7 +17,7 @@ fn sources() -> Vec<(String, String)> {
         if ["core/src/versions", "formats/src/versions"].contains(&folder.as_str()) {
             continue;
         }
-        for entry in fs::read_dir(root().join(&folder)).expect("a folder of sources") {
+        for entry in fs::read_dir(repo_root().join(&folder)).expect("the source folder is readable") {
             let entry = entry.expect("an entry");
             let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
             if entry.path().is_dir() {
@@ -30,7 +26,7 @@ fn sources() -> Vec<(String, String)> {
                 .contains(&path.as_str())
                 && path.ends_with(".rs")
             {
-                let text = fs::read_to_string(entry.path()).expect("a text");
+                let text = fs::read_to_string(entry.path()).expect("the source is UTF-8");
                 found.push((path, text));
             }
         }
@@ -38,15 +34,15 @@ fn sources() -> Vec<(String, String)> {
     found
 }
 
-/// Whether the text asks for this switch, and not for one whose name begins the same.
-fn asks(text: &str, switch: Switch) -> bool {
+/// Whether the source names this switch. A longer name with the same prefix does not count.
+fn mentions_switch(text: &str, switch: Switch) -> bool {
     let mention = format!("Switch::{switch:?}");
     text.match_indices(&mention)
         .any(|(at, _)| !text[at + mention.len()..].starts_with(|next: char| next.is_ascii_alphanumeric()))
 }
 
 #[test]
-fn every_row_says_who_asks_for_its_switch() {
+fn switch_table_names_the_file_that_reads_each_switch() {
     let sources = sources();
     for &switch in Switch::ALL {
         let name = switch.name();
@@ -55,26 +51,26 @@ fn every_row_says_who_asks_for_its_switch() {
                 let source = sources.iter().find(|(path, _)| path == file);
                 let (_, text) = source.unwrap_or_else(|| panic!("{name}: there is no {file}"));
                 assert!(
-                    asks(text, switch),
-                    "{name}: {file} does not ask for Switch::{switch:?}"
+                    mentions_switch(text, switch),
+                    "{name}: {file} does not read Switch::{switch:?}"
                 );
             }
             None => {
-                let reader = sources.iter().find(|(_, text)| asks(text, switch));
+                let reader = sources.iter().find(|(_, text)| mentions_switch(text, switch));
                 let reader = reader.map(|(path, _)| path);
                 assert_eq!(
                     reader, None,
-                    "{name} is asked for: its row in core/src/versions/switch.rs needs .read_in(\"…\")"
+                    "{name} is read: its row in core/src/versions/switch.rs needs .read_in(\"…\")"
                 );
             }
         }
     }
 }
 
-/// A comparison of minors anywhere else is a switch without a name. What a minor itself brings (kinds, layouts of
-/// templates) is a table by minor, and is looked up where it is.
+/// Behavior that depends on the version needs a named switch. Per-version data (built-in kinds and template layouts)
+/// is exempt.
 #[test]
-fn nobody_compares_minors_but_the_table() {
+fn core_does_not_compare_minor_versions_outside_the_tables() {
     for (path, text) in sources() {
         if !path.starts_with("core/src") || path.starts_with("core/src/hash") {
             continue;
@@ -90,7 +86,7 @@ fn nobody_compares_minors_but_the_table() {
             ];
             let is_table = path == "core/src/object/builtin.rs";
             assert!(
-                is_table || !compares.iter().any(|one| line.contains(one)),
+                is_table || !compares.iter().any(|pattern| line.contains(pattern)),
                 "{path}:{}: {line}",
                 number + 1
             );
@@ -122,7 +118,7 @@ fn try_scenario(text: &str, version: &VersionChoice) -> Result<Scenario, LoadErr
 }
 
 #[test]
-fn a_scenario_sets_switches_and_gates_whatever_stands_first() {
+fn switches_and_gates_apply_in_any_field_order() {
     let scenario = scenario(
         "
 kubeloupe: v1
@@ -145,8 +141,8 @@ kubernetes: v1.32.4
 }
 
 #[test]
-fn what_a_version_does_not_allow_is_refused_with_what_does() {
-    for (text, field, words) in [
+fn invalid_version_settings_get_an_error_with_a_remedy() {
+    for (text, field, substrings) in [
         (
             "kubernetes: '1.38'",
             "kubernetes",
@@ -201,28 +197,31 @@ fn what_a_version_does_not_allow_is_refused_with_what_does() {
         let text = format!("kubeloupe: v1\n{text}\n");
         let error = try_scenario(&text, &VersionChoice::default()).expect_err(&text);
         assert_eq!(error.field, field, "{error}");
-        for word in words {
-            assert!(error.to_string().contains(word), "{error}\nlacks: {word}");
+        for substring in substrings {
+            assert!(
+                error.to_string().contains(substring),
+                "{error}\nlacks: {substring}"
+            );
         }
     }
 }
 
 #[test]
-fn the_command_line_goes_before_the_file() {
+fn command_line_overrides_the_scenario_file() {
     let text = "kubeloupe: v1\nkubernetes: '1.37'\nswitches: {namespace_pods_first: false}\n";
     let gates = ["OrderedNamespaceDeletion=true".to_owned()];
     let switches = ["gc_start_gate_timeout=off".to_owned()];
-    let choice = VersionChoice::of_words(Some("1.32"), &switches, &gates).expect("it is read");
-    let scenario = try_scenario(text, &choice).expect("it is read");
+    let choice = VersionChoice::of_words(Some("1.32"), &switches, &gates).expect("the input is valid");
+    let scenario = try_scenario(text, &choice).expect("the input is valid");
     let config = &scenario.config;
     assert_eq!(config.minor, 32);
     assert!(
         !config.switches().has(Switch::NamespacePodsFirst),
-        "the file's switch goes before the gate"
+        "the file's switch overrides the gate"
     );
     assert!(!config.switches().has(Switch::GcStartGateTimeout));
     assert_eq!(scenario.cluster.minor, 32);
-    let locked = VersionChoice::of_words(None, &[], &gates).expect("it is read");
+    let locked = VersionChoice::of_words(None, &[], &gates).expect("the input is valid");
     assert!(
         try_scenario(text, &locked).is_err(),
         "the file's 1.37 has no such gate"
@@ -230,7 +229,7 @@ fn the_command_line_goes_before_the_file() {
 }
 
 #[test]
-fn what_is_certain_of_an_older_version_is_said() {
+fn older_versions_and_unsimulated_settings_get_notes() {
     let result = run_scenario(
         &scenario("kubeloupe: v1\nkubernetes: '1.24'\n"),
         RunOptions::default(),
@@ -251,22 +250,25 @@ fn what_is_certain_of_an_older_version_is_said() {
     assert_eq!(result.switches, [("job_consistency_store", false)].into());
 }
 
-/// `docs/versions.md` holds the tables as they are in the code. `UPDATE_EXPECT=1` writes them anew.
+/// `UPDATE_EXPECT=1` regenerates the tables in `docs/versions.md`.
 #[test]
-fn the_page_holds_the_tables() {
-    let path = root().join("docs/versions.md");
+fn versions_page_tables_are_current() {
+    let path = repo_root().join("docs/versions.md");
     let page = fs::read_to_string(&path).expect("the page is readable");
-    let fresh = with_section(&page, "switches", &switches_page());
-    let fresh = with_section(&fresh, "gates", &gates_page());
+    let generated = with_section(&page, "switches", &switches_page());
+    let generated = with_section(&generated, "gates", &gates_page());
     if std::env::var_os("UPDATE_EXPECT").is_some() {
-        fs::write(&path, &fresh).expect("the page is written");
+        fs::write(&path, &generated).expect("the page is written");
         return;
     }
-    let differs = page.lines().zip(fresh.lines()).find(|(one, other)| one != other);
+    let first_difference = page
+        .lines()
+        .zip(generated.lines())
+        .find(|(line, other)| line != other);
     assert!(
-        page == fresh,
+        page == generated,
         "docs/versions.md differs from the tables; UPDATE_EXPECT=1 cargo test -p kubeloupe-tests --test suite \
-         versions:: regenerates it: {differs:?}"
+         versions:: regenerates it: {first_difference:?}"
     );
 }
 
@@ -320,7 +322,7 @@ fn gates_page() -> String {
     for &gate in Gate::ALL {
         page.push_str(&format!("| {} |", gate.name()));
         for minor in COMPARED {
-            let word = match gate.state(minor) {
+            let cell = match gate.state(minor) {
                 None => "–",
                 Some(GateState::AlphaOff) => "α off",
                 Some(GateState::BetaOff) => "β off",
@@ -330,9 +332,12 @@ fn gates_page() -> String {
                 Some(GateState::GoneOn) => "gone, on",
                 Some(GateState::GoneOff) => "gone, off",
             };
-            page.push_str(&format!(" {word} |"));
+            page.push_str(&format!(" {cell} |"));
         }
-        let switches: Vec<String> = gate.switches().map(|one| format!("`{}`", one.name())).collect();
+        let switches: Vec<String> = gate
+            .switches()
+            .map(|switch| format!("`{}`", switch.name()))
+            .collect();
         let needs = gate.needs().map_or("", Gate::name);
         page.push_str(&format!(" {} | {needs} |\n", switches.join(", ")));
     }

@@ -93,7 +93,7 @@ fn a_bound_volume_gets_no_command_and_a_released_one_names_its_driver() {
 }
 
 #[test]
-fn case_76_the_webhook_comes_before_the_finalizer() {
+fn case_76_webhook_is_fixed_before_the_finalizer_is_removed() {
     let report = input("76-dead-webhook-holds-the-namespace.yaml");
     assert_eq!(
         (ids(&report), outcomes(&report)),
@@ -164,7 +164,7 @@ fn commands_use_the_kind_when_the_plural_is_unknown() {
 #[test]
 fn a_recorded_cluster_is_grouped_by_cause() {
     let dump = read("dumps/stuck-cluster/everything.json");
-    let report = checked(&dump, None);
+    let report = diagnose_dump(&dump, None);
     assert_eq!((report.report.counts[&"stuck"], report.causes.len()), (20, 11));
     assert_eq!(ids(&report)[..3], ["node-down"; 3]);
     let node = &report.causes[0];
@@ -175,7 +175,7 @@ fn a_recorded_cluster_is_grouped_by_cause() {
             .any(|index| report.report.findings[*index].reference == "PersistentVolumeClaim data/data-pg-0")
     );
 
-    let scoped = checked(&dump, Some("team-x"));
+    let scoped = diagnose_dump(&dump, Some("team-x"));
     assert_eq!(
         (ids(&scoped), outcomes(&scoped).len()),
         (vec!["finalizer", "api-unavailable"], 2)
@@ -185,7 +185,7 @@ fn a_recorded_cluster_is_grouped_by_cause() {
 
 #[test]
 fn recorded_stuck_states_have_their_causes() {
-    let report = checked(&read("dumps/stuck-states/stuck.json.gz"), None);
+    let report = diagnose_dump(&read("dumps/stuck-states/stuck.json.gz"), None);
     for id in [
         "claim-in-use",
         "finalizer",
@@ -198,7 +198,7 @@ fn recorded_stuck_states_have_their_causes() {
     }
     assert!(!ids(&report).contains(&"unexplained"));
     assert!(
-        ids(&checked(
+        ids(&diagnose_dump(
             &read("dumps/stuck-states/api-unavailable.json.gz"),
             None
         ))
@@ -207,7 +207,7 @@ fn recorded_stuck_states_have_their_causes() {
 }
 
 #[test]
-fn a_saturated_namespace_queue_comes_to_rest_even_beside_a_long_timer() {
+fn saturated_namespace_queue_settles_despite_a_long_timer() {
     let stuck = (0..400).flat_map(|index| {
         [
             object(&format!("v1 Namespace n{index}"), [deleted(600, &[])]),
@@ -231,7 +231,7 @@ fn a_saturated_namespace_queue_comes_to_rest_even_beside_a_long_timer() {
 }
 
 #[test]
-fn causes_beyond_the_simulation_limit_get_no_changing_command() {
+fn causes_beyond_the_simulation_limit_get_no_mutating_command() {
     let report = diagnose((0..52).map(|index| {
         object(
             &format!("v1 ConfigMap a/c{index}"),

@@ -1,4 +1,4 @@
-//! Healthy, partial and anonymized dumps get no alarm and no changing command.
+//! Healthy, partial and anonymized dumps get no false alarm and no mutating command.
 
 use super::*;
 use kubeloupe_core::analyse::{Cascade, Fate};
@@ -27,9 +27,9 @@ fn case_74_one_object_in_two_groups_is_no_finding() {
 }
 
 #[test]
-fn case_75_overwritten_uids_are_one_remark() {
+fn case_75_overwritten_uids_give_one_note_and_no_finding() {
     let dump = read("diagnosis/inputs/75-uids-blanked-before-sharing.yaml");
-    assert_eq!(checked(&dump, None).report.findings, []);
+    assert_eq!(diagnose_dump(&dump, None).report.findings, []);
     assert_eq!(
         dump.notes()
             .iter()
@@ -72,13 +72,13 @@ fn case_80_an_owner_whose_kind_may_be_served_cannot_be_verified() {
 #[test]
 fn recorded_deletions_in_progress_are_not_stuck() {
     assert_eq!(
-        checked(&read("dumps/stuck-states/healthy.json.gz"), None)
+        diagnose_dump(&read("dumps/stuck-states/healthy.json.gz"), None)
             .report
             .findings,
         []
     );
     for seconds in [1, 8, 33] {
-        let report = checked(
+        let report = diagnose_dump(
             &read(&format!("dumps/stuck-states/mid-deletion-{seconds}s.json.gz")),
             None,
         );
@@ -92,7 +92,7 @@ fn recorded_deletions_in_progress_are_not_stuck() {
 }
 
 #[test]
-fn an_operator_has_30_seconds() {
+fn finalizer_counts_as_stuck_after_30_seconds() {
     for (seconds, outcome, commands) in [(8, "slow", 0), (29, "slow", 0), (30, "stuck", 1)] {
         let report = diagnose([
             object("v1 Namespace a", [deleted(60, &[])]),
@@ -132,7 +132,7 @@ fn an_unused_claim_does_not_block_its_namespace() {
         forecast
             .verdicts
             .iter()
-            .filter(|one| one.fate == Fate::Deleted)
+            .filter(|verdict| verdict.fate == Fate::Deleted)
             .count(),
         3
     );

@@ -1,4 +1,4 @@
-//! Root causes and advice for snapshots. Every diagnosis made here is also checked against the rules in `rules`.
+//! Root causes and advice for snapshots. Every diagnosis made here is also checked against the invariants in `rules`.
 
 mod causes;
 mod false_alarms;
@@ -7,6 +7,7 @@ mod partial_dumps;
 mod random;
 mod rules;
 
+use crate::support::read_data;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Time, merge_fields};
@@ -25,10 +26,10 @@ fn load(bytes: &[u8]) -> Forecaster {
 }
 
 fn read(path: &str) -> Forecaster {
-    load(&std::fs::read(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path))
+    load(&read_data(path))
 }
 
-fn checked(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
+fn diagnose_dump(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
     let mut options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
     options.namespace = namespace.map(str::to_owned);
     let findings = DiagnosisRun::new(dump.settled(), options).finish();
@@ -37,7 +38,7 @@ fn checked(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
 }
 
 fn input(name: &str) -> FullReport {
-    checked(&read(&format!("diagnosis/inputs/{name}")), None)
+    diagnose_dump(&read(&format!("diagnosis/inputs/{name}")), None)
 }
 
 /// The objects and a Lease that gives the dump its time.
@@ -55,7 +56,7 @@ fn dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
 }
 
 fn diagnose(objects: impl IntoIterator<Item = Value>) -> FullReport {
-    checked(&dump(objects), None)
+    diagnose_dump(&dump(objects), None)
 }
 
 fn ago(seconds: i64) -> String {

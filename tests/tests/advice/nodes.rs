@@ -61,7 +61,7 @@ fn the_zone_state_explains_a_missing_taint() {
 }
 
 #[test]
-fn daemon_set_pods_are_meant_to_stay() {
+fn daemon_set_pods_on_a_failed_node_are_not_reported() {
     let set = object("apps/v1 DaemonSet a/agent", []);
     let pod = object("v1 Pod a/p", [running("n0", "c"), owned_by(&set)]);
     assert_eq!(

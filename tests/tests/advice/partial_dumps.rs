@@ -3,7 +3,7 @@
 use super::*;
 
 fn without_clock(object: &Value) -> FullReport {
-    checked(&load(object.to_string().as_bytes()), None)
+    diagnose_dump(&load(object.to_string().as_bytes()), None)
 }
 
 fn in_grace(seconds_since_end: i64) -> Value {

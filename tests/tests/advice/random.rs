@@ -1,4 +1,4 @@
-//! The rules hold for random clusters.
+//! The invariants in `rules` hold for random clusters.
 
 use super::*;
 use kubeloupe_core::sim::Random;
@@ -51,10 +51,13 @@ fn cluster(random: &mut Random) -> Vec<Value> {
         merge_fields(&mut objects[index], &owned_by(&owner));
     }
     if random.below(3) == 0 {
-        let tokens = &["kubernetes", "example.com/token"][..=random.below(2)];
+        let spec_finalizers = &["kubernetes", "example.com/token"][..=random.below(2)];
         objects.push(object(
             "v1 Namespace a",
-            [deleted(600, &[]), json!({"spec": {"finalizers": tokens}})],
+            [
+                deleted(600, &[]),
+                json!({"spec": {"finalizers": spec_finalizers}}),
+            ],
         ));
     }
     if random.below(4) == 0 {

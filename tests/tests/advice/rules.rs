@@ -1,4 +1,4 @@
-//! The rules for all advice.
+//! Invariants that all advice must satisfy.
 
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::object::{KnownFrom, Object};
@@ -16,7 +16,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
     assert_eq!(grouped.len(), all.len(), "a finding has no cause: {text}");
     assert!(
         all.iter()
-            .all(|one| one.outcome != Outcome::CannotVerify || one.fixes.is_empty()),
+            .all(|finding| finding.outcome != Outcome::CannotVerify || finding.fixes.is_empty()),
         "{text}"
     );
     let mut fixes = report.report.findings.iter().flat_map(|finding| &finding.fixes);
@@ -36,7 +36,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
         assert!(
             cause
                 .steps
-                .is_sorted_by_key(|step| order.iter().position(|one| *one == step.step)),
+                .is_sorted_by_key(|step| order.iter().position(|name| *name == step.step)),
             "{text}"
         );
         let reads = |command: &String| {
@@ -78,7 +78,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 let (kind, names) = (dump.cluster().kinds.get(object.kind), &dump.cluster().names);
                 let has_finding = all
                     .iter()
-                    .any(|one| one.object.key() == object.key() && one.is_wrong());
+                    .any(|finding| finding.object.key() == object.key() && finding.is_wrong());
                 let is_cause = ["claim-in-use", "webhook", "api-unavailable"].contains(&cause.id);
                 assert!(has_finding || is_cause, "a healthy object is changed: {text}");
                 let plural = format!(" {}.", names.text(kind.resource));
@@ -87,7 +87,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     "{text}"
                 );
             }
-            // The product applies most fixes to the cluster at rest. A user can also run them right after the dump.
+            // The product applies most fixes to the settled cluster. A user can also run them right after the dump.
             let mut world = dump.world().clone();
             for action in fix.actions(&world) {
                 world
@@ -101,7 +101,10 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
 }
 
 fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &StepReport, text: &str) {
-    let (effects, cluster) = (step.effects.as_ref().expect("it was simulated"), dump.cluster());
+    let (effects, cluster) = (
+        step.effects.as_ref().expect("the fix was simulated"),
+        dump.cluster(),
+    );
     let progress = |world: &World, object: &Object| {
         let stored = world
             .api()
@@ -115,7 +118,7 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &Step
             object.meta.namespace,
             object.meta.name,
         ]
-        .map(|one| cluster.names.text(one));
+        .map(|part| cluster.names.text(part));
         let name = format!("{kind} {namespace}/{name}").replace(" /", " ");
         if effects.frees.contains(&name) {
             assert_eq!(

@@ -7,6 +7,7 @@ mod report;
 mod scale;
 mod scenarios;
 
+use crate::support::{json_list, read_data};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
@@ -15,12 +16,8 @@ use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::{Answer, Forecaster};
 use serde_json::{Value, json};
 
-fn file(path: &str) -> Vec<u8> {
-    std::fs::read(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
-}
-
 fn full_cluster(name: &str) -> Value {
-    let bytes = file(&format!("dumps/full-cluster/{name}.json.gz"));
+    let bytes = read_data(&format!("dumps/full-cluster/{name}.json.gz"));
     serde_json::from_reader(std::io::BufReader::new(flate2::read::GzDecoder::new(&bytes[..]))).expect(name)
 }
 
@@ -33,12 +30,12 @@ fn read(bytes: &[u8]) -> Forecaster {
 }
 
 fn case(name: &str) -> Forecaster {
-    read(&file(&format!("forecasts/{name}.yaml")))
+    read(&read_data(&format!("forecasts/{name}.yaml")))
 }
 
 /// The full cluster, with the objects that `edit` keeps.
 fn edited(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
-    let mut objects = list(&full_cluster("everything")["items"]).to_vec();
+    let mut objects = json_list(&full_cluster("everything")["items"]).to_vec();
     objects.retain_mut(edit);
     read(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
 }
@@ -58,17 +55,13 @@ fn forecast(dump: &Forecaster, targets: &str) -> Value {
     forecast_with(dump, targets, Cascade::Background)
 }
 
-fn list(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
-}
-
 fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
 /// The sorted references, without uids, of the objects that have this fate.
 fn with_fate<'a>(objects: &'a Value, fate: &str) -> Vec<&'a str> {
-    let matching = list(objects).iter().filter(|object| object["fate"] == fate);
+    let matching = json_list(objects).iter().filter(|object| object["fate"] == fate);
     let mut references: Vec<&str> = matching
         .filter_map(|object| text(&object["ref"]).split('#').next())
         .collect();

@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn an_application_set_takes_the_workloads() {
+fn deleting_an_application_set_deletes_its_workloads() {
     let dump = case("71-applicationset-takes-the-workloads");
     let background = forecast(&dump, "applicationset/stores");
     assert_eq!(background["counts"], json!({ "deleted": 1, "stuck": 1 }));
@@ -39,7 +39,7 @@ fn a_provider_is_removed_before_its_resources_are_finalized() {
         with_fate(&forecast["ifFinalized"], "stuck"),
         ["CustomResourceDefinition queues.mq.example.com", "Queue orders"]
     );
-    assert_eq!(list(&forecast["warnings"]).len(), 1);
+    assert_eq!(json_list(&forecast["warnings"]).len(), 1);
     assert_mentions(
         &forecast["warnings"],
         "Deployment crossplane-system/provider-queue-3fa9",
@@ -47,7 +47,7 @@ fn a_provider_is_removed_before_its_resources_are_finalized() {
 }
 
 #[test]
-fn a_node_pool_takes_its_nodes_and_their_pods() {
+fn deleting_a_node_pool_deletes_its_nodes_and_their_pods() {
     let forecast = forecast(&case("73-nodepool-takes-its-nodes"), "nodepool/burst");
     assert_eq!(
         with_fate(&forecast["ifFinalized"], "deleted"),
@@ -60,7 +60,7 @@ fn a_node_pool_takes_its_nodes_and_their_pods() {
 }
 
 #[test]
-fn discovery_follows_an_api_service() {
+fn discovery_fails_while_an_api_service_has_no_backend() {
     let dump = case("77-namespace-holds-its-own-api-server");
     let namespace = forecast(&dump, "ns/certs");
     assert_eq!(with_fate(&namespace["objects"], "stuck"), ["Namespace certs"]);

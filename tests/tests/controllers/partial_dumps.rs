@@ -1,4 +1,4 @@
-//! What a dump does not show becomes an assumption, never an action.
+//! Data missing from a dump leads to an assumption, never to a controller action.
 
 use super::*;
 use kubeloupe_core::analyse::diagnosis::Coverage;
@@ -70,7 +70,7 @@ fn volumes_that_were_not_dumped_are_at_risk() {
     ] {
         let dump = edited(|object| !missing.contains(&text(&object["kind"])));
         assert_eq!(
-            list(&forecast(&dump, "sts/db/redis")["summary"]["claimsAtRisk"]).len(),
+            json_list(&forecast(&dump, "sts/db/redis")["summary"]["claimsAtRisk"]).len(),
             2
         );
         assert!(!answer(&dump, "sts/db/postgres", &Cascade::ALL).loses_data());
@@ -79,7 +79,7 @@ fn volumes_that_were_not_dumped_are_at_risk() {
 
 #[test]
 fn no_policy_is_stuck_without_namespace_objects() {
-    let dump = read(&file("dumps/full-cluster/readme-command.json.gz"));
+    let dump = read(&read_data("dumps/full-cluster/readme-command.json.gz"));
     assert!(!answer(&dump, "deployment/store/web", &Cascade::ALL).leaves_stuck());
 }
 
@@ -137,7 +137,7 @@ fn fields_of_the_wrong_type_are_ignored() {
 }
 
 #[test]
-fn a_volume_shows_that_its_claim_goes_with_the_namespace() {
+fn volume_reveals_a_claim_at_risk_from_namespace_deletion() {
     let dump = edited(|object| object["metadata"]["namespace"] != "db");
     assert_mentions(
         &forecast(&dump, "ns/db")["summary"]["claimsAtRisk"],

@@ -6,17 +6,19 @@ use kubeloupe_formats::wire::written;
 
 /// The fate of each uid, and a line for each created object with its kind and namespace.
 fn outcome(objects: &Value, created: &Value) -> Vec<String> {
-    let fates = list(objects).iter().map(|object| match text(&object["fate"]) {
-        "created" => {
-            let (kind, place) = text(&object["ref"]).split_once(' ').expect("a reference");
-            format!("created {kind} {}", place.split_once('/').unwrap_or_default().0)
-        }
-        "adopted" | "released" => format!("changed {}", object["uid"]),
-        fate => format!("{fate} {}", object["uid"]),
-    });
-    let created = list(created)
+    let fates = json_list(objects)
         .iter()
-        .map(|one| format!("created {} {}", text(&one["kind"]), text(&one["namespace"])));
+        .map(|object| match text(&object["fate"]) {
+            "created" => {
+                let (kind, place) = text(&object["ref"]).split_once(' ').expect("a reference");
+                format!("created {kind} {}", place.split_once('/').unwrap_or_default().0)
+            }
+            "adopted" | "released" => format!("changed {}", object["uid"]),
+            fate => format!("{fate} {}", object["uid"]),
+        });
+    let created = json_list(created)
+        .iter()
+        .map(|object| format!("created {} {}", text(&object["kind"]), text(&object["namespace"])));
     let mut lines: Vec<String> = fates.chain(created).collect();
     lines.sort();
     lines
@@ -24,12 +26,12 @@ fn outcome(objects: &Value, created: &Value) -> Vec<String> {
 
 fn assert_all_agree(dump: &Forecaster) {
     let recording = full_cluster("outcomes");
-    assert_eq!(list(&recording["deletions"]).len(), 49);
-    let wrong = list(&recording["deletions"]).iter().filter_map(|deletion| {
+    assert_eq!(json_list(&recording["deletions"]).len(), 49);
+    let wrong = json_list(&recording["deletions"]).iter().filter_map(|deletion| {
         let cascade = parse_cascade(deletion["cascade"].as_str()).expect("a policy")[0];
         let target = text(&deletion["delete"]);
         let forecast = outcome(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
-        let agrees = list(&deletion["outcomes"])
+        let agrees = json_list(&deletion["outcomes"])
             .iter()
             .any(|real| outcome(&real["objects"], &real["created"]) == forecast);
         (!agrees).then(|| format!("{target} {cascade:?}"))
@@ -38,7 +40,7 @@ fn assert_all_agree(dump: &Forecaster) {
 }
 
 #[test]
-fn all_49_deletions_agree() {
+fn forecasts_match_all_49_recorded_deletions() {
     assert_all_agree(&edited(|_| true));
 }
 
@@ -68,7 +70,7 @@ fn the_order_of_fields_does_not_matter() {
                 .join(",")
         )
     };
-    let stream: String = list(&full_cluster("everything")["items"])
+    let stream: String = json_list(&full_cluster("everything")["items"])
         .iter()
         .map(reversed)
         .collect();
@@ -99,7 +101,7 @@ fn a_replica_set_is_created_again_with_its_name() {
 #[test]
 fn deleting_a_claim_and_its_pod_gives_a_stateful_set_an_empty_volume() {
     let forecast = forecast(&edited(|_| true), "pvc/db/data-redis-0 pod/db/redis-0");
-    assert_eq!(list(&forecast["summary"]["volumesDestroyed"]).len(), 1);
+    assert_eq!(json_list(&forecast["summary"]["volumesDestroyed"]).len(), 1);
     assert_eq!(forecast["summary"]["stuck"], 0);
     assert_eq!(
         with_fate(&forecast["objects"], "created")[1..],

@@ -5,7 +5,7 @@ use expect_test::expect_file;
 use kubeloupe_formats::text::Lang;
 
 #[test]
-fn the_answer_comes_first() {
+fn forecast_text_matches_expected_file() {
     let (full, background) = (edited(|_| true), &[Cascade::Background]);
     let provider = answer(
         &case("72-forecast-stops-at-a-working-finalizer"),

@@ -77,7 +77,7 @@ fn stuck_namespaces_take_linear_steps() {
         let stuck = diagnosis
             .findings
             .iter()
-            .filter(|one| one.outcome == Outcome::Stuck);
+            .filter(|finding| finding.outcome == Outcome::Stuck);
         assert_eq!(stuck.count(), 2 * count);
         diagnosis.steps
     });
@@ -110,7 +110,7 @@ fn the_default_policy_is_the_same_alone_and_after_the_others() {
     let full = edited(|_| true);
     let job = full
         .objects()
-        .find(|one| full.cluster().is_kind(one.kind, ("batch", "Job")))
+        .find(|object| full.cluster().is_kind(object.kind, ("batch", "Job")))
         .expect("a Job");
     let [namespace, name] = [job.meta.namespace, job.meta.name].map(|name| full.cluster().names.text(name));
     let job = format!("job/{namespace}/{name}");
@@ -157,20 +157,21 @@ fn large_inputs_run_in_slices_and_clones_continue() {
 
     let before = forecaster.world().digest();
     let targets = ["cm/shop/root".to_owned()];
-    let mut asking = Asking::new(&forecaster, &targets, None, &[Cascade::Background]).expect("it exists");
+    let mut query =
+        Asking::new(&forecaster, &targets, None, &[Cascade::Background]).expect("the object exists");
     let mut last_clone = None;
     loop {
-        let clone = asking.clone();
-        if asking.advance(&forecaster, u64::MAX) {
+        let clone = query.clone();
+        if query.advance(&forecaster, u64::MAX) {
             break;
         }
-        // Asking the question takes a second step, which waits for the rate limit.
-        assert!(asking.steps() - clone.steps() <= SLICE_STEPS + 1);
+        // Sending the DELETE takes a second step, which waits for the rate limit.
+        assert!(query.steps() - clone.steps() <= SLICE_STEPS + 1);
         last_clone = Some(clone);
     }
     let mut clone = last_clone.expect("more than one slice");
     while !clone.advance(&forecaster, u64::MAX) {}
-    let json = asking.finish(&forecaster).json();
+    let json = query.finish(&forecaster).json();
     assert!(json.contains(r#""counts":{"deleted":601}"#));
     assert_eq!(clone.finish(&forecaster).json(), json);
     assert_eq!(

@@ -13,7 +13,7 @@ fn run_with(mut scenario: Value, options: RunOptions) -> Value {
         bytes: json.as_bytes(),
     };
     let scenario =
-        read_scenario(source, &mut |path| Ok(file(path)), Limits::default()).expect("a valid scenario");
+        read_scenario(source, &mut |path| Ok(read_data(path)), Limits::default()).expect("a valid scenario");
     let result = run_scenario(&scenario, options);
     assert!(result.quiescent);
     serde_json::from_str(&result.to_json()).expect("JSON")
@@ -39,7 +39,7 @@ fn node(name: &str, disk: &str) -> Value {
 
 /// The verbs of a controller's requests about pods.
 fn pod_calls(result: &Value, by: &str) -> String {
-    let calls = list(&result["calls"])
+    let calls = json_list(&result["calls"])
         .iter()
         .filter(|call| call["by"] == by && text(&call["ref"]).starts_with("Pod"));
     calls

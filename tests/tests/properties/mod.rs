@@ -1,14 +1,14 @@
 //! Properties of random worlds under random actions: wrong references, lost events, conflicts, restarts.
 //!
-//! `PROPTEST_CASES` sets how many worlds are tried, `PROPTEST_RNG_SEED` which ones.
+//! `PROPTEST_CASES` sets the number of worlds, and `PROPTEST_RNG_SEED` the seed.
 
-mod act;
-mod fleet;
-mod sketch;
-mod watchman;
+mod action_spec;
+mod invariants;
+mod node_cluster_spec;
+mod world_spec;
 
-use act::{Act, acts};
-use fleet::{Fleet, Mishap, fleet, mishaps};
+use action_spec::{ActionSpec, action_specs};
+use invariants::InvariantChecker;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Aim, Coverage, Diagnosis, Outcome};
 use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastRun, Question};
@@ -18,20 +18,20 @@ use kubeloupe_core::sim::{Action, BranchId, History, Schedule, World};
 use kubeloupe_formats::dot::{self, DotGraph};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::text::Lang;
+use node_cluster_spec::{FaultSpec, NodeClusterSpec, fault_specs, node_cluster_spec};
 use proptest::prelude::*;
 use proptest::test_runner::{FileFailurePersistence, RngSeed};
-use sketch::{Sketch, sketch};
 use std::collections::BTreeSet;
-use watchman::Watchman;
+use world_spec::{WorldSpec, world_spec};
 
-/// How many steps a world of a handful of objects may need to come to rest.
-const STEPS_TO_REST: u32 = 20_000;
+/// The step limit within which a world of a few objects must become quiescent.
+const MAX_STEPS: u32 = 20_000;
 
 fn config() -> ProptestConfig {
     let default = ProptestConfig::default();
     let no_file: Option<Box<FileFailurePersistence>> = None;
     ProptestConfig {
-        // The same worlds on every run, unless the environment says otherwise: a test that fails now and then is none.
+        // A fixed seed, unless the environment sets one, keeps the tests from being flaky.
         rng_seed: match default.rng_seed {
             RngSeed::Random => RngSeed::Fixed(20_261_130),
             fixed => fixed,
@@ -41,56 +41,60 @@ fn config() -> ProptestConfig {
     }
 }
 
-/// Does `acts` to the world of `sketch` and lets it come to rest, with the watchman looking on.
-fn play(sketch: &Sketch, acts: &[Act], watchman: &mut Watchman) -> Result<(World, Vec<Action>), String> {
-    let mut world = sketch.world();
+/// Builds the world and applies the actions, checking each step. Returns the world and the accepted actions.
+fn apply_actions(
+    spec: &WorldSpec,
+    planned: &[ActionSpec],
+    checker: &mut InvariantChecker,
+) -> Result<(World, Vec<Action>), String> {
+    let mut world = spec.world();
     let mut actions = Vec::new();
-    for act in acts {
-        let Some(action) = act.action(sketch, &mut world) else {
+    for action_spec in planned {
+        let Some(action) = action_spec.action(spec, &mut world) else {
             continue;
         };
-        if watchman.apply(&mut world, &action)?.is_some() {
+        if checker.apply(&mut world, &action)?.is_some() {
             actions.push(action);
         }
     }
     Ok((world, actions))
 }
 
-fn come_to_rest(world: &mut World, watchman: &mut Watchman) -> Result<(), String> {
-    for _ in 0..STEPS_TO_REST {
+fn settle(world: &mut World, checker: &mut InvariantChecker) -> Result<(), String> {
+    for _ in 0..MAX_STEPS {
         let Some(action) = world.next(Schedule::Fair) else {
             return Ok(());
         };
-        if watchman.apply(world, &action)?.is_none() {
+        if checker.apply(world, &action)?.is_none() {
             return Err(format!("a schedule chose an action that is rejected: {action:?}"));
         }
     }
-    Err(format!("no rest after {STEPS_TO_REST} steps"))
+    Err(format!("not quiescent after {MAX_STEPS} steps"))
 }
 
-/// Lets a random schedule take steps, with mishaps between them; says which steps it took.
-fn stray(
-    fleet: &Fleet,
-    mishaps: &[Mishap],
+/// Runs a random schedule and injects the faults along the way. Returns the world and the applied actions.
+fn run_with_faults(
+    spec: &NodeClusterSpec,
+    faults: &[FaultSpec],
     steps: usize,
-    watchman: &mut Watchman,
+    checker: &mut InvariantChecker,
 ) -> Result<(World, Vec<Action>), String> {
-    let mut world = fleet.world();
+    let mut world = spec.world();
     let mut actions = Vec::new();
-    let mut pending = mishaps.iter();
+    let mut pending = faults.iter();
     let mut next = pending.next();
     for number in 0..steps {
         let action = match next {
-            Some(mishap) if mishap.after <= number => {
+            Some(fault_spec) if fault_spec.after <= number => {
                 next = pending.next();
-                fleet.action(&world, mishap)
+                spec.action(&world, fault_spec)
             }
             _ => match world.next(Schedule::Random) {
                 Some(action) => action,
                 None => break,
             },
         };
-        if watchman.apply(&mut world, &action)?.is_none() {
+        if checker.apply(&mut world, &action)?.is_none() {
             return Err(format!("a schedule chose an action that is rejected: {action:?}"));
         }
         actions.push(action);
@@ -98,55 +102,52 @@ fn stray(
     Ok((world, actions))
 }
 
-fn must<T>(result: Result<T, String>) -> Result<T, TestCaseError> {
+fn or_fail<T>(result: Result<T, String>) -> Result<T, TestCaseError> {
     result.map_err(TestCaseError::fail)
 }
 
 proptest! {
     #![proptest_config(config())]
 
-    /// The graph holds together, nothing with a living owner is deleted, no owner is let go too early, and in the end
-    /// there is rest.
+    /// The graph stays consistent, no object with a solid owner is deleted, and no owner is released too early.
     #[test]
-    fn nothing_forbidden_happens(sketch in sketch(), acts in acts()) {
-        let mut watchman = Watchman::default();
-        let (mut world, _) = must(play(&sketch, &acts, &mut watchman))?;
-        must(come_to_rest(&mut world, &mut watchman))?;
+    fn invariants_hold_and_the_world_settles(spec in world_spec(), planned in action_specs()) {
+        let mut checker = InvariantChecker::default();
+        let (mut world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
+        or_fail(settle(&mut world, &mut checker))?;
         prop_assert!(world.is_at_rest());
     }
 
-    /// Everything that is said to be possible is possible.
     #[test]
-    fn enabled_actions_are_accepted(sketch in sketch(), acts in acts()) {
-        let (world, _) = must(play(&sketch, &acts, &mut Watchman::default()))?;
+    fn enabled_actions_are_accepted(spec in world_spec(), planned in action_specs()) {
+        let (world, _) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
         for action in world.enabled() {
             prop_assert!(world.clone().apply(&action).is_ok(), "{:?}", action);
         }
     }
 
-    /// The same actions from the same start give the same state, told or silently.
+    /// Holds with and without recording effects.
     #[test]
-    fn actions_decide_everything(sketch in sketch(), acts in acts()) {
-        let (world, actions) = must(play(&sketch, &acts, &mut Watchman::default()))?;
-        let mut again = sketch.world();
-        let mut silent = sketch.world();
+    fn same_actions_give_the_same_digest(spec in world_spec(), planned in action_specs()) {
+        let (world, actions) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
+        let mut replayed = spec.world();
+        let mut silent = spec.world();
         for action in &actions {
-            // Names that a client's request brings with it are interned by whoever makes the request.
+            // Names in a client's request are interned when the request is built, so the copies need them too.
             let names = world.cluster().names.clone();
-            again.cluster_mut().names = names.clone();
+            replayed.cluster_mut().names = names.clone();
             silent.cluster_mut().names = names;
-            prop_assert!(again.apply(action).is_ok());
+            prop_assert!(replayed.apply(action).is_ok());
             prop_assert!(silent.apply_silently(action).is_ok());
-            prop_assert_eq!(again.digest(), silent.digest());
+            prop_assert_eq!(replayed.digest(), silent.digest());
         }
-        prop_assert_eq!(again.digest(), world.digest());
+        prop_assert_eq!(replayed.digest(), world.digest());
     }
 
-    /// A graph comes back from its dump as it was, and the mistake of the real dump is no difference: whichever nodes
-    /// were left out of it.
+    /// Holds for any subset of the nodes. Upstream's misdirected edges do not count as differences.
     #[test]
-    fn graphs_come_back_from_their_dumps(sketch in sketch(), acts in acts(), left_out in any::<u64>()) {
-        let (world, _) = must(play(&sketch, &acts, &mut Watchman::default()))?;
+    fn graph_round_trips_through_dot(spec in world_spec(), planned in action_specs(), left_out in any::<u64>()) {
+        let (world, _) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
         let names = &world.cluster().names;
         let mut nodes = dot_nodes(world.gc().graph());
         let mut number = 0;
@@ -169,7 +170,7 @@ proptest! {
         let upstream = read(DotForm::Upstream)?;
         let differences = dot::diff(&upstream, &simulated);
         prop_assert!(differences.is_empty(), "{}", differences.text(Lang::En));
-        // What is another graph is told from it.
+        // A changed graph is detected.
         let mut other = simulated.clone();
         let vertex = other.vertices.values_mut().next();
         if let Some(vertex) = vertex {
@@ -178,23 +179,23 @@ proptest! {
         }
     }
 
-    /// Whatever order a random schedule takes, nothing forbidden happens, and a fair one brings rest after it.
+    /// Any random schedule keeps the invariants, and the fair schedule reaches quiescence afterwards.
     #[test]
-    fn random_order_then_rest(sketch in sketch(), acts in acts(), steps in 0_usize..200) {
-        let mut watchman = Watchman::default();
-        let (mut world, _) = must(play(&sketch, &acts, &mut watchman))?;
+    fn world_settles_after_a_random_schedule(spec in world_spec(), planned in action_specs(), steps in 0_usize..200) {
+        let mut checker = InvariantChecker::default();
+        let (mut world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
         for _ in 0..steps {
             let Some(action) = world.next(Schedule::Random) else { break };
-            prop_assert!(must(watchman.apply(&mut world, &action))?.is_some(), "rejected: {:?}", action);
+            prop_assert!(or_fail(checker.apply(&mut world, &action))?.is_some(), "rejected: {:?}", action);
         }
-        must(come_to_rest(&mut world, &mut watchman))?;
+        or_fail(settle(&mut world, &mut checker))?;
     }
 
-    /// Every step of a history can be gone back to, and acting there leaves the other branch as it was.
+    /// Every step of a history can be restored, and acting there leaves the other branch unchanged.
     #[test]
-    fn history_goes_anywhere(sketch in sketch(), acts in acts(), back in any::<usize>(), other in any::<usize>()) {
-        let (end, actions) = must(play(&sketch, &acts, &mut Watchman::default()))?;
-        let mut history = History::new(sketch.world());
+    fn history_restores_every_step_and_branch(spec in world_spec(), planned in action_specs(), back in any::<usize>(), other in any::<usize>()) {
+        let (end, actions) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
+        let mut history = History::new(spec.world());
         history.world_mut().cluster_mut().names = end.cluster().names.clone();
         let mut digests = vec![history.world().digest()];
         for action in &actions {
@@ -225,22 +226,21 @@ proptest! {
         }
     }
 
-    /// Whatever a world comes to rest with half deleted is diagnosed as stuck, and nothing else is; and what is said to
-    /// free it does.
+    /// Exactly the objects that are still terminating at quiescence are diagnosed as stuck, and their fixes free them.
     #[test]
-    fn what_stays_half_deleted_is_diagnosed(sketch in sketch(), acts in acts()) {
-        let mut watchman = Watchman::default();
-        let (world, _) = must(play(&sketch, &acts, &mut watchman))?;
-        let mut rest = world.clone();
-        must(come_to_rest(&mut rest, &mut watchman))?;
-        let half_deleted: BTreeSet<ObjectKey> = rest
+    fn permanently_terminating_objects_are_diagnosed_as_stuck(spec in world_spec(), planned in action_specs()) {
+        let mut checker = InvariantChecker::default();
+        let (world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
+        let mut settled = world.clone();
+        or_fail(settle(&mut settled, &mut checker))?;
+        let terminating: BTreeSet<ObjectKey> = settled
             .api()
             .objects()
             .filter(|object| object.meta.is_deleting())
             .map(|object| object.key())
             .collect();
-        // Seen from where it was played to, and from where it rests.
-        for from in [&world, &rest] {
+        // Diagnose both before and after the world settles.
+        for from in [&world, &settled] {
             let diagnosis = diagnosis(from);
             let stuck: BTreeSet<ObjectKey> = diagnosis
                 .findings
@@ -248,15 +248,15 @@ proptest! {
                 .filter(|finding| finding.outcome == Outcome::Stuck)
                 .map(|finding| finding.object.key())
                 .collect();
-            prop_assert_eq!(&stuck, &half_deleted);
+            prop_assert_eq!(&stuck, &terminating);
         }
-        for finding in diagnosis(&rest).findings {
+        for finding in diagnosis(&settled).findings {
             for fix in finding.fixes.iter().filter(|fix| fix.aim == Aim::Frees) {
-                let mut fixed = rest.clone();
-                for action in fix.actions(&rest) {
+                let mut fixed = settled.clone();
+                for action in fix.actions(&settled) {
                     prop_assert!(fixed.apply_silently(&action).is_ok(), "{:?}", action);
                 }
-                prop_assert!(fixed.run_silently(Schedule::Fair, None, u64::from(STEPS_TO_REST)));
+                prop_assert!(fixed.run_silently(Schedule::Fair, None, u64::from(MAX_STEPS)));
                 let left = fixed.api().get(&finding.object.key());
                 let left = left.filter(|object| object.meta.uid == finding.object.meta.uid);
                 prop_assert!(left.is_none(), "{:?} leaves {:?}", fix, left);
@@ -266,23 +266,23 @@ proptest! {
 }
 
 proptest! {
-    // Hundreds of steps each, so fewer of them.
+    // Each case takes hundreds of steps, so run fewer.
     #![proptest_config(ProptestConfig { cases: config().cases.div_ceil(4), ..config() })]
 
-    /// Whatever order the nodes' controllers take, what is offered is possible, and once all is well again every node is
-    /// ready and free of taints.
+    /// After any order of steps, enabled actions are accepted. Once the faults end, every node becomes Ready and
+    /// loses its NoExecute taints.
     #[test]
-    fn nodes_recover_from_any_order(fleet in fleet(), mishaps in mishaps(), steps in 0_usize..250) {
-        let mut watchman = Watchman::default();
-        let (mut world, _) = must(stray(&fleet, &mishaps, steps, &mut watchman))?;
+    fn nodes_recover_from_any_order(spec in node_cluster_spec(), faults in fault_specs(), steps in 0_usize..250) {
+        let mut checker = InvariantChecker::default();
+        let (mut world, _) = or_fail(run_with_faults(&spec, &faults, steps, &mut checker))?;
         for action in world.enabled() {
             prop_assert!(world.clone().apply(&action).is_ok(), "{:?}", action);
         }
-        for remedy in fleet.remedies(&world) {
-            must(watchman.apply(&mut world, &remedy))?;
+        for action in spec.recovery_actions(&world) {
+            or_fail(checker.apply(&mut world, &action))?;
         }
-        world.run_silently(Schedule::Fair, Some(Time(world.now().0 + 400_000_000_000)), u64::from(STEPS_TO_REST));
-        let kinds = world.nodes().expect("they run").kinds();
+        world.run_silently(Schedule::Fair, Some(Time(world.now().0 + 400_000_000_000)), u64::from(MAX_STEPS));
+        let kinds = world.nodes().expect("nodes are simulated").kinds();
         for node in world.api().of_kind(kinds.node) {
             let Facts::Node(facts) = &node.facts else { continue };
             let ready = facts.condition(Name::READY).map(|ready| ready.status);
@@ -293,22 +293,22 @@ proptest! {
         let zones = world.nodes().and_then(|nodes| nodes.lifecycle()).map(|lifecycle| lifecycle.zones());
         for zone in zones.into_iter().flatten() {
             let queue = zone.queue.as_ref().map(|queue| queue.queue());
-            // Nobody waits who has not failed; the heap is a part of the set.
+            // No healthy node is waiting for a taint. The queue's set may still have entries that the heap does not.
             prop_assert!(queue.is_none_or(|queue| queue.heap().is_empty()), "{:?}", zone);
         }
     }
 
-    /// The same choices give the same state, told or silently.
+    /// Holds with and without recording effects.
     #[test]
-    fn choices_of_nodes_decide_everything(fleet in fleet(), mishaps in mishaps(), steps in 0_usize..150) {
-        let (world, actions) = must(stray(&fleet, &mishaps, steps, &mut Watchman::default()))?;
-        let (mut again, mut silent) = (fleet.world(), fleet.world());
+    fn same_node_actions_give_the_same_digest(spec in node_cluster_spec(), faults in fault_specs(), steps in 0_usize..150) {
+        let (world, actions) = or_fail(run_with_faults(&spec, &faults, steps, &mut InvariantChecker::default()))?;
+        let (mut replayed, mut silent) = (spec.world(), spec.world());
         for action in &actions {
-            prop_assert!(again.apply(action).is_ok());
+            prop_assert!(replayed.apply(action).is_ok());
             prop_assert!(silent.apply_silently(action).is_ok());
-            prop_assert_eq!(again.digest(), silent.digest());
+            prop_assert_eq!(replayed.digest(), silent.digest());
         }
-        prop_assert_eq!(again.digest(), world.digest());
+        prop_assert_eq!(replayed.digest(), world.digest());
     }
 }
 

@@ -1,0 +1,147 @@
+//! API server behavior that the recordings do not cover, including that of older versions.
+
+mod deletion;
+mod namespaces;
+mod validation;
+mod writes;
+
+use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, Target, WatchEvent};
+use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, ObjectMeta, Time};
+use kubeloupe_core::sim::{Actor, Effects};
+use kubeloupe_formats::wire;
+use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::replay::recorded_metadata;
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+/// An API server with the namespaces `a` and `b`.
+struct Server {
+    cluster: Cluster,
+    api: ApiServer,
+    now: Time,
+    effects: Effects,
+}
+
+impl Server {
+    fn new(minor: u32) -> Self {
+        let (cluster, api) = (oracle_cluster(minor), ApiServer::default());
+        let mut server = Server {
+            cluster,
+            api,
+            now: Time::START,
+            effects: Effects::default(),
+        };
+        for name in ["a", "b"] {
+            server.create("Namespace", json!({ "metadata": { "name": name } }));
+        }
+        server.api.take_log();
+        server
+    }
+
+    fn send(&mut self, request: &Request) -> Response {
+        self.api.handle(
+            &mut self.cluster,
+            self.now,
+            Actor::Client,
+            request,
+            &mut self.effects,
+        )
+    }
+
+    fn send_json(&mut self, request: Value) -> Response {
+        let request = wire::read_request(&mut self.cluster, &request).expect("a readable request");
+        self.send(&request)
+    }
+
+    fn create(&mut self, kind: &str, body: Value) -> Response {
+        self.send_json(json!({ "verb": "create", "kind": kind, "namespace": body["metadata"]["namespace"], "body": body }))
+    }
+
+    fn delete(&mut self, kind: &str, namespace: &str, name: &str, body: Value) -> Response {
+        self.send_json(
+            json!({ "verb": "delete", "kind": kind, "namespace": namespace, "name": name, "body": body }),
+        )
+    }
+
+    fn patch(&mut self, kind: &str, namespace: &str, name: &str, patch_type: &str, body: Value) -> Response {
+        self.send_json(json!({
+            "verb": "patch", "kind": kind, "namespace": namespace, "name": name, "patchType": patch_type, "body": body,
+        }))
+    }
+
+    fn name(&mut self, text: &str) -> Name {
+        Arc::make_mut(&mut self.cluster.names).intern(text)
+    }
+
+    fn kind(&self, kind: &str) -> (KindId, Name) {
+        wire::resolve(&self.cluster, None, |names, info| names.text(info.kind) == kind).expect("a known kind")
+    }
+
+    fn key(&mut self, kind: &str, namespace: &str, name: &str) -> ObjectKey {
+        ObjectKey {
+            kind: self.kind(kind).0,
+            namespace: self.name(namespace),
+            name: self.name(name),
+        }
+    }
+
+    fn target(&mut self, kind: &str, namespace: &str, name: &str) -> Target {
+        Target::object(self.key(kind, namespace, name), self.kind(kind).1)
+    }
+
+    /// The stored metadata, or `null`.
+    fn stored(&mut self, kind: &str, namespace: &str, name: &str) -> Value {
+        let key = self.key(kind, namespace, name);
+        self.api
+            .get(&key)
+            .map_or(Value::Null, |object| recorded_metadata(&self.cluster, object))
+    }
+
+    /// Inserts an object into storage without validation, as loading a dump does.
+    fn load(&mut self, kind: &str, namespace: &str, name: &str, facts: Facts) -> Object {
+        let key = self.key(kind, namespace, name);
+        let meta = ObjectMeta {
+            name: key.name,
+            namespace: key.namespace,
+            uid: self.name(&format!("uid-of-{name}")),
+            resource_version: self.api.last_version() + 1,
+            generation: 1,
+            ..ObjectMeta::default()
+        };
+        let object = Object {
+            kind: key.kind,
+            meta,
+            facts,
+        };
+        self.api.insert(Arc::new(object.clone()));
+        object
+    }
+
+    /// The watch events since the last call, as `TYPE name`.
+    fn events(&mut self) -> Vec<String> {
+        let log = self.api.take_log();
+        let shown = |event: &WatchEvent| {
+            let change = match event.change {
+                Change::Added => "ADDED",
+                Change::Modified => "MODIFIED",
+                Change::Deleted => "DELETED",
+            };
+            format!("{change} {}", self.cluster.names.text(event.object.meta.name))
+        };
+        log.iter().map(shown).collect()
+    }
+}
+
+fn causes(response: &Response) -> Vec<String> {
+    let causes = &response.as_status().expect("an error status").causes;
+    causes
+        .iter()
+        .map(|cause| {
+            format!(
+                "{} {}",
+                wire::cause_reason(cause.reason),
+                wire::field(cause.field)
+            )
+        })
+        .collect()
+}

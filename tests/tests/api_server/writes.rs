@@ -1,0 +1,274 @@
+//! Creating, updating and patching objects.
+
+use super::Server;
+use kubeloupe_core::apiserver::{ApiServer, Reason, Request, Response, Verb};
+use kubeloupe_core::object::{Facts, Object, ObjectMeta};
+use kubeloupe_formats::wire;
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+/// The uids of the references after a strategic merge.
+fn merged(live: Value, patch: Value) -> Value {
+    let mut server = Server::new(37);
+    let full = |entry: &Value| {
+        let mut entry = entry.clone();
+        if entry["$patch"].is_null() {
+            for (key, value) in [("apiVersion", "v1"), ("kind", "ConfigMap"), ("name", "o")] {
+                entry[key] = value.into();
+            }
+        }
+        entry
+    };
+    let list = |value: &Value| {
+        value
+            .as_array()
+            .expect("a list")
+            .iter()
+            .map(full)
+            .collect::<Value>()
+    };
+    let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": list(&live) } });
+    assert_eq!(server.create("ConfigMap", body).code, 201);
+    let body = json!({ "metadata": { "ownerReferences": list(&patch) } });
+    assert_eq!(server.patch("ConfigMap", "a", "x", "strategic", body).code, 200);
+    let stored = server.stored("ConfigMap", "a", "x");
+    let references = stored["ownerReferences"].as_array().cloned().unwrap_or_default();
+    let summarize = |entry: &Value| match &entry["blockOwnerDeletion"] {
+        Value::Null => entry["uid"].clone(),
+        blocks => json!([entry["uid"], blocks]),
+    };
+    references.iter().map(summarize).collect()
+}
+
+#[test]
+fn strategic_merge_matches_owner_references_by_uid() {
+    let entry = |uid: &str| json!({ "uid": uid });
+    let with = |uid: &str, blocks: bool| json!({ "uid": uid, "blockOwnerDeletion": blocks });
+    let without = |uid: &str| json!({ "uid": uid, "$patch": "delete" });
+    let live = json!([with("1", true), entry("2"), with("3", false)]);
+    for (patch, expected) in [
+        (json!([]), json!([["1", true], "2", ["3", false]])),
+        (
+            json!([without("2"), without("9")]),
+            json!([["1", true], ["3", false]]),
+        ),
+        (
+            json!([with("1", false)]),
+            json!([["1", false], "2", ["3", false]]),
+        ),
+        (json!([entry("1")]), json!([["1", true], "2", ["3", false]])),
+        // Listed entries follow the patch's order, and a deleted one is added again. Unlisted entries keep their
+        // position relative to the entries that followed them.
+        (
+            json!([with("3", true), with("1", true)]),
+            json!(["2", ["3", true], ["1", true]]),
+        ),
+        (
+            json!([entry("4"), entry("2")]),
+            json!(["4", ["1", true], "2", ["3", false]]),
+        ),
+        (
+            json!([without("2"), entry("2")]),
+            json!(["2", ["1", true], ["3", false]]),
+        ),
+    ] {
+        assert_eq!(merged(live.clone(), patch.clone()), expected, "{patch}");
+    }
+}
+
+#[test]
+fn strategic_merge_combines_finalizers() {
+    for (patch, expected) in [
+        (json!(["x/b", "x/c"]), json!(["x/a", "x/b", "x/c"])),
+        (json!([]), json!(["x/a", "x/b"])),
+        (Value::Null, Value::Null),
+    ] {
+        let mut server = Server::new(37);
+        let meta = json!({ "namespace": "a", "name": "x", "finalizers": ["x/a", "x/b"] });
+        server.create("ConfigMap", json!({ "metadata": meta }));
+        server.patch(
+            "ConfigMap",
+            "a",
+            "x",
+            "strategic",
+            json!({ "metadata": { "finalizers": patch } }),
+        );
+        assert_eq!(server.stored("ConfigMap", "a", "x")["finalizers"], expected);
+    }
+}
+
+#[test]
+fn patches_of_unmodeled_fields_count_as_writes() {
+    let mut server = Server::new(37);
+    server.create(
+        "ConfigMap",
+        json!({ "metadata": { "namespace": "a", "name": "x" } }),
+    );
+    server.api.take_log();
+    for (patch, events) in [
+        (
+            json!({ "metadata": { "annotations": { "k": "v" } } }),
+            vec!["MODIFIED x"],
+        ),
+        (json!({ "data": { "k": "v" } }), vec!["MODIFIED x"]),
+        (json!({ "metadata": { "labels": {} } }), vec![]),
+    ] {
+        assert_eq!(
+            server.patch("ConfigMap", "a", "x", "merge", patch.clone()).code,
+            200
+        );
+        assert_eq!(server.events(), events, "{patch}");
+    }
+}
+
+#[test]
+fn dry_run_create_stores_nothing() {
+    let mut server = Server::new(37);
+    let body = json!({ "metadata": { "namespace": "a", "name": "x" } });
+    let mut request = wire::read_request(
+        &mut server.cluster,
+        &json!({ "verb": "create", "kind": "ConfigMap", "namespace": "a", "body": body }),
+    )
+    .expect("a readable request");
+    if let Verb::Create(create) = &mut request.verb {
+        create.dry_run = true;
+    }
+    let response = server.send(&request);
+    assert_eq!(
+        (
+            response.code,
+            response.as_object().expect("an object").meta.resource_version
+        ),
+        (201, 0)
+    );
+    assert_eq!(server.events(), [""; 0]);
+    assert_eq!(server.create("ConfigMap", body).code, 201);
+    assert_eq!(server.send(&request).reason(), Some(Reason::AlreadyExists));
+}
+
+#[test]
+fn new_uids_do_not_collide_with_imported_ones() {
+    let mut first = Server::new(37);
+    first.create(
+        "ConfigMap",
+        json!({ "metadata": { "namespace": "a", "name": "x" } }),
+    );
+    let mut second = Server::new(37);
+    second.api = ApiServer::default();
+    for object in first.api.objects() {
+        second.api.insert(object.clone());
+    }
+    second.create(
+        "ConfigMap",
+        json!({ "metadata": { "namespace": "a", "name": "y" } }),
+    );
+    assert_ne!(
+        second.stored("ConfigMap", "a", "y")["uid"],
+        first.stored("ConfigMap", "a", "x")["uid"]
+    );
+}
+
+#[test]
+fn duplicate_owner_references_are_kept_up_to_1_19() {
+    let owner = json!({ "apiVersion": "v1", "kind": "ConfigMap", "name": "o", "uid": "o" });
+    let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": [owner, owner] } });
+    for (minor, kept) in [(19, 2), (20, 1), (37, 1)] {
+        let mut server = Server::new(minor);
+        let created = server.create("ConfigMap", body.clone());
+        let object = created.as_object().expect("the object");
+        assert_eq!(object.meta.owner_references.len(), kept, "1.{minor}");
+        server.patch("ConfigMap", "a", "x", "merge", body.clone());
+        let key = server.key("ConfigMap", "a", "x");
+        let stored = server.api.get(&key).expect("the object is stored");
+        assert_eq!(stored.meta.owner_references.len(), kept, "1.{minor}");
+    }
+}
+
+#[test]
+fn generated_name_is_retried_on_collision_since_1_31() {
+    let body = json!({ "metadata": { "namespace": "a", "generateName": "web-" } });
+    /// A dry run of the creation, which shows the name that the server would generate.
+    fn dry_run(server: &mut Server, body: &Value) -> Response {
+        let request = json!({ "verb": "create", "kind": "ConfigMap", "namespace": "a", "body": body });
+        let mut request = wire::read_request(&mut server.cluster, &request).expect("a readable request");
+        if let Verb::Create(create) = &mut request.verb {
+            create.dry_run = true;
+        }
+        server.send(&request)
+    }
+    /// Inserts an object without advancing the server's resourceVersion, from which the next name is generated.
+    fn occupy(server: &mut Server, name: &str) {
+        let key = server.key("ConfigMap", "a", name);
+        let meta = ObjectMeta {
+            name: key.name,
+            namespace: key.namespace,
+            ..ObjectMeta::default()
+        };
+        server.api.insert(Arc::new(Object {
+            kind: key.kind,
+            meta,
+            facts: Facts::None,
+        }));
+    }
+    for (minor, attempts) in [(30, 1), (31, 8), (37, 8)] {
+        let mut server = Server::new(minor);
+        let mut names = Vec::new();
+        while let Some(object) = dry_run(&mut server, &body).as_object().cloned() {
+            let name = server.cluster.names.text(object.meta.name).to_owned();
+            assert!(
+                name.starts_with("web-") && name.len() == 9 && !names.contains(&name),
+                "{name}"
+            );
+            occupy(&mut server, &name);
+            names.push(name);
+        }
+        assert_eq!(names.len(), attempts, "1.{minor}");
+        let refused = server.create("ConfigMap", body.clone());
+        assert_eq!(refused.reason(), Some(Reason::AlreadyExists), "1.{minor}");
+    }
+}
+
+#[test]
+fn put_creates_the_object_if_the_kind_allows_it() {
+    for (minor, kind, namespace, uid, code) in [
+        (37, "Role", "a", "", 201),
+        (29, "Role", "a", "", 201),
+        (37, "Role", "a", "u", 404),
+        (33, "Role", "a", "u", 409),
+        (37, "ConfigMap", "a", "", 404),
+        (37, "Role", "nowhere", "", 404),
+    ] {
+        let mut server = Server::new(minor);
+        let target = server.target(kind, namespace, "x");
+        let meta = ObjectMeta {
+            name: target.name,
+            namespace: target.namespace,
+            uid: server.name(uid),
+            ..ObjectMeta::default()
+        };
+        let object = Object {
+            kind: target.kind,
+            meta,
+            facts: Facts::None,
+        };
+        let mut request = Request {
+            target,
+            verb: Verb::UpdateStatus(Box::new(object.clone())),
+        };
+        assert_ne!(
+            server.send(&request).code,
+            201,
+            "a status update cannot create the object"
+        );
+        request.verb = Verb::Update(Box::new(object));
+        assert_eq!(
+            server.send(&request).code,
+            code,
+            "1.{minor} {kind} {namespace} {uid}"
+        );
+        assert_eq!(server.stored(kind, namespace, "x").is_null(), code != 201);
+        if code == 201 {
+            assert_eq!(server.events(), ["ADDED x"]);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! Compares final states with recordings of a whole kube-controller-manager whose schedule was not controlled.
+
+use crate::support::data_path;
+use kubeloupe_tests::replay::{Order, read_recordings, replay_real, replay_real_in};
+
+/// Recordings whose final state the serial order does not reach.
+const NEED_ANOTHER_ORDER: [&str; 12] = [
+    "real-0022",
+    "real-0041",
+    "real-0044",
+    "real-0061",
+    "real-0096",
+    "real-0100",
+    "real-0102",
+    "real-0117",
+    "real-0161",
+    "real-0165",
+    "real-0178",
+    "real-0246",
+];
+
+#[test]
+fn final_states_match_recordings() {
+    let path = data_path("recordings/real.jsonl.gz");
+    let recordings = read_recordings(&path).expect("the recordings are readable");
+    let mut other_order = Vec::new();
+    let mut compared = 0;
+    for recording in &recordings {
+        let id = recording["id"].as_str().unwrap_or_default();
+        if replay_real_in(recording, Order::Serial).is_err() {
+            other_order.push(id);
+        }
+        match replay_real(recording) {
+            Ok(count) => compared += count,
+            Err(difference) => panic!("{id}: {difference}"),
+        }
+    }
+    assert_eq!((recordings.len(), compared), (192, 4086));
+    assert_eq!(other_order, NEED_ANOTHER_ORDER);
+}

@@ -1,0 +1,170 @@
+//! The diagnosis finds every problem with its causes and fixes, and reports nothing else.
+
+mod cases;
+mod report;
+mod vectors;
+
+use crate::support::read_data;
+use kubeloupe_core::analyse::diagnosis::{Aim, Finding};
+use kubeloupe_core::object::Object;
+use kubeloupe_core::sim::{Config, Schedule, World};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::diagnosis::{FindingReport, Findings, Report};
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::forecast::Forecaster;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+use kubeloupe_formats::text::Lang;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+const MAX_STEPS: u64 = 1_000_000;
+
+/// A world and its diagnosis.
+struct DiagnosedWorld {
+    name: String,
+    world: World,
+    findings: Findings,
+}
+
+impl DiagnosedWorld {
+    fn from_bytes(name: &str, text: &[u8], config: Config) -> Self {
+        let source = Source { name, bytes: text };
+        let forecaster = Forecaster::read(&[source], config, &Options::default())
+            .unwrap_or_else(|error| panic!("{name}: {error}"));
+        DiagnosedWorld {
+            name: name.to_owned(),
+            world: forecaster.world().clone(),
+            findings: Findings::new(&forecaster),
+        }
+    }
+
+    fn from_file(name: &str) -> Self {
+        let bytes = read_data(name);
+        Self::from_bytes(name, &bytes, Config::default())
+    }
+
+    /// Diagnoses the world at the end of a scenario.
+    fn after_scenario(path: &Path) -> Self {
+        let bytes = std::fs::read(path).expect("the scenario is readable");
+        let directory = path.parent().unwrap_or(Path::new(""));
+        let mut load = |name: &str| std::fs::read(directory.join(name)).map_err(|error| error.to_string());
+        let name = path.to_string_lossy();
+        let source = Source {
+            name: &name,
+            bytes: &bytes,
+        };
+        let scenario = read_scenario(source, &mut load, Limits::default()).expect("the scenario is valid");
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(MAX_STEPS) {}
+        DiagnosedWorld {
+            name: path
+                .file_name()
+                .unwrap_or_default()
+                .to_string_lossy()
+                .into_owned(),
+            world: run.world().clone(),
+            findings: Findings::of_world(run.world()),
+        }
+    }
+
+    fn report(&self) -> Report {
+        self.findings.report(Lang::En)
+    }
+
+    /// One line per finding: outcome, id, object and root causes.
+    fn lines(&self) -> BTreeSet<String> {
+        self.report().findings.iter().map(summary_line).collect()
+    }
+
+    /// Returns the world after the fix with this index has been applied and the controllers have settled.
+    fn after_fix(&self, finding: &Finding, fix: usize) -> World {
+        let mut world = self.world.clone();
+        for action in finding.fixes[fix].actions(&self.world) {
+            world
+                .apply_silently(&action)
+                .unwrap_or_else(|error| panic!("{}: {error:?}", self.name));
+        }
+        assert!(
+            world.run_silently(Schedule::Fair, None, MAX_STEPS),
+            "{}: not quiescent",
+            self.name
+        );
+        world
+    }
+
+    /// Asserts that every fix of every finding achieves its aim. Returns the number of fixes.
+    fn check_fixes(&self) -> usize {
+        let mut count = 0;
+        for finding in &self.findings.diagnosis().findings {
+            for (number, fix) in finding.fixes.iter().enumerate() {
+                count += 1;
+                let world = self.after_fix(finding, number);
+                let stored = stored(&world, &finding.object);
+                let context = || format!("{}: {}: {fix:?}", self.name, self.line_of(finding));
+                match fix.aim {
+                    Aim::Frees => assert!(stored.is_none(), "still there: {}", context()),
+                    Aim::Keeps => {
+                        assert!(
+                            stored.is_some_and(|object| !object.meta.is_deleting()),
+                            "gone: {}",
+                            context()
+                        );
+                    }
+                    Aim::Repairs => {
+                        let again = Findings::of_world(&world);
+                        let same = |other: &&Finding| {
+                            other.object.key() == finding.object.key() && other.problem == finding.problem
+                        };
+                        let left = again.diagnosis().findings.iter().find(same);
+                        assert!(left.is_none(), "not repaired: {}", context());
+                    }
+                }
+            }
+        }
+        count
+    }
+
+    fn line_of(&self, finding: &Finding) -> String {
+        let report = self.report();
+        let index = self
+            .findings
+            .diagnosis()
+            .findings
+            .iter()
+            .position(|candidate| candidate == finding);
+        summary_line(&report.findings[index.expect("the finding belongs to this diagnosis")])
+    }
+}
+
+fn stored<'w>(world: &'w World, object: &Object) -> Option<&'w Object> {
+    let stored = world.api().get(&object.key())?;
+    (stored.meta.uid == object.meta.uid).then_some(stored)
+}
+
+fn summary_line(finding: &FindingReport) -> String {
+    let mut causes: Vec<String> = finding
+        .waits_for
+        .iter()
+        .filter(|link| link.cause)
+        .map(|link| {
+            let what = link
+                .finalizer
+                .as_deref()
+                .or(link.reference.as_deref())
+                .unwrap_or_default();
+            format!("{} {} {what}", link.of, link.blocker)
+                .trim_end()
+                .to_owned()
+        })
+        .collect();
+    causes.sort();
+    causes.dedup();
+    let causes = causes.join("; ");
+    format!(
+        "{} {} {}: {causes}",
+        finding.outcome, finding.id, finding.reference
+    )
+    .trim_end_matches([':', ' '])
+    .to_owned()
+}

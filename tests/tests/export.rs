@@ -1,0 +1,72 @@
+//! Exporting objects as JSON and forecasts as Markdown.
+
+use crate::support::data_path;
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::object::Name;
+use kubeloupe_core::sim::Config;
+use kubeloupe_formats::dump::{DumpReader, Epoch, Options};
+use kubeloupe_formats::forecast::{Answer, Forecaster, built_in};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::written;
+use serde_json::{Value, json};
+
+/// Returns a forecaster for the dump, and the dump's nodes that have stopped sending heartbeats.
+fn forecaster(bytes: Vec<u8>, epoch: Option<Epoch>) -> (Forecaster, Vec<Name>) {
+    let options = Options {
+        epoch,
+        ..Options::default()
+    };
+    let mut reader = DumpReader::new(built_in(37), options);
+    reader.add("dump.json", bytes);
+    let (cluster, dump) = reader.finish();
+    let dump = dump.unwrap_or_else(|error| panic!("{error}"));
+    let silent = dump.silent_nodes.clone();
+    (Forecaster::of_dump(cluster, dump, Config::default()), silent)
+}
+
+fn list((forecaster, silent): &(Forecaster, Vec<Name>)) -> Value {
+    let items = forecaster.objects();
+    let items = items.map(|object| written(forecaster.cluster(), forecaster.epoch(), silent, object));
+    json!({ "apiVersion": "v1", "kind": "List", "items": items.collect::<Vec<Value>>() })
+}
+
+#[test]
+fn exported_objects_round_trip_and_give_the_same_forecast() {
+    for (dump, target) in [
+        ("shop-cluster/everything.json", "deploy/shop/web"),
+        ("stuck-cluster/everything.json", "database/data/orders"),
+    ] {
+        let path = data_path("dumps").join(dump);
+        let bytes = std::fs::read(&path).unwrap_or_else(|error| panic!("{dump}: {error}"));
+        let first = forecaster(bytes, None);
+        let exported = list(&first);
+        let second = forecaster(exported.to_string().into_bytes(), Some(first.0.epoch()));
+        assert_eq!(list(&second), exported, "{dump}");
+        let answer = |forecaster: &Forecaster| {
+            Answer::new(forecaster, &[target.to_owned()], None, &Cascade::ALL)
+                .unwrap_or_else(|error| panic!("{dump}: {error:?}"))
+        };
+        let (original, reloaded) = (answer(&first.0), answer(&second.0));
+        assert!(!original.forecasts()[0].verdicts.is_empty(), "{dump}");
+        assert_eq!(original.table(Lang::En), reloaded.table(Lang::En), "{dump}");
+    }
+}
+
+#[test]
+fn markdown_report_covers_all_policies_and_escapes_names() {
+    let path = data_path("dumps/shop-cluster/everything.json");
+    let (shop, _) = forecaster(std::fs::read(path).expect("the dump is there"), None);
+    let answer =
+        Answer::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL).expect("the object exists");
+    let report = answer.markdown(Lang::En);
+    for expected in [
+        "## Deleting Deployment shop/web (Kubernetes 1.37, --cascade=background)\n",
+        "| --cascade | background | foreground | orphan | default |",
+        "| Objects deleted | 6 | 6 | 1 | 6 |",
+        "- Pod shop/web-58c44d967-\\* ×3: deleted after 30s",
+        "### Assumptions\n",
+    ] {
+        assert!(report.contains(expected), "{expected}\n{report}");
+    }
+    assert!(answer.markdown(Lang::Zh).contains("## 删除 Deployment shop/web"));
+}

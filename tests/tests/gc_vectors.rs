@@ -1,0 +1,21 @@
+//! Runs the garbage collector vectors in `tests/vectors/gc`.
+
+use crate::support::data_path;
+
+#[test]
+fn garbage_collector_vectors_pass() {
+    let directory = data_path("vectors/gc");
+    let vectors = kubeloupe_tests::vectors::discover(&directory).expect("vectors are readable");
+    let mut failures = Vec::new();
+    for (name, vector) in &vectors {
+        if let Err(difference) = kubeloupe_tests::vectors::run(vector) {
+            failures.push(format!("{name}: {difference}"));
+        }
+    }
+    let (failed, all) = (failures.len(), vectors.len());
+    assert!(
+        failures.is_empty(),
+        "{failed} of {all} vectors failed\n\n{}",
+        failures.join("\n\n")
+    );
+}

@@ -1,0 +1,221 @@
+//! Analysis of hashes: the contribution of each field, comparisons, the origin of a label and collision search.
+
+use kubeloupe_core::hash::analyse::{
+    CollisionSearch, Maker, Origin, SearchState, Sides, compare, explain, makers_of,
+};
+use kubeloupe_core::hash::schema::NEWEST_MINOR;
+use kubeloupe_core::hash::{Form, Template, prepare};
+use kubeloupe_tests::replay::template_of;
+use serde_json::json;
+
+fn template(image: &str) -> Template {
+    template_of(&json!({
+        "metadata": { "labels": { "app": "web" } },
+        "spec": { "containers": [{ "name": "c", "image": image, "resources": { "limits": { "memory": "1024Mi" } } }] },
+    }))
+    .unwrap()
+}
+
+#[test]
+fn explanation_maps_the_hash_input_to_fields() {
+    let given = template("nginx");
+    let prepared = prepare(&given, Form::Manifest, 37).unwrap();
+    let explained = explain(&prepared, &given).unwrap();
+    assert_eq!(explained.text, prepared.dump());
+    let origin = |field: &str| {
+        let part = explained.parts.iter().find(|part| part.field == field).unwrap();
+        (part.origin, &explained.text[part.start..part.end])
+    };
+    assert_eq!(
+        origin("spec.containers[0].image"),
+        (Origin::Given, "Image:(string)nginx")
+    );
+    assert_eq!(
+        origin("spec.containers[0].imagePullPolicy"),
+        (Origin::Default, "ImagePullPolicy:(v1.PullPolicy)Always")
+    );
+    assert_eq!(
+        origin("spec.containers[0].command"),
+        (Origin::Zero, "Command:([]string)<nil>")
+    );
+    let (rewritten, text) = origin("spec.containers[0].resources.limits[memory]");
+    assert_eq!(rewritten, Origin::Rewritten);
+    assert!(text.contains("s:(string)1Gi"), "{text}");
+    assert_eq!(origin("metadata.labels[app]"), (Origin::Given, "app:web"));
+
+    // Parts are nested and do not overlap. Only brackets, spaces and names separate them.
+    let mut open: Vec<usize> = Vec::new();
+    let mut last_end = 0;
+    for part in &explained.parts {
+        open.truncate(part.depth);
+        assert_eq!(open.len(), part.depth);
+        let limit = open.last().copied().unwrap_or(explained.text.len());
+        assert!(part.start < part.end && part.end <= limit, "{}", part.go);
+        if part.is_leaf {
+            assert!(part.start >= last_end, "{}", part.go);
+            last_end = part.end;
+        }
+        open.push(part.end);
+    }
+}
+
+#[test]
+fn comparisons_name_the_fields_that_differ() {
+    let explained = |template: &Template, minor| {
+        let prepared = prepare(template, Form::Manifest, minor).unwrap();
+        explain(&prepared, template).unwrap()
+    };
+    let (old, new) = (template("nginx:1"), template("nginx:2"));
+    let differences = compare(&explained(&old, 37), &explained(&new, 37));
+    assert_eq!(differences.len(), 1);
+    assert_eq!(differences[0].field, "spec.containers[0].image");
+    assert_eq!(
+        differences[0].dumped,
+        Sides::Both("Image:(string)nginx:1".into(), "Image:(string)nginx:2".into())
+    );
+    assert_eq!(compare(&explained(&old, 37), &explained(&old, 37)), []);
+
+    // Between versions: 1.36 and 1.37 differ in one field of every pod.
+    let differences = compare(&explained(&old, 36), &explained(&old, 37));
+    let fields: Vec<(&str, bool)> = differences
+        .iter()
+        .map(|difference| {
+            (
+                difference.field.as_str(),
+                matches!(difference.dumped, Sides::Second(_)),
+            )
+        })
+        .collect();
+    assert_eq!(fields, [("spec.evictionResponders", true)]);
+    // A field that only the older version has.
+    let differences = compare(&explained(&old, 35), &explained(&old, 36));
+    let first = |difference: &kubeloupe_core::hash::analyse::Difference| {
+        matches!(difference.dumped, Sides::First(_)).then(|| difference.field.clone())
+    };
+    assert_eq!(
+        differences.iter().find_map(first).as_deref(),
+        Some("spec.workloadRef")
+    );
+}
+
+#[test]
+fn equal_quantities_can_have_different_hashes() {
+    let with = |memory: &str| {
+        let template = template_of(&json!({ "spec": { "containers": [
+            { "name": "c", "image": "a", "resources": { "limits": { "memory": memory } } }] } }));
+        prepare(&template.unwrap(), Form::Manifest, 37).unwrap()
+    };
+    let (a, b) = (with("1e9"), with("1G"));
+    assert_ne!(a.hash(None), b.hash(None));
+    assert!(a.equals_ignoring_hash(&b));
+    assert!(!a.equals_ignoring_hash(&with("1Gi")));
+}
+
+#[test]
+fn hash_label_identifies_versions_and_collision_count() {
+    let given = template_of(&json!({
+        "metadata": { "labels": { "app": "nginx" } },
+        "spec": { "containers": [{ "name": "nginx", "image": "nginx" }] },
+    }))
+    .unwrap();
+    let stored = Template::new(prepare(&given, Form::Manifest, 22).unwrap().encoded()).unwrap();
+    let in_replica_set = stored.with_hash_label("6799fc88d8");
+    let makers = makers_of(&in_replica_set, Form::Stored, "6799fc88d8", 5).unwrap();
+    let expected = [22, 21, 20, 19].map(|minor| Maker {
+        minor,
+        collision_count: None,
+    });
+    assert_eq!(makers, expected);
+
+    // With a collisionCount, and in the decimal form of old versions.
+    for (minor, count) in [(30, 3), (11, 0)] {
+        let hash = prepare(&stored, Form::Stored, minor).unwrap().hash(Some(count));
+        let makers = makers_of(&stored, Form::Stored, &hash.label(minor), 5).unwrap();
+        assert!(makers.contains(&Maker {
+            minor,
+            collision_count: Some(count)
+        }));
+    }
+    assert_eq!(makers_of(&stored, Form::Stored, "5555555555", 20).unwrap(), []);
+}
+
+#[test]
+fn collision_search_runs_in_slices_and_finds_a_collision() {
+    let (target, changed) = (template("nginx:1"), template("nginx:2"));
+    for minor in [12, 30, NEWEST_MINOR] {
+        let mut search = CollisionSearch::new(&target, &changed, Form::Manifest, minor).unwrap();
+        let mut slices = 0;
+        let collision = loop {
+            match search.run(20_000).unwrap() {
+                SearchState::Searching { tried, expected } => {
+                    slices += 1;
+                    assert_eq!(tried, slices * 20_000);
+                    assert!(expected > 200_000);
+                }
+                SearchState::Found(collision) => break collision,
+                SearchState::Exhausted => panic!("nothing found"),
+            }
+        };
+        assert!(slices > 5);
+        let prepare = |template: &Template| prepare(template, Form::Manifest, minor).unwrap();
+        let (left, right) = (prepare(&collision.template), prepare(&target));
+        assert_eq!(left.hash(None), collision.hash);
+        for count in [None, Some(0), Some(7)] {
+            assert_eq!(left.hash(count), right.hash(count));
+        }
+        assert!(!left.equals_ignoring_hash(&right));
+    }
+}
+
+/// Comparing content digests is equivalent to comparing templates (HS-6).
+#[test]
+fn content_digest_agrees_with_template_equality() {
+    let with = |spec: serde_json::Value| {
+        let template =
+            template_of(&json!({ "metadata": { "labels": { "app": "a" } }, "spec": spec })).unwrap();
+        prepare(&template, Form::Manifest, NEWEST_MINOR).unwrap()
+    };
+    let container = |more: serde_json::Value| {
+        let mut container = json!({ "name": "c", "image": "i:1" });
+        container
+            .as_object_mut()
+            .unwrap()
+            .extend(more.as_object().unwrap().clone());
+        with(json!({ "containers": [container] }))
+    };
+    let templates = [
+        container(json!({})),
+        container(json!({ "args": [], "env": null, "resources": {} })),
+        container(json!({ "args": [""] })),
+        container(json!({ "resources": { "limits": { "memory": "1e9" } } })),
+        container(json!({ "resources": { "limits": { "memory": "1G" } } })),
+        container(json!({ "resources": { "limits": { "memory": "1000M" } } })),
+        container(json!({ "resources": { "limits": { "memory": "1Gi" } } })),
+        container(json!({ "resources": { "limits": { "memory": "1Ei" } } })),
+        container(json!({ "resources": { "limits": { "memory": "1152921504606846976" } } })),
+        container(json!({ "resources": { "limits": { "cpu": "0" } } })),
+        container(json!({ "securityContext": {} })),
+        container(json!({ "ports": [{ "containerPort": 80 }] })),
+        container(json!({ "livenessProbe": { "httpGet": { "port": 80 } } })),
+        container(json!({ "livenessProbe": { "httpGet": { "port": "80" } } })),
+        with(json!({ "containers": [{ "name": "c", "image": "i:2" }] })),
+        with(json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "a": "b" } })),
+        with(json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "ab": "" } })),
+    ];
+    let mut equal = 0;
+    for (index, first) in templates.iter().enumerate() {
+        for second in &templates[index + 1..] {
+            let same = first.equals_ignoring_hash(second);
+            equal += usize::from(same);
+            assert_eq!(
+                first.content_digest() == second.content_digest(),
+                same,
+                "{:?}\n{:?}",
+                first.value(),
+                second.value()
+            );
+        }
+    }
+    // Empty equals absent; 1e9, 1G and 1000M are equal, and so are both spellings of 1Ei.
+    assert_eq!(equal, 5);
+}

@@ -1,0 +1,264 @@
+//! Cases about hashes and revisions: a collision (52), duplicate revisions (54), an explicit null timestamp (56) and
+//! a changed hash function (58).
+
+use crate::support::data_path;
+use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, makers_of};
+use kubeloupe_core::hash::{
+    CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, Form, HASH_LABEL, Integers, NameHolder, Prepared,
+    REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name, revision_data,
+    revision_hash,
+};
+use kubeloupe_core::versions::Switches;
+use kubeloupe_core::workloads::history::{
+    Answer, Calls, Chosen, Controller, HistoryCall, HistoryError, LabelledPod, Parent, Revision, choose,
+    construct, list,
+};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::template::{TemplateObject, read_templates};
+
+fn case(name: &str) -> Vec<TemplateObject> {
+    let path = data_path("cases").join(name);
+    let bytes = std::fs::read(path).expect("the case is there");
+    let source = Source { name, bytes: &bytes };
+    read_templates(&[source], Limits::default()).expect("the case is readable")
+}
+
+fn stored(object: &TemplateObject, minor: u32) -> Prepared {
+    let template = object.template.clone().unwrap().without_hash_label();
+    prepare(&template, Form::Manifest, minor).unwrap()
+}
+
+/// The suffixes in the file are invented, so the test constructs the collision: it searches for an annotation that
+/// gives the Deployment's template the hash of the existing ReplicaSet.
+#[test]
+fn case_52_collision_increments_the_count_and_changes_the_name() {
+    let objects = case("52-template-hash-collision.yaml");
+    let [deployment, _, replica_set] = &objects[..] else {
+        panic!("three objects, found {}", objects.len());
+    };
+    let (target, base) = (
+        replica_set.template.clone().unwrap().without_hash_label(),
+        deployment.template.clone().unwrap(),
+    );
+    let mut search = CollisionSearch::new(&target, &base, Form::Manifest, 37).unwrap();
+    let SearchState::Found(collision) = search.run(u32::MAX).unwrap() else {
+        panic!("none found");
+    };
+    let colliding = prepare(&collision.template, Form::Manifest, 37).unwrap();
+    let existing = stored(replica_set, 37);
+    let name = |count| replica_set_name("cats", &colliding.hash(count).encoded(), true);
+    let taken = replica_set_name("cats", &existing.hash(None).encoded(), true);
+    assert_eq!(name(None), taken);
+    // The Deployment owns the ReplicaSet, but the templates differ, so this is a collision.
+    assert!(!colliding.equals_ignoring_hash(&existing));
+    let outcome = deployment_collision(None, NameHolder::Other);
+    assert_eq!(outcome, DeploymentCollision::Count(1));
+    assert_ne!(name(Some(1)), taken);
+}
+
+fn parent(object: &TemplateObject, count: Option<i32>, current: &str, minor: u32) -> Parent {
+    let template = stored(object, minor);
+    let labels: std::collections::BTreeMap<String, String> = object
+        .template
+        .as_ref()
+        .unwrap()
+        .labels()
+        .map(|(key, value)| (key.to_owned(), value.to_owned()))
+        .collect();
+    Parent {
+        reference: Controller {
+            kind: object.kind.clone(),
+            name: object.name.clone(),
+            uid: "u".to_owned(),
+        },
+        selector: labels.clone(),
+        annotations: Default::default(),
+        template_labels: labels,
+        data: revision_data(&template, Integers::Float64).into(),
+        template_hash: template.hash(count).encoded(),
+        collision_count: count,
+        current_revision: current.to_owned(),
+        history_limit: 10,
+        is_deleting: false,
+        switches: Switches::of_minor(minor),
+    }
+}
+
+fn revision(set: &Parent, name: &str, created_s: i64, data: &str, rebuilt: Option<&str>) -> Revision {
+    Revision {
+        name: name.to_owned(),
+        labels: set.selector.clone(),
+        controller: Some(set.reference.clone()),
+        created_s: Some(created_s),
+        data: data.into(),
+        rebuilt: rebuilt.map(Into::into),
+        number: 1,
+        ..Revision::default()
+    }
+}
+
+/// Runs [`choose`] against an API server that accepts every call. Returns the result and the calls.
+fn run_choose(set: &Parent, revisions: &[Revision], semantic: bool) -> (Chosen, Vec<HistoryCall>) {
+    let (mut responses, mut requests) = (Vec::new(), Vec::new());
+    loop {
+        let mut calls = Calls::new(&responses);
+        let outcome = choose(set, &list(set, revisions), semantic, &mut calls);
+        match (calls.wanted(), outcome) {
+            (Some(call), Err(HistoryError::Pending)) => {
+                responses.push(Answer::Done);
+                requests.push(call);
+            }
+            (None, Ok(chosen)) => return (chosen, requests),
+            other => panic!("{other:?}"),
+        }
+    }
+}
+
+#[test]
+fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
+    let objects = case("54-twin-revisions-same-number.yaml");
+    let mut set = parent(&objects[0], Some(0), "db-7c9d", 37);
+    let duplicates = [
+        revision(&set, "db-7c9f", 500, &set.data, None),
+        revision(&set, "db-7c9d", 100, &set.data, None),
+    ];
+    let (first, calls) = run_choose(&set, &duplicates, true);
+    assert_eq!(
+        (first.update.name.as_str(), first.current.name.as_str()),
+        ("db-7c9f", "db-7c9d")
+    );
+    assert_eq!(calls, []);
+    // After the rollout the newer revision is also the current one, and remains so.
+    set.current_revision = first.update.name;
+    let (second, calls) = run_choose(&set, &duplicates, true);
+    assert_eq!(
+        (second.update.name.as_str(), second.current.name.as_str()),
+        ("db-7c9f", "db-7c9f")
+    );
+    assert_eq!(calls, []);
+}
+
+#[test]
+fn case_56_null_timestamp_creates_a_revision_unless_compared_semantically() {
+    let objects = case("56-null-timestamp-in-revision-data.yaml");
+    let set = parent(&objects[0], None, "cache-84d9", 37);
+    let old = revision_data(&stored(&objects[0], 33), Integers::Float64);
+    assert!(old.contains("\"creationTimestamp\":null"));
+    assert_ne!(*old, *set.data);
+    let listed = [revision(&set, "cache-84d9", 100, &old, Some(&set.data))];
+    let (bytewise, calls) = run_choose(&set, &listed, false);
+    assert_eq!(bytewise.update.number, 2);
+    assert!(matches!(&calls[..], [HistoryCall::Create(created)] if created.name == bytewise.update.name));
+    let (semantic, calls) = run_choose(&set, &listed, true);
+    assert_eq!((semantic.update.name.as_str(), calls.len()), ("cache-84d9", 0));
+}
+
+/// HS-23: up to 1.33, revisions with the same data differ if their hash labels parse as different numbers.
+#[test]
+fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
+    let objects = case("54-twin-revisions-same-number.yaml");
+    for (minor, label, expect_create) in [
+        // Only the digits 0 to 5 are encoded as digits, so a label rarely parses as a number.
+        (33, "444", true),
+        (33, "7c9d", false),
+        (34, "444", false),
+        (37, "444", false),
+    ] {
+        let mut set = parent(&objects[0], Some(0), "db-1", minor);
+        let mut count = 0;
+        let numeric_hash = loop {
+            let hash = revision_hash(&set.data, Some(count));
+            if hash.parse::<i32>().is_ok() {
+                break hash;
+            }
+            count += 1;
+        };
+        set.collision_count = Some(count);
+        assert_ne!(numeric_hash, label);
+        let mut existing = revision(&set, "db-1", 100, &set.data, None);
+        existing
+            .labels
+            .insert(REVISION_HASH_LABEL.to_owned(), label.to_owned());
+        let (_, calls) = run_choose(&set, &[existing], false);
+        let creates = matches!(&calls[..], [HistoryCall::Create(_)]);
+        assert_eq!(creates, expect_create, "1.{minor} {label}: {calls:?}");
+    }
+}
+
+/// HS-26: up to 1.35 only the uid identifies a revision's controller.
+#[test]
+fn revision_owner_must_match_by_name_since_1_36() {
+    let objects = case("54-twin-revisions-same-number.yaml");
+    for (minor, listed) in [(35, 1), (36, 0)] {
+        let set = parent(&objects[0], None, "", minor);
+        let mut existing = revision(&set, "db-1", 100, &set.data, None);
+        if let Some(controller) = &mut existing.controller {
+            controller.name = "renamed".to_owned();
+        }
+        assert_eq!(list(&set, &[existing]).len(), listed, "1.{minor}");
+    }
+}
+
+/// HS-14: up to 1.30 pods are relabelled once for each surplus revision.
+#[test]
+fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
+    let objects = case("54-twin-revisions-same-number.yaml");
+    for (minor, expected) in [(30, "pod delete pod delete"), (31, "pod delete delete")] {
+        let mut set = parent(&objects[0], None, "", minor);
+        set.reference.kind = "DaemonSet".to_owned();
+        let labelled = |name: &str, number| {
+            let mut result = revision(&set, name, 100, &set.data, None);
+            result
+                .labels
+                .insert(CONTROLLER_REVISION_HASH_LABEL.to_owned(), name.to_owned());
+            result.number = number;
+            result
+        };
+        let revisions = [labelled("a", 1), labelled("b", 2), labelled("c", 3)];
+        let pods = [LabelledPod {
+            name: "p".to_owned(),
+            hash: Some("a".to_owned()),
+            has_target: true,
+        }];
+        let (mut responses, mut requests) = (Vec::new(), Vec::new());
+        let kept = loop {
+            let mut calls = Calls::new(&responses);
+            let outcome = construct(&set, &revisions, &pods, &mut calls);
+            match (calls.wanted(), outcome) {
+                (Some(HistoryCall::LabelPod { .. }), _) => requests.push("pod"),
+                (Some(HistoryCall::Delete(_)), _) => requests.push("delete"),
+                (None, Ok(history)) => break history.current.name,
+                other => panic!("{other:?}"),
+            }
+            responses.push(Answer::Done);
+        };
+        assert_eq!(
+            (requests.join(" ").as_str(), kept.as_str()),
+            (expected, "c"),
+            "1.{minor}"
+        );
+    }
+}
+
+#[test]
+fn case_58_label_from_another_hash_function_does_not_affect_equality() {
+    let objects = case("58-controller-upgrade-changes-hash-function.yaml");
+    let find = |kind: &str, name: &str| {
+        let found = objects
+            .iter()
+            .find(|object| object.kind == kind && object.name == name);
+        found.unwrap()
+    };
+    let (deployment, replica_set) = (find("Deployment", "demo"), find("ReplicaSet", "demo-olda1"));
+    assert_eq!(replica_set.hash_label.as_deref(), Some("olda1"));
+    for minor in 29..=37 {
+        let with_label = prepare(replica_set.template.as_ref().unwrap(), Form::Manifest, minor).unwrap();
+        assert!(stored(deployment, minor).equals_ignoring_hash(&with_label));
+    }
+    let template: &Template = replica_set.template.as_ref().unwrap();
+    assert_eq!(makers_of(template, Form::Stored, "olda1", 20), Ok(Vec::new()));
+    // The ReplicaSets of a Rollout use a different hash label.
+    assert_eq!(find("ReplicaSet", "demo2-olda1").hash_label, None);
+    assert_eq!(HASH_LABEL, "pod-template-hash");
+}

@@ -1,0 +1,243 @@
+//! Checks the template hash against recordings of every minor version and against known hashes.
+
+use crate::support::data_path;
+use flate2::read::GzDecoder;
+use kubeloupe_core::hash::{
+    Form, HashError, QuantityError, Template, form_of, names_are_cut, pod_template_hash, prepare,
+    revision_hash, safe_encode, unknown_fields,
+};
+use kubeloupe_tests::replay::{recordings_in, replay_file, template_of};
+use serde_json::{Value, json};
+
+#[test]
+fn hashes_match_recordings() {
+    let (mut passed, mut compared) = (0, 0);
+    for file in recordings_in(&[data_path("recordings/hash")]).unwrap() {
+        let report = replay_file(&file).expect("the recordings are readable");
+        let failures = report
+            .failures
+            .iter()
+            .map(|failure| format!("{}: {}: {}\n", file.display(), failure.id, failure.difference));
+        assert!(report.failures.is_empty(), "{}", failures.collect::<String>());
+        passed += report.passed;
+        compared += report.compared;
+    }
+    assert_eq!((passed, compared), (5871, 34814));
+}
+
+fn vectors(name: &str) -> Vec<Value> {
+    let text = std::fs::read_to_string(data_path("vectors/hash").join(name)).unwrap();
+    serde_json::from_str(&text).unwrap()
+}
+
+fn hash(template: &Template, minor: u32, count: Option<i32>) -> String {
+    let prepared = prepare(template, Form::Manifest, minor).unwrap();
+    prepared.hash(count).encoded()
+}
+
+fn minor_of(text: &Value) -> u32 {
+    let minor = text.as_str().and_then(|text| text.strip_prefix("1.")).unwrap();
+    minor.parse().unwrap()
+}
+
+#[test]
+fn hashes_match_those_from_real_clusters() {
+    let rows = vectors("pod-template-hash-real.json");
+    assert_eq!(rows.len(), 45);
+    for row in rows {
+        let template = template_of(&row["rawTemplate"]).unwrap();
+        for minor in row["k8sMinor"].as_array().unwrap() {
+            let actual = hash(&template, minor_of(minor), None);
+            assert_eq!(actual, row["hash"].as_str().unwrap(), "{} in {minor}", row["id"]);
+        }
+    }
+}
+
+#[test]
+fn hashes_of_edge_cases_match_vectors() {
+    let rows = vectors("pod-template-hash-derived.json");
+    assert_eq!(rows.len(), 37);
+    for row in rows {
+        let template = template_of(&row["rawTemplate"]).unwrap();
+        let count = row["collisionCount"].as_i64().map(|count| count as i32);
+        let actual = hash(&template, minor_of(&row["k8sMinor"]), count);
+        assert_eq!(actual, row["hash"].as_str().unwrap(), "{}", row["id"]);
+    }
+}
+
+/// HV-1 to HV-8. The names of HV-6 are also covered by recordings.
+#[test]
+fn hashes_and_names_match_specification_vectors() {
+    assert_eq!(safe_encode("2355974484"), "6799fc88d8");
+    assert_eq!(safe_encode("3706112918"), "7c4b556f5d");
+    let template = template_of(&json!({
+        "metadata": { "annotations": { "test": "value" }, "labels": { "app": "foo" } },
+        "spec": { "containers": [{ "name": "test", "image": "test" }] },
+    }))
+    .unwrap();
+    let data = |minor| {
+        let prepared = prepare(&template, Form::Manifest, minor).unwrap();
+        kubeloupe_core::hash::revision_data(&prepared, kubeloupe_core::hash::Integers::Float64)
+    };
+    assert!(data(33).contains(r#""creationTimestamp":null,"#) && !data(34).contains("creationTimestamp"));
+    assert_eq!(revision_hash(&data(33), Some(0)), "c77f6d978");
+    assert_eq!(revision_hash(&data(34), Some(0)), "776999688b");
+    assert_eq!(revision_hash(&data(34), None), "6855cb9558");
+
+    let name =
+        |parent: &str, hash: &str| kubeloupe_core::hash::replica_set_name(parent, hash, names_are_cut(37));
+    assert_eq!(
+        name(&"a".repeat(242), &"h".repeat(10)),
+        format!("{}-{}", "a".repeat(242), "h".repeat(10))
+    );
+    assert_eq!(
+        name(&"a".repeat(250), &"h".repeat(10)),
+        format!("{}-{}", "a".repeat(242), "h".repeat(10))
+    );
+    assert_eq!(
+        name(&"d".repeat(252), &"h".repeat(252)),
+        format!("{}-{}", "d".repeat(252), "h".repeat(252))
+    );
+    let untruncated =
+        kubeloupe_core::hash::replica_set_name(&"a".repeat(250), &"h".repeat(10), names_are_cut(33));
+    assert_eq!(untruncated.len(), 261);
+
+    let zero = template_of(&json!({})).unwrap();
+    let hash = |minor, count| pod_template_hash(&zero, minor, count).unwrap().encoded();
+    assert_eq!(hash(36, None), "85748b7f68");
+    assert_eq!(hash(36, Some(1)), "b54bc767c");
+    assert_eq!(hash(36, Some(2)), "65cc779bc4");
+    assert_eq!(hash(36, Some(i32::MAX)), "579d8f8ff6");
+    assert_eq!(
+        (hash(25, None), hash(30, None)),
+        ("946c8489b".to_owned(), "6bc944dc9b".to_owned())
+    );
+}
+
+/// HS-12: up to 1.11 the label is the plain number, and only the name carries the encoded one.
+#[test]
+fn labels_of_old_versions_are_decimal() {
+    let zero = template_of(&json!({})).unwrap();
+    let hash = pod_template_hash(&zero, 11, None).unwrap();
+    assert_eq!(hash.label(11), hash.sum.to_string());
+    assert_eq!(hash.label(12), hash.encoded());
+}
+
+/// Compares the fields dropped on create with the summary of the recordings, by version, gate and field.
+#[test]
+fn fields_of_disabled_gates_are_dropped() {
+    let file = std::fs::File::open(data_path("recordings/hash/dropped-fields.json.gz")).unwrap();
+    let summary: Value = serde_json::from_reader(GzDecoder::new(file)).unwrap();
+    let mut checked = 0;
+    for (version, gates) in summary["versions"].as_object().unwrap() {
+        let minor = version.split('.').nth(1).unwrap().parse().unwrap();
+        for (gate, fate) in gates.as_object().unwrap() {
+            for field in summary["fields"][gate].as_array().unwrap() {
+                let field = field.as_str().unwrap();
+                let template = template_of(&with_field(field)).unwrap();
+                let prepared = prepare(&template, Form::Manifest, minor).unwrap();
+                if !prepared.unknown.is_empty() {
+                    continue;
+                }
+                let gated = prepared.gated.iter().map(|path| path.replace("[0]", "[]"));
+                let gated: Vec<String> = gated.collect();
+                // Dropping the restart policies of regular containers too applies to one version only.
+                let expected = match fate.as_str().unwrap() {
+                    "kept" => vec![],
+                    "volume and its mounts removed" => vec!["spec.volumes[]".to_owned()],
+                    "dropped" | "set to Default" => vec![field.to_owned()],
+                    other => panic!("unknown fate {other}"),
+                };
+                assert_eq!(gated, expected, "{field} in {version}");
+                checked += 1;
+            }
+        }
+    }
+    assert_eq!(checked, 413);
+}
+
+/// A template with only this field set, to a value of the right type.
+fn with_field(field: &str) -> Value {
+    let mut template = json!({ "metadata": {}, "spec": {} });
+    let mut at = &mut template;
+    for step in field.split('.') {
+        at = match step.strip_suffix("[]") {
+            Some(name) => {
+                at[name] = json!([{}]);
+                &mut at[name][0]
+            }
+            None => {
+                if at[step].is_null() {
+                    at[step] = json!({});
+                }
+                &mut at[step]
+            }
+        };
+    }
+    let last = field.rsplit('.').next().unwrap();
+    *at = match last {
+        "hostUsers" => json!(true),
+        "matchLabelKeys" | "mismatchLabelKeys" | "bindMountOptions" => json!(["a"]),
+        "resourceClaims" | "claims" | "resizePolicy" | "restartPolicyRules" | "evictionResponders" => {
+            json!([{}])
+        }
+        "user" | "defaultUser" | "mode" if !field.contains("grpc") => json!(1),
+        "resources" | "clusterTrustBundle" | "podCertificate" | "schedulingGroup" | "workloadRef" => {
+            json!({})
+        }
+        "fileKeyRef" | "image" | "appArmorProfile" | "sleep" => json!({}),
+        _ => json!("x"),
+    };
+    template
+}
+
+#[test]
+fn unknown_fields_are_reported() {
+    let template = template_of(&json!({
+        "metadata": { "clusterName": "old", "annotation": {} },
+        "spec": { "hostnameOverride": "new", "nodename": "x", "containers": [{ "nam": "c", "image": "a" }],
+                  "resourceClaims": [{ "name": "r", "source": { "resourceClaimName": "c" } }] },
+    }))
+    .unwrap();
+    assert_eq!(
+        unknown_fields(&template).unwrap(),
+        ["metadata.annotation", "spec.containers[0].nam", "spec.nodename"]
+    );
+    let unknown = |minor| prepare(&template, Form::Stored, minor).unwrap().unknown;
+    assert!(unknown(20).contains(&"spec.hostnameOverride".to_owned()));
+    assert!(unknown(37).contains(&"metadata.clusterName".to_owned()));
+    assert!(!unknown(20).contains(&"metadata.clusterName".to_owned()));
+}
+
+#[test]
+fn unhashable_templates_and_unknown_versions_are_rejected() {
+    let hash_error = |template: Value, minor| {
+        prepare(&template_of(&template).unwrap(), Form::Manifest, minor).unwrap_err()
+    };
+    let limit =
+        |text: &str| json!({ "spec": { "containers": [{ "resources": { "limits": { "cpu": text } } }] } });
+    for extreme in ["1e2147483648", "1e-2147483648", "1e-2147483647"] {
+        match hash_error(limit(extreme), 37) {
+            HashError::Quantity { field, text, error } => {
+                assert_eq!(field, "spec.containers[0].resources.limits[cpu]");
+                assert_eq!((&*text, error), (extreme, QuantityError::Absurd));
+            }
+            other => panic!("{extreme}: {other:?}"),
+        }
+    }
+    let managed = json!({ "metadata": { "managedFields": [{ "fieldsV1": { "f:metadata": {} } }] } });
+    assert_eq!(
+        hash_error(managed, 37),
+        HashError::Unsupported("metadata.managedFields[0].fieldsV1".to_owned())
+    );
+    assert_eq!(hash_error(json!({}), 7), HashError::Version(7));
+    assert_eq!(hash_error(json!({}), 38), HashError::Version(38));
+}
+
+#[test]
+fn manifests_are_distinguished_from_stored_templates() {
+    let raw = template_of(&json!({ "spec": { "containers": [{ "name": "c", "image": "a" }] } })).unwrap();
+    assert_eq!(form_of(&raw), Form::Manifest);
+    let stored = Template::new(prepare(&raw, Form::Manifest, 37).unwrap().encoded()).unwrap();
+    assert_eq!(form_of(&stored), Form::Stored);
+}

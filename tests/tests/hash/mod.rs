@@ -1,0 +1,8 @@
+//! The pod template hash and ControllerRevision hashes.
+
+mod analysis;
+mod cases;
+mod known_hashes;
+mod properties;
+mod report;
+mod schema;

@@ -1,0 +1,431 @@
+//! Taint-based eviction, tolerations and the replacement of evicted pods.
+
+use super::{CONTROLLERS, change_times, read, run, scenario, seconds, try_read};
+use kubeloupe_core::object::{Facts, Name, Time};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+
+fn pods_of(world: &World) -> Vec<(String, String, bool)> {
+    let names = &world.cluster().names;
+    let mut pods: Vec<_> = world
+        .api()
+        .objects()
+        .filter_map(|object| match &object.facts {
+            Facts::Pod(pod) => Some((
+                names.text(object.meta.name).to_owned(),
+                names.text(pod.node).to_owned(),
+                object.meta.is_deleting(),
+            )),
+            _ => None,
+        })
+        .collect();
+    pods.sort();
+    pods
+}
+
+/// A ReplicaSet with two replicas on two nodes, one of which fails.
+const REPLICA_SET_SCENARIO: &str = r#"
+kubeloupe: v1
+controllers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction, replicaset]
+latency: { podStart: 2s }
+actions:
+- {at: 30s, fault: {nodeOutage: {node: n1}}}
+until: 8m
+objects:
+- {apiVersion: v1, kind: Node, metadata: {name: n1, uid: u1}, status: {conditions: [{type: Ready, status: "True"}]}}
+- {apiVersion: v1, kind: Node, metadata: {name: n2, uid: u2}, status: {conditions: [{type: Ready, status: "True"}]}}
+- apiVersion: apps/v1
+  kind: ReplicaSet
+  metadata: {name: web, namespace: shop, uid: rs}
+  spec:
+    replicas: 2
+    selector: {matchLabels: {app: web}}
+    template:
+      metadata: {labels: {app: web}}
+      spec: {containers: [{name: c, image: i}]}
+"#;
+
+#[test]
+fn evicted_pods_are_replaced_on_healthy_nodes() {
+    let scenario = read(REPLICA_SET_SCENARIO);
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    while !run.advance(1_000) {}
+    let pods = pods_of(run.world());
+    // The pod on the failed node stays Terminating, because no kubelet confirms. Its replacement is on the other node.
+    let on = |node: &str, deleting: bool| {
+        let matching = pods
+            .iter()
+            .filter(|(_, at, terminating)| at == node && *terminating == deleting);
+        matching.count()
+    };
+    assert_eq!(
+        (pods.len(), on("n1", true), on("n1", false), on("n2", false)),
+        (3, 1, 0, 2),
+        "{pods:?}"
+    );
+    let result = run.finish();
+    // TE-9: created pods tolerate the taint for five minutes.
+    let tainted = change_times(&result, "n1", "taint", "unreachable:NoExecute");
+    let evicted: Vec<f64> = result
+        .calls
+        .iter()
+        .filter(|call| call.by == "tainteviction" && call.verb == "delete")
+        .map(|call| seconds(&call.at))
+        .collect();
+    assert_eq!((tainted.len(), evicted.len()), (1, 1), "{evicted:?}");
+    let delay = evicted[0] - tainted[0];
+    assert!((300.0..300.2).contains(&delay), "{delay}");
+    // The garbage collector's graph has every object.
+    let gc = run.world().gc().graph();
+    assert_eq!(gc.nodes().count(), 2 + 1 + 3 + 2, "nodes, the set, pods, leases");
+}
+
+#[test]
+fn pods_stay_pending_until_a_tainted_node_recovers() {
+    let text = REPLICA_SET_SCENARIO
+        .replace("until: 8m", "- {at: 31s, fault: {nodeOutage: {node: n2}}}\n- {at: 2m, delete: {kind: Pod, namespace: shop, name: NAME, gracePeriodSeconds: 0}}\n- {at: 4m, fault: {nodeRecovers: {node: n2}}}\nuntil: 6m");
+    // The API server generates pod names, so a first run finds the name.
+    let scenario = read(&text.replace("NAME", "none"));
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    while run.world().now() < Time::START + kubeloupe_core::object::Duration::from_secs(60) {
+        run.advance(1);
+    }
+    let pod = pods_of(run.world())
+        .into_iter()
+        .find(|(_, node, _)| node == "n2")
+        .expect("one pod runs on n2");
+    let scenario = read(&text.replace("NAME", &pod.0));
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    let at = |run: &mut ScenarioRun<'_>, seconds: i64| {
+        let until = Time::START + kubeloupe_core::object::Duration::from_secs(seconds);
+        while run.world().now() < until && !run.advance(1) {}
+        pods_of(run.world())
+    };
+    let unplaced = at(&mut run, 180);
+    assert_eq!(
+        unplaced.iter().filter(|(_, node, _)| node.is_empty()).count(),
+        1,
+        "{unplaced:?}"
+    );
+    let placed = at(&mut run, 359);
+    assert!(placed.iter().all(|(_, node, _)| !node.is_empty()), "{placed:?}");
+    assert_eq!(placed.len(), 2);
+}
+
+#[test]
+fn pod_bound_to_a_failed_node_starts_after_recovery() {
+    let text = "kubeloupe: v1
+controllers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction, replicaset]
+latency: { podStart: 2s }
+actions:
+- {at: 1s, fault: {nodeOutage: {node: n1}}}
+- {at: 2s, create: {apiVersion: v1, kind: Pod, metadata: {name: p, namespace: d}, spec: {containers: [{name: c, image: i}]}}}
+- {at: 20s, fault: {nodeRecovers: {node: n1}}}
+until: 40s
+objects:
+- {apiVersion: v1, kind: Node, metadata: {name: n1, uid: u1}, status: {conditions: [{type: Ready, status: \"True\"}]}}
+";
+    let scenario = read(text);
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    let ready_at = |run: &mut ScenarioRun<'_>, seconds: i64| {
+        let until = Time::START + kubeloupe_core::object::Duration::from_secs(seconds);
+        while run.world().now() < until && !run.advance(1) {}
+        let pod = run
+            .world()
+            .api()
+            .objects()
+            .find_map(|object| match &object.facts {
+                Facts::Pod(pod) => Some(pod.clone()),
+                _ => None,
+            });
+        let pod = pod.expect("the pod was created");
+        let detail = pod.detail.as_deref().expect("pod details are retained");
+        (pod.node != Name::EMPTY, detail.condition(Name::READY).is_some())
+    };
+    assert_eq!(ready_at(&mut run, 19), (true, false));
+    assert_eq!(ready_at(&mut run, 39), (true, true));
+}
+
+#[test]
+fn completed_eviction_can_be_repeated_since_1_33() {
+    // TE-4, TE-8: the pod is terminating on its dead node when a second taint comes.
+    let calls = |version: &str| {
+        let text = scenario(
+            &format!(
+                "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}\n- {{at: 5m, patch: {{kind: Node, name: a, spec: {{taints: [{{key: node.kubernetes.io/unreachable, effect: NoExecute, value: again}}]}}}}}}\nuntil: 8m"
+            ),
+            &["a", "b", "c", "e"],
+        );
+        let result = run(&text);
+        let deletions = result.calls.iter().filter(|call| {
+            call.by == "tainteviction" && call.verb == "delete" && call.reference.contains("pod-a")
+        });
+        deletions.count()
+    };
+    assert_eq!((calls("1.32"), calls("1.33")), (1, 2));
+    let with = |on: bool| {
+        calls(&format!(
+            "1.37\"\nswitches: {{taint_eviction_forgets_done_work: {on}}}\n#\""
+        ))
+    };
+    assert_eq!((with(false), with(true)), (1, 2));
+    let metrics = run(&scenario(
+        &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"),
+        &["a zone-1", "b zone-1", "c zone-1", "e zone-2"],
+    ))
+    .metrics;
+    assert_eq!(metrics.pod_deletions, Some(1));
+    let zones = metrics.node_collector.expect("the controller runs");
+    let zones: Vec<_> = zones
+        .iter()
+        .map(|zone| {
+            (
+                zone.zone.as_str(),
+                zone.zone_size,
+                zone.unhealthy_nodes_in_zone,
+                zone.evictions_total,
+                (zone.zone_health * 100.0).round(),
+            )
+        })
+        .collect();
+    assert_eq!(
+        zones,
+        [("::zone-1", 3, 1, 1, 6667.0), ("::zone-2", 1, 0, 0, 10000.0)]
+    );
+}
+
+/// The distinct pods that the taint eviction controller requested to delete.
+fn evicted(result: &ScenarioResult) -> Vec<&str> {
+    let deletions = result
+        .calls
+        .iter()
+        .filter(|call| call.by == "tainteviction" && call.verb == "delete");
+    let mut pods: Vec<&str> = deletions
+        .filter_map(|call| call.reference.strip_prefix("Pod d/"))
+        .collect();
+    pods.sort_unstable();
+    pods.dedup();
+    pods
+}
+
+#[test]
+fn numeric_toleration_operators_need_their_gate() {
+    // TE-10: pod name, operator, value, and whether that tolerates a taint with the value 900.
+    let tolerations = [
+        ("gt-800", "Gt", "800", true),
+        ("gt-900", "Gt", "900", false),
+        ("gt-minus", "Gt", "-5", true),
+        ("gt-zeros", "Gt", "0800", false),
+        ("gt-plus", "Gt", "+800", false),
+        ("gt-word", "Gt", "many", false),
+        ("gt-nothing", "Gt", "", false),
+        ("lt-901", "Lt", "901", true),
+        ("lt-900", "Lt", "900", false),
+        ("lt-huge", "Lt", "9223372036854775808", false),
+        ("equal-900", "Equal", "900", true),
+        ("ge-800", "Ge", "800", false),
+    ];
+    let text = |head: &str, value: &str| {
+        let mut text = format!(
+            "kubeloupe: v1\n{head}\n{CONTROLLERS}\nuntil: 1m\nobjects:\n- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, spec: {{taints: [{{key: sla, value: \"{value}\", effect: NoExecute}}]}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}\n"
+        );
+        for (name, operator, value, _) in tolerations {
+            text.push_str(&format!(
+                "- {{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: d, uid: {name}}}, spec: {{nodeName: m, tolerations: [{{key: sla, operator: {operator}, value: \"{value}\"}}]}}}}\n"
+            ));
+        }
+        text
+    };
+    let expected_evictions = |on: bool| -> Vec<&str> {
+        let mut pods: Vec<&str> = tolerations
+            .iter()
+            .filter(|(_, operator, _, tolerated)| !(*tolerated && (on || *operator == "Equal")))
+            .map(|(name, ..)| *name)
+            .collect();
+        pods.sort_unstable();
+        pods
+    };
+    let off = run(&text("", "900"));
+    assert_eq!(evicted(&off), expected_evictions(false));
+    for head in [
+        "featureGates: {TaintTolerationComparisonOperators: true}",
+        "kubernetes: \"1.35\"\nfeatureGates: {TaintTolerationComparisonOperators: true}",
+        "kubernetes: \"1.30\"\nswitches: {toleration_comparison_operators: true}",
+    ] {
+        assert_eq!(
+            evicted(&run(&text(head, "900"))),
+            expected_evictions(true),
+            "{head}"
+        );
+    }
+    let non_numeric = run(&text("switches: {toleration_comparison_operators: true}", "many"));
+    assert_eq!(evicted(&non_numeric).len(), tolerations.len());
+    let older = text(
+        "kubernetes: \"1.34\"\nfeatureGates: {TaintTolerationComparisonOperators: true}",
+        "900",
+    );
+    assert!(try_read(&older, Limits::default()).is_err());
+}
+
+#[test]
+fn scheduling_honors_numeric_tolerations() {
+    let placed = |head: &str| {
+        let text = format!(
+            "kubeloupe: v1\n{head}\ncontrollers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction, replicaset]\nuntil: 1m
+objects:
+- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, spec: {{taints: [{{key: sla, value: \"900\", effect: NoSchedule}}]}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
+- apiVersion: apps/v1
+  kind: ReplicaSet
+  metadata: {{name: web, namespace: shop, uid: rs}}
+  spec:
+    replicas: 1
+    selector: {{matchLabels: {{app: web}}}}
+    template:
+      metadata: {{labels: {{app: web}}}}
+      spec: {{tolerations: [{{key: sla, operator: Gt, value: \"800\"}}], containers: [{{name: c, image: i}}]}}
+"
+        );
+        let scenario = read(&text);
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(1_000) {}
+        let pods = pods_of(run.world());
+        assert_eq!(pods.len(), 1);
+        pods[0].1 == "m"
+    };
+    assert!(!placed(""));
+    assert!(placed("switches: {toleration_comparison_operators: true}"));
+}
+
+#[test]
+fn disruption_condition_has_observed_generation_since_1_34() {
+    // TE-7: the kubelet is down, so the pods remain for inspection.
+    let text = |head: &str| {
+        format!(
+            "kubeloupe: v1
+{head}
+{CONTROLLERS}
+actions:
+- {{at: 1s, fault: {{nodeOutage: {{node: m}}}}}}
+- {{at: 2s, patch: {{kind: Node, name: m, spec: {{taints: [{{key: k, effect: NoExecute}}]}}}}}}
+until: 10s
+objects:
+- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: new, namespace: d, uid: new, generation: 3}}, spec: {{nodeName: m}}, status: {{phase: Running}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: old, namespace: d, uid: old}}, spec: {{nodeName: m}}, status: {{phase: Running}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: told, namespace: d, uid: told, generation: 7}}, spec: {{nodeName: m}}, status: {{phase: Running, conditions: [{{type: DisruptionTarget, status: \"True\", reason: DeletionByTaintManager, message: \"Taint manager: deleting due to NoExecute taint\"}}]}}}}
+"
+        )
+    };
+    let generations = |head: &str| {
+        let scenario = read(&text(head));
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(1_000) {}
+        let world = run.world();
+        let mut observed: Vec<(String, i64)> = world
+            .api()
+            .objects()
+            .filter_map(|object| match &object.facts {
+                Facts::Pod(pod) => {
+                    let condition = pod.detail.as_deref()?.condition(Name::DISRUPTION_TARGET)?;
+                    assert!(object.meta.is_deleting());
+                    let name = world.cluster().names.text(object.meta.name);
+                    Some((name.to_owned(), condition.observed_generation))
+                }
+                _ => None,
+            })
+            .collect();
+        observed.sort();
+        let patches = run
+            .finish()
+            .calls
+            .iter()
+            .filter(|call| call.by == "tainteviction" && call.verb == "patch")
+            .count();
+        // A different generation alone does not cause the condition to be rewritten.
+        assert_eq!(patches, 2, "{head}");
+        observed
+    };
+    let expected = |new: i64| {
+        [("new", new), ("old", 0), ("told", 0)].map(|(name, generation)| (name.to_owned(), generation))
+    };
+    for (head, new) in [
+        ("kubernetes: \"1.33\"", 0),
+        ("kubernetes: \"1.34\"", 3),
+        ("kubernetes: \"1.37\"", 3),
+        (
+            "kubernetes: \"1.33\"\nfeatureGates: {PodObservedGenerationTracking: true}",
+            3,
+        ),
+        (
+            "kubernetes: \"1.34\"\nfeatureGates: {PodObservedGenerationTracking: false}",
+            0,
+        ),
+        ("switches: {condition_observed_generation: false}", 0),
+    ] {
+        assert_eq!(generations(head), expected(new), "{head}");
+    }
+}
+
+#[test]
+fn a_cancellation_beats_a_timer_that_has_fired_since_1_35() {
+    // TE-8: the pod tolerates the taint for a minute, and the taint is removed after exactly one minute.
+    let run = |head: &str, removed: &str| {
+        run(&format!(
+            "kubeloupe: v1
+{head}
+{CONTROLLERS}
+actions:
+- {{at: 10s, patch: {{kind: Node, name: m, spec: {{taints: [{{key: k, effect: NoExecute}}]}}}}}}
+- {{at: {removed}, patch: {{kind: Node, name: m, spec: {{taints: []}}}}}}
+until: 3m
+objects:
+- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: d, uid: p}}, spec: {{nodeName: m, tolerations: [{{key: k, operator: Exists, tolerationSeconds: 60}}]}}, status: {{phase: Running}}}}
+"
+        ))
+    };
+    let events_of = |result: &ScenarioResult| -> Vec<&'static str> {
+        let events = result.events.iter().filter(|event| event.reference == "Pod d/p");
+        events
+            .map(|event| match event.message.split_whitespace().next() {
+                Some("Cancelling") => "cancelled",
+                Some("Marking") => "marked",
+                other => panic!("{other:?}"),
+            })
+            .collect()
+    };
+    for (head, late) in [
+        ("kubernetes: \"1.34\"", true),
+        ("kubernetes: \"1.35\"", false),
+        ("kubernetes: \"1.37\"", false),
+        ("switches: {taint_eviction_cancel_beats_fired_timer: false}", true),
+        (
+            "kubernetes: \"1.34\"\nswitches: {taint_eviction_cancel_beats_fired_timer: true}",
+            false,
+        ),
+    ] {
+        let at_once = run(head, "70s");
+        let expected: &[&str] = if late {
+            &["cancelled", "marked"]
+        } else {
+            &["cancelled"]
+        };
+        assert_eq!(events_of(&at_once), expected, "{head}");
+        assert_eq!(evicted(&at_once), if late { &["p"][..] } else { &[] }, "{head}");
+        // A millisecond earlier or later there is no race.
+        let before = run(head, "69999ms");
+        assert_eq!(
+            (events_of(&before), evicted(&before)),
+            (vec!["cancelled"], vec![]),
+            "{head}"
+        );
+        let after = run(head, "70001ms");
+        assert_eq!(
+            (events_of(&after), evicted(&after)),
+            (vec!["marked"], vec!["p"]),
+            "{head}"
+        );
+    }
+}

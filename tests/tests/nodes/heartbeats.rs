@@ -1,0 +1,184 @@
+//! Lease renewals and status reports of kubelets.
+
+use super::{CONTROLLERS, change_times, changes, generated, read, run, scenario};
+use kubeloupe_core::object::{Facts, Name};
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
+
+#[test]
+fn lease_renewals_alone_keep_a_node_ready_but_status_updates_do_not() {
+    // V14: status updates stop, and Lease renewals continue.
+    let text = scenario(
+        &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{statusStops: {{node: a}}}}}}]\nuntil: 20m"),
+        &["a", "b"],
+    );
+    assert_eq!(changes(&run(&text)), Vec::<String>::new());
+    // Lease renewals stop. Status updates come only every five minutes, which exceeds the grace period.
+    let text = scenario(
+        &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{leaseStops: {{node: a}}}}}}]\nuntil: 20m"),
+        &["a", "b"],
+    );
+    let result = run(&text);
+    let unknown = change_times(&result, "a", "ready", "Unknown");
+    let ready = change_times(&result, "a", "ready", "True");
+    assert!(unknown.len() >= 2 && ready.len() >= 2, "{:?}", changes(&result));
+    // The kubelet sees that its node is Unknown and posts its status at once.
+    assert!(ready[0] - unknown[0] <= 10.1, "{ready:?} {unknown:?}");
+    assert!(result.nodes.iter().all(|change| change.node == "a"));
+}
+
+/// For each node, the seconds between its last status report and its next one, sampled 200 s after an outage of all
+/// nodes and again 600 s later.
+fn report_intervals(head: &str) -> Vec<(f64, f64)> {
+    let nodes: Vec<String> = (0..12).map(|number| format!("n{number}")).collect();
+    let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
+    let at = |until: &str| -> Vec<f64> {
+        let outages = nodes.iter().map(|node| {
+            format!("- {{at: 30s, fault: {{nodeOutage: {{node: {node}}}}}}}\n- {{at: 200s, fault: {{nodeRecovers: {{node: {node}}}}}}}\n")
+        });
+        let outages: String = outages.collect();
+        // A final action keeps the run from ending early.
+        let last = format!("- {{at: {until}, delete: {{kind: Pod, namespace: d, name: absent}}}}");
+        let text = scenario(
+            &format!("{head}\n{CONTROLLERS}\nuntil: {until}\nactions:\n{outages}{last}"),
+            &nodes,
+        );
+        let scenario = read(&text);
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(10_000) {}
+        let world = run.world();
+        let kubelets = world
+            .nodes()
+            .and_then(|nodes| nodes.kubelets())
+            .expect("there are kubelets");
+        let reported = world.api().objects().filter_map(|object| match &object.facts {
+            Facts::Node(node) => {
+                let last = node.condition(Name::READY)?.last_heartbeat?;
+                let next = kubelets.get(object.meta.name)?.next_report;
+                Some((
+                    world.cluster().names.text(object.meta.name).to_owned(),
+                    (next - last).0 as f64 / 1e9,
+                ))
+            }
+            _ => None,
+        });
+        let mut reported: Vec<(String, f64)> = reported.collect();
+        reported.sort_by(|left, other| left.0.cmp(&other.0));
+        reported.into_iter().map(|(_, wait)| wait).collect()
+    };
+    at("230s").into_iter().zip(at("830s")).collect()
+}
+
+#[test]
+fn kubelet_offsets_one_report_after_a_status_change_since_1_34() {
+    // KL-3: the nodes were Unknown, so their first report is a status change.
+    for head in ["kubernetes: \"1.33\"", "switches: {kubelet_status_offset: false}"] {
+        let report_intervals = report_intervals(head);
+        assert_eq!(report_intervals.len(), 12);
+        assert!(
+            report_intervals.iter().all(|wait| *wait == (300.0, 300.0)),
+            "{head} {report_intervals:?}"
+        );
+    }
+    for head in ["kubernetes: \"1.34\"", "kubernetes: \"1.37\""] {
+        let report_intervals = report_intervals(head);
+        let first: Vec<f64> = report_intervals.iter().map(|wait| wait.0).collect();
+        assert!(
+            first.iter().all(|wait| (150.0..=450.0).contains(wait)),
+            "{head} {first:?}"
+        );
+        let (early, late) = (
+            first.iter().filter(|wait| **wait < 250.0),
+            first.iter().filter(|wait| **wait > 350.0),
+        );
+        assert!(early.count() > 0 && late.count() > 0, "{head} {first:?}");
+        assert!(
+            report_intervals.iter().all(|wait| wait.1 == 300.0),
+            "{head} {report_intervals:?}"
+        );
+    }
+}
+
+#[test]
+fn offset_report_can_exceed_a_tight_grace_period() {
+    // KL-3: only status updates arrive, five minutes apart, and the grace period is ten seconds longer than that.
+    let silent = |head: &str| {
+        let nodes = ["a", "b", "c", "e", "f", "g"];
+        let mut actions = String::new();
+        for node in nodes {
+            for (at, fault) in [
+                ("30s", "nodeOutage"),
+                ("400s", "nodeRecovers"),
+                ("440s", "leaseStops"),
+            ] {
+                actions.push_str(&format!("- {{at: {at}, fault: {{{fault}: {{node: {node}}}}}}}\n"));
+            }
+        }
+        let flags = "flags: {node-monitor-grace-period: 310s}";
+        let text = scenario(
+            &format!("{head}\n{flags}\n{CONTROLLERS}\nuntil: 15m\nactions:\n{actions}"),
+            &nodes,
+        );
+        let result = run(&text);
+        let late = |node: &&str| {
+            change_times(&result, node, "ready", "Unknown")
+                .last()
+                .is_some_and(|at| *at > 440.0)
+        };
+        nodes.iter().filter(|node| late(node)).count()
+    };
+    assert_eq!(silent("kubernetes: \"1.33\""), 0);
+    assert_eq!(silent("switches: {kubelet_status_offset: false}"), 0);
+    assert!((1..6).contains(&silent("kubernetes: \"1.34\"")));
+}
+
+#[test]
+fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
+    // KL-1, KL-2.
+    let nodes: Vec<String> = (0..20).map(|number| format!("n{number}")).collect();
+    let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
+    let renewed = |until: i64| -> Vec<i64> {
+        let last = format!("[{{at: {until}s, delete: {{kind: Pod, namespace: d, name: absent}}}}]");
+        let text = scenario(
+            &format!("{CONTROLLERS}\nuntil: {until}s\nactions: {last}"),
+            &nodes,
+        );
+        let scenario = read(&text);
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(10_000) {}
+        let world = run.world();
+        let mut leases: Vec<(String, i64)> = world
+            .api()
+            .objects()
+            .filter_map(|object| match object.facts {
+                Facts::Lease(lease) => {
+                    let name = world.cluster().names.text(object.meta.name);
+                    Some((name.to_owned(), lease.renew_time?.0 / 1_000_000_000))
+                }
+                _ => None,
+            })
+            .collect();
+        leases.sort();
+        leases.into_iter().map(|(_, at)| at).collect()
+    };
+    let (now, later) = (renewed(95), renewed(105));
+    assert_eq!(now.len(), nodes.len());
+    assert!(now.iter().all(|at| (85..=95).contains(at)), "{now:?}");
+    assert!(
+        now.iter().zip(&later).all(|(now, later)| later - now == 10),
+        "{now:?} {later:?}"
+    );
+    let mut offsets: Vec<i64> = now.iter().map(|at| at % 10).collect();
+    offsets.sort_unstable();
+    offsets.dedup();
+    assert!(offsets.len() >= 5, "{offsets:?}");
+}
+
+#[test]
+fn a_lease_interval_above_the_grace_period_makes_a_healthy_node_unknown() {
+    for (interval, changes) in [("10s", false), ("70s", true)] {
+        let text =
+            format!("generate: {{nodesPerZone: 5}}\nnodes: {{leaseRenewInterval: {interval}}}\nuntil: 5m");
+        let result = run_scenario(&generated(&text).unwrap(), RunOptions::default());
+        assert_eq!(result.nodes.iter().any(|node| node.change == "ready"), changes);
+    }
+}

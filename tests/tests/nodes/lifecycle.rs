@@ -1,0 +1,273 @@
+//! How the node lifecycle controller detects failed nodes, and its Lease circuit breaker.
+
+use super::{CONTROLLERS, change_times, changes, read, run, scenario, seconds};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+
+#[test]
+fn clock_set_back_marks_a_node_unknown_at_most_once() {
+    let set_back = |version: &str| {
+        let head = format!("kubernetes: \"{version}\"\n{CONTROLLERS}");
+        let fault = "{at: 100s, fault: {clockBack: {node: a, by: 10m}}}";
+        run(&scenario(
+            &format!("{head}\nactions: [{fault}]\nuntil: 30m"),
+            &["a", "b"],
+        ))
+    };
+    let result = set_back("1.36");
+    let unknown = change_times(&result, "a", "ready", "Unknown");
+    let ready = change_times(&result, "a", "ready", "True");
+    assert_eq!((unknown.len(), ready.len()), (1, 1), "{:?}", changes(&result));
+    assert!((140.0..156.0).contains(&unknown[0]), "{unknown:?}");
+    // The kubelet posts its status when it sees Unknown. That drops the old Lease from the health entry (NL-10), and
+    // the next pass accepts the Lease with the earlier time (NL-11a), long before the clock has caught up.
+    assert!(ready[0] - unknown[0] <= 10.1, "{ready:?}");
+    assert!(result.nodes.iter().all(|change| change.node == "a"));
+    // CB-7: since 1.37 the node is never marked Unknown, because the live Lease differs from that in the health entry.
+    let result = set_back("1.37");
+    assert_eq!(changes(&result), Vec::<String>::new());
+    let reads =
+        |call: &&kubeloupe_formats::result::CallResult| call.by == "nodelifecycle" && call.verb == "get";
+    let reads = result.calls.iter().filter(reads).count();
+    // One read per pass, until the next status update.
+    assert!(reads >= 5, "{reads}");
+}
+
+#[test]
+fn stalled_lease_cache_marks_all_nodes_unknown_unless_the_breaker_is_on() {
+    let head = |version: &str| {
+        format!(
+            "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{cacheStalls: {{kind: Lease}}}}}}\n- {{at: 210s, fault: {{cacheResumes: {{kind: Lease}}}}}}\nuntil: 6m"
+        )
+    };
+    let nodes = ["a", "b", "c"];
+    let on = run(&scenario(&head("1.37"), &nodes));
+    assert_eq!(changes(&on), Vec::<String>::new());
+    let gets = |result: &ScenarioResult| {
+        let gets = result.calls.iter().filter(|call| {
+            call.by == "nodelifecycle" && call.verb == "get" && call.reference.starts_with("Lease")
+        });
+        gets.count()
+    };
+    assert!((1..=3).contains(&gets(&on)), "{}", gets(&on));
+    let off = run(&scenario(&head("1.36"), &nodes));
+    assert_eq!(gets(&off), 0);
+    for node in nodes {
+        assert!(!change_times(&off, node, "ready", "Unknown").is_empty(), "{node}");
+    }
+    let by_gate = run(&scenario(
+        &format!(
+            "featureGates: {{NodeControllerLeaseCircuitBreaker: false}}\n{}",
+            head("1.37")
+        ),
+        &nodes,
+    ));
+    assert_eq!(changes(&by_gate), changes(&off));
+}
+
+#[test]
+fn failed_lease_read_delays_marking_the_node_unknown() {
+    let fault = "{at: 20s, fault: {nodeOutage: {node: a}}}";
+    let errors =
+        "{at: 20s, fault: {apiErrors: {verb: get, kind: Lease, name: a, times: 4, reason: Timeout}}}";
+    let unknown = |actions: &str| {
+        let text = scenario(
+            &format!("{CONTROLLERS}\nactions: [{actions}]\nuntil: 3m"),
+            &["a", "b", "c", "e"],
+        );
+        change_times(&run(&text), "a", "ready", "Unknown")
+    };
+    let (plain, delayed) = (unknown(fault), unknown(&format!("{fault}, {errors}")));
+    assert_eq!((plain.len(), delayed.len()), (1, 1));
+    // V59: only that node is skipped in the next four passes, which start just over five seconds apart.
+    let later = delayed[0] - plain[0];
+    assert!((20.0..20.1).contains(&later), "{later}");
+}
+
+#[test]
+fn failure_detection_delay_depends_on_the_version() {
+    // The grace period is 40 s up to 1.31. Up to 1.33, the NoExecute taint follows Unknown one pass later.
+    let times = |version: &str| {
+        let text = scenario(
+            &format!(
+                "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions: [{{at: 60s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"
+            ),
+            &["a", "b", "c", "e"],
+        );
+        let result = run(&text);
+        let unknown = change_times(&result, "a", "ready", "Unknown");
+        let tainted = change_times(&result, "a", "taint", "unreachable:NoExecute");
+        assert_eq!((unknown.len(), tainted.len()), (1, 1), "{version}");
+        (unknown[0], tainted[0] - unknown[0])
+    };
+    let (at_31, after_31) = times("1.31");
+    let (at_32, after_32) = times("1.32");
+    let (at_34, after_34) = times("1.34");
+    let (at_37, after_37) = times("1.37");
+    assert!((at_32 - at_31 - 10.0).abs() < 0.1, "{at_31} {at_32}");
+    assert_eq!((at_32, at_34), (at_34, at_37));
+    for late in [after_31, after_32] {
+        assert!((4.9..5.3).contains(&late), "{late}");
+    }
+    for same_pass in [after_34, after_37] {
+        assert!(same_pass < 0.3, "{same_pass}");
+    }
+    // Each switch has the same effect as the version.
+    let with = |switches: &str| {
+        let text = scenario(
+            &format!(
+                "switches: {{{switches}}}\n{CONTROLLERS}\nactions: [{{at: 60s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"
+            ),
+            &["a", "b", "c", "e"],
+        );
+        let result = run(&text);
+        let unknown = change_times(&result, "a", "ready", "Unknown")[0];
+        (
+            unknown,
+            change_times(&result, "a", "taint", "unreachable:NoExecute")[0] - unknown,
+        )
+    };
+    assert_eq!(with("node_grace_50s: false").0, at_31);
+    let (at, after) = with("node_noexecute_by_current_condition: false");
+    assert!(at == at_37 && (4.9..5.3).contains(&after), "{at} {after}");
+}
+
+#[test]
+fn missing_ready_condition_is_retried_without_a_crash_since_1_30() {
+    // NT-8: the node cache stalls before it shows the condition that the pass has written.
+    let run = |head: &str| {
+        let text = format!(
+            "kubeloupe: v1
+{head}
+controllers: [kubelet, nodelifecycle, tainteviction]
+actions:
+- {{at: 1s, fault: {{nodeOutage: {{node: a}}}}}}
+- {{at: 30s, fault: {{cacheStalls: {{kind: Node}}}}}}
+- {{at: 90s, fault: {{cacheResumes: {{kind: Node}}}}}}
+until: 2m
+objects:
+- {{apiVersion: v1, kind: Node, metadata: {{name: a, uid: a}}}}
+- {{apiVersion: v1, kind: Node, metadata: {{name: b, uid: b}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
+- {{apiVersion: v1, kind: Node, metadata: {{name: c, uid: c}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
+"
+        );
+        let scenario = read(&text);
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(1_000) {}
+        let lifecycle = run
+            .world()
+            .nodes()
+            .and_then(|nodes| nodes.lifecycle())
+            .expect("the node lifecycle controller runs");
+        let crashed = lifecycle.crash().is_some();
+        let result = run.finish();
+        let unknown = change_times(&result, "a", "ready", "Unknown");
+        let tainted = change_times(&result, "a", "taint", "unreachable:NoExecute");
+        assert_eq!((unknown.len(), tainted.len()), (1, 1), "{head}");
+        assert!(
+            unknown[0] < 90.0 && tainted[0] > 90.0,
+            "{head} {unknown:?} {tainted:?}"
+        );
+        crashed
+    };
+    assert!(run("kubernetes: \"1.29\""));
+    assert!(!run("kubernetes: \"1.30\""));
+    assert!(!run("kubernetes: \"1.37\""));
+    assert!(run("switches: {node_missing_ready_retries: false}"));
+    assert!(!run(
+        "kubernetes: \"1.29\"\nswitches: {node_missing_ready_retries: true}"
+    ));
+}
+
+#[test]
+fn events_have_the_upstream_messages() {
+    let text = scenario(
+        &format!(
+            "{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}\n- {{at: 2m, fault: {{nodeRecovers: {{node: a}}}}}}\n- {{at: 4m, delete: {{kind: Node, name: b}}}}\nuntil: 5m"
+        ),
+        &["a", "b", "c", "e"],
+    );
+    let result = run(&text);
+    let events_of = |reason: &str, reference: &str| {
+        let matching = result
+            .events
+            .iter()
+            .filter(|event| event.reason == reason && event.reference == reference);
+        matching
+            .map(|event| (event.event_type, event.message.as_str()))
+            .collect::<Vec<_>>()
+    };
+    // EV-1 to EV-6.
+    assert_eq!(
+        events_of("RegisteredNode", "Node a"),
+        [("Normal", "Node a event: Registered Node a in Controller")]
+    );
+    assert_eq!(
+        events_of("RemovingNode", "Node b"),
+        [("Normal", "Node b event: Removing Node b from Controller")]
+    );
+    assert_eq!(
+        events_of("NodeNotReady", "Node a"),
+        [("Normal", "Node a status is now: NodeNotReady")]
+    );
+    assert_eq!(
+        events_of("NodeNotReady", "Pod d/pod-a"),
+        [("Warning", "Node is not ready")]
+    );
+    assert_eq!(
+        events_of("TaintManagerEviction", "Pod d/pod-a"),
+        [("Normal", "Cancelling deletion of Pod d/pod-a")]
+    );
+}
+
+#[test]
+fn monitor_period_starts_at_the_end_of_a_pass() {
+    // NL-2, NL-3: a pass of a few nodes takes a millisecond.
+    for (flags, period_ms) in [("", 5_000), ("flags: {node-monitor-period: 2s}", 2_000)] {
+        let text = scenario(&format!("{CONTROLLERS}\n{flags}\nuntil: 1m"), &["a", "b"]);
+        let scenario = read(&text);
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(1_000) {}
+        let (next, passes) = run.world().nodes().expect("nodes are simulated").passes();
+        assert!(passes >= 10, "{passes}");
+        assert_eq!(
+            next,
+            Time(passes.cast_signed() * (period_ms + 1) * 1_000_000),
+            "{flags}"
+        );
+    }
+}
+
+#[test]
+fn failed_node_causes_a_lease_read_per_pass_and_counts_as_unhealthy() {
+    // CB-8, CB-15: after the transition the health entry has the cached Lease, which equals the live one.
+    let text = scenario(
+        &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 4m"),
+        &["a west", "b west", "c west", "e west"],
+    );
+    let result = run(&text);
+    let unknown = change_times(&result, "a", "ready", "Unknown");
+    assert_eq!(unknown.len(), 1);
+    let reads = result.calls.iter().filter(|call| {
+        call.by == "nodelifecycle" && call.verb == "get" && call.reference == "Lease kube-node-lease/a"
+    });
+    let reads: Vec<f64> = reads.map(|call| seconds(&call.at)).collect();
+    assert!((reads[0] - unknown[0]).abs() < 0.1, "{reads:?}");
+    assert!(
+        reads
+            .windows(2)
+            .all(|pair| (5.0..5.1).contains(&(pair[1] - pair[0]))),
+        "{reads:?}"
+    );
+    assert!(reads.len() >= 20, "{reads:?}");
+    let zones = result.metrics.node_collector.expect("the controller runs");
+    assert_eq!((zones[0].zone_size, zones[0].unhealthy_nodes_in_zone), (4, 1));
+    // CB-12: the circuit breaker records no Events.
+    assert!(
+        result
+            .events
+            .iter()
+            .all(|event| !event.message.to_lowercase().contains("lease"))
+    );
+}

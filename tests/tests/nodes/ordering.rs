@@ -1,0 +1,634 @@
+//! Nondeterminism in the node controllers. For each source, `World::enabled` offers two orders with different
+//! results.
+
+use kubeloupe_core::apiserver::{Reason, Verb};
+use kubeloupe_core::nodes::{
+    NodeAction, NodeChoice, NodeFault, NodeLifecycle, PodId, RefusedCalls, RefusedVerb, ZoneKey, ZoneOrder,
+    ZoneState,
+};
+use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, ObjectKey, Time};
+use kubeloupe_core::sim::{Action, Actor, Effect, Fault, InformerId, Schedule, Step, Watcher, World};
+use kubeloupe_formats::input::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+
+/// Steps through a world one action at a time.
+#[derive(Clone)]
+struct Driver(World);
+
+/// A cluster of ready nodes, each written `name zone [label]`. Each has two pods that tolerate node failure for 60 s.
+fn cluster(nodes: &[&str]) -> Driver {
+    cluster_with("", nodes)
+}
+
+fn cluster_with(head: &str, nodes: &[&str]) -> Driver {
+    let mut text = format!(
+        "kubeloupe: v1\ncontrollers: [kubelet, nodelifecycle, tainteviction]\n{head}\nuntil: 1h\nobjects:\n"
+    );
+    for node in nodes {
+        let (node, rest) = node.split_once(' ').unwrap_or((node, ""));
+        let (zone, label) = rest.split_once(' ').unwrap_or((rest, ""));
+        let label = if label.is_empty() {
+            String::new()
+        } else {
+            format!(", {label}: \"\"")
+        };
+        text.push_str(&format!(
+            "- {{apiVersion: v1, kind: Node, metadata: {{name: {node}, uid: u-{node}, labels: {{topology.kubernetes.io/zone: \"{zone}\"{label}}}}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}\n"
+        ));
+        for pod in ["p", "q"] {
+            text.push_str(&format!(
+                "- {{apiVersion: v1, kind: Pod, metadata: {{name: {pod}-{node}, namespace: d, uid: {pod}-{node}}}, spec: {{nodeName: {node}, tolerations: [{{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 60}}, {{key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 60}}]}}, status: {{phase: Running, conditions: [{{type: Ready, status: \"True\"}}]}}}}\n"
+            ));
+        }
+    }
+    let source = Source {
+        name: "scenario",
+        bytes: text.as_bytes(),
+    };
+    let read = read_scenario(source, &mut |name| Err(name.to_owned()), Limits::default());
+    let scenario = read.unwrap_or_else(|error| panic!("{error}"));
+    Driver(ScenarioRun::new(&scenario, RunOptions::default()).world().clone())
+}
+
+impl Driver {
+    fn name(&self, text: &str) -> Name {
+        self.0
+            .cluster()
+            .names
+            .find(text)
+            .unwrap_or_else(|| panic!("{text} is not interned"))
+    }
+
+    fn zone(&self, zone: &str) -> ZoneKey {
+        ZoneKey {
+            region: Name::EMPTY,
+            zone: self.name(zone),
+        }
+    }
+
+    fn lifecycle(&self) -> &NodeLifecycle {
+        self.0
+            .nodes()
+            .and_then(|nodes| nodes.lifecycle())
+            .expect("the node lifecycle controller runs")
+    }
+
+    fn informer(&self, kind: fn(&Self) -> kubeloupe_core::object::KindId) -> InformerId {
+        InformerId {
+            watcher: Watcher::NodeLifecycle,
+            kind: kind(self),
+        }
+    }
+
+    fn kinds(&self) -> kubeloupe_core::nodes::NodeKinds {
+        self.0.nodes().expect("nodes are simulated").kinds()
+    }
+
+    fn key(&self, node: &str) -> ObjectKey {
+        ObjectKey {
+            kind: self.kinds().node,
+            namespace: Name::EMPTY,
+            name: self.name(node),
+        }
+    }
+
+    fn pod(&self, pod: &str) -> PodId {
+        PodId {
+            namespace: self.name("d"),
+            name: self.name(pod),
+        }
+    }
+
+    fn ready(&self, node: &str) -> Option<ConditionStatus> {
+        match &self.0.api().get(&self.key(node))?.facts {
+            Facts::Node(facts) => Some(facts.condition(Name::READY)?.status),
+            _ => None,
+        }
+    }
+
+    /// Whether the node has the `unreachable:NoExecute` taint.
+    fn tainted(&self, node: &str) -> bool {
+        match &self
+            .0
+            .api()
+            .get(&self.key(node))
+            .expect("the node is there")
+            .facts
+        {
+            Facts::Node(facts) => facts.has_taint(Name::TAINT_UNREACHABLE, Name::NO_EXECUTE),
+            _ => false,
+        }
+    }
+
+    fn deleting(&self, pod: &str) -> bool {
+        let pod = self.pod(pod);
+        let object = self.0.api().get(&ObjectKey {
+            kind: self.kinds().pod,
+            namespace: pod.namespace,
+            name: pod.name,
+        });
+        object.is_none_or(|object| object.meta.is_deleting())
+    }
+
+    fn fail_nodes(&mut self, nodes: &[&str]) {
+        for node in nodes {
+            let node = self.name(node);
+            self.apply(Action::Fault(Fault::Nodes(NodeFault::Node { node, down: true })));
+        }
+    }
+
+    fn apply(&mut self, action: Action) -> Step {
+        let step = self.0.apply(&action);
+        step.unwrap_or_else(|rejected| panic!("{action:?} is rejected: {rejected:?}"))
+    }
+
+    /// Applies an action that must be enabled.
+    fn apply_enabled(&mut self, action: Action) -> Step {
+        let enabled = self.0.enabled();
+        assert!(enabled.contains(&action), "{action:?} is not among {enabled:?}");
+        self.apply(action)
+    }
+
+    fn choose(&mut self, choice: NodeChoice) -> Step {
+        self.apply_enabled(Action::Nodes(NodeAction::One(choice)))
+    }
+
+    fn next(&self) -> Action {
+        // Monitor passes continue in a quiescent cluster.
+        self.0.next(Schedule::Fair).unwrap_or(Action::Advance)
+    }
+
+    /// Follows the fair schedule until `stop` holds for the state and the next action.
+    fn run_until(&mut self, stop: impl Fn(&Driver, &Action) -> bool) {
+        for _ in 0..100_000 {
+            let next = self.next();
+            if stop(self, &next) {
+                return;
+            }
+            self.apply(next);
+        }
+        panic!("the condition never holds");
+    }
+
+    fn run_until_time(&mut self, at: Time) {
+        self.run_until(|driver, next| {
+            *next == Action::Advance && driver.0.next_due().is_none_or(|due| due > at)
+        });
+    }
+
+    /// Runs until just before the monitor pass after which, under the fair schedule, `condition` first holds.
+    fn run_until_pass(&mut self, condition: impl Fn(&Driver) -> bool) {
+        let mut ahead = self.clone();
+        ahead.run_until(|driver, _| condition(driver));
+        let at = ahead.0.now();
+        self.run_until(|driver, next| driver.0.now() == at && *next == PASS);
+    }
+
+    /// Runs the remainder of the current monitor pass.
+    fn finish_pass(&mut self) {
+        self.apply_enabled(PASS);
+    }
+}
+
+const PASS: Action = Action::Nodes(NodeAction::Pass);
+const TICK: Action = Action::Nodes(NodeAction::TaintTick);
+
+fn seconds(seconds: i64) -> Time {
+    Time::from_secs(seconds)
+}
+
+const SEVEN_NODES: [&str; 7] = ["a z", "b z", "c z", "d z", "e z", "f z", "g z"];
+
+#[test]
+fn nd_1_node_evaluated_first_is_tainted_first() {
+    let mut driver = cluster(&SEVEN_NODES);
+    driver.fail_nodes(&["a", "b"]);
+    driver.run_until_pass(|driver| driver.ready("a") == Some(ConditionStatus::Unknown));
+    let mut fair = driver.clone();
+    driver.choose(NodeChoice::BeginPass);
+    driver.choose(NodeChoice::Evaluate(driver.name("b")));
+    assert_eq!(
+        (driver.ready("a"), driver.ready("b")),
+        (Some(ConditionStatus::True), Some(ConditionStatus::Unknown))
+    );
+    driver.finish_pass();
+    let soon = driver.0.now() + Duration::from_secs(5);
+    for (driver, first, second) in [(&mut fair, "a", "b"), (&mut driver, "b", "a")] {
+        driver.run_until_time(soon);
+        assert_eq!((driver.tainted(first), driver.tainted(second)), (true, false));
+        // RQ-7: the next token comes ten seconds after the first.
+        driver.run_until_time(soon + Duration::from_secs(10));
+        assert!(driver.tainted(second));
+    }
+}
+
+#[test]
+fn nd_2_later_pass_can_reorder_the_taint_queue() {
+    let mut driver = cluster(&SEVEN_NODES);
+    driver.fail_nodes(&["a", "b", "c"]);
+    // The first node takes the zone's token. The others wait ten seconds, during which a pass requeues them (NT-7).
+    driver.run_until(|driver, _| driver.tainted("a"));
+    let waiting = |driver: &Driver| {
+        let zone = driver
+            .lifecycle()
+            .zone(driver.zone("z"))
+            .expect("the zone is known");
+        let queue = zone.queue.as_ref().expect("the zone has a queue");
+        queue
+            .queue()
+            .in_order()
+            .iter()
+            .map(|entry| entry.value)
+            .collect::<Vec<_>>()
+    };
+    let (b, c) = (driver.name("b"), driver.name("c"));
+    assert_eq!(waiting(&driver), [b, c]);
+    let token = driver.0.now() + Duration::from_secs(10);
+    driver.run_until(|driver, next| *next == PASS && driver.0.now() + Duration::from_secs(5) > token);
+    let mut fair = driver.clone();
+    driver.choose(NodeChoice::BeginPass);
+    driver.choose(NodeChoice::Evaluate(c));
+    driver.finish_pass();
+    assert_eq!(waiting(&driver), [c, b]);
+    fair.apply_enabled(PASS);
+    assert_eq!(waiting(&fair), [b, c]);
+    for (driver, first, second) in [(&mut fair, "b", "c"), (&mut driver, "c", "b")] {
+        driver.run_until_time(token);
+        assert_eq!((driver.tainted(first), driver.tainted(second)), (true, false));
+    }
+}
+
+#[test]
+fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
+    let mut driver = cluster(&["a y", "b y", "c z", "d z"]);
+    driver.fail_nodes(&["a", "c"]);
+    driver.run_until(|_, next| *next == TICK);
+    let kind = driver.kinds().node;
+    driver.apply(Action::Fault(Fault::Nodes(NodeFault::Refuse(RefusedCalls {
+        verb: RefusedVerb::Patch,
+        kind,
+        name: Name::EMPTY,
+        times: 1,
+        reason: Reason::InternalError,
+    }))));
+    let mut fair = driver.clone();
+    fair.apply_enabled(TICK);
+    assert_eq!((fair.tainted("a"), fair.tainted("c")), (false, true));
+    driver.choose(NodeChoice::Zone(driver.zone("z")));
+    assert_eq!((driver.tainted("a"), driver.tainted("c")), (false, false));
+    // The remainder of the iteration processes the other zone, and no zone twice.
+    let enabled = driver.0.enabled();
+    assert!(!enabled.contains(&Action::Nodes(NodeAction::One(NodeChoice::Zone(
+        driver.zone("z")
+    )))));
+    driver.apply_enabled(TICK);
+    assert_eq!((driver.tainted("a"), driver.tainted("c")), (true, false));
+}
+
+#[test]
+fn nd_3_zone_without_counted_nodes_is_removed_or_kept() {
+    // ZN-12, ZN-13: its only node is excluded from disruption.
+    let excluded = "a y node.kubernetes.io/exclude-disruption";
+    let mut driver = cluster(&[excluded, "b z"]);
+    driver.run_until(|driver, next| *next == PASS && driver.0.now() > seconds(1));
+    driver.choose(NodeChoice::BeginPass);
+    for node in ["b", "a"] {
+        driver.choose(NodeChoice::Evaluate(driver.name(node)));
+    }
+    let state = |driver: &Driver, zone: &str| {
+        driver
+            .lifecycle()
+            .zone(driver.zone(zone))
+            .and_then(|zone| zone.state)
+    };
+    let mut orders: Vec<ZoneOrder> = Vec::new();
+    for action in driver.0.enabled() {
+        if let Action::Nodes(NodeAction::One(NodeChoice::EndPass(order))) = action {
+            orders.push(order);
+        }
+    }
+    assert_eq!(orders, [ZoneOrder::Late(0), ZoneOrder::Late(1)]);
+    let mut other = driver.clone();
+    driver.choose(NodeChoice::EndPass(orders[0]));
+    other.choose(NodeChoice::EndPass(orders[1]));
+    assert_eq!(state(&driver, "y"), None);
+    assert_eq!(state(&other, "y"), Some(ZoneState::Empty));
+    assert_eq!(state(&driver, "z"), state(&other, "z"));
+}
+
+#[test]
+fn nd_4_taint_loop_can_run_before_or_after_a_simultaneous_pass() {
+    // A pass takes a millisecond, so with this period passes start just when the taint loop runs.
+    let mut driver = cluster_with("flags: {node-monitor-period: 4.999s}", &SEVEN_NODES);
+    driver.fail_nodes(&["a"]);
+    driver.run_until_pass(|driver| driver.ready("a") == Some(ConditionStatus::Unknown));
+    let at = driver.0.now();
+    assert!(!driver.0.enabled().contains(&TICK), "no node is queued yet");
+    driver.apply_enabled(PASS);
+    // Loop before pass: the node waits for the next iteration, 100 ms later.
+    let mut fair = driver.clone();
+    fair.run_until(|driver, _| driver.tainted("a"));
+    assert_eq!(fair.0.now(), at + Duration::from_millis(100));
+    // Loop after pass: the node is queued but still Ready in the cache, which receives the change 20 ms later.
+    // The token is spent (RQ-4), and a later pass has to queue the node again.
+    driver.apply_enabled(TICK);
+    assert!(
+        !driver.0.enabled().contains(&TICK),
+        "the loop runs once per instant"
+    );
+    driver.run_until(|driver, _| driver.tainted("a"));
+    assert_eq!(driver.0.now(), at + Duration::from_secs(10));
+}
+
+#[test]
+fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
+    // ZN-8: a zone fails and one of its nodes waits for a token. Then the last node in another zone fails.
+    let found = ["c", "d", "e", "f", "g", "h"].into_iter().find_map(|last| {
+        let mut driver = cluster(&["a y", "b y", &format!("{last} z")]);
+        driver.fail_nodes(&["a", "b"]);
+        driver.run_until_time(Time(6_500_000_000));
+        // Each kubelet renews at its own offset, and this one must have renewed once.
+        driver.fail_nodes(&[last]);
+        driver.run_until_pass(|driver| driver.lifecycle().is_in_master_disruption());
+        (driver.tainted("a") && !driver.tainted("b")).then_some(driver)
+    });
+    let mut driver = found.expect("one of them renews at the right time");
+    let mut fair = driver.clone();
+    fair.apply_enabled(PASS);
+    fair.run_until_time(driver.0.now() + Duration::from_secs(30));
+    assert_eq!((fair.tainted("a"), fair.tainted("b")), (false, false));
+    // The pass lasts until the next token is available.
+    driver.choose(NodeChoice::BeginPass);
+    while !driver.0.enabled().contains(&TICK) {
+        driver.apply_enabled(Action::Advance);
+    }
+    driver.apply_enabled(TICK);
+    assert!(driver.tainted("b"));
+    driver.finish_pass();
+    assert!(driver.lifecycle().is_in_master_disruption());
+    driver.run_until_time(driver.0.now() + Duration::from_secs(30));
+    assert_eq!((driver.tainted("a"), driver.tainted("b")), (false, true));
+}
+
+#[test]
+fn nd_5_seventh_update_attempt_can_succeed() {
+    let mut driver = cluster(&SEVEN_NODES);
+    driver.fail_nodes(&["a"]);
+    driver.run_until_pass(|driver| driver.ready("a") == Some(ConditionStatus::Unknown));
+    let kind = driver.kinds().node;
+    driver.apply(Action::Fault(Fault::Nodes(NodeFault::Refuse(RefusedCalls {
+        verb: RefusedVerb::Update,
+        kind,
+        name: driver.name("a"),
+        times: 6,
+        reason: Reason::InternalError,
+    }))));
+    let mut fair = driver.clone();
+    fair.apply_enabled(PASS);
+    assert_eq!(fair.ready("a"), Some(ConditionStatus::Unknown));
+    assert_eq!(fair.lifecycle().skipped().len(), 0);
+    driver.choose(NodeChoice::BeginPass);
+    driver.choose(NodeChoice::EvaluateBriefly(driver.name("a")));
+    driver.finish_pass();
+    assert_eq!(driver.ready("a"), Some(ConditionStatus::True));
+    assert_eq!(driver.lifecycle().skipped().len(), 1);
+    // The next pass makes the full number of attempts.
+    driver.run_until(|_, next| *next == PASS);
+    driver.apply_enabled(PASS);
+    assert_eq!(driver.ready("a"), Some(ConditionStatus::Unknown));
+}
+
+/// Returns a cluster of twenty nodes and two of them that renew their Leases in the same second.
+fn two_that_renew_together(head: &str) -> (Driver, [String; 2]) {
+    let nodes: Vec<String> = (0..20).map(|number| format!("n{number:02} z")).collect();
+    let mut driver = cluster_with(head, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
+    driver.run_until_time(seconds(12));
+    let kubelets = driver
+        .0
+        .nodes()
+        .and_then(|nodes| nodes.kubelets())
+        .expect("nodes are simulated");
+    let mut due: Vec<(Time, String)> = kubelets
+        .iter()
+        .map(|(name, kubelet)| (kubelet.next, driver.0.cluster().names.text(name).to_owned()))
+        .collect();
+    due.sort();
+    let pair = due
+        .windows(2)
+        .find(|pair| pair[0].0 == pair[1].0)
+        .expect("twenty nodes share ten offsets");
+    let (at, pair) = (pair[0].0, [pair[0].1.clone(), pair[1].1.clone()]);
+    driver.run_until(|driver, next| driver.0.now() == at && *next == Action::Nodes(NodeAction::Heartbeats));
+    (driver, pair)
+}
+
+fn probe(driver: &Driver, node: &str) -> Time {
+    let health = driver.lifecycle().health(driver.name(node)).flatten();
+    health.expect("the node has a health entry").probe
+}
+
+/// Advances only the clock until a pass can start.
+fn wait_for_pass(driver: &mut Driver) -> Time {
+    while !driver.0.enabled().contains(&PASS) {
+        driver.apply_enabled(Action::Advance);
+    }
+    driver.0.now()
+}
+
+#[test]
+fn nd_6_lease_renewals_can_be_observed_a_pass_later() {
+    let (mut driver, [first, second]) = two_that_renew_together("");
+    let mut fair = driver.clone();
+    fair.run_until(|_, next| *next == PASS);
+    let now = fair.0.now();
+    fair.apply_enabled(PASS);
+    assert!(probe(&fair, &first) >= now && probe(&fair, &second) >= now);
+    driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
+    assert_eq!(wait_for_pass(&mut driver), now);
+    driver.apply_enabled(PASS);
+    assert!(probe(&driver, &first) < now && probe(&driver, &second) < now);
+}
+
+#[test]
+fn nd_6_one_of_two_renewals_may_be_seen_a_pass_earlier() {
+    // Since 1.35 a batch enters the store at once. Earlier versions add one event at a time.
+    let (mut driver, [first, second]) = two_that_renew_together("kubernetes: \"1.30\"");
+    driver.choose(NodeChoice::Beat(driver.name(&first)));
+    driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
+    let informer = driver.informer(|driver| driver.kinds().lease);
+    driver.run_until(|_, next| *next == Action::Nodes(NodeAction::Deliver(informer)));
+    driver.apply_enabled(Action::Deliver(informer));
+    let now = wait_for_pass(&mut driver);
+    driver.apply_enabled(PASS);
+    assert!(probe(&driver, &first) >= now);
+    assert!(probe(&driver, &second) < now);
+    driver.run_until(|driver, next| *next == PASS && driver.0.now() > now);
+    driver.apply_enabled(PASS);
+    assert!(probe(&driver, &second) >= driver.0.now());
+}
+
+#[test]
+fn nd_7_simultaneous_renewals_can_be_reordered_or_delayed() {
+    let (driver, [first, second]) = two_that_renew_together("");
+    let version = |driver: &Driver, node: &str| {
+        let lease = driver.0.api().get(&ObjectKey {
+            kind: driver.kinds().lease,
+            namespace: Name::NODE_LEASE_NAMESPACE,
+            name: driver.name(node),
+        });
+        lease.expect("the Lease exists").meta.resource_version
+    };
+    let next = |driver: &Driver, node: &str| {
+        let kubelets = driver
+            .0
+            .nodes()
+            .and_then(|nodes| nodes.kubelets())
+            .expect("nodes are simulated");
+        kubelets.get(driver.name(node)).expect("the kubelet exists").next
+    };
+    let mut fair = driver.clone();
+    fair.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
+    let mut other = driver.clone();
+    let (earlier, later) = if version(&fair, &first) < version(&fair, &second) {
+        (&first, &second)
+    } else {
+        (&second, &first)
+    };
+    other.choose(NodeChoice::Beat(other.name(later)));
+    other.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
+    assert!(version(&other, later) < version(&other, earlier));
+    assert_eq!(next(&other, earlier), next(&fair, earlier));
+    // Jitter: the clock advances before the kubelet renews, which shifts all its later renewals.
+    let mut late = driver;
+    let due = late.0.now();
+    late.apply_enabled(Action::Advance);
+    let by = late.0.now() - due;
+    assert!(by > Duration::ZERO);
+    late.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
+    assert_eq!(next(&late, &first), next(&fair, &first) + by);
+}
+
+#[test]
+fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
+    let nodes: Vec<String> = (0..20).map(|number| format!("n{number:02} z")).collect();
+    let mut driver = cluster(&nodes.iter().map(String::as_str).collect::<Vec<_>>());
+    let kind = driver.kinds().lease;
+    driver.run_until_time(seconds(30));
+    driver.apply(Action::Fault(Fault::Nodes(NodeFault::Cache {
+        kind,
+        stalls: true,
+    })));
+    let reads = |step: &Step| {
+        let reads = step.effects.iter().filter(|effect| match effect {
+            Effect::Call(call) => {
+                call.by == Actor::NodeLifecycle
+                    && matches!(call.request.verb, Verb::Get)
+                    && call.request.target.key().kind == kind
+            }
+            _ => false,
+        });
+        reads.count()
+    };
+    // Under the fair schedule a pass uses one worker, so the first pass that reads a Lease reads only one (CB-9).
+    let mut at = Time::START;
+    let mut ahead = driver.clone();
+    while at == Time::START {
+        let next = ahead.next();
+        let now = ahead.0.now();
+        if reads(&ahead.apply(next)) > 0 {
+            at = now;
+        }
+    }
+    driver.run_until(|driver, next| driver.0.now() == at && *next == PASS);
+    let mut fair = driver.clone();
+    assert_eq!(reads(&fair.apply_enabled(PASS)), 1);
+    driver.choose(NodeChoice::BeginPass);
+    let mut taken = 0;
+    let next_take_up = |driver: &Driver| {
+        driver
+            .0
+            .enabled()
+            .into_iter()
+            .find(|action| matches!(action, Action::Nodes(NodeAction::One(NodeChoice::TakeUp(_)))))
+    };
+    while let Some(action) = next_take_up(&driver) {
+        driver.apply_enabled(action);
+        taken += 1;
+    }
+    assert_eq!(taken, 7, "an eighth worker evaluates what comes next");
+    let left = driver.lifecycle().unevaluated().iter().find(|node| {
+        let health = driver.lifecycle().health(node.meta.name).flatten();
+        health.is_some_and(|health| driver.0.now() > health.probe + Duration::from_secs(50))
+    });
+    let mut sum = 0;
+    if let Some(name) = left.map(|node| node.meta.name) {
+        sum += reads(&driver.choose(NodeChoice::Evaluate(name)));
+    }
+    sum += reads(&driver.apply_enabled(PASS));
+    assert_eq!(sum, 8);
+    assert_eq!(driver.lifecycle().skipped().len(), 20);
+}
+
+#[test]
+fn te_7_timers_that_are_due_together_fire_in_any_order() {
+    let mut driver = cluster(&SEVEN_NODES);
+    driver.fail_nodes(&["a"]);
+    driver.run_until(|_, next| *next == Action::Nodes(NodeAction::EvictionTimers));
+    assert_eq!((driver.deleting("p-a"), driver.deleting("q-a")), (false, false));
+    let mut other = driver.clone();
+    driver.choose(NodeChoice::Timer(driver.pod("p-a")));
+    assert_eq!((driver.deleting("p-a"), driver.deleting("q-a")), (true, false));
+    other.choose(NodeChoice::Timer(other.pod("q-a")));
+    assert_eq!((other.deleting("p-a"), other.deleting("q-a")), (false, true));
+    // The node may recover between the two timers.
+    let node = other.name("a");
+    other.apply(Action::Fault(Fault::Nodes(NodeFault::Node { node, down: false })));
+    other.apply_enabled(Action::Nodes(NodeAction::EvictionTimers));
+    assert!(other.deleting("p-a"));
+}
+
+#[test]
+fn slice_size_does_not_change_the_state() {
+    let run = |slice_size: u32| {
+        let mut driver = cluster(&["a y", "b y", "c y", "d y", "e z", "f z", "g z", "h z"]);
+        let mut config = driver.0.config().clone();
+        config.nodes.most_at_once = slice_size;
+        let (objects, cluster) = (
+            driver.0.api().objects().cloned().collect::<Vec<_>>(),
+            driver.0.cluster().clone(),
+        );
+        let mut world = World::new(config, cluster, 1);
+        world.load(objects);
+        driver.0 = world;
+        let mut digests = Vec::new();
+        for (at, nodes) in [
+            (7, &["a", "b", "c"][..]),
+            (40, &["d"]),
+            (90, &["e", "f", "g", "h"]),
+        ] {
+            driver.run_until_time(seconds(at));
+            digests.push(driver.0.digest());
+            driver.fail_nodes(nodes);
+        }
+        for at in [91, 120, 150, 160, 200, 300] {
+            driver.run_until_time(seconds(at));
+            digests.push(driver.0.digest());
+        }
+        let zone = driver.zone("y");
+        let node = NodeFault::Zone { zone, down: false };
+        driver.apply(Action::Fault(Fault::Nodes(node)));
+        driver.run_until_time(seconds(500));
+        digests.push(driver.0.digest());
+        (digests, driver.0.steps())
+    };
+    let (whole, steps) = run(u32::MAX);
+    for slice_size in [1, 2, 3, 5] {
+        let (sliced, more) = run(slice_size);
+        assert_eq!(whole, sliced, "slices of {slice_size}");
+        assert!(
+            more > steps,
+            "{more} steps in slices of {slice_size}, {steps} in one piece"
+        );
+    }
+}

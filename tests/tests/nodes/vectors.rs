@@ -1,0 +1,51 @@
+//! Vectors V01 to V75 for the node controllers. Each names recordings or contains its own runs.
+
+use crate::support::data_path;
+use kubeloupe_tests::replay::{FORMATS, read_recordings};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[test]
+fn specification_vectors_pass() {
+    let text = std::fs::read_to_string(data_path("vectors/nodes.jsonl")).expect("the vectors are readable");
+    let mut recordings = BTreeMap::new();
+    for file in ["steps", "breaker", "queue", "taint-eviction"] {
+        let path = data_path(&format!("recordings/nodes/{file}.jsonl.gz"));
+        for recording in read_recordings(&path).expect("the recordings are readable") {
+            let id = recording["id"].as_str().unwrap_or_default().to_owned();
+            recordings.insert(id, recording);
+        }
+    }
+    let mut seen = BTreeSet::new();
+    let mut failures = Vec::new();
+    for line in text.lines() {
+        let vector: Value = serde_json::from_str(line).expect("each line is a vector");
+        let id = vector["vector"]
+            .as_str()
+            .expect("each vector has an id")
+            .to_owned();
+        let about = vector["about"].as_str().unwrap_or_default();
+        assert!(!about.is_empty() && seen.insert(id.clone()), "{id}");
+        let named = vector["recordings"].as_array().into_iter().flatten();
+        let named = named.map(|name| recordings.get(name.as_str().unwrap_or_default()));
+        let inline = vector["runs"].as_array().into_iter().flatten().map(Some);
+        let mut runs = 0;
+        for recording in named.chain(inline) {
+            runs += 1;
+            if let Err(difference) = replay(recording) {
+                failures.push(format!("{id} ({about}): {difference}"));
+            }
+        }
+        assert!(runs > 0, "{id} has nothing to run");
+    }
+    let all: BTreeSet<String> = (1..=75).map(|number| format!("V{number:02}")).collect();
+    assert_eq!(seen, all);
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
+
+fn replay(recording: Option<&Value>) -> Result<usize, String> {
+    let recording = recording.ok_or("there is no such recording")?;
+    let format = FORMATS.iter().find(|format| (format.fits)(recording));
+    let format = format.ok_or("unknown recording format")?;
+    (format.replay)(recording)
+}

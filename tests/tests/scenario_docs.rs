@@ -1,0 +1,20 @@
+//! The manual documents every keyword of the scenario format.
+
+use crate::support::data_path;
+use kubeloupe_formats::scenario::words;
+use std::fs;
+
+#[test]
+fn scenario_docs_mention_every_keyword() {
+    let path = data_path("../docs/scenario.md");
+    // scenario.md refers to forecast.md for the controller names.
+    let page =
+        fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/forecast.md");
+    let missing: Vec<&str> = words()
+        .filter(|word| {
+            let named = [format!("`{word}`"), format!("{word}:"), format!("expect.{word}`")];
+            !named.iter().any(|form| page.contains(form))
+        })
+        .collect();
+    assert!(missing.is_empty(), "docs/scenario.md does not name {missing:?}");
+}

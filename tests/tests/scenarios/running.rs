@@ -1,0 +1,350 @@
+//! Running scenarios: actions, expectations and results.
+
+use super::{DEPLOYMENT, error, read, run};
+use kubeloupe_core::sim::Schedule;
+use kubeloupe_formats::Problem;
+use kubeloupe_formats::limits::{Limit, Limits};
+use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::{RunOptions, run_scenario};
+
+/// Runs a scenario and asserts that all its expectations hold.
+fn check(text: &str) -> ScenarioResult {
+    let result = run(text);
+    let failed: Vec<_> = result
+        .expectations
+        .iter()
+        .filter(|expectation| !expectation.ok)
+        .collect();
+    assert!(failed.is_empty(), "{failed:#?}");
+    assert!(result.is_ok() && result.quiescent);
+    result
+}
+
+#[test]
+fn foreground_deletion_waits_for_the_pod_grace_period() {
+    let result = check(&format!(
+        "{DEPLOYMENT}
+actions:
+- at: 1s
+  delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Foreground}}
+expect:
+  objects:
+  - {{ref: Deployment shop/web, fate: deleted, at: '>= 31s'}}
+  - {{ref: ReplicaSet shop/web-1, fate: deleted, at: '>= 31s'}}
+  - {{ref: Pod shop/web-1-a#p, fate: deleted, at: '<= 32s'}}
+  - {{ref: ConfigMap shop/other, fate: untouched}}
+"
+    ));
+    assert_eq!(result.kubernetes, "1.37");
+    assert!(
+        result
+            .calls
+            .iter()
+            .any(|call| call.by == "client" && call.code == 200)
+    );
+    assert!(result.calls.iter().any(|call| call.by == "kubelet"));
+    assert_eq!(result.stored.len(), 1);
+}
+
+#[test]
+fn without_a_kubelet_the_pod_stays() {
+    check(&format!(
+        "{DEPLOYMENT}
+controllers: [garbagecollector]
+actions:
+- at: 0s
+  delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Foreground}}
+expect:
+  objects:
+  - {{ref: Deployment shop/web, fate: stuck, waitsFor: ReplicaSet shop/web-1}}
+  - {{ref: ReplicaSet shop/web-1, fate: stuck, waitsFor: [Pod shop/web-1-a]}}
+  - {{ref: Pod shop/web-1-a, fate: stuck, waitsFor: kubelet}}
+"
+    ));
+}
+
+#[test]
+fn orphan_policy_keeps_dependents() {
+    check(&format!(
+        "{DEPLOYMENT}
+actions:
+- {{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Orphan}}}}
+expect:
+  objects:
+  - {{ref: Deployment shop/web, fate: deleted}}
+  - {{ref: ReplicaSet shop/web-1, fate: orphaned}}
+"
+    ));
+}
+
+#[test]
+fn only_declared_finalizers_are_removed() {
+    let text = r#"{"kubeloupe": "v1", "finalizers": {"example.com/x": {"after": "2s"}},
+        "objects": [{"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": "a", "namespace": "s", "finalizers": ["example.com/x"]}},
+          {"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": "b", "namespace": "s", "finalizers": ["example.com/y"]}}],
+        "actions": [{"at": 1, "delete": {"kind": "ConfigMap", "namespace": "s", "name": "a"}},
+          {"at": "1s", "delete": {"kind": "ConfigMap", "namespace": "s", "name": "b"}}],
+        "expect": {"objects": [{"ref": "ConfigMap s/a", "fate": "deleted", "at": "<= 4s"},
+          {"ref": "ConfigMap s/b", "fate": "stuck", "waitsFor": "finalizer example.com/y"}]}}"#;
+    check(text);
+}
+
+#[test]
+fn patch_and_create_actions_are_applied() {
+    let result = check(
+        r#"{"kubeloupe": "v1",
+        "objects": [{"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": "a", "namespace": "s", "uid": "a", "finalizers": ["example.com/x"]}}],
+        "actions": [
+          {"at": "0s", "delete": {"kind": "ConfigMap", "namespace": "s", "name": "a"}},
+          {"at": "1s", "create": {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "k", "namespace": "s",
+            "ownerReferences": [{"apiVersion": "v1", "kind": "ConfigMap", "name": "a", "uid": "a"}]},
+            "stringData": {"password": "hunter2"}}},
+          {"at": "2s", "patch": {"kind": "ConfigMap", "namespace": "s", "name": "a", "metadata": {"finalizers": []}}}],
+        "expect": {"objects": [
+          {"ref": "ConfigMap s/a", "fate": "deleted"}, {"ref": "Secret s/k", "fate": "deleted"}]}}"#,
+    );
+    assert!(!result.to_json().contains("hunter2"));
+}
+
+#[test]
+fn cross_namespace_owner_causes_an_event() {
+    let result = check(
+        "kubeloupe: v1
+objects:
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: owner, namespace: a, uid: u1}}
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: child, namespace: b, uid: u2, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: u1}]}
+expect: {objects: [{ref: ConfigMap b/child, fate: deleted}]}
+",
+    );
+    let event = &result.events[0];
+    assert_eq!(
+        (event.event_type, event.reason, event.reference.as_str()),
+        ("Warning", "OwnerRefInvalidNamespace", "ConfigMap b/child")
+    );
+    assert_eq!(
+        event.message,
+        "ownerRef [v1/ConfigMap, namespace: b, name: owner, uid: u1] does not exist in namespace \"b\""
+    );
+}
+
+#[test]
+fn failed_expectations_report_the_actual_fate() {
+    let result = run(&format!(
+        "{DEPLOYMENT}
+expect:
+  objects:
+  - {{ref: Deployment shop/web, fate: deleted}}
+  - {{ref: Deployment shop/none, fate: deleted}}
+"
+    ));
+    let actual: Vec<(bool, &str, &str)> = result
+        .expectations
+        .iter()
+        .map(|expectation| {
+            (
+                expectation.ok,
+                expectation.expected.as_str(),
+                expectation.actual.as_str(),
+            )
+        })
+        .collect();
+    assert_eq!(
+        actual,
+        [
+            (false, "deleted", "untouched"),
+            (false, "deleted", "no such object")
+        ]
+    );
+    assert!(!result.is_ok());
+}
+
+#[test]
+fn the_same_scenario_gives_the_same_result() {
+    let text = format!(
+        "{DEPLOYMENT}
+schedule: random
+actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Background}}}}]
+"
+    );
+    let (first, second) = (run(&text), run(&text));
+    assert_eq!(first.to_json(), second.to_json());
+    let scenario = read(&text);
+    let fair = run_scenario(
+        &scenario,
+        RunOptions {
+            schedule: Some(Schedule::Fair),
+            trace: true,
+            ..RunOptions::default()
+        },
+    );
+    let trace = fair.trace.expect("a trace was requested");
+    assert_eq!(trace.len() as u64, fair.steps);
+    assert!(
+        trace
+            .iter()
+            .flat_map(|step| &step.effects)
+            .all(|effect| !effect.text.is_empty())
+    );
+}
+
+#[test]
+fn result_is_truncated_to_its_limit_with_a_note() {
+    let scenario = read(&format!(
+        "{DEPLOYMENT}
+actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Background}}}}]
+"
+    ));
+    let whole = run_scenario(&scenario, RunOptions::default());
+    assert!(whole.calls.len() > 2);
+    let options = RunOptions {
+        trace: true,
+        limits: Limits::default().with(Limit::Recorded, 2),
+        ..RunOptions::default()
+    };
+    let truncated = run_scenario(&scenario, options);
+    assert_eq!(truncated.calls, whole.calls[..2]);
+    assert_eq!(truncated.trace.map(|trace| trace.len()), Some(2));
+    assert_eq!((truncated.steps, &truncated.digest), (whole.steps, &whole.digest));
+    let left_out = format!(
+        "requests: {}; Events: 0; trace steps: {}; node and zone changes: 0",
+        whole.calls.len() - 2,
+        whole.steps - 2
+    );
+    let (note, before) = truncated.notes.split_last().expect("there is a note");
+    assert!(note.contains(&left_out), "{note}");
+    assert_eq!(before, whole.notes);
+}
+
+#[test]
+fn run_stops_at_the_time_or_step_limit() {
+    let deleted = format!(
+        "{DEPLOYMENT}
+actions: [{{at: 0s, delete: {{kind: Pod, namespace: shop, name: web-1-a}}}}]
+"
+    );
+    let result = run(&format!(
+        "{deleted}until: 5s\nexpect: {{objects: [{{ref: Pod shop/web-1-a, fate: deleting}}]}}\n"
+    ));
+    assert!(!result.quiescent && result.is_ok(), "{:?}", result.expectations);
+    assert_eq!(result.time, "5s");
+    let result = run(&format!("{deleted}maxSteps: 1\n"));
+    assert!(!result.quiescent);
+    assert_eq!(result.steps, 1);
+    let result = run(&format!("{deleted}until: 1h\n"));
+    assert!(result.quiescent);
+}
+
+#[test]
+fn kind_is_served_once_its_crd_is_created() {
+    check(
+        r#"
+kubeloupe: v1
+actions:
+- at: 1s
+  create: {apiVersion: gadgets.example.com/v1, kind: Gadget, metadata: {name: early, namespace: s}}
+- at: 2s
+  create:
+    apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata: {name: gadgets.gadgets.example.com}
+    spec: {group: gadgets.example.com, scope: Namespaced, names: {kind: Gadget, plural: gadgets}, versions: [{name: v1, served: true}]}
+- at: 3s
+  create: {apiVersion: gadgets.example.com/v1, kind: Gadget, metadata: {name: late, namespace: s}}
+expect:
+  objects:
+  - {ref: Gadget s/late, fate: created}
+"#,
+    );
+}
+
+#[test]
+fn recovered_monitor_catches_up_on_missed_events() {
+    let result = check(
+        r#"
+kubeloupe: v1
+objects:
+- {apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: r, namespace: ns, uid: r}}
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: c, namespace: ns, uid: c, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: r, uid: r}]}}
+actions:
+- {at: 1s, fault: {monitorFails: {kind: ReplicaSet}}}
+- {at: 2s, delete: {kind: ReplicaSet, namespace: ns, name: r, propagationPolicy: Background}}
+- {at: 20s, fault: {monitorRecovers: {kind: ReplicaSet}}}
+expect:
+  objects:
+  - {ref: ReplicaSet ns/r, fate: deleted, at: "== 2s"}
+  - {ref: ConfigMap ns/c, fate: deleted, at: ">= 20s"}
+"#,
+    );
+    assert_eq!(result.metrics.resources_sync_errors, 0, "it was synced before");
+    let error = error("kubeloupe: v1\nactions: [{fault: {monitorFails: {kind: Nope}}}]\n");
+    assert!(matches!(error.problem, Problem::UnknownKind { .. }), "{error}");
+    assert_eq!(error.field, "actions[0].fault");
+}
+
+#[test]
+fn refused_actions_are_reported() {
+    let result = run(r#"
+kubeloupe: v1
+objects:
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: c, namespace: ns, uid: c}}
+actions:
+- {at: 3s, delete: {kind: ConfigMap, namespace: ns, name: absent}}
+- {at: 4s, patch: {kind: ConfigMap, namespace: ns, name: c, metadata: {name: other}}}
+- {at: 5s, patch: {kind: ConfigMap, namespace: ns, name: c, metadata: {name: c, namespace: ns}}}
+- {at: 6s, patch: {kind: ConfigMap, namespace: ns, name: c, metadata: {namespace: m}}}
+- {at: 7s, delete: {kind: ConfigMap, namespace: ns, name: c, preconditions: {uid: other}}}
+"#);
+    let actual: Vec<String> = result
+        .refused
+        .iter()
+        .map(|refusal| {
+            format!(
+                "{} {} {} {}: {}",
+                refusal.at,
+                refusal.code,
+                refusal.reason.unwrap_or("-"),
+                refusal.rule,
+                refusal.message
+            )
+        })
+        .collect();
+    assert_eq!(
+        actual,
+        [
+            "3s 404 NotFound API-13: configmaps \"absent\" not found",
+            "4s 400 BadRequest API-18: the name of the object (other) does not match the name on the URL (c)",
+            "6s 400 BadRequest API-18: the namespace of the object (m) does not match the namespace on the request (ns)",
+            "7s 409 Conflict API-6: Operation cannot be fulfilled on configmaps \"c\": Precondition failed: UID in \
+             precondition: other, UID in object meta: c",
+        ]
+        .map(|line| line.split(", UID in object meta").next().unwrap_or(line).to_owned())
+    );
+    assert_eq!(result.notes.len(), 4, "{:?}", result.notes);
+    assert!(result.notes[1].contains("400 BadRequest") && result.notes[1].contains("API-18"));
+    // Refused requests write nothing, but still extend the run.
+    assert_eq!(result.time, "7s");
+    assert_eq!(result.stored.len(), 1);
+}
+
+#[test]
+fn namespace_of_a_created_cluster_scoped_object_is_dropped() {
+    let result = run(r#"
+kubeloupe: v1
+objects:
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: c, namespace: ns, uid: c}}
+actions:
+- at: 1s
+  create: {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: r, namespace: ns}}
+"#);
+    assert!(result.refused.is_empty(), "{:?}", result.refused);
+    let role = result
+        .objects
+        .iter()
+        .find(|object| object.reference == "ClusterRole r");
+    assert_eq!(role.map(|role| role.fate), Some("created"));
+}

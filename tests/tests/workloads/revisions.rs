@@ -1,0 +1,276 @@
+//! ControllerRevisions of StatefulSets and DaemonSets in a whole cluster: cases 54 and 56, template changes,
+//! adoption, name collisions and cascading deletion.
+
+use super::trace_text;
+use crate::support::data_path;
+use kubeloupe_core::object::Facts;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+
+fn read(text: &str) -> Scenario {
+    let mut scenario = super::read(text);
+    // Without kubelets no rollout ends, so those scenarios test the history alone.
+    if !scenario.config.kubelet {
+        scenario.config.disable_reconcilers();
+    }
+    scenario
+}
+
+#[derive(Debug, PartialEq)]
+struct FinalState {
+    /// `currentRevision`, `updateRevision` and `collisionCount` of the only set.
+    status: Option<(String, String, Option<i32>)>,
+    /// Number, name and controller's name of each revision, sorted.
+    revisions: Vec<(i64, String, String)>,
+}
+
+impl FinalState {
+    fn numbers(&self) -> Vec<i64> {
+        self.revisions.iter().map(|(number, ..)| *number).collect()
+    }
+}
+
+fn final_state(world: &World) -> FinalState {
+    let text = |name| world.cluster().names.text(name).to_owned();
+    let mut state = FinalState {
+        status: None,
+        revisions: Vec::new(),
+    };
+    for object in world.api().objects() {
+        match &object.facts {
+            Facts::RevisedSet(facts) => {
+                let status = facts.status;
+                state.status = Some((
+                    text(status.current_revision),
+                    text(status.update_revision),
+                    status.collision_count,
+                ));
+            }
+            Facts::Revision(facts) => {
+                let owner = object.meta.owner_references.first();
+                let owner = owner.map_or(String::new(), |owner| text(owner.name));
+                state
+                    .revisions
+                    .push((facts.number, text(object.meta.name), owner));
+            }
+            _ => {}
+        }
+    }
+    state.revisions.sort();
+    state
+}
+
+fn run(text: &str) -> (FinalState, ScenarioResult) {
+    let scenario = read(text);
+    let options = RunOptions {
+        trace: true,
+        ..RunOptions::default()
+    };
+    let mut run = ScenarioRun::new(&scenario, options);
+    while !run.advance(100) {}
+    (final_state(run.world()), run.finish())
+}
+
+fn case(name: &str) -> (FinalState, ScenarioResult) {
+    let path = data_path("cases").join(format!("{name}.scenario.yaml"));
+    run(&std::fs::read_to_string(path).expect("the case is readable"))
+}
+
+/// The calls of the StatefulSet and DaemonSet controllers, as `verb ref code`.
+fn calls(result: &ScenarioResult) -> Vec<String> {
+    let matching = result
+        .calls
+        .iter()
+        .filter(|call| ["statefulset", "daemonset"].contains(&call.by));
+    matching
+        .map(|call| format!("{} {} {}", call.verb, call.reference, call.code))
+        .collect()
+}
+
+/// A StatefulSet or DaemonSet as one line of YAML.
+fn workload(kind: &str, image: &str, limit: u32) -> String {
+    format!(
+        "{{ apiVersion: apps/v1, kind: {kind}, metadata: {{ name: db, namespace: default }}, spec: {{ \
+         revisionHistoryLimit: {limit}, selector: {{ matchLabels: {{ app: db }} }}, template: {{ metadata: {{ labels: \
+         {{ app: db }} }}, spec: {{ containers: [{{ name: c, image: \"{image}\" }}] }} }} }} }}"
+    )
+}
+
+fn scenario(kind: &str, actions: &[(&str, &str, String)]) -> String {
+    let controller = kind.to_lowercase();
+    let mut text =
+        format!("kubeloupe: v1\ncontrollers: [garbagecollector, namespace, {controller}]\nactions:\n");
+    for (at, verb, body) in actions {
+        text.push_str(&format!("  - {{ at: {at}, {verb}: {body} }}\n"));
+    }
+    text + "until: quiescent\n"
+}
+
+#[test]
+fn case_54_newer_duplicate_revision_is_rolled_out_once() {
+    let (state, result) = case("54-twin-revisions-same-number.a");
+    let status = ("db-7c9f".to_owned(), "db-7c9f".to_owned(), Some(0));
+    assert_eq!(state.status, Some(status));
+    assert_eq!(state.numbers(), [1, 1]);
+    let mut created = calls(&result);
+    created.retain(|call| call.starts_with("create"));
+    assert_eq!(
+        created,
+        [2, 1, 0].map(|ordinal| format!("create Pod data/db-{ordinal} 201"))
+    );
+}
+
+#[test]
+fn case_56_only_bytewise_comparison_creates_a_new_revision() {
+    let (state, _) = case("56-null-timestamp-in-revision-data.a");
+    assert_eq!(state.numbers(), [1, 2]);
+    let (current, update, count) = state.status.clone().expect("there is a set");
+    assert_eq!((&current, count), (&update, Some(0)));
+    assert_eq!(update, state.revisions[1].1);
+    assert_ne!(update, "cache-84d9");
+    let (state, result) = case("56-null-timestamp-in-revision-data.b");
+    assert_eq!(state.numbers(), [1]);
+    let (_, update, _) = state.status.expect("there is a set");
+    assert_eq!(update, "cache-84d9");
+    assert!(!calls(&result).iter().any(|call| call.starts_with("create")));
+}
+
+#[test]
+fn old_revisions_are_truncated_to_the_history_limit() {
+    for kind in ["StatefulSet", "DaemonSet"] {
+        let (state, result) = run(&scenario(
+            kind,
+            &[
+                ("0s", "create", workload(kind, "db:1", 1)),
+                ("10s", "update", workload(kind, "db:2", 1)),
+                ("20s", "update", workload(kind, "db:3", 1)),
+            ],
+        ));
+        assert_eq!(state.numbers(), [2, 3], "{kind} {:?}", calls(&result));
+        assert!(state.revisions.iter().all(|(_, _, owner)| owner == "db"));
+        let requests = calls(&result);
+        let count = |verb: &str| requests.iter().filter(|call| call.starts_with(verb)).count();
+        assert_eq!((count("create"), count("delete")), (3, 1), "{requests:?}");
+        if kind == "StatefulSet" {
+            let newest = state.revisions[1].1.clone();
+            assert_eq!(state.status, Some((newest.clone(), newest, Some(0))));
+        }
+        let trace = trace_text(&result);
+        assert!(trace.contains("(revision 3)."), "{trace}");
+    }
+}
+
+#[test]
+fn rollback_reuses_the_old_revision_with_a_new_number() {
+    for kind in ["StatefulSet", "DaemonSet"] {
+        let (state, result) = run(&scenario(
+            kind,
+            &[
+                ("0s", "create", workload(kind, "db:1", 10)),
+                ("10s", "update", workload(kind, "db:2", 10)),
+                ("20s", "update", workload(kind, "db:1", 10)),
+            ],
+        ));
+        assert_eq!(state.numbers(), [2, 3], "{kind}");
+        let requests = calls(&result);
+        let creates = requests.iter().filter(|call| call.starts_with("create")).count();
+        assert_eq!(creates, 2, "{kind} {requests:?}");
+        assert!(
+            requests
+                .iter()
+                .any(|call| call.starts_with("put ControllerRevision ")),
+            "{requests:?}"
+        );
+    }
+}
+
+#[test]
+fn revisions_are_garbage_collected_with_their_owner() {
+    for kind in ["StatefulSet", "DaemonSet"] {
+        let (state, result) = run(&scenario(
+            kind,
+            &[
+                ("0s", "create", workload(kind, "db:1", 10)),
+                ("10s", "update", workload(kind, "db:2", 10)),
+                (
+                    "20s",
+                    "delete",
+                    format!("{{ kind: {kind}, namespace: default, name: db }}"),
+                ),
+            ],
+        ));
+        assert_eq!(state.revisions, [], "{kind}");
+        assert_eq!(state.status, None);
+        let collected = result
+            .calls
+            .iter()
+            .filter(|call| call.by == "garbagecollector" && call.verb == "delete" && call.code == 200);
+        assert_eq!(collected.count(), 2, "{kind}");
+    }
+}
+
+/// A ControllerRevision without a controller.
+fn orphan(name: &str, labels: &str) -> String {
+    format!(
+        "{{ apiVersion: apps/v1, kind: ControllerRevision, metadata: {{ name: {name}, namespace: default, labels: \
+         {labels} }}, revision: 7, data: {{ spec: {{}} }} }}"
+    )
+}
+
+#[test]
+fn matching_orphan_revision_is_adopted() {
+    for kind in ["StatefulSet", "DaemonSet"] {
+        let (state, result) = run(&scenario(
+            kind,
+            &[
+                ("0s", "create", orphan("old", "{ app: db }")),
+                ("1s", "create", orphan("other", "{ app: web }")),
+                ("2s", "create", workload(kind, "db:1", 10)),
+            ],
+        ));
+        let requests = calls(&result);
+        let first = [
+            format!("get {kind} default/db 200"),
+            "patch ControllerRevision default/old 200".to_owned(),
+        ];
+        assert_eq!(requests[..2], first, "{requests:?}");
+        let owners: Vec<(i64, &str)> = state
+            .revisions
+            .iter()
+            .map(|(number, _, owner)| (*number, owner.as_str()))
+            .collect();
+        assert_eq!(owners, [(7, "db"), (7, ""), (8, "db")], "{kind}");
+    }
+}
+
+/// HS-15, HS-22: a StatefulSet tries the next name at once. A DaemonSet writes the count, fails, and tries the next
+/// name in a later sync. A sync that runs before the informer has the new count detects that and does not increment it.
+#[test]
+fn name_collision_increments_the_collision_count() {
+    for kind in ["StatefulSet", "DaemonSet"] {
+        let (state, _) = run(&scenario(kind, &[("0s", "create", workload(kind, "db:1", 10))]));
+        let name = state.revisions[0].1.clone();
+        let (state, result) = run(&scenario(
+            kind,
+            &[
+                ("0s", "create", orphan(&name, "{ app: web }")),
+                ("1s", "create", workload(kind, "db:1", 10)),
+            ],
+        ));
+        let (_, _, count) = state.status.clone().expect("there is a set");
+        assert_eq!(count, Some(1), "{kind}");
+        let requests = calls(&result);
+        let conflicts = requests.iter().filter(|call| call.ends_with(" 409")).count();
+        let created = requests
+            .iter()
+            .filter(|call| call.starts_with("create") && call.ends_with(" 201"));
+        let syncs = if kind == "DaemonSet" { 2 } else { 1 };
+        assert_eq!((conflicts, created.count()), (syncs, 1), "{kind} {requests:?}");
+        assert_eq!(state.numbers(), [1, 7], "{kind}");
+        let trace = trace_text(&result);
+        for text in ["already exists", "stale collision count"] {
+            assert_eq!(trace.contains(text), kind == "DaemonSet", "{trace}");
+        }
+    }
+}
