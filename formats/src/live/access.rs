@@ -1,4 +1,4 @@
-//! What a reader was not allowed to list.
+//! Reports which resources could not be listed.
 
 use crate::catalogue::Lang;
 use serde::Serialize;

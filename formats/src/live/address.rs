@@ -1,23 +1,25 @@
+//! Builds the paths of API requests.
+
 use crate::catalogue::Lang;
 use std::fmt::{self, Write as _};
 
-/// Where the API is on the page's own origin: a path without a slash at its end, empty for the root.
+/// The path prefix of the API on the page's own origin. It has no trailing slash, and is empty for the root.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Base(String);
 
-/// A text that is no path on the page's own origin.
+/// The error returned when a string is not a valid [`Base`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NotABase;
+pub struct InvalidBase;
 
 /// The name of a namespace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Namespace(String);
 
-/// A text that no namespace can be called.
+/// The error returned when a string is not a valid namespace name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NotANamespace;
+pub struct InvalidNamespace;
 
-impl NotANamespace {
+impl InvalidNamespace {
     /// The message for the user who typed `text`.
     pub fn describe(self, text: &str, lang: Lang) -> String {
         tr!(lang, live_namespace_invalid, name = text)
@@ -25,16 +27,18 @@ impl NotANamespace {
 }
 
 impl Namespace {
-    /// Reads a name as a user types it; `None` for all namespaces, where nothing is typed.
-    pub fn parse(text: &str) -> Result<Option<Namespace>, NotANamespace> {
+    /// Parses a name that the user typed. An empty string gives `None`, which means all namespaces.
+    pub fn parse(text: &str) -> Result<Option<Namespace>, InvalidNamespace> {
         let text = text.trim();
-        let inner = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-';
-        let is_label =
-            text.len() <= 63 && text.chars().all(inner) && !text.starts_with('-') && !text.ends_with('-');
+        let is_label_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+        let is_label = text.len() <= 63
+            && text.chars().all(is_label_char)
+            && !text.starts_with('-')
+            && !text.ends_with('-');
         match (text, is_label) {
             ("", _) => Ok(None),
             (_, true) => Ok(Some(Namespace(text.to_owned()))),
-            (_, false) => Err(NotANamespace),
+            (_, false) => Err(InvalidNamespace),
         }
     }
 }
@@ -46,52 +50,52 @@ impl fmt::Display for Namespace {
 }
 
 impl Base {
-    /// Reads a path as a user types it: `/`, `k8s/clusters/c-1/`. What would lead to another origin, or out of the
-    /// path, is refused.
-    pub fn parse(text: &str) -> Result<Base, NotABase> {
+    /// Parses a path that the user typed, such as `/` or `k8s/clusters/c-1/`. Rejects anything that could lead to
+    /// another origin or escape the path.
+    pub fn parse(text: &str) -> Result<Base, InvalidBase> {
         let path = text.trim().trim_end_matches('/');
         let path = path.strip_prefix('/').unwrap_or(path);
-        let plain = |letter: char| letter.is_ascii_alphanumeric() || "-._~%@+,=:".contains(letter);
+        let plain = |c: char| c.is_ascii_alphanumeric() || "-._~%@+,=:".contains(c);
         let is_segment = |segment: &str| {
             !segment.is_empty() && !segment.trim_matches('.').is_empty() && segment.chars().all(plain)
         };
-        // A scheme would make an address of its own out of the first segment.
         if path.is_empty() {
             return Ok(Base::default());
         }
+        // A colon in the first segment would be read as a URL scheme.
         if !path.split('/').all(is_segment) || path.split('/').next().is_some_and(|first| first.contains(':'))
         {
-            return Err(NotABase);
+            return Err(InvalidBase);
         }
         Ok(Base(format!("/{path}")))
     }
 
-    /// The version of the API server.
+    /// The path of the server's version.
     pub(super) fn version(&self) -> String {
         format!("{}/version", self.0)
     }
 
-    /// The versions of the core group; aggregated, its resources too.
+    /// The discovery path of the core group.
     pub(super) fn core(&self) -> String {
         format!("{}/api", self.0)
     }
 
-    /// All other groups; aggregated, their resources too.
+    /// The discovery path of all other groups.
     pub(super) fn groups(&self) -> String {
         format!("{}/apis", self.0)
     }
 
-    /// The resources of one group version.
+    /// The discovery path of one group version.
     pub(super) fn group_version(&self, group_version: &str) -> String {
         let root = if group_version.contains('/') {
             "apis"
         } else {
             "api"
         };
-        format!("{}/{root}/{}", self.0, escaped(group_version, "/"))
+        format!("{}/{root}/{}", self.0, percent_encode(group_version, "/"))
     }
 
-    /// One page of the objects of a resource: of all of them, or of those in one namespace.
+    /// The path of one page of a list, in `namespace` or in all namespaces.
     pub(super) fn list(
         &self,
         group_version: &str,
@@ -100,33 +104,33 @@ impl Base {
         limit: u32,
         continue_token: Option<&str>,
     ) -> String {
-        let within = namespace.map_or_else(String::new, |namespace| format!("namespaces/{namespace}/"));
+        let scope = namespace.map_or_else(String::new, |namespace| format!("namespaces/{namespace}/"));
         let mut path = format!(
-            "{}/{within}{}?limit={limit}",
+            "{}/{scope}{}?limit={limit}",
             self.group_version(group_version),
-            escaped(resource, "")
+            percent_encode(resource, "")
         );
         if let Some(token) = continue_token {
             path.push_str("&continue=");
-            path.push_str(&escaped(token, ""));
+            path.push_str(&percent_encode(token, ""));
         }
         path
     }
 }
 
-/// Percent-encoded, except for what RFC 3986 calls unreserved, and `kept`.
-fn escaped(text: &str, kept: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
+/// Percent-encodes all bytes except RFC 3986's unreserved characters and those in `allowed`.
+fn percent_encode(text: &str, allowed: &str) -> String {
+    let mut percent_encode = String::with_capacity(text.len());
     for byte in text.bytes() {
-        let letter = char::from(byte);
-        if letter.is_ascii_alphanumeric() || "-._~".contains(letter) || kept.contains(letter) {
-            escaped.push(letter);
+        let c = char::from(byte);
+        if c.is_ascii_alphanumeric() || "-._~".contains(c) || allowed.contains(c) {
+            percent_encode.push(c);
         } else {
             // Writing into a string cannot fail.
-            let _ = write!(escaped, "%{byte:02X}");
+            let _ = write!(percent_encode, "%{byte:02X}");
         }
     }
-    escaped
+    percent_encode
 }
 
 #[cfg(test)]
@@ -134,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_base_is_a_path_of_the_own_origin() {
+    fn base_must_be_a_same_origin_path() {
         for (text, version) in [
             ("", "/version"),
             ("/", "/version"),
@@ -153,12 +157,12 @@ mod tests {
             "\\\\host",
             "/a b",
         ] {
-            assert_eq!(Base::parse(text), Err(NotABase), "{text}");
+            assert_eq!(Base::parse(text), Err(InvalidBase), "{text}");
         }
     }
 
     #[test]
-    fn addresses_of_lists() {
+    fn list_paths_are_percent_encoded() {
         let base = Base::parse("/k").unwrap();
         assert_eq!(
             base.list("v1", None, "pods", 500, None),
@@ -168,7 +172,7 @@ mod tests {
             base.list("apps/v1", None, "deployments", 2, Some("a+b/c==&x")),
             "/k/apis/apps/v1/deployments?limit=2&continue=a%2Bb%2Fc%3D%3D%26x"
         );
-        // A resource's name comes from a server, which may say anything.
+        // Resource names come from the server and are not trusted.
         assert_eq!(
             base.list("v1", None, "pods/../secrets?x", 1, None),
             "/k/api/v1/pods%2F..%2Fsecrets%3Fx?limit=1"
@@ -181,13 +185,13 @@ mod tests {
     }
 
     #[test]
-    fn a_namespace_is_a_label_or_all_of_them() {
+    fn namespace_must_be_a_dns_label_or_empty() {
         assert_eq!(Namespace::parse("  "), Ok(None));
         for text in ["a", "shop-2", "0"] {
             assert_eq!(Namespace::parse(text).unwrap().unwrap().to_string(), text);
         }
         for text in ["a/b", "..", "A", "a b", "-a", "a-", "a.b", "a?x", &"a".repeat(64)] {
-            assert_eq!(Namespace::parse(text), Err(NotANamespace), "{text}");
+            assert_eq!(Namespace::parse(text), Err(InvalidNamespace), "{text}");
         }
     }
 }

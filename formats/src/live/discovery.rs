@@ -1,3 +1,5 @@
+//! Parses the responses of aggregated and legacy API discovery.
+
 use crate::dump::note::NotListed;
 use kubeloupe_core::sorted::sort_by_key;
 use serde::Deserialize;
@@ -7,9 +9,9 @@ use serde::Deserialize;
 pub(super) struct GroupVersion {
     /// `apps/v1`, or `v1`.
     pub(super) name: String,
-    /// What it serves; subresources are left out.
-    pub(super) resources: Vec<Served>,
-    /// The server behind it did not answer: what is listed is what was known before, if anything.
+    /// Its resources, without subresources.
+    pub(super) resources: Vec<ApiResource>,
+    /// Why discovery of it failed. `resources` is then stale or empty.
     pub(super) failed: Option<NotListed>,
 }
 
@@ -21,7 +23,7 @@ impl GroupVersion {
 
 /// One resource of a group version.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Served {
+pub(super) struct ApiResource {
     pub(super) resource: String,
     pub(super) kind: String,
     pub(super) short_names: Vec<String>,
@@ -30,16 +32,16 @@ pub(super) struct Served {
     pub(super) monitored: bool,
 }
 
-/// What `/api` or `/apis` answers.
+/// The response of `/api` or `/apis`.
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum Found {
-    /// Everything at once.
+pub(super) enum RootDiscovery {
+    /// Aggregated discovery, which includes the resources.
     Aggregated(Vec<GroupVersion>),
-    /// Names of group versions, which have to be asked one by one.
+    /// Legacy discovery, which only names the group versions. Each must be requested separately.
     Names(Vec<String>),
 }
 
-/// The media types of aggregated discovery, newest first, and the plain one for servers that know neither.
+/// The media types of aggregated discovery, newest first, followed by plain JSON for older servers.
 pub(super) const ACCEPT: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,\
     application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,\
     application/json";
@@ -49,13 +51,13 @@ pub(super) const ACCEPT: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=
 struct Root {
     #[serde(default)]
     kind: String,
-    /// Of an APIGroupDiscoveryList.
+    /// Set in an `APIGroupDiscoveryList`.
     #[serde(default)]
     items: Vec<GroupItem>,
-    /// Of APIVersions.
+    /// Set in `APIVersions`.
     #[serde(default)]
     versions: Vec<String>,
-    /// Of an APIGroupList.
+    /// Set in an `APIGroupList`.
     #[serde(default)]
     groups: Vec<Group>,
 }
@@ -139,8 +141,8 @@ struct PlainResource {
     short_names: Vec<String>,
 }
 
-/// Reads the answer of `/api` or `/apis`; `None` where it is none.
-pub(super) fn read_root(body: &[u8]) -> Option<Found> {
+/// Parses the response of `/api` or `/apis`. Returns `None` if it is not a discovery document.
+pub(super) fn read_root(body: &[u8]) -> Option<RootDiscovery> {
     let root: Root = serde_json::from_slice(body).ok()?;
     match root.kind.as_str() {
         "APIGroupDiscoveryList" => {
@@ -150,15 +152,17 @@ pub(super) fn read_root(body: &[u8]) -> Option<Found> {
                     .into_iter()
                     .map(move |version| aggregated(&group, version))
             });
-            Some(Found::Aggregated(group_versions.collect()))
+            Some(RootDiscovery::Aggregated(group_versions.collect()))
         }
-        "APIVersions" => Some(Found::Names(root.versions)),
-        "APIGroupList" => Some(Found::Names(root.groups.into_iter().flat_map(names_of).collect())),
+        "APIVersions" => Some(RootDiscovery::Names(root.versions)),
+        "APIGroupList" => Some(RootDiscovery::Names(
+            root.groups.into_iter().flat_map(names_of).collect(),
+        )),
         _ => None,
     }
 }
 
-/// Reads the answer of one group version.
+/// Parses the `APIResourceList` of one group version.
 pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
     let list: ResourceList = serde_json::from_slice(body).ok()?;
     let resources = list
@@ -166,7 +170,7 @@ pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
         .into_iter()
         .filter(|resource| !resource.name.contains('/'))
         .map(|resource| {
-            Served::new(
+            ApiResource::new(
                 resource.name,
                 resource.kind,
                 resource.short_names,
@@ -182,7 +186,7 @@ pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
     })
 }
 
-impl Served {
+impl ApiResource {
     fn new(
         resource: String,
         kind: String,
@@ -190,8 +194,8 @@ impl Served {
         namespaced: bool,
         verbs: &[String],
     ) -> Self {
-        let has = |verb: &str| verbs.iter().any(|one| one == verb);
-        Served {
+        let has = |verb: &str| verbs.iter().any(|item| item == verb);
+        ApiResource {
             resource,
             kind,
             short_names,
@@ -213,7 +217,7 @@ fn aggregated(group: &str, version: VersionItem) -> GroupVersion {
         .into_iter()
         .filter_map(|item| {
             let kind = item.response_kind?.kind;
-            Some(Served::new(
+            Some(ApiResource::new(
                 item.resource,
                 kind,
                 item.short_names,
@@ -247,21 +251,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn aggregated_discovery_tells_everything_at_once() {
+    fn aggregated_discovery_includes_resources() {
         let body = br#"{"kind":"APIGroupDiscoveryList","apiVersion":"apidiscovery.k8s.io/v2","metadata":{},"items":[
             {"metadata":{"name":"apps","creationTimestamp":null},"versions":[{"version":"v1","freshness":"Current","resources":[
                 {"resource":"deployments","responseKind":{"group":"apps","version":"v1","kind":"Deployment"},"scope":"Namespaced",
                  "singularResource":"deployment","shortNames":["deploy"],"verbs":["create","delete","list","watch"],
                  "subresources":[{"subresource":"scale","verbs":["get"]}]}]}]},
             {"metadata":{"name":"metrics.k8s.io"},"versions":[{"version":"v1beta1","freshness":"Stale"}]}]}"#;
-        let Some(Found::Aggregated(found)) = read_root(body) else {
-            panic!("not understood");
+        let Some(RootDiscovery::Aggregated(found)) = read_root(body) else {
+            panic!("expected aggregated discovery");
         };
         assert_eq!(found[0].name, "apps/v1");
         assert_eq!(found[0].group(), "apps");
         assert_eq!(
             found[0].resources,
-            [Served {
+            [ApiResource {
                 resource: "deployments".into(),
                 kind: "Deployment".into(),
                 short_names: vec!["deploy".into()],
@@ -275,24 +279,27 @@ mod tests {
     }
 
     #[test]
-    fn older_servers_name_their_group_versions() {
+    fn legacy_discovery_lists_group_versions() {
         assert_eq!(
             read_root(br#"{"kind":"APIVersions","versions":["v1"]}"#),
-            Some(Found::Names(vec!["v1".into()]))
+            Some(RootDiscovery::Names(vec!["v1".into()]))
         );
         let body = br#"{"kind":"APIGroupList","groups":[{"name":"batch","versions":[
             {"groupVersion":"batch/v1beta1","version":"v1beta1"},{"groupVersion":"batch/v1","version":"v1"}],
             "preferredVersion":{"groupVersion":"batch/v1","version":"v1"}}]}"#;
         assert_eq!(
             read_root(body),
-            Some(Found::Names(vec!["batch/v1".into(), "batch/v1beta1".into()]))
+            Some(RootDiscovery::Names(vec![
+                "batch/v1".into(),
+                "batch/v1beta1".into()
+            ]))
         );
         assert_eq!(read_root(b"<!doctype html>"), None);
         assert_eq!(read_root(br#"{"kind":"Status","code":403}"#), None);
     }
 
     #[test]
-    fn subresources_are_no_resources() {
+    fn subresources_are_omitted() {
         let body = br#"{"kind":"APIResourceList","groupVersion":"v1","resources":[
             {"name":"pods","singularName":"pod","namespaced":true,"kind":"Pod","verbs":["delete","get","list","watch"]},
             {"name":"pods/log","singularName":"","namespaced":true,"kind":"Pod","verbs":["get"]},
@@ -301,7 +308,7 @@ mod tests {
         let listed: Vec<(&str, bool)> = found
             .resources
             .iter()
-            .map(|one| (one.resource.as_str(), one.listed))
+            .map(|item| (item.resource.as_str(), item.listed))
             .collect();
         assert_eq!(listed, [("pods", true), ("bindings", false)]);
     }

@@ -1,18 +1,26 @@
-//! Reading a running cluster over its API: which requests to make in which order, and what their answers say. Only GET
-//! requests, and metadata alone unless the caller asks for more. Nothing here opens a connection: whoever drives a
-//! [`LiveReading`] takes its requests, carries them out, and hands back the answers.
+//! Reads a live cluster through its API, using only GET requests. By default, only metadata is requested.
+//!
+//! This module opens no connections. The caller takes requests from a [`LiveReader`], sends them, and passes the
+//! responses back.
 
 mod access;
 mod address;
 mod discovery;
+mod error;
 mod listing;
-mod reading;
+mod options;
+mod reader;
 mod reply;
+mod request;
 mod resource;
 mod retry;
 
+pub use crate::compat::renamed::live::*;
 pub use crate::dump::note::NotListed;
 pub use access::Access;
-pub use address::{Base, Namespace, NotABase, NotANamespace};
-pub use reading::{LiveError, LiveOptions, LiveRead, LiveReading, Progress, Request, Ticket};
+pub use address::{Base, InvalidBase, InvalidNamespace, Namespace};
+pub use error::LiveError;
+pub use options::LiveOptions;
+pub use reader::{LiveReader, LiveSnapshot, Progress};
 pub use reply::Reply;
+pub use request::{Request, RequestId};

@@ -1,15 +1,13 @@
-/// What came back for a request.
+/// The outcome of an HTTP request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reply {
-    /// The server answered.
+    /// The server responded.
     Answer {
-        /// The HTTP status.
         status: u16,
         /// `Retry-After` in seconds.
         retry_after_s: Option<u32>,
-        /// The body.
         body: Vec<u8>,
     },
-    /// Nobody answered, or the answer broke off.
+    /// There was no response, or it was cut off.
     Unreachable,
 }

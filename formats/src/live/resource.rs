@@ -2,7 +2,7 @@ use super::discovery::GroupVersion;
 use crate::dump::{CustomKind, group_of};
 use kubeloupe_core::object::{KindId, Kinds, KnownFrom, Names, Scope, ServedVersion};
 
-/// A resource with the group version by which it is asked for: the one that discovery prefers.
+/// A discovered resource. `group_version` is the most preferred version that can list it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Resource {
     pub(super) group_version: String,
@@ -14,13 +14,13 @@ pub(super) struct Resource {
     pub(super) served: Vec<String>,
     /// It can be listed and deleted.
     pub(super) listed: bool,
-    /// The collector watches it: it can be listed, watched and deleted.
+    /// The garbage collector monitors it: it can be listed, watched and deleted.
     pub(super) monitored: bool,
 }
 
 impl Resource {
-    /// What people call it: `pods`, `databases.db.example.com`.
-    pub(super) fn title(&self) -> String {
+    /// The name that kubectl uses, such as `pods` or `databases.db.example.com`.
+    pub(super) fn qualified_name(&self) -> String {
         match self.group_version.split_once('/') {
             Some((group, _)) => format!("{}.{group}", self.resource),
             None => self.resource.clone(),
@@ -31,14 +31,15 @@ impl Resource {
         self.group_version == "v1" && self.resource == "secrets"
     }
 
-    /// Events of both groups: the collector ignores them (GC-70), and there may be more of them than of anything else.
+    /// Whether this is the Events of either group. They can outnumber all other objects, and the garbage collector
+    /// ignores them (GC-70).
     pub(super) fn is_events(&self) -> bool {
         self.resource == "events"
             && matches!(self.group_version.split('/').next(), Some("v1" | "events.k8s.io"))
     }
 }
 
-/// The resources of all group versions, each once.
+/// Merges the resources of all group versions, so that each appears once.
 pub(super) fn resources(group_versions: &[GroupVersion]) -> Vec<Resource> {
     let mut resources: Vec<Resource> = Vec::new();
     for group_version in group_versions {
@@ -82,15 +83,15 @@ fn group_of_text(group_version: &str) -> &str {
     group_version.split_once('/').map_or("", |(group, _)| group)
 }
 
-/// Puts what discovery says into the table of kinds. A kind that is built in keeps its ways; its scope, its plural and
-/// which of its versions are served are the server's. Returns the kind of each resource.
-pub(super) fn state(
+/// Adds the discovered resources to `kinds`, and returns the kind of each. A built-in kind keeps its deletion behavior,
+/// but takes its scope, plural and served versions from the server.
+pub(super) fn register_kinds(
     resources: &[Resource],
     complete_groups: impl Fn(&str) -> bool,
     names: &mut Names,
     kinds: &mut Kinds,
 ) -> Vec<KindId> {
-    // What is built in and not discovered is not served here, unless its group was silent.
+    // A built-in version is only served if discovery lists it, or if discovery of its group failed.
     for id in kinds.ids() {
         let group = names.text(kinds.get(id).group).to_owned();
         if complete_groups(&group) {
@@ -99,7 +100,7 @@ pub(super) fn state(
             }
         }
     }
-    let state_one = |resource: &Resource| {
+    let register = |resource: &Resource| {
         let preferred = names.intern(&resource.group_version);
         let (group, kind) = (group_of(names, preferred), names.intern(&resource.kind));
         let mut versions: Vec<ServedVersion> = resource
@@ -141,5 +142,5 @@ pub(super) fn state(
         extended.monitored &= resource.monitored;
         kinds.add(extended)
     };
-    resources.iter().map(state_one).collect()
+    resources.iter().map(register).collect()
 }

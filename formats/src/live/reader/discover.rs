@@ -1,0 +1,165 @@
+//! Handles the version and discovery responses, and plans the lists.
+
+use super::{Attempt, LiveReader, Task};
+use crate::dump::Note;
+use crate::dump::note::NotListed;
+use crate::live::LiveError;
+use crate::live::discovery::{GroupVersion, RootDiscovery, read_group_version, read_root};
+use crate::live::listing::Listing;
+use crate::live::reply::Reply;
+use crate::live::resource::{Resource, resources};
+use crate::minor::parse_minor;
+use kubeloupe_core::versions::KNOWN;
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct ServerVersion {
+    #[serde(default)]
+    major: String,
+    #[serde(default)]
+    minor: String,
+    #[serde(default)]
+    emulation_major: String,
+    #[serde(default)]
+    emulation_minor: String,
+    git_version: String,
+}
+
+impl LiveReader {
+    pub(super) fn handle_version(&mut self, reply: Reply) -> Result<(), LiveError> {
+        let body = match reply {
+            // kubectl proxy responds with 500 when it cannot reach the server.
+            Reply::Unreachable | Reply::Answer { status: 500.., .. } => return Err(LiveError::Unreachable),
+            Reply::Answer {
+                status: 200, body, ..
+            } => body,
+            Reply::Answer {
+                status: status @ (401 | 403 | 429),
+                ..
+            } => return Err(LiveError::Refused(status)),
+            Reply::Answer { .. } => return Err(LiveError::NoApi),
+        };
+        let version: ServerVersion = serde_json::from_slice(&body).map_err(|_| LiveError::NoApi)?;
+        let minor = parse_minor(&format!("{}.{}", version.major, version.minor));
+        // With `--emulated-version`, a server has the APIs and feature gates of an older minor.
+        let emulated = parse_minor(&format!(
+            "{}.{}",
+            version.emulation_major, version.emulation_minor
+        ));
+        let simulated = self
+            .chosen_minor
+            .or(emulated)
+            .or(minor)
+            .unwrap_or(*KNOWN.end())
+            .clamp(*KNOWN.start(), *KNOWN.end());
+        if minor != Some(simulated) {
+            self.notes.push(Note::OtherVersion {
+                server: version.git_version.clone(),
+                simulated,
+            });
+        }
+        self.minor = simulated;
+        self.version = version.git_version;
+        self.queued
+            .extend([Task::DiscoveryRoot(0), Task::DiscoveryRoot(1)].map(Attempt::first));
+        Ok(())
+    }
+
+    pub(super) fn handle_root(&mut self, root: usize, reply: Reply) -> Result<(), LiveError> {
+        let found = match reply {
+            Reply::Answer {
+                status: 200, body, ..
+            } => read_root(&body).ok_or(NotListed::Unreadable),
+            Reply::Answer { status, .. } => Err(NotListed::of_status(status)),
+            Reply::Unreachable => Err(NotListed::Unreachable),
+        };
+        match found {
+            Ok(RootDiscovery::Aggregated(group_versions)) => self.roots[root].group_versions = group_versions,
+            Ok(RootDiscovery::Names(names)) => {
+                self.queued
+                    .extend((0..names.len()).map(|index| Attempt::first(Task::GroupVersion { root, index })));
+                self.roots[root].group_versions = names
+                    .into_iter()
+                    .map(|name| GroupVersion {
+                        name,
+                        resources: Vec::new(),
+                        failed: None,
+                    })
+                    .collect();
+            }
+            Err(why) => self.roots[root].failed = Some(why),
+        }
+        match (self.roots[0].failed, self.roots[1].failed) {
+            (Some(NotListed::Unauthorized), Some(_)) => Err(LiveError::Refused(401)),
+            (Some(NotListed::Forbidden), Some(_)) => Err(LiveError::Refused(403)),
+            (Some(NotListed::Status(429)), Some(_)) => Err(LiveError::Refused(429)),
+            (Some(NotListed::Unreachable | NotListed::Status(500..)), Some(_)) => Err(LiveError::Unreachable),
+            (Some(_), Some(_)) => Err(LiveError::NoApi),
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn handle_group_version(&mut self, root: usize, index: usize, reply: Reply) {
+        let known = &mut self.roots[root].group_versions[index];
+        let found = match reply {
+            Reply::Answer {
+                status: 200, body, ..
+            } => read_group_version(&body).ok_or(NotListed::Unreadable),
+            Reply::Answer { status, .. } => Err(NotListed::of_status(status)),
+            Reply::Unreachable => Err(NotListed::Unreachable),
+        };
+        match found {
+            Ok(found) => known.resources = found.resources,
+            Err(why) => known.failed = Some(why),
+        }
+    }
+
+    /// Queues the list requests once discovery is complete.
+    pub(super) fn plan_lists(&mut self) -> Result<(), LiveError> {
+        if self.planned || self.version.is_empty() || !self.queued.is_empty() || !self.in_flight.is_empty() {
+            return Ok(());
+        }
+        self.planned = true;
+        for (root, path) in self.roots.iter().zip(["/api", "/apis"]) {
+            let failed = root.failed.map(|why| (path, why));
+            let parts = root
+                .group_versions
+                .iter()
+                .filter_map(|version| Some((version.name.as_str(), version.failed?)));
+            self.notes
+                .extend(failed.into_iter().chain(parts).map(|(what, why)| Note::NotRead {
+                    what: what.to_owned(),
+                    why,
+                }));
+        }
+        let all: Vec<GroupVersion> = self
+            .roots
+            .iter()
+            .flat_map(|root| root.group_versions.iter().cloned())
+            .collect();
+        self.resources = resources(&all);
+        self.listings = self
+            .resources
+            .iter()
+            .map(|resource| Listing::new(self.should_list(resource)))
+            .collect();
+        if let Some(namespace) = &self.options.namespace {
+            let is_cluster_scoped = |resource: &&Resource| resource.listed && !resource.namespaced;
+            self.notes.push(Note::OneNamespaceRead {
+                namespace: namespace.to_string(),
+                beyond: self.resources.iter().filter(is_cluster_scoped).count(),
+            });
+        }
+        if self.resources.iter().any(Resource::is_events) {
+            self.notes.push(Note::EventsNotRead);
+        }
+        let open = |index: &usize| self.listings[*index].outcome.is_none();
+        self.queued.extend(
+            (0..self.listings.len())
+                .filter(open)
+                .map(|index| Attempt::first(Task::List(index))),
+        );
+        Ok(())
+    }
+}

@@ -1,0 +1,100 @@
+//! Decides which resources to list, and handles the pages of each list.
+
+use super::{Attempt, LiveReader, Task};
+use crate::dump::note::NotListed;
+use crate::dump::{Collector, Document, Draft, DraftFacts, Note};
+use crate::input::{Context, Seed};
+use crate::limits::Limit;
+use crate::live::LiveError;
+use crate::live::listing::{Listing, Next};
+use crate::live::reply::Reply;
+use crate::live::resource::Resource;
+use kubeloupe_core::controllers::needs_body;
+
+/// Groups and resources with typed facts outside metadata. [`needs_body`] covers the allow-listed fields.
+const WITH_FACTS: [(&str, &str); 5] = [
+    ("", "nodes"),
+    ("", "pods"),
+    ("", "namespaces"),
+    ("coordination.k8s.io", "leases"),
+    ("networking.k8s.io", "ipaddresses"),
+];
+
+impl LiveReader {
+    pub(super) fn should_list(&self, resource: &Resource) -> bool {
+        let reachable = resource.namespaced || self.options.namespace.is_none();
+        let skipped = resource.is_events() || (self.skip_secrets && resource.is_secrets());
+        resource.listed && reachable && !skipped
+    }
+
+    pub(super) fn requests_whole_objects(&self, index: usize) -> bool {
+        let resource = &self.resources[index];
+        let (group, _) = resource.group_version.split_once('/').unwrap_or_default();
+        self.options.facts
+            && !resource.is_secrets()
+            && (WITH_FACTS.contains(&(group, resource.resource.as_str()))
+                || needs_body(group, &resource.kind))
+    }
+
+    pub(super) fn handle_list(&mut self, index: usize, reply: Reply) -> Result<(), LiveError> {
+        let before = self.listings[index].drafts.len();
+        let next = match self.listings[index].handle_reply(reply) {
+            Next::Page(body) => match self.read_page(index, &body) {
+                Ok(drafts) => self.listings[index].add_page(&body, drafts),
+                Err(NotListed::Unreadable) => self.listings[index].fail(NotListed::Unreadable),
+                Err(why) => self.listings[index].fail(why),
+            },
+            next => next,
+        };
+        self.objects = self.objects + self.listings[index].drafts.len() - before;
+        let max = self.options.limits.get(Limit::Objects);
+        if self.objects as u64 > max {
+            return Err(LiveError::Limit(Limit::Objects, max));
+        }
+        match next {
+            // Request the next page first, before its continue token expires.
+            Next::RequestPage => self.queued.push_front(Attempt::first(Task::List(index))),
+            Next::Page(_) | Next::Done => {}
+        }
+        let listing = &mut self.listings[index];
+        let can_narrow = self.fallback.is_some() && self.resources[index].namespaced && !listing.narrowed;
+        if can_narrow && listing.outcome == Some(Err(NotListed::Forbidden)) {
+            *listing = Listing::new(true);
+            listing.narrowed = true;
+            self.queued.push_back(Attempt::first(Task::List(index)));
+        }
+        if let Some(Err(why)) = listing.outcome {
+            self.notes.push(Note::NotRead {
+                what: self.resources[index].qualified_name(),
+                why,
+            });
+        }
+        Ok(())
+    }
+
+    fn read_page(&mut self, index: usize, body: &[u8]) -> Result<Vec<Draft>, NotListed> {
+        let resource = &self.resources[index];
+        let mut collector = Collector::default();
+        collector.begin_source(&resource.qualified_name());
+        collector.begin_document(1);
+        let mut context = Context::new(&mut self.names, self.options.limits);
+        let mut input = serde_json::Deserializer::from_slice(body);
+        let read = Document::new(&mut context, &mut collector).read(&mut input);
+        if read.is_err() || input.end().is_err() || !collector.has_list() {
+            return Err(NotListed::Unreadable);
+        }
+        let api_version = self.names.intern(&resource.group_version);
+        let kind = self.names.intern(&resource.kind);
+        // The items have the kind `PartialObjectMetadata` or none, so the kind comes from discovery.
+        for draft in &mut collector.drafts {
+            draft.api_version = api_version;
+            draft.kind = kind;
+            if matches!(draft.facts, DraftFacts::None) {
+                draft.facts = DraftFacts::Undecided(Box::default());
+            }
+        }
+        self.newest = self.newest.max(collector.newest);
+        self.notes.append(&mut collector.notes);
+        Ok(collector.drafts)
+    }
+}

@@ -1,0 +1,261 @@
+//! The request queue of a [`LiveReader`].
+
+mod discover;
+mod finish;
+mod list;
+#[cfg(test)]
+mod tests;
+
+pub use finish::LiveSnapshot;
+
+use crate::dump::Note;
+use crate::dump::note::NotListed;
+use crate::limits::Limit;
+use crate::live::access::Access;
+use crate::live::address::Namespace;
+use crate::live::discovery::{self, GroupVersion};
+use crate::live::listing::Listing;
+use crate::live::reply::Reply;
+use crate::live::resource::Resource;
+use crate::live::retry::retry_delay_ms;
+use crate::live::{LiveError, LiveOptions, Request, RequestId};
+use kubeloupe_core::object::Names;
+use kubeloupe_core::versions::KNOWN;
+use std::collections::VecDeque;
+
+/// The progress of a [`LiveReader`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Progress {
+    /// Resources whose list is complete or has failed.
+    pub resources_done: usize,
+    /// Resources to read; 0 until discovery is complete.
+    pub resources: usize,
+    /// Objects read so far.
+    pub objects: usize,
+    /// Objects that the server reports as remaining in the lists that have started.
+    pub remaining: u64,
+}
+
+/// Plans the requests that read a live cluster. Take them with [`LiveReader::request`], and pass their responses to
+/// [`LiveReader::handle_reply`] in any order.
+pub struct LiveReader {
+    options: LiveOptions,
+    fallback: Option<Namespace>,
+    skip_secrets: bool,
+    chosen_minor: Option<u32>,
+    names: Names,
+    version: String,
+    minor: u32,
+    queued: VecDeque<Attempt>,
+    in_flight: Vec<(RequestId, Attempt)>,
+    next_id: u32,
+    /// The discovery results of `/api` and `/apis`.
+    roots: [DiscoveryRoot; 2],
+    planned: bool,
+    resources: Vec<Resource>,
+    /// One for each resource.
+    listings: Vec<Listing>,
+    objects: usize,
+    bytes: u64,
+    notes: Vec<Note>,
+    newest: Option<i64>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Task {
+    Version,
+    DiscoveryRoot(usize),
+    GroupVersion { root: usize, index: usize },
+    List(usize),
+}
+
+#[derive(Clone, Copy)]
+struct Attempt {
+    task: Task,
+    retries: u32,
+    delay_ms: u32,
+}
+
+impl Attempt {
+    fn first(task: Task) -> Self {
+        Attempt {
+            task,
+            retries: 0,
+            delay_ms: 0,
+        }
+    }
+}
+
+#[derive(Default)]
+struct DiscoveryRoot {
+    group_versions: Vec<GroupVersion>,
+    failed: Option<NotListed>,
+}
+
+/// The page size when only metadata is requested.
+const METADATA_PAGE_SIZE: u32 = 500;
+/// Whole objects are several times as large.
+const WHOLE_OBJECT_PAGE_SIZE: u32 = 200;
+
+const PLAIN_JSON: &str = "application/json";
+/// Has no fallback type, so that a server without support for it returns 406 instead of whole objects.
+const METADATA_ONLY: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
+
+impl LiveReader {
+    /// Creates a reader. Its first request is for the server's version.
+    pub fn new(options: LiveOptions) -> Self {
+        LiveReader {
+            options,
+            fallback: None,
+            skip_secrets: false,
+            chosen_minor: None,
+            names: Names::default(),
+            version: String::new(),
+            minor: *KNOWN.end(),
+            queued: VecDeque::from([Attempt::first(Task::Version)]),
+            in_flight: Vec::new(),
+            next_id: 0,
+            roots: Default::default(),
+            planned: false,
+            resources: Vec::new(),
+            listings: Vec::new(),
+            objects: 0,
+            bytes: 0,
+            notes: Vec::new(),
+            newest: None,
+        }
+    }
+
+    /// Lists a resource in `namespace` when listing it in all namespaces is forbidden.
+    #[must_use]
+    pub fn with_fallback_namespace(mut self, namespace: Namespace) -> Self {
+        self.fallback = Some(namespace);
+        self
+    }
+
+    /// Simulates this minor instead of the server's.
+    #[must_use]
+    pub fn with_minor(mut self, minor: u32) -> Self {
+        self.chosen_minor = Some(minor);
+        self
+    }
+
+    /// Does not list Secrets. Otherwise their metadata is requested, in which client-side `kubectl apply` leaves a copy
+    /// of the data; that annotation is dropped while parsing.
+    #[must_use]
+    pub fn without_secrets(mut self) -> Self {
+        self.skip_secrets = true;
+        self
+    }
+
+    /// The resources that were forbidden or skipped so far.
+    pub fn access(&self) -> Access {
+        let mut access = Access {
+            namespace: self.fallback.as_ref().map(Namespace::to_string),
+            ..Access::default()
+        };
+        for (resource, listing) in self.resources.iter().zip(&self.listings) {
+            match listing.outcome {
+                Some(Err(NotListed::Forbidden)) => access.forbidden.push(resource.qualified_name()),
+                Some(Ok(())) if listing.narrowed => access.namespace_only.push(resource.qualified_name()),
+                _ if self.skip_secrets && resource.is_secrets() => {
+                    access.skipped.push(resource.qualified_name())
+                }
+                _ => {}
+            }
+        }
+        access
+    }
+
+    /// The next request to send. Returns `None` if outstanding responses are needed first, or if the reader is done.
+    pub fn request(&mut self) -> Option<Request> {
+        let attempt = self.queued.pop_front()?;
+        let ticket = RequestId(self.next_id);
+        self.next_id += 1;
+        self.in_flight.push((ticket, attempt));
+        let base = &self.options.base;
+        let (path, accept) = match attempt.task {
+            Task::Version => (base.version(), PLAIN_JSON),
+            Task::DiscoveryRoot(0) => (base.core(), discovery::ACCEPT),
+            Task::DiscoveryRoot(_) => (base.groups(), discovery::ACCEPT),
+            Task::GroupVersion { root, index } => (
+                base.group_version(&self.roots[root].group_versions[index].name),
+                PLAIN_JSON,
+            ),
+            Task::List(index) => {
+                let Resource {
+                    group_version,
+                    resource,
+                    ..
+                } = &self.resources[index];
+                let token = self.listings[index].continue_token.as_deref();
+                let (limit, accept) = if self.requests_whole_objects(index) {
+                    (WHOLE_OBJECT_PAGE_SIZE, PLAIN_JSON)
+                } else {
+                    (METADATA_PAGE_SIZE, METADATA_ONLY)
+                };
+                let fallback = self.fallback.as_ref().filter(|_| self.listings[index].narrowed);
+                let namespace = self.options.namespace.as_ref().or(fallback);
+                let path = base.list(group_version, namespace, resource, limit, token);
+                (path, accept)
+            }
+        };
+        Some(Request {
+            ticket,
+            path,
+            accept,
+            delay_ms: attempt.delay_ms,
+        })
+    }
+
+    /// Whether everything has been read.
+    pub fn is_done(&self) -> bool {
+        self.planned && self.queued.is_empty() && self.in_flight.is_empty()
+    }
+
+    pub fn progress(&self) -> Progress {
+        Progress {
+            resources_done: self
+                .listings
+                .iter()
+                .filter(|listing| listing.outcome.is_some())
+                .count(),
+            resources: self.listings.len(),
+            objects: self.objects,
+            remaining: self.listings.iter().map(|listing| listing.remaining).sum(),
+        }
+    }
+
+    /// Processes the response to a request. After an error, the reader must not be used any more.
+    pub fn handle_reply(&mut self, ticket: RequestId, reply: Reply) -> Result<(), LiveError> {
+        let Some(index) = self.in_flight.iter().position(|(id, _)| *id == ticket) else {
+            return Ok(());
+        };
+        let (_, Attempt { task, retries, .. }) = self.in_flight.swap_remove(index);
+        if let Reply::Answer { body, .. } = &reply {
+            self.bytes += body.len() as u64;
+            let max = self.options.limits.get(Limit::InputBytes);
+            if self.bytes > max {
+                return Err(LiveError::Limit(Limit::InputBytes, max));
+            }
+        }
+        if let Some(delay_ms) = retry_delay_ms(&reply, retries) {
+            self.queued.push_front(Attempt {
+                task,
+                retries: retries + 1,
+                delay_ms,
+            });
+            return Ok(());
+        }
+        match task {
+            Task::Version => self.handle_version(reply),
+            Task::DiscoveryRoot(root) => self.handle_root(root, reply),
+            Task::GroupVersion { root, index } => {
+                self.handle_group_version(root, index, reply);
+                Ok(())
+            }
+            Task::List(index) => self.handle_list(index, reply),
+        }?;
+        self.plan_lists()
+    }
+}

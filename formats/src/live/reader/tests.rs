@@ -1,0 +1,314 @@
+use super::finish::NODE_NOT_READ;
+use super::*;
+use crate::limits::Limits;
+use crate::text::{Lang, describe_note};
+use kubeloupe_core::object::{CrdFacts, DiscoveryFailure, Facts, KnownFrom, PodPhase, Scope};
+
+fn response(status: u16, body: &str) -> Reply {
+    Reply::Answer {
+        status,
+        retry_after_s: None,
+        body: body.as_bytes().to_vec(),
+    }
+}
+
+/// Runs a reader against `serve`, one request at a time.
+fn read(
+    options: LiveOptions,
+    mut serve: impl FnMut(&str, &'static str) -> Reply,
+) -> Result<LiveSnapshot, LiveError> {
+    let mut reader = LiveReader::new(options);
+    let mut count = 0;
+    while let Some(request) = reader.request() {
+        count += 1;
+        assert!(count < 1_000, "the reader does not finish");
+        reader.handle_reply(request.ticket, serve(&request.path, request.accept))?;
+    }
+    assert!(reader.is_done());
+    Ok(reader.finish())
+}
+
+const VERSION: &str = r#"{"major":"1","minor":"33+","gitVersion":"v1.33.2-gke.1"}"#;
+const CORE: &str = r#"{"kind":"APIGroupDiscoveryList","items":[{"metadata":{},"versions":[{"version":"v1","freshness":"Current","resources":[
+    {"resource":"configmaps","responseKind":{"kind":"ConfigMap"},"scope":"Namespaced","verbs":["delete","list","watch"]},
+    {"resource":"pods","responseKind":{"kind":"Pod"},"scope":"Namespaced","verbs":["delete","list","watch"]},
+    {"resource":"secrets","responseKind":{"kind":"Secret"},"scope":"Namespaced","verbs":["delete","list","watch"]},
+    {"resource":"events","responseKind":{"kind":"Event"},"scope":"Namespaced","verbs":["delete","list","watch"]},
+    {"resource":"bindings","responseKind":{"kind":"Binding"},"scope":"Namespaced","verbs":["create"]}]}]}]}"#;
+const GROUPS: &str = r#"{"kind":"APIGroupDiscoveryList","items":[
+    {"metadata":{"name":"example.com"},"versions":[{"version":"v2","freshness":"Current","resources":[
+        {"resource":"things","responseKind":{"kind":"Thing"},"scope":"Cluster","verbs":["delete","list","watch"]}]},
+        {"version":"v1","freshness":"Current","resources":[
+        {"resource":"things","responseKind":{"kind":"Thing"},"scope":"Cluster","verbs":["delete","list","watch"]}]}]},
+    {"metadata":{"name":"apiextensions.k8s.io"},"versions":[{"version":"v1","freshness":"Current","resources":[
+        {"resource":"customresourcedefinitions","responseKind":{"kind":"CustomResourceDefinition"},"scope":"Cluster","verbs":["delete","list","watch"]}]}]},
+    {"metadata":{"name":"broken.example.com"},"versions":[{"version":"v1","freshness":"Stale"}]}]}"#;
+
+fn items(items: &str, token: &str) -> Reply {
+    response(
+        200,
+        &format!(
+            r#"{{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":{{"continue":"{token}"}},"items":[{items}]}}"#
+        ),
+    )
+}
+
+fn serve(path: &str) -> Reply {
+    match path {
+        "/version" => response(200, VERSION),
+        "/api" => response(200, CORE),
+        "/apis" => response(200, GROUPS),
+        "/api/v1/configmaps?limit=500" => items(
+            r#"{"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/v1","metadata":{"name":"a","namespace":"n","uid":"1","resourceVersion":"5"}}"#,
+            "next",
+        ),
+        "/api/v1/configmaps?limit=500&continue=next" => {
+            items(r#"{"metadata":{"name":"b","namespace":"n","uid":"2"}}"#, "")
+        }
+        "/api/v1/pods?limit=500" => items(r#"{"metadata":{"name":"p","namespace":"n","uid":"3"}}"#, ""),
+        "/api/v1/secrets?limit=500" => response(403, r#"{"kind":"Status","code":403}"#),
+        "/apis/example.com/v2/things?limit=500" => items("", ""),
+        "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=500" => {
+            items(r#"{"metadata":{"name":"things.example.com","uid":"4"}}"#, "")
+        }
+        _ => panic!("unexpected request for {path}"),
+    }
+}
+
+#[test]
+fn lists_every_deletable_resource_after_discovery() {
+    let mut accepted = Vec::new();
+    let read = read(LiveOptions::default(), |path, accept| {
+        if path.contains("limit=") {
+            accepted.push(accept);
+        }
+        serve(path)
+    })
+    .unwrap();
+    assert!(accepted.iter().all(|accept| *accept == METADATA_ONLY));
+    let cluster = &read.cluster;
+    assert_eq!((cluster.minor, read.version.as_str()), (33, "v1.33.2-gke.1"));
+    let text = |name| cluster.names.text(name);
+    let found: Vec<String> = read
+        .dump
+        .objects
+        .iter()
+        .map(|object| {
+            let kind = cluster.kinds.get(object.kind);
+            format!(
+                "{} {} {}",
+                text(kind.preferred()),
+                text(kind.kind),
+                text(object.meta.name)
+            )
+        })
+        .collect();
+    assert_eq!(
+        found,
+        [
+            "v1 ConfigMap a",
+            "v1 ConfigMap b",
+            "v1 Pod p",
+            "apiextensions.k8s.io/v1 CustomResourceDefinition things.example.com"
+        ]
+    );
+    let Facts::Pod(pod) = &read.dump.objects[2].facts else {
+        panic!("expected pod facts");
+    };
+    assert_eq!((text(pod.node), pod.phase), (NODE_NOT_READ, PodPhase::Running));
+    // The kind and its scope come from discovery, and its CRD is matched by name.
+    let Facts::Crd(CrdFacts {
+        defines: Some(custom),
+    }) = read.dump.objects[3].facts
+    else {
+        panic!("the CRD is not linked to its kind");
+    };
+    let custom = cluster.kinds.get(custom);
+    assert_eq!(
+        (custom.scope, custom.known_from, custom.versions.len()),
+        (Scope::Cluster, KnownFrom::Crd, 2)
+    );
+    let listed: Vec<&str> = read
+        .listed
+        .iter()
+        .map(|&id| text(cluster.kinds.get(id).kind))
+        .collect();
+    assert_eq!(listed, ["ConfigMap", "Pod", "Thing", "CustomResourceDefinition"]);
+    let notes: Vec<String> = read
+        .dump
+        .notes
+        .iter()
+        .map(|note| describe_note(note, cluster, Lang::En))
+        .collect();
+    assert!(
+        notes
+            .iter()
+            .any(|note| note.contains("secrets") && note.contains("403")),
+        "{notes:?}"
+    );
+    assert!(
+        notes.iter().any(|note| note.contains("broken.example.com/v1")),
+        "{notes:?}"
+    );
+    assert!(notes.iter().any(|note| note.contains("Events")), "{notes:?}");
+    assert!(matches!(
+        cluster.discovery_failure,
+        Some(DiscoveryFailure::Groups(_))
+    ));
+    // A built-in kind that discovery does not list is not served.
+    let (group, kind) = (
+        cluster.names.find("apps").unwrap(),
+        cluster.names.find("Deployment").unwrap(),
+    );
+    let deployment = cluster.kinds.of_group(group, kind).unwrap();
+    assert!(!cluster.kinds.get(deployment).is_served());
+}
+
+#[test]
+fn legacy_discovery_requests_each_group_version() {
+    let mut requested = Vec::new();
+    let read = read(LiveOptions::default(), |path, _| {
+        requested.push(path.to_owned());
+        match path {
+            "/version" => response(200, r#"{"major":"1","minor":"29","gitVersion":"v1.29.0"}"#),
+            "/api" => response(200, r#"{"kind":"APIVersions","versions":["v1"]}"#),
+            "/apis" => response(
+                200,
+                r#"{"kind":"APIGroupList","groups":[{"versions":[{"groupVersion":"apps/v1"}]},{"versions":[{"groupVersion":"x.io/v1"}]}]}"#,
+            ),
+            "/api/v1" => response(
+                200,
+                r#"{"groupVersion":"v1","resources":[{"name":"pods","namespaced":true,"kind":"Pod","verbs":["list","delete"]}]}"#,
+            ),
+            "/apis/apps/v1" => response(200, r#"{"groupVersion":"apps/v1","resources":[]}"#),
+            "/apis/x.io/v1" => response(503, "service unavailable"),
+            _ => items("", ""),
+        }
+    })
+    .unwrap();
+    assert_eq!(
+        requested.last().map(String::as_str),
+        Some("/api/v1/pods?limit=500")
+    );
+    assert!(read.dump.notes.contains(&Note::NotRead {
+        what: "x.io/v1".into(),
+        why: NotListed::Status(503)
+    }));
+}
+
+#[test]
+fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
+    let mut plain = Vec::new();
+    let options = LiveOptions {
+        facts: true,
+        ..LiveOptions::default()
+    };
+    let read = read(options, |path, accept| {
+        if accept == PLAIN_JSON && path.contains("limit=") {
+            plain.push(path.to_owned());
+            return response(
+                200,
+                r#"{"kind":"PodList","apiVersion":"v1","metadata":{},"items":[
+                    {"metadata":{"name":"p","namespace":"n","uid":"3"},"spec":{"nodeName":"n1","terminationGracePeriodSeconds":5},"status":{"phase":"Running"}}]}"#,
+            );
+        }
+        serve(path)
+    })
+    .unwrap();
+    assert_eq!(plain, ["/api/v1/pods?limit=200"]);
+    let pod = read.dump.objects.iter().find_map(|object| match &object.facts {
+        Facts::Pod(pod) => Some(pod),
+        _ => None,
+    });
+    assert_eq!(pod.map(|pod| pod.termination_grace_period_s), Some(5));
+}
+
+#[test]
+fn version_and_discovery_failures_are_classified() {
+    let error = |reply: Reply| read(LiveOptions::default(), |_, _| reply.clone()).err();
+    assert_eq!(error(response(200, "<!doctype html>")), Some(LiveError::NoApi));
+    assert_eq!(error(response(404, "")), Some(LiveError::NoApi));
+    assert_eq!(error(response(401, "")), Some(LiveError::Refused(401)));
+    assert_eq!(error(Reply::Unreachable), Some(LiveError::Unreachable));
+    let forbidden = read(LiveOptions::default(), |path, _| match path {
+        "/version" => response(200, VERSION),
+        _ => response(403, ""),
+    });
+    assert_eq!(forbidden.err(), Some(LiveError::Refused(403)));
+}
+
+fn throttled() -> Reply {
+    Reply::Answer {
+        status: 429,
+        retry_after_s: Some(1),
+        body: Vec::new(),
+    }
+}
+
+#[test]
+fn every_request_is_retried_ten_times() {
+    let mut reader = LiveReader::new(LiveOptions::default());
+    let mut paths = Vec::new();
+    while let Some(Request {
+        ticket,
+        path,
+        delay_ms,
+        ..
+    }) = reader.request()
+    {
+        let retries = paths.iter().filter(|earlier| **earlier == path).count();
+        assert_eq!(delay_ms, if retries == 0 { 0 } else { 1_000 });
+        let reply = if retries < 10 { throttled() } else { serve(&path) };
+        reader.handle_reply(ticket, reply).unwrap();
+        paths.push(path);
+    }
+    let undisturbed = read(LiveOptions::default(), |path, _| serve(path)).unwrap();
+    let retried = reader.finish();
+    assert_eq!(retried.dump.objects.len(), 4);
+    assert_eq!(retried.dump.notes, undisturbed.dump.notes);
+}
+
+#[test]
+fn a_server_that_stays_busy_is_not_reported_as_no_api() {
+    for (reply, error) in [
+        (throttled(), LiveError::Refused(429)),
+        (response(503, ""), LiveError::Unreachable),
+    ] {
+        for busy_prefix in ["/version", "/api"] {
+            let result = read(LiveOptions::default(), |path, _| {
+                if path.starts_with(busy_prefix) {
+                    reply.clone()
+                } else {
+                    serve(path)
+                }
+            });
+            assert_eq!(result.err(), Some(error), "{busy_prefix}");
+        }
+    }
+}
+
+#[test]
+fn the_emulated_version_is_simulated_and_reported() {
+    let version =
+        r#"{"major":"1","minor":"35","emulationMajor":"1","emulationMinor":"32","gitVersion":"v1.35.0"}"#;
+    let read = read(LiveOptions::default(), |path, _| match path {
+        "/version" => response(200, version),
+        _ => serve(path),
+    })
+    .unwrap();
+    assert_eq!(read.cluster.minor, 32);
+    assert!(read.dump.notes.contains(&Note::OtherVersion {
+        server: "v1.35.0".into(),
+        simulated: 32
+    }));
+}
+
+#[test]
+fn exceeding_the_object_limit_is_an_error() {
+    let options = LiveOptions {
+        limits: Limits::default().with(Limit::Objects, 2),
+        ..LiveOptions::default()
+    };
+    let error = read(options, |path, _| serve(path));
+    assert_eq!(error.err(), Some(LiveError::Limit(Limit::Objects, 2)));
+}

@@ -1,0 +1,16 @@
+/// A GET request for the caller to send.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Request {
+    /// Pass this to [`LiveReader::handle_reply`](super::LiveReader::handle_reply) with the response.
+    pub ticket: RequestId,
+    /// Path and query on the page's own origin.
+    pub path: String,
+    /// The Accept header.
+    pub accept: &'static str,
+    /// How long to wait before sending the request, in milliseconds.
+    pub delay_ms: u32,
+}
+
+/// Matches a response to its [`Request`].
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct RequestId(pub(super) u32);
