@@ -4,27 +4,26 @@ use crate::json::to_json;
 use kubeloupe_core::sorted::{SortedMap, SortedSet};
 use serde::Serialize;
 
-/// What tells a real graph from the simulated one.
+/// The differences between a real garbage collector's graph and the simulated one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct GraphDiff {
-    /// The differences: nodes by uid, then edges.
+    /// Node differences sorted by uid, followed by edge differences.
     pub differences: Vec<Difference>,
-    /// Edges to a missing owner that stand for an edge of the simulated graph, by the mistake of the real dump.
+    /// The number of real edges that matched a simulated edge only after correcting for the upstream bug described at
+    /// [`DotEdge::is_doubtful`](super::DotEdge).
     pub edges_put_right: usize,
-    /// Nodes of the real graph.
+    /// The number of nodes in the real graph.
     pub nodes: usize,
-    /// Edges of the real graph.
+    /// The number of edges in the real graph.
     pub edges: usize,
 }
 
-/// One difference.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "type", rename_all = "camelCase")]
 pub enum Difference {
     /// A node that the simulated graph lacks.
     ExtraNode {
-        /// uid.
         uid: String,
         /// `Kind namespace/name`.
         #[serde(rename = "ref")]
@@ -32,31 +31,25 @@ pub enum Difference {
     },
     /// A node that only the simulated graph has.
     MissingNode {
-        /// uid.
         uid: String,
         /// `Kind namespace/name`.
         #[serde(rename = "ref")]
         reference: String,
     },
-    /// One uid, two coordinates.
+    /// The nodes with this uid differ in apiVersion, kind, namespace or name.
     Coordinates {
-        /// uid.
         uid: String,
-        /// Those of the real graph.
         real: String,
-        /// Those of the simulated one.
         simulated: String,
     },
-    /// A flag that stands differently.
+    /// A flag differs between the graphs.
     Flag {
-        /// uid.
         uid: String,
         /// `Kind namespace/name`.
         #[serde(rename = "ref")]
         reference: String,
-        /// Which.
         flag: Flag,
-        /// How it stands in the real graph.
+        /// Its value in the real graph.
         real: bool,
     },
     /// An edge that the simulated graph lacks.
@@ -75,22 +68,22 @@ pub enum Difference {
     },
 }
 
-/// The flags of a node, as the dump calls them.
+/// The boolean attributes of a node in the DOT dump.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Flag {
-    /// The graph has no node of it.
+    /// The node stands for an owner that is not in the graph.
     Missing,
-    /// It is being deleted.
+    /// The object has a `deletionTimestamp`.
     BeingDeleted,
-    /// It waits for its dependents.
+    /// The object is waiting for its dependents to be deleted.
     DeletingDependents,
-    /// Nobody has observed it.
+    /// The object is referenced as an owner but has not been observed.
     Virtual,
 }
 
 impl Flag {
-    fn word(self) -> &'static str {
+    fn as_str(self) -> &'static str {
         match self {
             Flag::Missing => "missing",
             Flag::BeingDeleted => "beingDeleted",
@@ -125,25 +118,25 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             .collect()
     };
     let (found, expected) = (ends(real), ends(simulated));
-    let mut lacking: SortedSet<&(String, String)> = expected.difference(&found).collect();
-    // The dependents of a missing owner, for which an edge to it may have been meant: another one, or one that names
-    // itself as its owner.
+    let mut unmatched: SortedSet<&(String, String)> = expected.difference(&found).collect();
+    // Because of the upstream bug, an edge to a missing owner may really lead to any dependent of that owner, including
+    // the edge's own source.
     let mut dependents: SortedMap<&str, Vec<&str>> = SortedMap::new();
     let is_missing = |uid: &String| real.vertices.get(uid).is_none_or(|owner| owner.is_missing);
     for edge in real.edges.iter().filter(|edge| is_missing(&edge.owner)) {
         dependents.entry(&edge.owner).or_default().push(&edge.dependent);
     }
-    let mut put_right = 0;
+    let mut corrected = 0;
     for edge in &real.edges {
         let pair = (edge.dependent.clone(), edge.owner.clone());
-        if let Some(meant) = dependents.get(edge.owner.as_str()) {
-            // One edge may stand for several, since a strict digraph has no two of the same ends.
-            let before = lacking.len();
-            lacking.retain(|(dependent, owner)| {
-                *dependent != edge.dependent || !meant.contains(&owner.as_str())
+        if let Some(candidates) = dependents.get(edge.owner.as_str()) {
+            // One edge may stand for several, because a strict digraph merges edges with the same ends.
+            let before = unmatched.len();
+            unmatched.retain(|(dependent, owner)| {
+                *dependent != edge.dependent || !candidates.contains(&owner.as_str())
             });
-            put_right += before - lacking.len();
-            if lacking.len() < before {
+            corrected += before - unmatched.len();
+            if unmatched.len() < before {
                 continue;
             }
         }
@@ -153,7 +146,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
         }
     }
     differences.extend(
-        lacking
+        unmatched
             .into_iter()
             .map(|(dependent, owner)| Difference::MissingEdge {
                 dependent: dependent.clone(),
@@ -162,7 +155,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     );
     GraphDiff {
         differences,
-        edges_put_right: put_right,
+        edges_put_right: corrected,
         nodes: real.vertices.len(),
         edges: real.edges.len(),
     }
@@ -209,12 +202,12 @@ impl GraphDiff {
         self.differences.is_empty()
     }
 
-    /// One JSON document in one line.
+    /// Serializes the differences as one line of JSON.
     pub fn to_json(&self) -> String {
         to_json(self)
     }
 
-    /// For people: one difference a line.
+    /// Formats the differences as text, one per line.
     pub fn text(&self, lang: Lang) -> String {
         let mut lines: Vec<String> = self
             .differences
@@ -242,9 +235,9 @@ impl GraphDiff {
                     ..
                 } => {
                     if *real {
-                        tr!(lang, graph_flag_set, object = reference, flag = flag.word())
+                        tr!(lang, graph_flag_set, object = reference, flag = flag.as_str())
                     } else {
-                        tr!(lang, graph_flag_not_set, object = reference, flag = flag.word())
+                        tr!(lang, graph_flag_not_set, object = reference, flag = flag.as_str())
                     }
                 }
                 Difference::ExtraEdge { dependent, owner } => {

@@ -3,54 +3,53 @@ use kubeloupe_core::object::Names;
 use kubeloupe_core::sorted::SortedMap;
 use kubeloupe_core::sorted::{dedup, sort, sort_by};
 
-/// A picture of the collector's graph.
+/// The garbage collector's graph, as its debug endpoint prints it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DotGraph {
-    /// Its nodes, by uid.
+    /// The nodes, by uid.
     pub vertices: SortedMap<String, DotVertex>,
-    /// Its edges, from a dependent to an owner, in the order of both uids.
+    /// The edges from dependents to owners, sorted by both uids.
     pub edges: Vec<DotEdge>,
-    /// How many nodes were printed more than once: owners that are missing are, by mistake.
+    /// The number of repeated node definitions. Upstream prints a missing owner once for each of its dependents.
     pub repeated: usize,
 }
 
-/// One node.
+/// A node of a [`DotGraph`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DotVertex {
     /// `group/version`, or the version alone in the core group.
     pub api_version: String,
-    /// Kind.
     pub kind: String,
-    /// Namespace; empty for cluster-scoped objects, and for owners that are missing.
+    /// Empty for cluster-scoped objects and missing owners.
     pub namespace: String,
-    /// Name.
     pub name: String,
-    /// An owner that the graph has no node of.
+    /// The node stands for an owner that is not in the graph.
     pub is_missing: bool,
-    /// It is being deleted.
+    /// The object has a `deletionTimestamp`.
     pub being_deleted: bool,
-    /// It waits for its dependents.
+    /// The object is waiting for its dependents to be deleted.
     pub deleting_dependents: bool,
-    /// Nobody has observed it.
+    /// The object is referenced as an owner but has not been observed.
     pub is_virtual: bool,
 }
 
-/// One edge.
+/// An owner reference in a [`DotGraph`].
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct DotEdge {
     /// uid of the dependent.
     pub dependent: String,
     /// uid of the owner.
     pub owner: String,
-    /// Whether it may be meant for another dependent of the same missing owner, as the real dump confuses them.
+    /// Whether the edge may point to the wrong owner. Upstream indexes a missing owner under its dependent's uid, so an
+    /// edge to that dependent can be drawn to the missing owner instead (GC-62).
     pub is_doubtful: bool,
 }
 
 impl DotGraph {
-    /// What a dump of these nodes shows, without the mistake.
+    /// Builds the graph that a dump of `nodes` shows, without upstream's misdirected edges.
     pub fn of(names: &Names, nodes: &[DotNode]) -> Self {
         let mut graph = DotGraph::default();
-        // An owner that is missing is called what the first of its dependents calls it.
+        // A missing owner takes its kind and name from the reference of its first dependent.
         let mut nodes: Vec<&DotNode> = nodes.iter().collect();
         sort_by(&mut nodes, |left, right| {
             names.compare(left.identity.uid, right.identity.uid)
@@ -97,9 +96,8 @@ impl DotGraph {
         graph
     }
 
-    /// Sorts the edges, and marks those that the mistake of the real dump may have led astray: with an owner missing, an
-    /// edge to one of its other dependents is drawn to the owner.
-    pub(super) fn settle(&mut self) {
+    /// Sorts and deduplicates the edges, and sets [`DotEdge::is_doubtful`].
+    pub(super) fn normalize_edges(&mut self) {
         sort(&mut self.edges);
         dedup(&mut self.edges);
         let mut dependents: SortedMap<&str, u32> = SortedMap::new();
@@ -121,7 +119,7 @@ impl DotGraph {
 }
 
 impl DotVertex {
-    /// `Kind namespace/name`, as references are written.
+    /// Formats the node as `Kind namespace/name`.
     pub fn reference(&self) -> String {
         if self.namespace.is_empty() {
             format!("{} {}", self.kind, self.name)

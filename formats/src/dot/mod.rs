@@ -1,4 +1,4 @@
-//! The collector's graph as DOT (GC-62): what its debug endpoint prints, read, compared, and turned into objects.
+//! Reads and compares the DOT output of the garbage collector's debug endpoint (GC-62).
 
 mod diff;
 mod graph;

@@ -4,14 +4,13 @@ use crate::error::LoadError;
 use crate::limits::{Limit, Limits};
 use kubeloupe_core::sorted::SortedMap;
 
-/// Reads what the collector's debug endpoint printed, or another digraph whose nodes have the same attributes. Messages
-/// call the text `source`.
+/// Parses the output of the garbage collector's debug endpoint, or another digraph with the same node attributes.
 ///
-/// Errors name line and column; nothing is read of a text that is broken.
+/// `source` is the name used in errors, which also have the line and column.
 pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadError> {
     let mut reader = Reader {
         tokens: Tokens::new(source, text, limits),
-        ahead: None,
+        peeked: None,
         nodes: limits.get(Limit::Objects),
         edges: limits.get(Limit::Objects).saturating_mul(8),
         graph: DotGraph::default(),
@@ -22,7 +21,7 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     if let Some((at, _)) = reader.take()? {
         return Err(reader
             .tokens
-            .wrong(at, "unexpected text after the graph".to_owned()));
+            .syntax_error(at, "unexpected text after the graph".to_owned()));
     }
     let Reader {
         mut graph,
@@ -39,7 +38,7 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     }
     for uid in graph.edges.iter().flat_map(|edge| [&edge.dependent, &edge.owner]) {
         if !graph.vertices.contains_key(uid) {
-            // An edge makes its ends, of which nothing else is known.
+            // An edge implicitly declares its ends.
             let unknown = DotVertex {
                 is_missing: true,
                 ..DotVertex::default()
@@ -47,30 +46,30 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
             graph.vertices.insert(uid.clone(), unknown);
         }
     }
-    graph.settle();
+    graph.normalize_edges();
     let max_owners = limits.get(Limit::OwnerReferences);
     let mut by_dependent = graph
         .edges
         .chunk_by(|left, right| left.dependent == right.dependent);
     if by_dependent.any(|edges| edges.len() as u64 > max_owners) {
-        return Err(tokens.over(0, Limit::OwnerReferences, max_owners));
+        return Err(tokens.limit_error(0, Limit::OwnerReferences, max_owners));
     }
     Ok(graph)
 }
 
 struct Reader<'t> {
     tokens: Tokens<'t>,
-    ahead: Option<(usize, Token)>,
+    peeked: Option<(usize, Token)>,
     nodes: u64,
     edges: u64,
     graph: DotGraph,
-    /// The uids of nodes that the text calls otherwise.
+    /// Maps node ids to uids where the two differ.
     uids: SortedMap<String, String>,
 }
 
 impl Reader<'_> {
     fn take(&mut self) -> Result<Option<(usize, Token)>, LoadError> {
-        match self.ahead.take() {
+        match self.peeked.take() {
             Some(token) => Ok(Some(token)),
             None => self.tokens.next(),
         }
@@ -83,48 +82,50 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether the mark is next; it is taken then.
-    fn takes(&mut self, mark: &Token) -> Result<bool, LoadError> {
+    /// Consumes the next token if it equals `token`, and returns whether it did.
+    fn consume_if(&mut self, mark: &Token) -> Result<bool, LoadError> {
         let next = self.take()?;
         if next.as_ref().is_some_and(|(_, token)| token == mark) {
             return Ok(true);
         }
-        self.ahead = next;
+        self.peeked = next;
         Ok(false)
     }
 
-    /// `strict digraph full {`
+    /// Reads a header such as `strict digraph full {`.
     fn header(&mut self) -> Result<(), LoadError> {
         let mut seen = false;
         loop {
             match self.expect()? {
-                (_, Token::Mark('{')) if seen => return Ok(()),
+                (_, Token::Punctuation('{')) if seen => return Ok(()),
                 (_, Token::Text(word)) if seen || word == "strict" => {
                     seen |= word == "digraph";
                 }
                 (_, Token::Text(word)) if word == "digraph" => seen = true,
-                (at, _) => return Err(self.tokens.wrong(at, "expected a digraph".to_owned())),
+                (at, _) => return Err(self.tokens.syntax_error(at, "expected a digraph".to_owned())),
             }
         }
     }
 
-    /// One statement; `false` at the closing brace.
+    /// Reads one statement. Returns `false` at the closing brace.
     fn statement(&mut self) -> Result<bool, LoadError> {
         let (at, id) = match self.expect()? {
-            (_, Token::Mark('}')) => return Ok(false),
-            (_, Token::Mark(';')) => return Ok(true),
+            (_, Token::Punctuation('}')) => return Ok(false),
+            (_, Token::Punctuation(';')) => return Ok(true),
             (at, Token::Text(id)) => (at, id),
-            (at, _) => return Err(self.tokens.wrong(at, "expected a node".to_owned())),
+            (at, _) => return Err(self.tokens.syntax_error(at, "expected a node".to_owned())),
         };
         if id == "subgraph" {
-            return Err(self.tokens.wrong(at, "subgraphs are not supported".to_owned()));
+            return Err(self
+                .tokens
+                .syntax_error(at, "subgraphs are not supported".to_owned()));
         }
-        if self.takes(&Token::Mark('='))? {
+        if self.consume_if(&Token::Punctuation('='))? {
             self.text()?;
             return Ok(true);
         }
         let mut ends = vec![id];
-        while self.takes(&Token::Arrow)? {
+        while self.consume_if(&Token::Arrow)? {
             ends.push(self.text()?);
         }
         let attributes = self.attributes()?;
@@ -136,7 +137,7 @@ impl Reader<'_> {
         }
         for pair in ends.windows(2) {
             if self.graph.edges.len() as u64 >= self.edges {
-                return Err(self.tokens.over(at, Limit::Objects, self.edges));
+                return Err(self.tokens.limit_error(at, Limit::Objects, self.edges));
             }
             self.graph.edges.push(DotEdge {
                 dependent: pair[0].clone(),
@@ -150,26 +151,28 @@ impl Reader<'_> {
     fn text(&mut self) -> Result<String, LoadError> {
         match self.expect()? {
             (_, Token::Text(text)) => Ok(text),
-            (at, _) => Err(self.tokens.wrong(at, "expected a name".to_owned())),
+            (at, _) => Err(self.tokens.syntax_error(at, "expected a name".to_owned())),
         }
     }
 
-    /// `[key=value …]`, perhaps with commas or semicolons between, perhaps several times, perhaps not at all.
+    /// Reads any number of `[key=value …]` lists, with optional commas or semicolons between attributes.
     fn attributes(&mut self) -> Result<SortedMap<String, String>, LoadError> {
         let mut attributes = SortedMap::new();
-        while self.takes(&Token::Mark('['))? {
+        while self.consume_if(&Token::Punctuation('['))? {
             loop {
                 match self.expect()? {
-                    (_, Token::Mark(']')) => break,
-                    (_, Token::Mark(',' | ';')) => {}
+                    (_, Token::Punctuation(']')) => break,
+                    (_, Token::Punctuation(',' | ';')) => {}
                     (at, Token::Text(key)) => {
-                        if self.expect()?.1 != Token::Mark('=') {
-                            return Err(self.tokens.wrong(at, format!("attribute {key} has no value")));
+                        if self.expect()?.1 != Token::Punctuation('=') {
+                            return Err(self
+                                .tokens
+                                .syntax_error(at, format!("attribute {key} has no value")));
                         }
                         let value = self.text()?;
                         attributes.insert(key, value);
                     }
-                    (at, _) => return Err(self.tokens.wrong(at, "expected an attribute".to_owned())),
+                    (at, _) => return Err(self.tokens.syntax_error(at, "expected an attribute".to_owned())),
                 }
             }
         }
@@ -206,7 +209,7 @@ impl Reader<'_> {
             _ => id,
         };
         match self.graph.vertices.get(&uid) {
-            // A node that is there is not missing, whatever the dump says a second time.
+            // A definition of the real node takes precedence over one that marks it as missing.
             Some(_) => {
                 self.graph.repeated += 1;
                 if !vertex.is_missing {
@@ -214,7 +217,7 @@ impl Reader<'_> {
                 }
             }
             None if self.graph.vertices.len() as u64 >= self.nodes => {
-                return Err(self.tokens.over(at, Limit::Objects, self.nodes));
+                return Err(self.tokens.limit_error(at, Limit::Objects, self.nodes));
             }
             None => {
                 self.graph.vertices.insert(uid, vertex);

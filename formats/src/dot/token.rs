@@ -1,23 +1,22 @@
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 
-/// A piece of DOT.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Token {
-    /// A word, or what is in quotes.
+    /// An identifier or a quoted string.
     Text(String),
     /// `->`
     Arrow,
     /// One of `{}[]=;,`
-    Mark(char),
+    Punctuation(char),
 }
 
-/// Cuts a text into pieces.
+/// A tokenizer for DOT.
 pub(super) struct Tokens<'t> {
     source: &'t str,
     text: &'t str,
     at: usize,
-    longest: u64,
+    max_length: u64,
 }
 
 impl<'t> Tokens<'t> {
@@ -26,11 +25,11 @@ impl<'t> Tokens<'t> {
             source,
             text,
             at: 0,
-            longest: limits.get(Limit::MessageBytes),
+            max_length: limits.get(Limit::MessageBytes),
         }
     }
 
-    /// The next piece with the place where it begins; `None` at the end.
+    /// The next token and its byte offset, or `None` at the end.
     pub(super) fn next(&mut self) -> Result<Option<(usize, Token)>, LoadError> {
         self.skip();
         let begin = self.at;
@@ -41,27 +40,29 @@ impl<'t> Tokens<'t> {
         let token = match first {
             '{' | '}' | '[' | ']' | '=' | ';' | ',' => {
                 self.at += 1;
-                Token::Mark(first)
+                Token::Punctuation(first)
             }
             '"' => Token::Text(self.quoted()?),
             '-' if rest.starts_with("->") => {
                 self.at += 2;
                 Token::Arrow
             }
-            _ if is_word(first) => {
-                let length = rest.find(|character| !is_word(character)).unwrap_or(rest.len());
-                // A word may hold dashes, but not those of an arrow.
+            _ if is_identifier_char(first) => {
+                let length = rest
+                    .find(|character| !is_identifier_char(character))
+                    .unwrap_or(rest.len());
+                // An identifier may contain dashes, but ends before an arrow.
                 let length = rest[..length].find("->").unwrap_or(length);
                 self.at += length;
-                self.check(begin, length)?;
+                self.check_length(begin, length)?;
                 Token::Text(rest[..length].to_owned())
             }
-            other => return Err(self.wrong(begin, format!("unexpected character {other:?}"))),
+            other => return Err(self.syntax_error(begin, format!("unexpected character {other:?}"))),
         };
         Ok(Some((begin, token)))
     }
 
-    /// Spaces and comments.
+    /// Skips whitespace and comments.
     fn skip(&mut self) {
         loop {
             let rest = self.text[self.at..].trim_start();
@@ -77,19 +78,19 @@ impl<'t> Tokens<'t> {
         }
     }
 
-    /// What is in quotes, as Go writes it; a backslash that means nothing to Go stays, as in DOT.
+    /// Reads a quoted string with Go's escapes. An unknown escape keeps its backslash, as in DOT.
     fn quoted(&mut self) -> Result<String, LoadError> {
         let begin = self.at;
         let mut text = String::new();
         let mut characters = self.text[begin + 1..].char_indices();
         while let Some((at, character)) = characters.next() {
-            if text.len() as u64 > self.longest {
+            if text.len() as u64 > self.max_length {
                 break;
             }
             let escaped = match character {
                 '"' => {
                     self.at = begin + 1 + at + 1;
-                    self.check(begin, text.len())?;
+                    self.check_length(begin, text.len())?;
                     return Ok(text);
                 }
                 '\\' => characters.next().map(|(_, escaped)| escaped),
@@ -122,12 +123,12 @@ impl<'t> Tokens<'t> {
                 let code: String = characters.by_ref().take(digits).map(|(_, digit)| digit).collect();
                 let Ok(number) = u32::from_str_radix(&code, 16) else {
                     let at = begin + 1 + at;
-                    return Err(self.wrong(
+                    return Err(self.syntax_error(
                         at,
                         format!("\\{escaped} must be followed by {digits} hexadecimal digits"),
                     ));
                 };
-                // A lone byte above 127 is none of UTF-8.
+                // A single byte above 127 is not valid UTF-8.
                 let is_byte = escaped == 'x' && number > 0x7f;
                 let character = char::from_u32(number).filter(|_| !is_byte);
                 text.push(character.unwrap_or(char::REPLACEMENT_CHARACTER));
@@ -136,17 +137,17 @@ impl<'t> Tokens<'t> {
                 text.push(escaped);
             }
         }
-        self.check(begin, text.len())?;
+        self.check_length(begin, text.len())?;
         Err(LoadError::of_document(self.place(begin), Problem::Truncated))
     }
 
-    fn check(&self, begin: usize, length: usize) -> Result<(), LoadError> {
-        if length as u64 <= self.longest {
+    fn check_length(&self, begin: usize, length: usize) -> Result<(), LoadError> {
+        if length as u64 <= self.max_length {
             return Ok(());
         }
         let problem = Problem::Limit {
             limit: Limit::MessageBytes,
-            value: self.longest,
+            value: self.max_length,
         };
         Err(LoadError::of_document(self.place(begin), problem))
     }
@@ -155,11 +156,11 @@ impl<'t> Tokens<'t> {
         LoadError::of_document(self.place(self.text.len()), Problem::Truncated)
     }
 
-    pub(super) fn wrong(&self, at: usize, what: String) -> LoadError {
-        LoadError::of_document(self.place(at), Problem::Syntax(what))
+    pub(super) fn syntax_error(&self, at: usize, message: String) -> LoadError {
+        LoadError::of_document(self.place(at), Problem::Syntax(message))
     }
 
-    pub(super) fn over(&self, at: usize, limit: Limit, value: u64) -> LoadError {
+    pub(super) fn limit_error(&self, at: usize, limit: Limit, value: u64) -> LoadError {
         LoadError::of_document(self.place(at), Problem::Limit { limit, value })
     }
 
@@ -178,6 +179,6 @@ impl<'t> Tokens<'t> {
     }
 }
 
-fn is_word(character: char) -> bool {
+fn is_identifier_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || matches!(character, '_' | '.' | '-') || !character.is_ascii()
 }
