@@ -22,7 +22,7 @@ pub(super) const UNREAD_KEYS: &[&str] = &[
 pub(super) struct Filter {
     children: Vec<(&'static str, Filter)>,
     presence_only: bool,
-    /// Not a reason to keep the array element that it is in.
+    /// This field alone does not cause the enclosing array element to be kept.
     incidental: bool,
 }
 

@@ -1,18 +1,20 @@
-use super::document::Open;
+//! Accumulates the drafts and notes of all sources while they are parsed.
+
+use super::document::PartialDocument;
 use super::dot_objects;
 use super::draft::{Draft, Origin};
 use super::note::{Note, Skipped};
 use super::pages::Page;
-use super::remarks::SourceRemarks;
+use super::source_notes::SourceNotes;
 use super::watch::{self, WatchEvent};
 use crate::dot;
 use crate::error::{LoadError, Place};
 use crate::input::Checkpoint;
-use crate::input::source::PassedOver;
+use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 
-/// What was read so far.
+/// Everything read so far. It is unrelated to the garbage collector.
 #[derive(Default)]
 pub(crate) struct Collector {
     pub(crate) drafts: Vec<Draft>,
@@ -20,44 +22,44 @@ pub(crate) struct Collector {
     /// Whether objects that share a uid are merged or separated. A scenario can share uids on purpose.
     pub(crate) repairs_uids: bool,
     pub(super) graphs: Vec<Graph>,
-    /// The document that is being read, where that goes member by member.
-    pub(super) open: Option<Open>,
-    /// How many Nodes there are, where what they say is kept.
+    /// The current document, if it is being read field by field.
+    pub(super) open: Option<PartialDocument>,
+    /// The number of Nodes read. It is only counted if [`Options::nodes`](super::Options::nodes) is set.
     pub(super) nodes: usize,
     pub(super) sources: Vec<String>,
-    pub(super) source: SourceRemarks,
+    pub(super) source: SourceNotes,
     pub(super) pages: Vec<Page>,
     /// The watch events, each with the index of its object.
     pub(crate) watch_events: Vec<(usize, WatchEvent)>,
     document: u32,
-    /// The newest moment that anything mentions, in nanoseconds since 1970.
+    /// The newest timestamp in the input, in nanoseconds since 1970.
     pub(crate) newest: Option<i64>,
-    /// How many lists there were, if empty ones.
+    /// The number of lists read, including empty ones.
     lists: u64,
-    /// How many things were left out, and how many of them are not listed.
+    /// The number of skipped values, and how many of them have no note of their own.
     skipped: u64,
     more_skipped: u64,
-    /// Files that were not looked into: why, the first, how many.
-    passed_over: Vec<(PassedOver, String, u64)>,
-    /// From which note and draft on lines may be missing.
-    placed: (usize, usize),
+    /// For each reason to skip a file: the first such file, and the count.
+    skipped_files: Vec<(FileSkipReason, String, u64)>,
+    /// The numbers of notes and drafts that are known not to need a line number.
+    located: (usize, usize),
 }
 
-/// The collector's own picture of its graph, as it was found in a source.
+/// A dump of the garbage collector's graph that was found in a source.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Graph {
-    /// The source.
+    /// The name of the source.
     pub source: String,
-    /// Its text, in DOT.
+    /// The graph in DOT format.
     pub text: Vec<u8>,
 }
 
-/// More things that are no objects are not listed one by one.
-const LISTED_SKIPPED: u64 = 1_000;
+/// How many skipped values get a note of their own. Further ones are only counted.
+const MAX_SKIPPED_NOTES: u64 = 1_000;
 
 impl Collector {
-    /// Makes objects of the pictures of the collector's graph, if there is nothing else to make objects of: beside
-    /// objects a picture is only there to be compared.
+    /// Creates drafts from the garbage collector's graphs if the input has no objects. Otherwise the graphs are only
+    /// kept for comparison.
     pub(super) fn take_from_graphs(&mut self, names: &mut Names, limits: &Limits) -> Result<(), LoadError> {
         if !self.drafts.is_empty() {
             return Ok(());
@@ -73,8 +75,8 @@ impl Collector {
 
     pub(crate) fn begin_source(&mut self, name: &str) {
         self.sources.push(name.to_owned());
-        self.placed = (self.notes.len(), self.drafts.len());
-        self.source = SourceRemarks::default();
+        self.located = (self.notes.len(), self.drafts.len());
+        self.source = SourceNotes::default();
         self.document = 0;
         self.open = None;
     }
@@ -105,7 +107,7 @@ impl Collector {
         self.lists = checkpoint.lists;
         self.pages.truncate(checkpoint.pages);
         self.notes.truncate(checkpoint.notes);
-        self.placed.0 = self.placed.0.min(checkpoint.notes);
+        self.located.0 = self.located.0.min(checkpoint.notes);
         self.skipped = checkpoint.skipped;
         self.more_skipped = checkpoint.more_skipped;
         self.newest = checkpoint.newest;
@@ -121,7 +123,7 @@ impl Collector {
         if self.watch_events.is_empty() {
             return;
         }
-        let key = |one: &Draft| (one.kind, one.meta.namespace, one.meta.name, one.meta.uid);
+        let key = |draft: &Draft| (draft.kind, draft.meta.namespace, draft.meta.name, draft.meta.uid);
         let keys: Vec<_> = self.drafts.iter().map(key).collect();
         let mut remains = watch::remaining(&keys, &std::mem::take(&mut self.watch_events)).into_iter();
         self.drafts.retain(|_| remains.next() == Some(true));
@@ -135,12 +137,12 @@ impl Collector {
         self.lists += 1;
     }
 
-    /// Whether there was a list, if an empty one.
+    /// Whether a list was read, even an empty one.
     pub(crate) fn has_list(&self) -> bool {
         self.lists > 0
     }
 
-    /// Whether anything of Kubernetes was read after `start`.
+    /// Whether a list, an object or a graph was read after `start`.
     pub(super) fn found_since(&self, start: &Checkpoint) -> bool {
         self.lists > start.lists || self.drafts.len() > start.objects || self.graphs.len() > start.graphs
     }
@@ -171,7 +173,7 @@ impl Collector {
 
     pub(super) fn skip(&mut self, origin: Origin, why: Skipped) {
         self.skipped += 1;
-        if self.skipped > LISTED_SKIPPED {
+        if self.skipped > MAX_SKIPPED_NOTES {
             self.more_skipped += 1;
             return;
         }
@@ -183,61 +185,61 @@ impl Collector {
         });
     }
 
-    /// Takes back what was left out since there were `notes` notes: it was in something that is left out as a whole.
-    pub(super) fn unskip(&mut self, notes: usize) {
+    /// Removes the [`Note::Skipped`] entries from index `notes` on, because their parent value is skipped as a whole.
+    pub(super) fn remove_skipped_notes(&mut self, notes: usize) {
         let is_skipped = |note: &&Note| matches!(note, Note::Skipped { .. });
         self.skipped -= self.notes.iter().skip(notes).filter(is_skipped).count() as u64;
         let later = self.notes.split_off(notes);
         self.notes
             .extend(later.into_iter().filter(|note| !is_skipped(&note)));
-        self.placed.0 = self.placed.0.min(notes);
+        self.located.0 = self.located.0.min(notes);
     }
 
-    /// Forgets the drafts since there were `drafts`: they were in something that is no list.
+    /// Removes the drafts from index `drafts` on, with their watch events.
     pub(super) fn drop_drafts(&mut self, drafts: usize) {
         self.drafts.truncate(drafts);
         while self.watch_events.pop_if(|(index, _)| *index >= drafts).is_some() {}
-        self.placed.1 = self.placed.1.min(drafts);
+        self.located.1 = self.located.1.min(drafts);
     }
 
-    /// A file that was not looked into.
-    pub(crate) fn pass_over(&mut self, name: String, why: PassedOver) {
-        match self.passed_over.iter_mut().find(|(known, ..)| *known == why) {
+    /// Counts a file that was not opened.
+    pub(crate) fn pass_over(&mut self, name: String, why: FileSkipReason) {
+        match self.skipped_files.iter_mut().find(|(known, ..)| *known == why) {
             Some((.., count)) => *count += 1,
-            None => self.passed_over.push((why, name, 1)),
+            None => self.skipped_files.push((why, name, 1)),
         }
     }
 
-    /// The notes about everything that is not listed one by one.
+    /// Adds the summary notes for skipped values and files.
     pub(crate) fn note_uncounted(&mut self) {
         if self.more_skipped > 0 {
             self.notes.push(Note::MoreSkipped(self.more_skipped));
         }
-        let passed_over = std::mem::take(&mut self.passed_over);
+        let skipped_files = std::mem::take(&mut self.skipped_files);
         let note = |(why, first, count)| Note::FilesPassedOver { why, first, count };
-        self.notes.extend(passed_over.into_iter().map(note));
+        self.notes.extend(skipped_files.into_iter().map(note));
     }
 
-    pub(super) fn seen_at(&mut self, unix_ns: i64) {
+    pub(super) fn observe_timestamp(&mut self, unix_ns: i64) {
         self.newest = self.newest.max(Some(unix_ns));
     }
 
-    /// Whether anything was noted, or may have to be, whose line is not known yet. Each thing is looked at once.
-    pub(super) fn has_unplaced(&mut self) -> bool {
-        let (notes, drafts) = self.placed;
-        let unplaced = self.notes.iter().skip(notes).any(is_unplaced)
+    /// Whether a note, or a draft that may get one, still lacks its line number. Each is examined only once.
+    pub(super) fn needs_line(&mut self) -> bool {
+        let (notes, drafts) = self.located;
+        let any_lacks_line = self.notes.iter().skip(notes).any(lacks_line)
             || self.drafts.iter().skip(drafts).any(Draft::is_incomplete);
-        if !unplaced {
-            self.placed = (self.notes.len(), self.drafts.len());
+        if !any_lacks_line {
+            self.located = (self.notes.len(), self.drafts.len());
         }
-        unplaced
+        any_lacks_line
     }
 
-    /// The line of everything that has none yet.
+    /// Sets the line number of the notes and drafts that have none.
     pub(super) fn set_line(&mut self, line: u64) {
-        let (notes, drafts) = self.placed;
+        let (notes, drafts) = self.located;
         for note in self.notes.iter_mut().skip(notes) {
-            if is_unplaced(note)
+            if lacks_line(note)
                 && let Note::Skipped { place, .. } = note
             {
                 place.line = line;
@@ -249,10 +251,10 @@ impl Collector {
                 draft.origin.line = line;
             }
         }
-        self.placed = (self.notes.len(), self.drafts.len());
+        self.located = (self.notes.len(), self.drafts.len());
     }
 }
 
-fn is_unplaced(note: &Note) -> bool {
+fn lacks_line(note: &Note) -> bool {
     matches!(note, Note::Skipped { place, .. } if place.line == 0)
 }

@@ -1,3 +1,5 @@
+//! Custom kinds, and the CustomResourceDefinitions that define them.
+
 use super::draft::DraftDefinition;
 use kubeloupe_core::object::{
     DefaultPolicy, Kind, KindId, Kinds, KnownFrom, Name, Names, Scope, ServedVersion,
@@ -16,7 +18,7 @@ pub(crate) struct CustomKind {
 }
 
 impl CustomKind {
-    /// As the API server treats custom resources.
+    /// Builds a [`Kind`] with the API server's behavior for custom resources.
     pub(crate) fn into_kind(self) -> Kind {
         Kind {
             group: self.group,
@@ -34,8 +36,8 @@ impl CustomKind {
     }
 }
 
-/// Adds the kind that a CustomResourceDefinition defines; `None` where its spec does not say enough, or claims a kind
-/// that is built in.
+/// Registers the kind that a CustomResourceDefinition defines. Returns `None` if its spec is incomplete or names a
+/// built-in kind.
 pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mut Kinds) -> Option<KindId> {
     let DraftDefinition {
         group,
@@ -84,7 +86,7 @@ pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mu
     Some(kinds.add(custom.into_kind()))
 }
 
-/// `group/version`.
+/// Interns `group/version`, or only the version for the core group.
 pub(crate) fn api_version(names: &mut Names, group: Name, version: Name) -> Name {
     if group == Name::EMPTY {
         return version;
@@ -104,7 +106,7 @@ pub(crate) fn group_of(names: &mut Names, api_version: Name) -> Name {
     }
 }
 
-/// The plural that resources of this kind usually have.
+/// Guesses the resource name of a kind with English plural rules.
 pub(crate) fn plural_of(names: &mut Names, kind: Name) -> Name {
     let singular = names.text(kind).to_ascii_lowercase();
     let plural =
@@ -120,8 +122,8 @@ pub(crate) fn plural_of(names: &mut Names, kind: Name) -> Name {
     names.intern(&plural)
 }
 
-/// The order in which discovery prefers versions: stable before beta before alpha, newer before older; what is no such
-/// version comes last, by its text.
+/// Orders versions as discovery does: stable, beta, then alpha, each newest first. Other strings come last, in
+/// lexical order (upstream: `CompareKubeAwareVersionStrings`).
 pub(crate) fn compare_versions(left: &str, right: &str) -> Ordering {
     match (rank(left), rank(right)) {
         (Some(left), Some(right)) => right.cmp(&left),
@@ -131,7 +133,7 @@ pub(crate) fn compare_versions(left: &str, right: &str) -> Ordering {
     }
 }
 
-/// Stability, major and minor of `v2beta3`.
+/// Parses a version such as `v2beta3` into stability, major and minor.
 fn rank(version: &str) -> Option<(u8, u64, u64)> {
     let rest = version.strip_prefix('v')?;
     let digits = rest
@@ -191,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn plurals_are_the_usual_ones() {
+    fn plurals_follow_english_rules() {
         let names = &mut Names::default();
         for (kind, plural) in [
             ("Database", "databases"),

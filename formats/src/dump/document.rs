@@ -1,21 +1,23 @@
+//! Reads each JSON or YAML document as an object, a list of objects or a watch event.
+
 use super::allow_list::{Filter, UNREAD_KEYS};
 use super::collector::{Collector, Graph};
 use super::draft::{Draft, DraftFields};
 use super::metadata::Metadata;
 use super::note::Skipped;
-use super::parts::{Parts, Wanted};
+use super::parts::{KindClass, Parts};
 use super::watch::WatchEvent;
 use crate::error::issue::Issue;
 use crate::error::{LoadError, Problem};
-use crate::input::source::PassedOver;
+use crate::input::source::FileSkipReason;
 use crate::input::{
-    Aside, Checkpoint, Context, Documents, Excerpt, Failed, Input, MapReader, Members, OneValue, Seed,
+    Aside, Checkpoint, Context, Documents, Excerpt, Failed, Input, MapReader, Mapping, OneValue, Seed,
     Segment, SeqReader, Text, Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::Name;
 
-/// Hands documents to [`Document`], and those that may be long to [`Open`], in pieces.
+/// Passes whole documents to [`Document`], and those that arrive field by field to [`PartialDocument`].
 pub(crate) struct Reader<'c, 'n> {
     context: &'c mut Context<'n>,
     collector: &'c mut Collector,
@@ -70,7 +72,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.collector.skip_file(error);
     }
 
-    fn pass_over(&mut self, name: String, why: PassedOver) {
+    fn pass_over(&mut self, name: String, why: FileSkipReason) {
         self.collector.pass_over(name, why);
     }
 
@@ -82,7 +84,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
 
     fn begin(&mut self, number: u32, list: bool) -> bool {
         self.collector.begin_document(number);
-        self.collector.open = Some(Open::new(self.collector, Wanted::Any, 0, list));
+        self.collector.open = Some(PartialDocument::new(self.collector, KindClass::Any, 0, list));
         true
     }
 
@@ -98,7 +100,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     fn begin_items(&mut self) {
         if let Some(open) = &mut self.collector.open {
             open.has_items = true;
-            open.presumed = presumed(self.context.names.text(open.kind));
+            open.assumed_kind = assumed_kind(self.context.names.text(open.kind));
         }
     }
 
@@ -106,8 +108,8 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         let open = self.collector.open.as_ref();
         Document {
             item: index.saturating_add(1),
-            presumed: open.map_or(Wanted::Any, |open| open.presumed),
-            // The elements of a document that is a list are not deeper than it, as they are read without it.
+            assumed_kind: open.map_or(KindClass::Any, |open| open.assumed_kind),
+            // The elements of a top-level array are parsed on their own, so they start at depth 0.
             depth: open.map_or(0, |open| u32::from(!open.list)),
             ..Document::new(self.context, self.collector)
         }
@@ -125,11 +127,11 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         }
     }
 
-    fn has_unplaced(&mut self) -> bool {
-        self.collector.has_unplaced()
+    fn needs_line(&mut self) -> bool {
+        self.collector.needs_line()
     }
 
-    fn place(&mut self, line: u64) {
+    fn set_line(&mut self, line: u64) {
         self.collector.set_line(line);
     }
 }
@@ -138,11 +140,11 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
 pub(crate) struct Document<'c, 'n> {
     context: &'c mut Context<'n>,
     collector: &'c mut Collector,
-    /// Which element of a list it is, from 1.
+    /// The position in the enclosing list, from 1; 0 for a top-level document.
     item: u32,
-    /// What the kind is where the document does not say: that of the elements of a typed list.
-    presumed: Wanted,
-    /// Lists in lists.
+    /// The kind to assume if the document has none: the element kind of the enclosing typed list.
+    assumed_kind: KindClass,
+    /// The number of enclosing lists and watch events.
     depth: u32,
 }
 
@@ -152,12 +154,12 @@ impl<'c, 'n> Document<'c, 'n> {
             context,
             collector,
             item: 0,
-            presumed: Wanted::Any,
+            assumed_kind: KindClass::Any,
             depth: 0,
         }
     }
 
-    /// The element of a list with this number, counted from 1.
+    /// A reader for the list element at position `number`, counted from 1.
     pub(crate) fn element(context: &'c mut Context<'n>, collector: &'c mut Collector, number: u32) -> Self {
         Document {
             item: number,
@@ -182,10 +184,10 @@ impl Seed for Document<'_, '_> {
             context,
             collector,
             item,
-            presumed,
+            assumed_kind,
             depth,
         } = self;
-        let mut open = Open::new(collector, presumed, depth, false);
+        let mut open = PartialDocument::new(collector, assumed_kind, depth, false);
         while let Some(key) = map.key()? {
             if let Err(error) = open.field(context, collector, &key, &mut map) {
                 context.passed(Segment::Field(key.into()));
@@ -203,11 +205,11 @@ impl Seed for Document<'_, '_> {
             depth,
             ..
         } = self;
-        let open = Open::new(collector, Wanted::Any, depth, true);
+        let open = PartialDocument::new(collector, KindClass::Any, depth, true);
         Items {
             context,
             collector: &mut *collector,
-            presumed: Wanted::Any,
+            assumed_kind: KindClass::Any,
             depth,
         }
         .list(list)?;
@@ -216,9 +218,9 @@ impl Seed for Document<'_, '_> {
     }
 }
 
-/// An object or a list whose end is not reached yet. Which of the two it is often shows only there: `items` comes before
-/// `kind`.
-pub(super) struct Open {
+/// A partly read document. Whether it is an object or a list is often known only at its end, because kubectl prints
+/// `items` before `kind`.
+pub(super) struct PartialDocument {
     first_draft: usize,
     first_note: usize,
     api_version: Name,
@@ -232,28 +234,28 @@ pub(super) struct Open {
     /// `message` of a `Status`.
     message: Option<String>,
     depth: u32,
-    /// It is no mapping but a list of objects.
+    /// The document is an array instead of a mapping.
     list: bool,
-    /// What the kind of its elements is where they do not say.
-    presumed: Wanted,
+    /// The kind to assume for elements that have none.
+    assumed_kind: KindClass,
 }
 
-impl Open {
-    fn new(collector: &Collector, presumed: Wanted, depth: u32, list: bool) -> Self {
-        Open {
+impl PartialDocument {
+    fn new(collector: &Collector, assumed_kind: KindClass, depth: u32, list: bool) -> Self {
+        PartialDocument {
             first_draft: collector.drafts.len(),
             first_note: collector.notes.len(),
             api_version: Name::EMPTY,
             kind: Name::EMPTY,
             metadata: Metadata::default(),
-            parts: Parts::wanting(presumed),
+            parts: Parts::new(assumed_kind),
             has_items: false,
             event: None,
             has_object: false,
             message: None,
             depth,
             list,
-            presumed: Wanted::Any,
+            assumed_kind: KindClass::Any,
         }
     }
 
@@ -268,11 +270,11 @@ impl Open {
             "apiVersion" => self.api_version = map.read(Text::new(context))?,
             "kind" => {
                 self.kind = map.read(Text::new(context))?;
-                self.parts.wanted = Wanted::of_kind(self.kind, context.names);
+                self.parts.class = KindClass::of_kind(self.kind, context.names);
             }
             "metadata" => {
                 self.metadata = Metadata::default();
-                map.read(Members::strict(context, &mut self.metadata))?;
+                map.read(Mapping::strict(context, &mut self.metadata))?;
             }
             "type" if self.is_untyped() => self.event = WatchEvent::of_type(&map.read(Excerpt)?),
             "object" if self.is_untyped() => {
@@ -287,13 +289,13 @@ impl Open {
             "message" if context.names.text(self.kind) == "Status" => self.message = Some(map.read(Excerpt)?),
             "items" => {
                 self.has_items = true;
-                let presumed = presumed(context.names.text(self.kind));
+                let assumed_kind = assumed_kind(context.names.text(self.kind));
                 let depth = self.depth + 1;
                 context.check(Limit::Depth, depth as usize)?;
                 map.read(Items {
                     context,
                     collector,
-                    presumed,
+                    assumed_kind,
                     depth,
                 })?;
             }
@@ -302,9 +304,9 @@ impl Open {
             "data" | "revision" => {
                 // kubectl prints `data` before `kind`. In the apps group, only a ControllerRevision has it.
                 if self.kind == Name::EMPTY && context.names.text(self.api_version).starts_with("apps/") {
-                    self.parts.wanted = Wanted::Revised;
+                    self.parts.class = KindClass::Revisioned;
                 }
-                self.parts.read_of_revision(context, key, map)?;
+                self.parts.read_revision_field(context, key, map)?;
             }
             _ => self.parts.read_other(key, map)?,
         }
@@ -322,15 +324,15 @@ impl Open {
         Ok(())
     }
 
-    /// Whether nothing shows yet that it is a Kubernetes object.
+    /// Whether it has no apiVersion, kind or name so far.
     fn is_untyped(&self) -> bool {
         [self.api_version, self.kind, self.metadata.meta.name] == [Name::EMPTY; 3]
     }
 
-    /// The end of a list that is no mapping.
+    /// Finishes a document that is an array.
     fn close_list(self, collector: &mut Collector, item: u32) {
         if collector.drafts.len() == self.first_draft {
-            collector.unskip(self.first_note);
+            collector.remove_skipped_notes(self.first_note);
             collector.skip(collector.origin(item), Skipped::List);
         }
     }
@@ -344,7 +346,7 @@ impl Open {
             .filter(|_| self.has_object && self.is_untyped() && objects <= 1)
         {
             if event == WatchEvent::Other {
-                collector.unskip(self.first_note);
+                collector.remove_skipped_notes(self.first_note);
             }
             collector.watch_event((objects == 1).then_some(self.first_draft), event);
             return Ok(());
@@ -378,19 +380,26 @@ impl Open {
             let element = element_kind(kind).map(str::to_owned);
             if let Some(element) = element {
                 let element = context.names.intern(&element);
-                fill_in(collector, self.first_draft, self.api_version, element);
+                fill_in_types(collector, self.first_draft, self.api_version, element);
             }
             return Ok(());
         }
-        // `items` of something that is no list were no objects, however much they looked like some.
+        // This is not a list, so its `items` were not objects, even if they looked like objects.
         collector.drop_drafts(self.first_draft);
         if self.has_items || self.has_object {
-            collector.unskip(self.first_note);
+            collector.remove_skipped_notes(self.first_note);
         }
         let origin = collector.origin(item);
         if !named {
-            let nothing = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
-            collector.skip(origin, if nothing { Skipped::NoKind } else { Skipped::NoName });
+            let is_untyped = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
+            collector.skip(
+                origin,
+                if is_untyped {
+                    Skipped::NoKind
+                } else {
+                    Skipped::NoName
+                },
+            );
             return Ok(());
         }
         let Metadata {
@@ -400,14 +409,18 @@ impl Open {
             .deletion_grace_period_s
             .unwrap_or(0)
             .saturating_mul(1_000_000_000);
-        let asked = meta.deletion_timestamp.map(|at| at.0.saturating_sub(grace_ns));
-        for seen in [meta.creation_timestamp.map(|at| at.0), asked, self.parts.renewed]
-            .into_iter()
-            .flatten()
+        let requested_at = meta.deletion_timestamp.map(|at| at.0.saturating_sub(grace_ns));
+        for seen in [
+            meta.creation_timestamp.map(|at| at.0),
+            requested_at,
+            self.parts.renewed,
+        ]
+        .into_iter()
+        .flatten()
         {
-            collector.seen_at(seen);
+            collector.observe_timestamp(seen);
         }
-        let wanted = self.parts.wanted;
+        let class = self.parts.class;
         let mut parts = self.parts;
         let allowed =
             (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
@@ -426,18 +439,18 @@ impl Open {
             whole
         });
         if let Some(whole) = &whole
-            && wanted != Wanted::Revised
+            && class != KindClass::Revisioned
         {
-            let checked = crate::wire::check_workload(context.names, wanted == Wanted::Pod, whole);
+            let checked = crate::wire::check_workload(context.names, class == KindClass::Pod, whole);
             checked.map_err(|error| context.fail(Problem::Patch(error.to_string())))?;
         }
-        if wanted == Wanted::Node && context.keep_nodes {
+        if class == KindClass::Node && context.keep_nodes {
             collector.nodes += 1;
             context.check(Limit::Nodes, collector.nodes)?;
             parts.keep_node();
         }
-        let facts = parts.into_facts(wanted, context.names);
-        let Open {
+        let facts = parts.into_facts(class, context.names);
+        let PartialDocument {
             api_version, kind, ..
         } = self;
         collector.drafts.push(Draft {
@@ -458,13 +471,13 @@ pub(crate) fn is_cut_off(api_version: &str, kind: &str) -> bool {
     !api_version.is_empty() && kind != "List" && "List".starts_with(kind)
 }
 
-/// What the elements of a list of this kind are where they do not say.
-fn presumed(list: &str) -> Wanted {
-    element_kind(list).map_or(Wanted::Any, Wanted::of_text)
+/// The kind to assume for the elements of a list of kind `list`.
+fn assumed_kind(list: &str) -> KindClass {
+    element_kind(list).map_or(KindClass::Any, KindClass::of_text)
 }
 
-/// Elements of a typed list have neither kind nor apiVersion; the list has both.
-fn fill_in(collector: &mut Collector, first: usize, api_version: Name, kind: Name) {
+/// Copies a typed list's apiVersion and element kind to its elements, which omit both.
+fn fill_in_types(collector: &mut Collector, first: usize, api_version: Name, kind: Name) {
     for draft in &mut collector.drafts[first..] {
         if draft.kind == Name::EMPTY {
             draft.kind = kind;
@@ -475,16 +488,16 @@ fn fill_in(collector: &mut Collector, first: usize, api_version: Name, kind: Nam
     }
 }
 
-/// `Pod` of `PodList`; `None` for `List`, whose elements are of any kind.
+/// Returns `Pod` for `PodList`, and `None` for `List`, whose elements can be of any kind.
 fn element_kind(list: &str) -> Option<&str> {
     list.strip_suffix("List").filter(|kind| !kind.is_empty())
 }
 
-/// Reads `items`. Whatever is no list has no items.
+/// Reads `items`. A value that is not an array is ignored.
 struct Items<'c, 'n> {
     context: &'c mut Context<'n>,
     collector: &'c mut Collector,
-    presumed: Wanted,
+    assumed_kind: KindClass,
     depth: u32,
 }
 
@@ -499,7 +512,7 @@ impl Seed for Items<'_, '_> {
         let Items {
             context,
             collector,
-            presumed,
+            assumed_kind,
             depth,
         } = self;
         let mut item: u32 = 0;
@@ -509,7 +522,7 @@ impl Seed for Items<'_, '_> {
                 context,
                 collector,
                 item,
-                presumed,
+                assumed_kind,
                 depth,
             };
             match list.read(element) {

@@ -1,11 +1,15 @@
+//! Derives objects from a dump of the garbage collector's graph.
+
 use crate::dot::DotGraph;
 use crate::dump::{Draft, Note};
 use crate::error::Place;
 use kubeloupe_core::object::{Name, Names, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::SortedMap;
 
-/// The observed nodes of a graph as objects, as far as it tells: identity, owners, that they are being deleted at `now`
-/// (since 1970), and whether they wait for their dependents. Other finalizers, what blocks, and labels are not in it.
+/// Converts the observed nodes of a graph to drafts. Nodes that are being deleted get `now` (nanoseconds since 1970) as
+/// their `deletionTimestamp`.
+///
+/// The graph has no labels, no `blockOwnerDeletion`, and no finalizers other than `foregroundDeletion`.
 pub(crate) fn drafts(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> Vec<Draft> {
     let mut owners: SortedMap<&str, Vec<&str>> = SortedMap::new();
     for edge in &graph.edges {
@@ -16,11 +20,11 @@ pub(crate) fn drafts(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> V
     observed
         .map(|(uid, vertex)| {
             let references = owners.get(uid.as_str()).into_iter().flatten().map(|owner| {
-                let about = graph.vertices.get(*owner).cloned().unwrap_or_default();
+                let owner_vertex = graph.vertices.get(*owner).cloned().unwrap_or_default();
                 OwnerReference {
-                    api_version: names.intern(&about.api_version),
-                    kind: names.intern(&about.kind),
-                    name: names.intern(&about.name),
+                    api_version: names.intern(&owner_vertex.api_version),
+                    kind: names.intern(&owner_vertex.kind),
+                    name: names.intern(&owner_vertex.name),
                     uid: names.intern(owner),
                     controller: None,
                     block_owner_deletion: None,
@@ -51,7 +55,7 @@ pub(crate) fn drafts(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> V
         .collect()
 }
 
-/// What has to be said about objects that come from a graph.
+/// The note that explains that objects were derived from a graph.
 pub(crate) fn note(source: &str, graph: &DotGraph) -> Note {
     let unobserved = graph.vertices.values();
     let unobserved = unobserved.filter(|vertex| vertex.is_virtual || vertex.is_missing);

@@ -2,7 +2,7 @@ use super::node_parts::NodeParts;
 use super::parts::Parts;
 use kubeloupe_core::object::{ConditionFact, Name, ObjectMeta, PodFacts};
 
-/// An object as it was read: its kind is still a word, and its times count from 1970.
+/// A parsed object whose kind is not resolved yet. Its times are in nanoseconds since 1970.
 #[derive(Default)]
 pub(crate) struct Draft {
     pub(crate) api_version: Name,
@@ -12,7 +12,7 @@ pub(crate) struct Draft {
     pub(crate) origin: Origin,
     /// The allow-listed fields.
     pub(crate) fields: Option<DraftFields>,
-    /// What the controllers of workloads read of a ReplicaSet, Deployment or pod, as JSON.
+    /// The JSON of a workload, revision or pod, if the workload controllers need it.
     pub(crate) whole: Option<Box<serde_json::Value>>,
 }
 
@@ -24,19 +24,19 @@ pub(crate) enum DraftFields {
     Provisional(Box<str>),
 }
 
-/// Where it was read, for notes.
+/// Where a draft was read, for notes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Origin {
     pub(crate) source: u32,
     pub(crate) document: u32,
-    /// Which element of a list, from 1; 0 for a document.
+    /// The position in the enclosing list, from 1; 0 for a top-level document.
     pub(crate) item: u32,
-    /// The line, or 0 where nothing will have to be said about it.
+    /// 0 if no note will need the line number.
     pub(crate) line: u32,
 }
 
 impl Draft {
-    /// Whether it may be left out yet, for want of a kind or an apiVersion.
+    /// Whether it lacks a kind or an apiVersion, and so may still be skipped.
     pub(super) fn is_incomplete(&self) -> bool {
         self.kind == Name::EMPTY || self.api_version == Name::EMPTY
     }
@@ -46,9 +46,9 @@ impl Draft {
 pub(crate) enum DraftFacts {
     #[default]
     None,
-    /// The kind was not known when the object ended: only the list around it tells.
+    /// The object has no `kind`. The enclosing list may supply it later.
     Undecided(Box<Parts>),
-    /// A pod, with what the controllers of nodes read of it where that is kept.
+    /// A pod, with the fields that the node controllers read if those are kept.
     Pod(PodFacts, Option<Box<NodeParts>>),
     Node(Box<NodeParts>),
     Namespace(Box<DraftNamespace>),
@@ -59,10 +59,9 @@ pub(crate) enum DraftFacts {
     },
     /// Labels of the pod template of a ReplicationController or Job, sorted.
     Template(Vec<(Name, Name)>),
-    /// A Lease, last renewed then, in nanoseconds since 1970.
     Lease {
         renewed: i64,
-        /// The controllers of nodes read it.
+        /// The node controllers read it, so it becomes a [`Facts::Lease`](kubeloupe_core::object::Facts::Lease).
         kept: bool,
     },
     /// An APIService that is not available.
@@ -77,11 +76,11 @@ pub(crate) enum DraftFacts {
 pub(crate) struct DraftNamespace {
     pub(crate) spec_finalizers: Vec<Name>,
     pub(crate) phase: Name,
-    /// Times count from 1970.
+    /// Times are in nanoseconds since 1970.
     pub(crate) conditions: Vec<ConditionFact>,
 }
 
-/// What a CustomResourceDefinition says of its kind.
+/// The parts of a CustomResourceDefinition's spec that describe its kind.
 #[derive(Clone, Default)]
 pub(crate) struct DraftDefinition {
     pub(crate) group: Name,

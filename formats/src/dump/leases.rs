@@ -1,22 +1,22 @@
 use kubeloupe_core::object::{Name, Names, Object};
 
-/// How long a kubelet may be silent before its node counts as lost: `--node-monitor-grace-period` (K-2).
+/// The default of `--node-monitor-grace-period`: how long a kubelet can miss heartbeats before its node is lost (K-2).
 const GRACE_NS: i64 = 50_000_000_000;
 
-/// The leases of a dump. They are listed at one moment, so that what is younger than a node's lease shows how long its
-/// kubelet has been silent.
+/// The Leases of a dump. They were all listed at once, so the newest renewal shows how long ago each kubelet sent its
+/// last heartbeat.
 #[derive(Default)]
 pub(super) struct Leases {
     newest: Option<i64>,
-    of_nodes: Vec<(Name, i64)>,
+    node_leases: Vec<(Name, i64)>,
 }
 
 impl Leases {
-    /// Adds a lease, last renewed at `renewed` (nanoseconds since 1970). That of a node has its name (K-15).
+    /// Adds a Lease, last renewed at `renewed` (nanoseconds since 1970). A node's Lease has the node's name (K-15).
     pub(super) fn add(&mut self, names: &Names, lease: &Object, renewed: i64) {
         self.newest = self.newest.max(Some(renewed));
         if names.text(lease.meta.namespace) == "kube-node-lease" {
-            self.of_nodes.push((lease.meta.name, renewed));
+            self.node_leases.push((lease.meta.name, renewed));
         }
     }
 
@@ -28,7 +28,7 @@ impl Leases {
             .unwrap_or_default()
             .min(now.unix_s.saturating_mul(1_000_000_000));
         let is_silent = |renewed: i64| newest.saturating_sub(renewed) > GRACE_NS;
-        let silent = self.of_nodes.iter().filter(|(_, renewed)| is_silent(*renewed));
+        let silent = self.node_leases.iter().filter(|(_, renewed)| is_silent(*renewed));
         silent.map(|(node, _)| *node).collect()
     }
 }

@@ -1,7 +1,7 @@
 use super::allow_list::Filter;
 use crate::error::Expected;
 use crate::input::{
-    Bool, Context, Element, Elements, Excerpt, Failed, Fields, Integer, LooseInteger, MapReader, Members,
+    Bool, Context, Element, Elements, Excerpt, Failed, Fields, Integer, LooseInteger, MapReader, Mapping,
     Seed, Text, Timestamp, Token,
 };
 use crate::limits::Limit;
@@ -9,13 +9,13 @@ use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::sort_by;
 use serde::Deserializer;
 
-/// `metadata`; its times count from 1970.
+/// The `metadata` of an object or a list. Times are in nanoseconds since 1970.
 #[derive(Default)]
 pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
-    /// Of a list: it has a continue token, and its `remainingItemCount`.
+    /// For a list: whether it has a continue token, and its `remainingItemCount`.
     pub(super) continues: bool,
     pub(super) remaining: u64,
 }
@@ -67,8 +67,8 @@ impl Fields for Metadata {
             }
             "labels" => {
                 let mut labels = Labels::default();
-                map.read(Members::strict(context, &mut labels))?;
-                // Of equal keys, the last one wins.
+                map.read(Mapping::strict(context, &mut labels))?;
+                // The last of several equal keys wins.
                 labels.0.reverse();
                 sort_by(&mut labels.0, |left, right| {
                     context.names.compare(left.0, right.0)
@@ -77,7 +77,7 @@ impl Fields for Metadata {
                 meta.labels = labels.0.into();
             }
             "annotations" => {
-                map.read(Members::loose(context, &mut Annotations(&mut self.annotations)))?;
+                map.read(Mapping::loose(context, &mut Annotations(&mut self.annotations)))?;
             }
             "continue" => self.continues = !map.read(Excerpt)?.is_empty(),
             "remainingItemCount" => self.remaining = map.read(LooseInteger)?.unwrap_or(0).unsigned_abs(),
@@ -97,7 +97,7 @@ impl Fields for Annotations<'_> {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
-        if context.workloads && crate::wire::is_read_annotation(key)
+        if context.workloads && crate::wire::is_workload_annotation(key)
             || Filter::annotations().get(key).is_some()
         {
             self.0.insert(key.to_owned(), map.tree()?);
@@ -125,7 +125,7 @@ impl Element for OwnerReferences {
         input: impl Deserializer<'de>,
     ) -> Result<(), Failed> {
         let mut reference = Reference(OwnerReference::default());
-        Members::strict(context, &mut reference).read(input)?;
+        Mapping::strict(context, &mut reference).read(input)?;
         self.0.push(reference.0);
         Ok(())
     }
@@ -168,7 +168,7 @@ impl Fields for Labels {
     }
 }
 
-/// `resourceVersion`. To clients it is opaque; all API servers count upwards, and one that is no number says nothing.
+/// Reads `resourceVersion`. It is formally opaque, but all API servers use increasing numbers. Any other string is 0.
 struct ResourceVersion<'c, 'n> {
     context: &'c mut Context<'n>,
 }

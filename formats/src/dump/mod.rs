@@ -1,11 +1,13 @@
-//! What `kubectl get -o json|yaml` and its relatives print, to the core's objects: metadata and the few facts that a
-//! controller reads. Everything else (data of secrets, environments, other annotations) is passed over while parsing and
-//! never stored.
+//! Reads the output of `kubectl get -o json|yaml` and similar tools.
+//!
+//! Only metadata and the few fields that controllers read are kept. Everything else, such as Secret data, environment
+//! variables and most annotations, is skipped while parsing and never stored.
 
 mod allow_list;
 mod assemble;
 mod bundle;
 mod collector;
+mod convert;
 mod definition;
 mod document;
 mod dot_objects;
@@ -19,19 +21,21 @@ pub(crate) mod note;
 mod pages;
 mod parts;
 mod reader;
-mod remarks;
 mod shared_uids;
+mod source_notes;
 mod watch;
 
+pub use crate::compat::renamed::dump::*;
 pub use crate::epoch::Epoch;
-pub use crate::input::source::PassedOver;
+pub use crate::input::source::FileSkipReason;
 pub use collector::Graph;
 pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 
-pub(crate) use assemble::{Assembled, assemble, fields_of, object_of};
+pub(crate) use assemble::{Assembled, assemble};
 pub(crate) use bundle::resource_of as bundle_resource;
 pub(crate) use collector::Collector;
+pub(crate) use convert::{fields_of, object_of};
 pub(crate) use definition::{CustomKind, define, group_of, plural_of};
 pub(crate) use document::{Document, is_cut_off};
 pub(crate) use draft::{Draft, DraftFacts};
@@ -49,24 +53,25 @@ use kubeloupe_core::sim::Config;
 /// The objects of one or more dumps.
 #[derive(Clone, Debug)]
 pub struct Dump {
-    /// Each object once, in the order of the files.
+    /// The objects in input order, without duplicates.
     pub objects: Vec<Object>,
-    /// What was assumed, made up or left out.
+    /// What the reader assumed, generated or skipped.
     pub notes: Vec<Note>,
-    /// Which moment the core's time 0 is.
+    /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
     /// Short names that CustomResourceDefinitions give to their kinds.
     pub short_names: Vec<(Name, KindId)>,
-    /// The collector's own pictures of its graph that were among the sources.
+    /// The dumps of the garbage collector's graph that were among the sources.
     pub graphs: Vec<Graph>,
-    /// Nodes whose kubelets had stopped renewing their leases: they confirm nothing (`Config::silent_nodes`).
+    /// Nodes whose kubelets had stopped renewing their Leases, and so confirm no pod deletions
+    /// (`Config::silent_nodes`).
     pub silent_nodes: Vec<Name>,
     /// Owner references whose uids were guessed by kind and name (`Config::guessed_owners`).
     pub guessed_owners: Vec<(Name, Name)>,
 }
 
 impl Dump {
-    /// `config` with what the dump tells of how its cluster is.
+    /// Adds the dump's silent nodes, unconfirmed pods and guessed owners to `config`.
     pub fn config(&self, mut config: Config) -> Config {
         config.silent_nodes.extend(self.silent_nodes.iter().copied());
         config
@@ -77,22 +82,22 @@ impl Dump {
     }
 }
 
-/// How a dump is read.
+/// Options for reading a dump.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Options {
-    /// The limits.
     pub limits: Limits,
-    /// The moment that becomes time 0; without one it is the newest that the dump knows of.
+    /// The wall-clock time of simulated time 0. The default is the newest timestamp in the dump.
     pub epoch: Option<Epoch>,
-    /// What the controllers of nodes read of nodes, pods and leases is kept.
+    /// Keep the fields of Nodes, pods and Leases that the node controllers read.
     pub nodes: bool,
-    /// What the controllers of workloads read of ReplicaSets, their likes and pods is kept, templates too.
+    /// Keep the fields of workloads and pods that the workload controllers read, including pod templates.
     pub workloads: bool,
 }
 
-/// Reads `sources` into `cluster`, which has to know the kinds built into its version: it gets the dump's strings, and
-/// the kinds that its definitions and objects add, and what is wrong with its discovery. A source that is broken loads
-/// nothing of any.
+/// Reads the objects in `sources`.
+///
+/// `cluster` must already have the built-in kinds of its version. It receives the dump's interned strings, its custom
+/// kinds and its discovery failures. If any source is invalid, no objects are returned.
 pub fn read_dump(
     sources: &[Source<'_>],
     cluster: &mut Cluster,
@@ -102,12 +107,12 @@ pub fn read_dump(
     for source in sources {
         reader.add(source.name, source.bytes);
     }
-    let (whole, dump) = reader.finish();
-    *cluster = whole;
+    let (updated, dump) = reader.finish();
+    *cluster = updated;
     dump
 }
 
-/// Reads one source into `collector`, from a scenario that names it.
+/// Reads a source that a scenario lists under `files`.
 pub(crate) fn read_into(
     source: Source<'_>,
     context: &mut Context<'_>,

@@ -1,8 +1,9 @@
-//! What the controllers of nodes read of nodes, pods and leases. It is kept where a scenario or a lens asks for it.
+//! Reads the fields of Nodes and pods that the node controllers need, if [`Options::nodes`](super::Options::nodes) is
+//! set.
 
 use crate::epoch::Epoch;
 use crate::input::{
-    Context, Element, Elements, Failed, Fields, LooseBool, LooseInteger, LooseText, MapReader, Members, Seed,
+    Context, Element, Elements, Failed, Fields, LooseBool, LooseInteger, LooseText, MapReader, Mapping, Seed,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{
@@ -11,7 +12,7 @@ use kubeloupe_core::object::{
 };
 use serde::Deserializer;
 
-/// Members of spec and status; times count from 1970.
+/// Fields of `spec` and `status`. Times are in nanoseconds since 1970.
 #[derive(Default)]
 pub(crate) struct NodeParts {
     taints: Vec<Taint>,
@@ -31,7 +32,7 @@ struct Condition {
 }
 
 impl NodeParts {
-    /// Reads a member of `spec`, if it is one of these.
+    /// Reads a field of `spec`. Returns `false`, without consuming the value, if the field is not needed.
     pub(super) fn read_spec<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -56,7 +57,7 @@ impl NodeParts {
         Ok(true)
     }
 
-    /// Reads `conditions` of `status`.
+    /// Reads `status.conditions`.
     pub(super) fn read_conditions<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -66,7 +67,6 @@ impl NodeParts {
         map.read(Elements::loose(context, &mut conditions, Limit::Conditions))
     }
 
-    /// A node's facts; `status` words are looked up in `names`.
     pub(crate) fn into_node(self, epoch: Epoch, names: &Names) -> NodeFacts {
         let time = |at: i64| epoch.time(at).as_stored();
         let taints = self.taints.into_iter().map(|taint| Taint {
@@ -87,7 +87,6 @@ impl NodeParts {
         }
     }
 
-    /// A pod's detail.
     pub(crate) fn into_pod(self, epoch: Epoch, names: &Names) -> PodDetail {
         let conditions = self.conditions.iter().map(|condition| PodCondition {
             kind: condition.kind,
@@ -119,7 +118,7 @@ impl Element for Taints<'_> {
             effect: Name::EMPTY,
             time_added: None,
         });
-        Members::loose(context, &mut taint).read(input)?;
+        Mapping::loose(context, &mut taint).read(input)?;
         if taint.0.key != Name::EMPTY {
             self.0.push(taint.0);
         }
@@ -137,9 +136,9 @@ impl Fields for TaintFields {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
-            "key" => self.0.key = word(context, map)?,
-            "value" => self.0.value = word(context, map)?,
-            "effect" => self.0.effect = word(context, map)?,
+            "key" => self.0.key = read_name(context, map)?,
+            "value" => self.0.value = read_name(context, map)?,
+            "effect" => self.0.effect = read_name(context, map)?,
             "timeAdded" => self.0.time_added = time(context, map)?.map(Time),
             _ => map.ignore()?,
         }
@@ -162,7 +161,7 @@ impl Element for Tolerations<'_> {
             effect: Name::EMPTY,
             seconds: None,
         });
-        Members::loose(context, &mut toleration).read(input)?;
+        Mapping::loose(context, &mut toleration).read(input)?;
         self.0.push(toleration.0);
         Ok(())
     }
@@ -178,11 +177,11 @@ impl Fields for TolerationFields {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
-            "key" => self.0.key = word(context, map)?,
-            "value" => self.0.value = word(context, map)?,
-            "effect" => self.0.effect = word(context, map)?,
+            "key" => self.0.key = read_name(context, map)?,
+            "value" => self.0.value = read_name(context, map)?,
+            "effect" => self.0.effect = read_name(context, map)?,
             "operator" => {
-                let operator = word(context, map)?;
+                let operator = read_name(context, map)?;
                 self.0.operator = TolerationOperator::of_text(context.names.text(operator));
             }
             "tolerationSeconds" => self.0.seconds = map.read(LooseInteger)?,
@@ -201,7 +200,7 @@ impl Element for Conditions<'_> {
         input: impl Deserializer<'de>,
     ) -> Result<(), Failed> {
         let mut condition = Condition::default();
-        Members::loose(context, &mut condition).read(input)?;
+        Mapping::loose(context, &mut condition).read(input)?;
         if condition.kind != Name::EMPTY {
             self.0.push(condition);
         }
@@ -217,10 +216,10 @@ impl Fields for Condition {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         match key {
-            "type" => self.kind = word(context, map)?,
-            "status" => self.status = word(context, map)?,
-            "reason" => self.reason = word(context, map)?,
-            "message" => self.message = word(context, map)?,
+            "type" => self.kind = read_name(context, map)?,
+            "status" => self.status = read_name(context, map)?,
+            "reason" => self.reason = read_name(context, map)?,
+            "message" => self.message = read_name(context, map)?,
             "lastHeartbeatTime" => self.last_heartbeat = time(context, map)?,
             "lastTransitionTime" => self.last_transition = time(context, map)?,
             _ => map.ignore()?,
@@ -229,12 +228,12 @@ impl Fields for Condition {
     }
 }
 
-fn word<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Name, Failed> {
+fn read_name<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Name, Failed> {
     Ok(map.read(LooseText::new(context))?.unwrap_or_default())
 }
 
 fn time<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Option<i64>, Failed> {
-    let text = word(context, map)?;
+    let text = read_name(context, map)?;
     Ok(crate::epoch::parse_timestamp(context.names.text(text))
         .ok()
         .flatten())

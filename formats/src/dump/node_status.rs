@@ -38,7 +38,8 @@ pub(super) fn infer_version(names: &Names, drafts: &[Draft]) -> Option<InferredV
 pub(super) fn newest(names: &Names, drafts: &[Draft]) -> Option<i64> {
     let newest = |status: Value| {
         let conditions = status["conditions"].as_array()?.iter();
-        let times = conditions.flat_map(|one| [&one["lastHeartbeatTime"], &one["lastTransitionTime"]]);
+        let times = conditions
+            .flat_map(|condition| [&condition["lastHeartbeatTime"], &condition["lastTransitionTime"]]);
         times
             .filter_map(|time| parse_timestamp(time.as_str()?).ok()?)
             .max()

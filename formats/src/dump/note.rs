@@ -1,155 +1,137 @@
 use crate::error::issue::Issue;
 use crate::error::{LoadError, Place, Problem};
-use crate::input::source::PassedOver;
+use crate::input::source::FileSkipReason;
 use kubeloupe_core::object::{KindId, Name, ObjectKey};
 use kubeloupe_core::versions::{Gate, Switch};
 
-/// What the reader assumed, made up or left out: whoever shows a verdict shows these too.
+/// Something that the reader assumed, generated or skipped. Show the notes together with any result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Note {
-    /// The same objects were there more than once, with the same uid: kept once, the newest.
+    /// These objects appeared more than once with the same uid. The newest copy was kept.
     Duplicates(Vec<ObjectKey>),
-    /// The same names were there more than once with different uids: the object created last was kept.
+    /// These names appeared more than once with different uids. The object created last was kept.
     Recreated(Vec<ObjectKey>),
-    /// Different objects have the same uid, which the collector takes for one object.
+    /// These different objects share a uid, so the garbage collector would treat them as one.
     SharedUid(Vec<ObjectKey>),
-    /// Objects without a uid, which got one made up.
+    /// These objects had no uid, so one was generated.
     UidMadeUp(Vec<ObjectKey>),
-    /// Objects with an owner reference without a uid, where there is no object of the kind and name that it gives: it
-    /// got a uid made up.
+    /// These objects have an owner reference without a uid, and no object has its kind and name. A uid was generated.
     OwnerWithoutUid(Vec<ObjectKey>),
-    /// Objects with an owner reference without a uid, where there is an object of the kind and name that it gives:
-    /// probably that one, whose uid it got.
+    /// These objects have an owner reference without a uid. It was given the uid of the object with its kind and name.
     OwnerGuessed(Vec<ObjectKey>),
-    /// Objects without a uid, which got the one by which owner references name them.
+    /// These objects had no uid, and were given the one in their dependents' owner references.
     UidFromReferences(Vec<ObjectKey>),
-    /// Objects of a namespaced kind without a namespace, which were put into `default`.
+    /// These namespaced objects had no namespace, and were put in `default`.
     NamespaceAssumed(Vec<ObjectKey>),
-    /// Objects of a cluster-scoped kind with a namespace, which was dropped.
+    /// These cluster-scoped objects had a namespace, which was dropped.
     NamespaceDropped(Vec<ObjectKey>),
-    /// Only objects of this kind were seen: that it is served, its plural and its scope are assumed.
+    /// This kind is known only from its objects. It is assumed to be served, and its plural and scope are guessed.
     KindAssumed(KindId),
-    /// An apiVersion of a known kind that is not built into the chosen minor: taken as served.
-    VersionAssumed {
-        /// The kind.
-        kind: KindId,
-        /// The apiVersion.
-        api_version: Name,
-    },
-    /// Objects without an apiVersion whose kind only one group has: that was taken.
+    /// An object uses an apiVersion that the chosen minor does not serve for its kind. It is assumed to be served.
+    VersionAssumed { kind: KindId, api_version: Name },
+    /// These objects had no apiVersion. Only one group has their kind, so that group was used.
     ApiVersionAssumed(Vec<ObjectKey>),
-    /// Something that is no object was left out.
+    /// A value that is not a Kubernetes object was skipped.
     Skipped {
-        /// Where it was.
         place: Place,
-        /// Which element of a list, from 0.
+        /// The index in the enclosing list, from 0.
         item: Option<u32>,
-        /// Why it is none.
         why: Skipped,
     },
-    /// More things that are no objects were left out than are listed one by one: how many.
+    /// This many further values were skipped without a note of their own.
     MoreSkipped(u64),
-    /// A whole file was left out: it was found in a folder or an archive, and is broken or holds no Kubernetes objects.
-    /// The place names the file, and in it the fault.
+    /// A file in a folder or an archive was skipped, because it is invalid or has no Kubernetes objects. The error has
+    /// the file's name and the position.
     ///
     /// If [`Note::is_warning`] is true, the file was read, and this is a warning about it.
     FileSkipped(LoadError),
-    /// Files of a folder or an archive that were not looked into.
+    /// Files in a folder or an archive were not opened.
     FilesPassedOver {
-        /// Why not.
-        why: PassedOver,
-        /// The first of them.
+        why: FileSkipReason,
+        /// The name of the first file.
         first: String,
-        /// How many.
         count: u64,
     },
-    /// Lines that are neither objects nor messages of kubectl were passed over.
+    /// Lines that are neither objects nor kubectl messages were skipped.
     StrayText {
-        /// The first of them.
+        /// The first of the lines.
         place: Place,
-        /// How many lines.
         count: u64,
     },
-    /// Messages of kubectl or logs were passed over: the first line, and how many.
+    /// kubectl messages or container logs were skipped.
     TextPassedOver {
-        /// The first line of them.
+        /// The first skipped line.
         place: Place,
-        /// How many lines of messages and sections of logs.
+        /// The number of message lines and log sections.
         count: u32,
     },
     /// kubectl could not list these group versions: their objects are missing, and namespaces cannot finish (NS-12).
     IncompleteDiscovery {
-        /// Where it says so.
+        /// The position of kubectl's message.
         place: Place,
-        /// The group versions.
         groups: Vec<String>,
     },
     /// An APIService is not available, so that discovery of its group fails (NS-12).
     ApiServiceUnavailable {
-        /// Name of the APIService.
         name: Name,
-        /// `reason` of its condition.
+        /// The `reason` of its `Available` condition.
         reason: Name,
     },
-    /// A resource or a group version of a running cluster that could not be read: its objects are missing.
+    /// A resource or a group version could not be read from a live cluster, so its objects are missing.
     NotRead {
-        /// `pods`, `databases.db.example.com`, `apps/v1`.
+        /// For example `pods`, `databases.db.example.com` or `apps/v1`.
         what: String,
-        /// Why not.
         why: NotListed,
     },
-    /// Only one namespace of a running cluster was read.
+    /// Only one namespace of a live cluster was read.
     OneNamespaceRead {
-        /// Which.
         namespace: String,
-        /// Of how many resources without a namespace nothing was asked.
+        /// The number of cluster-scoped resources that were not requested.
         beyond: usize,
     },
-    /// Events of a running cluster were not asked for: the collector ignores them (GC-70).
+    /// The Events of a live cluster were not requested, because the garbage collector ignores them (GC-70).
     EventsNotRead,
-    /// Only metadata was read of so many pods: they are taken to run on some node, with a grace period of 30 s.
+    /// Only the metadata of this many pods was read. They are assumed to be running, with a grace period of 30 s.
     PodsTakenAsRunning(usize),
-    /// A running cluster has a version that is not simulated.
+    /// The simulated version differs from that of the live cluster.
     OtherVersion {
-        /// The server's own words.
+        /// The server's `gitVersion`.
         server: String,
         /// The minor that is simulated instead.
         simulated: u32,
     },
-    /// Requests, Events, traced steps and changes of nodes and zones beyond the limit, which the result of a run does not list.
+    /// The result of a run exceeds the limit and omits this many entries.
     Omitted {
-        /// How many requests.
+        /// API requests.
         calls: u64,
-        /// How many Events.
+        /// Kubernetes Events.
         events: u64,
-        /// How many steps.
+        /// Traced steps.
         steps: u64,
-        /// How many changes of nodes and zones.
+        /// Changes of nodes and zones.
         nodes: u64,
     },
-    /// A condition of this namespace says that discovery fails, and the dump does not hold the APIServices that would
-    /// say so themselves (NS-15).
+    /// A condition of this namespace reports a discovery failure, and the dump has no APIServices to confirm it
+    /// (NS-15).
     DiscoveryFailureTold(ObjectKey),
-    /// The objects come from the collector's own picture of its graph, which knows little of them (GC-62).
+    /// The objects were derived from a dump of the garbage collector's graph, which has few of their fields (GC-62).
     FromGraph {
-        /// The source.
         place: Place,
-        /// How many objects.
         objects: usize,
-        /// How many nodes are no objects, because nobody has observed them.
+        /// The number of virtual or missing nodes, which did not become objects.
         unobserved: usize,
-        /// How many references may be meant for another owner.
+        /// The number of edges that may point to the wrong owner. See [`DotEdge::is_doubtful`](crate::dot::DotEdge).
         doubtful_edges: usize,
     },
-    /// A controller that the scenario names, which keeps histories of revisions and makes no pods.
+    /// The scenario enables this controller, which manages revision history but creates no pods in the simulation.
     ControllerWithoutPods(&'static str),
-    /// Flags of such controllers, which have no effect here.
+    /// The scenario sets this flag, which has no effect in the simulation.
     FlagWithoutEffect(&'static str),
-    /// A minor older than those that were compared: what is certain of it.
+    /// This minor is older than the versions that were compared with upstream, so only some behavior is certain.
     OlderMinor(u32),
-    /// A switch of a mechanism that is not simulated.
+    /// This switch controls a mechanism that is not simulated.
     SwitchWithoutEffect(Switch),
-    /// A feature gate that changes nothing that is simulated.
+    /// This feature gate affects nothing that is simulated.
     GateWithoutEffect(Gate),
 }
 
@@ -169,7 +151,7 @@ impl Note {
                 Some(issue) => issue.is_missing_input(),
                 None => !matches!(error.problem, Problem::NothingFound | Problem::NoTemplate),
             },
-            Note::FilesPassedOver { why, .. } => *why == PassedOver::Unreadable,
+            Note::FilesPassedOver { why, .. } => *why == FileSkipReason::Unreadable,
             Note::NotRead { .. } | Note::IncompleteDiscovery { .. } => true,
             _ => false,
         }
@@ -183,24 +165,24 @@ impl Note {
     }
 }
 
-/// Why something is no object.
+/// Why a value is not a Kubernetes object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Skipped {
-    /// A text, a number, a truth value.
+    /// A string, number or boolean.
     Scalar,
-    /// A list of things that are no objects.
+    /// An array that contains no objects.
     List,
     /// No `kind`.
     NoKind,
-    /// No `apiVersion`, and the kind does not tell.
+    /// No `apiVersion`, and the kind is unknown or ambiguous without one.
     NoApiVersion,
     /// No `metadata.name`.
     NoName,
 }
 
 impl Skipped {
-    /// The word for it in JSON.
-    pub fn word(self) -> &'static str {
+    /// The name used in JSON output.
+    pub fn as_str(self) -> &'static str {
         match self {
             Skipped::Scalar => "scalar",
             Skipped::List => "list",
@@ -214,26 +196,26 @@ impl Skipped {
 /// Why the objects of a resource, or a whole group version, could not be read.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum NotListed {
-    /// 401: the server does not know who asks.
+    /// 401: the client is not authenticated.
     Unauthorized,
-    /// 403: whoever asks may not list it.
+    /// 403: the client may not list the resource.
     Forbidden,
-    /// 404: it is not there, though discovery names it.
+    /// 404, although discovery lists the resource.
     NotFound,
-    /// 406: the server does not hand out metadata alone, and nothing else was asked for.
+    /// 406: only metadata was requested, and the server cannot return `PartialObjectMetadata`.
     WholeObjectsOnly,
-    /// 410 again and again: the list changed faster than its pages could be read.
+    /// Repeated 410: the continue token kept expiring before all pages were read.
     ChangesTooFast,
-    /// Another status.
+    /// Another HTTP status.
     Status(u16),
-    /// Nobody answered.
+    /// There was no response.
     Unreachable,
-    /// The answer is not what was asked for.
+    /// The response could not be parsed.
     Unreadable,
 }
 
 impl NotListed {
-    /// What a status other than success means.
+    /// Classifies the HTTP status of a failed request.
     pub(crate) fn of_status(status: u16) -> Self {
         match status {
             401 => NotListed::Unauthorized,

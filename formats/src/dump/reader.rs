@@ -3,7 +3,7 @@ use super::document::Reader;
 use super::{Assembled, Collector, Dump, Options, bundle};
 use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
-use crate::input::source::PassedOver;
+use crate::input::source::FileSkipReason;
 use crate::input::{Context, Feed};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{Pace, complete};
@@ -11,10 +11,10 @@ use kubeloupe_core::object::builtin_kinds;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// Reads dumps in slices, so that whoever shows progress stays in charge: add sources, advance until it is done, finish.
-/// Dropping it is all that it takes to stop.
+/// Reads dumps incrementally, so that the caller can show progress. Add sources, call [`advance`](Self::advance) until
+/// it is done, then call [`finish`](Self::finish). Drop the reader to cancel.
 ///
-/// A streamed source is never held whole, unless it is a zip archive:
+/// A streamed source is never held in memory as a whole, unless it is a zip archive:
 ///
 /// ```
 /// use kubeloupe_formats::dump::{DumpReader, Options};
@@ -26,7 +26,7 @@ use std::sync::Arc;
 /// let mut reader = DumpReader::new(built_in(37), Options::default());
 /// reader.add_streamed("dump.json", file.len() as u64, false);
 /// while !reader.advance(1 << 20)?.done {
-///     if reader.wanted().is_some() {
+///     if reader.awaited_source().is_some() {
 ///         reader.supply(chunks.next().unwrap_or_default());
 ///     }
 /// }
@@ -42,21 +42,21 @@ pub struct DumpReader<'a> {
     failed: Option<LoadError>,
 }
 
-/// How far a [`DumpReader`] has come.
+/// The progress of a [`DumpReader`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Progress {
-    /// Bytes read, as the sources were given: a compressed one counts with its compressed bytes.
+    /// Bytes read. A compressed source counts with its compressed size.
     pub read: u64,
-    /// Bytes added.
+    /// The total size of the added sources, in bytes.
     pub added: u64,
-    /// Objects so far.
+    /// Objects read so far.
     pub objects: usize,
-    /// Everything that was added is read.
+    /// All added sources have been read.
     pub done: bool,
 }
 
 impl<'a> DumpReader<'a> {
-    /// A reader into `cluster`, which has to know the kinds built into its version.
+    /// Creates a reader. `cluster` must already have the built-in kinds of its version.
     pub fn new(cluster: Cluster, options: Options) -> Self {
         let mut collector = Collector::default();
         collector.repairs_uids = true;
@@ -69,20 +69,19 @@ impl<'a> DumpReader<'a> {
         }
     }
 
-    /// Reads objects that share a uid unchanged, as a scenario does. By default, one object that several API groups serve
-    /// is kept once, and uids that were overwritten are replaced.
+    /// Reads objects that share a uid unchanged, as a scenario does. By default, one object that several API groups
+    /// serve is kept once, and uids that were overwritten are replaced.
     pub fn keep_shared_uids(&mut self) {
         self.collector.repairs_uids = false;
     }
 
-    /// Adds a source: text, perhaps compressed, or an archive. It is an error if it is broken or holds no Kubernetes
-    /// objects.
+    /// Adds a source: text, compressed text or an archive. Reading fails if it is invalid or has no Kubernetes objects.
     pub fn add(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         self.feed.add(name.into(), bytes.into(), false);
     }
 
-    /// Adds a source that was found in a folder, where it may well be something else: where it is broken or holds no
-    /// Kubernetes objects it is left out, with a note.
+    /// Adds a file that was found in a folder. If it is invalid or has no Kubernetes objects, it is skipped with a
+    /// note.
     pub fn add_found(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         self.feed.add(name.into(), bytes.into(), true);
     }
@@ -95,22 +94,23 @@ impl<'a> DumpReader<'a> {
 
     /// The streamed source whose next chunk is needed to continue, numbered from 0 in the order in which they were
     /// added. A source that is skipped is not read to its end.
-    pub fn wanted(&self) -> Option<usize> {
+    pub fn awaited_source(&self) -> Option<usize> {
         self.feed.wanted()
     }
 
-    /// Passes the next chunk of the [wanted](Self::wanted) source. An empty chunk ends it.
+    /// Passes the next chunk of the [awaited source](Self::awaited_source). An empty chunk ends it.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.feed.supply(chunk);
     }
 
-    /// Notes a file of a folder that was not looked into.
-    pub fn pass_over(&mut self, name: impl Into<String>, why: PassedOver) {
+    /// Records that a file in a folder was not opened.
+    pub fn note_skipped_file(&mut self, name: impl Into<String>, why: FileSkipReason) {
         self.collector.pass_over(name.into(), why);
     }
 
-    /// Reads about `bytes` bytes of text on. After an error there is nothing more to read, but for YAML that needs a parser
-    /// ([`Problem::YamlNotBuiltIn`]): once there is one it goes on.
+    /// Reads about `bytes` more bytes of text.
+    ///
+    /// An error is final, except for [`Problem::YamlNotBuiltIn`]: reading continues once a parser is installed.
     pub fn advance(&mut self, bytes: usize) -> Result<Progress, LoadError> {
         let done = self.read(|feed, reader| feed.advance(reader, bytes))?;
         let (read, added) = self.feed.progress();
@@ -157,8 +157,8 @@ impl<'a> DumpReader<'a> {
         Some(version)
     }
 
-    /// The cluster, and the objects of everything that was added; it is read to its end if it was not. Where that fails
-    /// the cluster knows no other kinds than before.
+    /// Reads any remaining input, and returns the cluster and the objects. After an error, the cluster's kinds are
+    /// unchanged.
     pub fn finish(self) -> (Cluster, Result<Dump, LoadError>) {
         complete(self.finish_in_slices(&mut Pace::default()))
     }

@@ -26,7 +26,7 @@ pub(super) async fn repair(
     for (index, object) in objects
         .iter()
         .enumerate()
-        .filter(|(_, one)| one.meta.uid != Name::EMPTY)
+        .filter(|(_, object)| object.meta.uid != Name::EMPTY)
     {
         pace.spend(2).await;
         let (uid, first) = (object.meta.uid, kept.entry(object.meta.uid).or_insert(index));
@@ -60,13 +60,13 @@ pub(super) async fn repair(
     };
     let aliases: Set<_> = objects
         .iter()
-        .filter(|one| is_alias(one))
-        .map(|one| (one.meta.uid, Some(one.kind)))
+        .filter(|object| is_alias(object))
+        .map(|object| (object.meta.uid, Some(object.kind)))
         .collect();
     (*objects, *fields) = objects
         .drain(..)
         .zip(fields.drain(..))
-        .filter(|(one, _)| !is_alias(one))
+        .filter(|(object, _)| !is_alias(object))
         .unzip();
 
     let mut redacted = Vec::new();
@@ -107,7 +107,7 @@ pub(super) async fn repair(
 }
 
 fn is_placeholder(uid: &str) -> bool {
-    uid.len() > 2 && uid.chars().all(|one| "0xX*-".contains(one))
+    uid.len() > 2 && uid.chars().all(|c| "0xX*-".contains(c))
         || uid
             .trim_matches(['<', '>', '[', ']', '*'])
             .eq_ignore_ascii_case("redacted")

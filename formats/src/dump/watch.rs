@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// What a watch event says about its object.
+/// The type of a watch event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum WatchEvent {
     Changed,

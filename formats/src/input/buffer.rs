@@ -42,13 +42,13 @@ impl<'a> Buffer<'a> {
 
     #[inline]
     pub(super) fn unread(&self) -> &[u8] {
-        &self.held()[self.offset..]
+        &self.as_slice()[self.offset..]
     }
 
     /// The consumed bytes that [`Self::wait_for`] has not dropped yet.
     #[inline]
     pub(super) fn consumed(&self) -> &[u8] {
-        &self.held()[..self.offset]
+        &self.as_slice()[..self.offset]
     }
 
     pub(super) fn consume(&mut self, count: usize) {
@@ -84,7 +84,7 @@ impl<'a> Buffer<'a> {
 
     /// Unlike `Cow::deref`, this is inlined when optimising for size.
     #[inline]
-    fn held(&self) -> &[u8] {
+    fn as_slice(&self) -> &[u8] {
         match &self.bytes {
             Cow::Borrowed(bytes) => bytes,
             Cow::Owned(bytes) => bytes,

@@ -1,5 +1,5 @@
-use super::source::PassedOver;
-use super::{Chatter, Failed, Input, MapReader, OneValue};
+use super::source::FileSkipReason;
+use super::{Failed, Input, KubectlMessage, MapReader, OneValue};
 use crate::error::issue::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::{Limit, Limits};
@@ -7,15 +7,15 @@ use kubeloupe_core::object::Names;
 use serde::de::{Deserialize, IgnoredAny};
 use std::fmt::Write as _;
 
-/// What everything that reads has at hand: the strings, the limits, and where an error is noted on its way out.
+/// The state that all readers share: the string interner, the limits and the pending error.
 pub(crate) struct Context<'n> {
     pub(crate) names: &'n mut Names,
     pub(crate) limits: Limits,
-    /// The input is YAML, where what a plain scalar is depends on who reads it.
+    /// The input is YAML, where the type of a plain scalar depends on the type that the reader requests.
     pub(crate) yaml: bool,
-    /// What the controllers of workloads read is kept too.
+    /// Keep the fields that the workload controllers read.
     pub(crate) workloads: bool,
-    /// What the controllers of nodes read of nodes, pods and leases is kept.
+    /// Keep the fields of Nodes, pods and Leases that the node controllers read.
     pub(crate) keep_nodes: bool,
     pub(crate) error: PendingError,
 }
@@ -28,15 +28,15 @@ pub(crate) struct PendingError {
     problem: Option<Problem>,
 }
 
-/// One step of the way to a member.
+/// One segment of the path to a field.
 pub(crate) enum Segment {
     Field(String),
     Index(usize),
 }
 
-/// Something in a source that is not part of an object.
+/// Content of a source that is not part of an object, or a warning about the source.
 pub(crate) enum Aside {
-    Chatter(Chatter),
+    KubectlMessage(KubectlMessage),
     /// A line of other text.
     Stray,
     /// Text that explains why the source has no objects, if it has none.
@@ -61,11 +61,11 @@ pub(crate) struct Checkpoint {
     pub(crate) newest: Option<i64>,
 }
 
-/// Takes the documents of a source, one by one.
+/// Receives the documents of a source in order.
 pub(crate) trait Documents<'n> {
     fn context(&mut self) -> &mut Context<'n>;
 
-    /// Reads the next document; errors that are not the parser's own are left in the context.
+    /// Reads the next document. Errors other than syntax errors are stored in the context.
     fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed>;
 
     fn aside(&mut self, _line: u64, _aside: Aside) {}
@@ -80,7 +80,8 @@ pub(crate) trait Documents<'n> {
         &[]
     }
 
-    /// The current state. A reader whose [`Documents::begin`] returns `true`, or that reads folders, must implement this.
+    /// The current state. A reader whose [`Documents::begin`] returns `true`, or that reads folders, must implement
+    /// this.
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint::default()
     }
@@ -95,7 +96,7 @@ pub(crate) trait Documents<'n> {
         Ok(())
     }
 
-    /// The same for an archive.
+    /// Like [`Documents::end_source`], for an archive.
     fn end_archive(&mut self, _name: &str, _start: &Checkpoint) -> Result<(), LoadError> {
         Ok(())
     }
@@ -104,42 +105,44 @@ pub(crate) trait Documents<'n> {
     fn skip_file(&mut self, _error: LoadError) {}
 
     /// A file of an archive is not opened.
-    fn pass_over(&mut self, _name: String, _why: PassedOver) {}
+    fn pass_over(&mut self, _name: String, _why: FileSkipReason) {}
 
-    /// The collector's own picture of its graph (DOT), to the end of the source.
+    /// Receives a dump of the garbage collector's graph in DOT format, which extends to the end of the source.
     fn graph(&mut self, _text: &[u8]) {}
 
-    /// The next document is a mapping, or a list. Whoever returns `true` gets its members and elements one by one, and
-    /// the end, instead of [`Documents::document`]; whoever reads documents as one piece has nothing to say to that.
+    /// Announces a document that is a mapping, or an array if `list` is true.
+    ///
+    /// Return `true` to receive its fields and elements one at a time, followed by [`Documents::end`]. Return `false`
+    /// to receive all of it in [`Documents::document`].
     fn begin(&mut self, _number: u32, _list: bool) -> bool {
         false
     }
 
-    /// One member of the document that was begun.
+    /// Reads one top-level field of the current document.
     fn member(&mut self, _key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         map.ignore()
     }
 
-    /// `items` of the document that was begun, whose elements follow.
+    /// Announces the `items` of the current document. Its elements follow.
     fn begin_items(&mut self) {}
 
-    /// One element, counted from 0.
+    /// Reads one list element. `index` counts from 0.
     fn element(&mut self, _index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
         IgnoredAny::deserialize(input).map(drop)
     }
 
-    /// The document that was begun is over.
+    /// Finishes the current document.
     fn end(&mut self) -> Result<(), Failed> {
         Ok(())
     }
 
-    /// Whether anything was noted whose line is not known yet.
-    fn has_unplaced(&mut self) -> bool {
+    /// Whether any note still lacks its line number.
+    fn needs_line(&mut self) -> bool {
         false
     }
 
-    /// The line of everything that has none yet.
-    fn place(&mut self, _line: u64) {}
+    /// Sets the line number of the notes that have none.
+    fn set_line(&mut self, _line: u64) {}
 }
 
 impl<'n> Context<'n> {
@@ -154,7 +157,7 @@ impl<'n> Context<'n> {
         }
     }
 
-    /// Notes `problem` and gives the error that carries it outwards.
+    /// Stores `problem`, and returns the error to propagate through the parser.
     #[cold]
     pub(crate) fn fail(&mut self, problem: Problem) -> Failed {
         self.error.problem = Some(problem);
@@ -172,23 +175,23 @@ impl<'n> Context<'n> {
         self.fail(Problem::Unreadable { expected, text })
     }
 
-    /// Fails where `count` is above `limit`.
+    /// Fails if `count` exceeds `limit`.
     pub(crate) fn check(&mut self, limit: Limit, count: usize) -> Result<(), Failed> {
         self.limits
             .check(limit, count as u64)
             .map_err(|problem| self.fail(problem))
     }
 
-    /// Notes one step of the way outwards.
+    /// Adds a parent segment to the path of the pending error as the error propagates.
     #[cold]
     pub(crate) fn passed(&mut self, segment: Segment) {
         self.error.path.push(segment);
     }
 
-    /// The noted error, or `otherwise` where the parser found the fault.
-    pub(crate) fn take_error(&mut self, place: Place, otherwise: Problem) -> LoadError {
-        // What is wrong with a member that does not exist is said of what it is in: its name is told anyway.
-        let names_itself = matches!(
+    /// Takes the pending error. `otherwise` is used if the error came from the parser itself.
+    pub(crate) fn take_error(&mut self, place: Place, fallback: Problem) -> LoadError {
+        // The message already names an unknown field, so the path ends at its parent.
+        let message_names_field = matches!(
             self.error.problem,
             Some(
                 Problem::UnknownField { .. }
@@ -198,7 +201,7 @@ impl<'n> Context<'n> {
                     }
             )
         ) && !self.error.path.is_empty();
-        if names_itself {
+        if message_names_field {
             self.error.path.remove(0);
         }
         let mut field = String::new();
@@ -215,7 +218,7 @@ impl<'n> Context<'n> {
                 }
             }
         }
-        LoadError::of_field(place, field, self.error.problem.take().unwrap_or(otherwise))
+        LoadError::of_field(place, field, self.error.problem.take().unwrap_or(fallback))
     }
 }
 

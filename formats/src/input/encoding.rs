@@ -47,7 +47,7 @@ mod tests {
 
     /// Converts `bytes`, which arrive one at a time.
     fn convert(bytes: &[u8]) -> Result<String, Problem> {
-        let converter = Utf16::detect(bytes)?.expect("it is UTF-16");
+        let converter = Utf16::detect(bytes)?.expect("the input is UTF-16");
         let (mut input, mut output) = (Buffer::default(), Buffer::default());
         for byte in bytes {
             input.append(&[*byte]);
@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn utf8_is_not_converted_and_invalid_text_is_refused() {
+    fn utf8_is_not_converted_and_invalid_text_is_rejected() {
         for bytes in [&b"\xef\xbb\xbf{}"[..], b"{}", b"", b"{\0}"] {
             assert!(matches!(Utf16::detect(bytes), Ok(None)), "{bytes:?}");
         }

@@ -7,12 +7,12 @@ use crate::limits::{Limit, Limits};
 use kubeloupe_yaml::{Bounds, Damaged, Event, Events, Fault, Refusal, Request};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
-/// Reads a text in YAML, which is one document that begins at `place`.
+/// Parses `text`, which is one YAML document that starts at `place`, and passes its root node to `read`.
 pub(super) fn read(
     place: Place,
     text: &str,
     documents: &mut dyn Documents<'_>,
-    read: Whole<'_>,
+    read: ReadRoot<'_>,
 ) -> Result<(), LoadError> {
     let bounds = bounds(&documents.context().limits);
     let Some(parse) = parser() else {
@@ -49,15 +49,15 @@ pub(super) fn has_anchors(text: &str, documents: &mut dyn Documents<'_>) -> bool
     )
 }
 
-/// Reads what a document, or an element, is.
-type Whole<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> Result<(), Failed>;
+/// A callback that reads the root node of a document.
+type ReadRoot<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> Result<(), Failed>;
 
-/// Reads what `parse` tells.
+/// Reads the events that `parse` returns. After a rejected node, `parse` is called again to locate that node.
 fn read_parsed(
     place: Place,
     parse: &mut dyn FnMut(Option<Refusal>) -> Vec<u8>,
     documents: &mut dyn Documents<'_>,
-    read: Whole<'_>,
+    read: ReadRoot<'_>,
 ) -> Result<(), LoadError> {
     let limits = documents.context().limits;
     let events = parse(None);
@@ -84,8 +84,8 @@ fn read_parsed(
     };
     let (line, column, problem) = match reader.stop {
         Some(Stop::Fault(fault)) => fault,
-        // Where a node is, and what else it could be, is asked once it matters.
-        Some(Stop::Refused(refusal)) => {
+        // Events carry no positions, so the text is parsed again to locate the rejected node.
+        Some(Stop::Rejected(refusal)) => {
             let (line, column, problem) = last_fault(&parse(Some(refusal)), &limits);
             let message = failed.to_string();
             let problem = if message.is_empty() {
@@ -95,7 +95,7 @@ fn read_parsed(
             };
             (line, column, problem)
         }
-        Some(Stop::Damaged) | None => damaged(),
+        Some(Stop::Damaged) | None => malformed_events(),
     };
     let place = Place {
         line: place.line + line.saturating_sub(1),
@@ -114,16 +114,16 @@ fn bounds(limits: &Limits) -> Bounds {
     }
 }
 
-/// What is wrong, and in which line and column of the text.
-type Told = (u64, u64, Problem);
+/// A line, a column, and the problem at that position.
+type LocatedProblem = (u64, u64, Problem);
 
-/// What the events end with.
-fn last_fault(events: &[u8], limits: &Limits) -> Told {
+/// The error with which `events` end.
+fn last_fault(events: &[u8], limits: &Limits) -> LocatedProblem {
     let mut events = Events::new(events);
     loop {
         match events.read() {
             Ok(Event::Fault { line, column, fault }) => return (line, column, problem_of(fault, limits)),
-            Ok(Event::End) | Err(Damaged) => return damaged(),
+            Ok(Event::End) | Err(Damaged) => return malformed_events(),
             Ok(_) => {}
         }
     }
@@ -134,7 +134,7 @@ fn problem_of(fault: Fault<'_>, limits: &Limits) -> Problem {
         limit,
         value: limits.get(limit),
     };
-    let no_text = |found| Problem::WrongType {
+    let not_a_string = |found| Problem::WrongType {
         expected: Expected::Text,
         found,
     };
@@ -142,36 +142,36 @@ fn problem_of(fault: Fault<'_>, limits: &Limits) -> Problem {
         Fault::Depth => limit(Limit::Depth),
         Fault::Aliases => limit(Limit::Aliases),
         Fault::Expansion => limit(Limit::AliasExpansion),
-        Fault::Number => no_text(Found::Number),
-        Fault::Word => no_text(Found::Bool),
+        Fault::Number => not_a_string(Found::Number),
+        Fault::Word => not_a_string(Found::Bool),
         Fault::Truncated => Problem::Truncated,
-        Fault::Syntax(words) => Problem::Syntax(words.to_owned()),
+        Fault::Syntax(message) => Problem::Syntax(message.to_owned()),
     }
 }
 
-/// The parser is a part of the program or of the page: whoever opened the text can do nothing but tell of it.
-fn damaged() -> Told {
-    let words = "what the parser of YAML has told cannot be understood";
-    (0, 0, Problem::Syntax(words.to_owned()))
+/// The error for a malformed event stream. It indicates a bug in the parser, not in the input.
+fn malformed_events() -> LocatedProblem {
+    let message = "what the parser of YAML has told cannot be understood";
+    (0, 0, Problem::Syntax(message.to_owned()))
 }
 
-/// Why there is nothing more to read.
+/// Why reading stopped.
 enum Stop {
-    /// The text cannot be read.
-    Fault(Told),
-    /// Somebody refused a node.
-    Refused(Refusal),
-    /// The events are none.
+    /// The parser reported an error.
+    Fault(LocatedProblem),
+    /// A visitor rejected a node.
+    Rejected(Refusal),
+    /// The event stream is malformed.
     Damaged,
 }
 
-/// Events on their way to whoever reads them.
+/// A cursor over the parser's events.
 struct Reader<'e> {
     events: Events<'e>,
     limits: Limits,
-    /// An event that was looked at and is not read yet.
-    ahead: Option<Event<'e>>,
-    /// How many nodes were begun.
+    /// An event that was peeked but not consumed.
+    peeked: Option<Event<'e>>,
+    /// The number of nodes started so far.
     nodes: u32,
     depth: u64,
     /// Whether the current node is still untouched.
@@ -184,7 +184,7 @@ impl<'e> Reader<'e> {
         Reader {
             events: Events::new(events),
             limits,
-            ahead: None,
+            peeked: None,
             nodes: 0,
             depth: 0,
             unread: false,
@@ -194,7 +194,7 @@ impl<'e> Reader<'e> {
 
     fn event(&mut self) -> Result<Event<'e>, Failed> {
         self.unread = false;
-        if let Some(event) = self.ahead.take() {
+        if let Some(event) = self.peeked.take() {
             return Ok(event);
         }
         match self.events.read() {
@@ -207,7 +207,7 @@ impl<'e> Reader<'e> {
         }
     }
 
-    /// Fails; the first reason counts.
+    /// Records why reading stopped. The first reason is kept.
     #[cold]
     fn fail(&mut self, stop: Stop) -> Failed {
         self.stop.get_or_insert(stop);
@@ -229,15 +229,15 @@ impl<'e> Reader<'e> {
             self.skip()?;
         }
         outcome.inspect_err(|_| {
-            // The innermost node fails first, and counts.
-            self.fail(Stop::Refused(Refusal {
+            // The innermost node fails first, so it is the one that is recorded.
+            self.fail(Stop::Rejected(Refusal {
                 node: number,
                 as_text: false,
             }));
         })
     }
 
-    /// Passes over the rest of a node that was begun.
+    /// Skips the rest of the current node.
     fn skip(&mut self) -> Result<(), Failed> {
         let mut depth = 0_u32;
         let before = self.nodes;
@@ -254,7 +254,7 @@ impl<'e> Reader<'e> {
                 self.begin();
             }
             if depth == 0 {
-                // The first of them had its number.
+                // The current node was already counted.
                 self.nodes = self.nodes.saturating_sub(1).max(before);
                 return Ok(());
             }
@@ -262,13 +262,13 @@ impl<'e> Reader<'e> {
     }
 
     /// Enters a list or mapping whose first event has been read.
-    fn enter(&mut self) -> Result<Inside<'_, 'e>, Failed> {
+    fn enter(&mut self) -> Result<Collection<'_, 'e>, Failed> {
         self.depth += 1;
-        // The parser counts as well, so that nobody's stack grows with what somebody else has written.
+        // The parser limits the depth too. This check protects the stack from a malformed event stream.
         if self.depth > self.limits.get(Limit::Depth) + 1 {
             return Err(self.fail(Stop::Damaged));
         }
-        Ok(Inside(self))
+        Ok(Collection(self))
     }
 
     /// Nothing may follow the document.
@@ -308,7 +308,7 @@ impl<'e> Node<'_, 'e> {
     ) -> Result<(), Failed> {
         let event = self.reader.event()?;
         if event != Event::List {
-            self.reader.ahead = Some(event);
+            self.reader.peeked = Some(event);
             return self.reader.skip();
         }
         let mut list = self.reader.enter()?;
@@ -351,7 +351,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
                 self.reader.event()?;
                 visitor.visit_borrowed_str(text)
             }
-            _ => Err(self.reader.fail(Stop::Refused(Refusal {
+            _ => Err(self.reader.fail(Stop::Rejected(Refusal {
                 node: self.number,
                 as_text: true,
             }))),
@@ -362,7 +362,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
         match self.reader.event()? {
             Event::Null => visitor.visit_none(),
             event => {
-                self.reader.ahead = Some(event);
+                self.reader.peeked = Some(event);
                 visitor.visit_some(self)
             }
         }
@@ -385,9 +385,9 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
 }
 
 /// The content of a list or mapping. A visitor must read it to the end, or fail.
-struct Inside<'r, 'e>(&'r mut Reader<'e>);
+struct Collection<'r, 'e>(&'r mut Reader<'e>);
 
-impl<'e> SeqAccess<'e> for Inside<'_, 'e> {
+impl<'e> SeqAccess<'e> for Collection<'_, 'e> {
     type Error = Failed;
 
     fn next_element_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
@@ -398,18 +398,18 @@ impl<'e> SeqAccess<'e> for Inside<'_, 'e> {
     }
 }
 
-impl Inside<'_, '_> {
+impl Collection<'_, '_> {
     /// Whether there is another node. Otherwise the collection is closed.
     fn has_next(&mut self) -> Result<bool, Failed> {
         match self.0.event()? {
             Event::Close => self.0.depth -= 1,
-            event => self.0.ahead = Some(event),
+            event => self.0.peeked = Some(event),
         }
-        Ok(self.0.ahead.is_some())
+        Ok(self.0.peeked.is_some())
     }
 }
 
-impl<'e> MapAccess<'e> for Inside<'_, 'e> {
+impl<'e> MapAccess<'e> for Collection<'_, 'e> {
     type Error = Failed;
 
     fn next_key_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
@@ -429,10 +429,10 @@ mod tests {
     use serde::Deserialize;
     use serde_json::Value;
 
-    /// Takes whatever is there.
-    struct Anything<'n>(Context<'n>);
+    /// Accepts any document.
+    struct AcceptAll<'n>(Context<'n>);
 
-    impl<'n> Documents<'n> for Anything<'n> {
+    impl<'n> Documents<'n> for AcceptAll<'n> {
         fn context(&mut self) -> &mut Context<'n> {
             &mut self.0
         }
@@ -442,12 +442,12 @@ mod tests {
         }
     }
 
-    /// Reads what each of `parsers` tells. The strings are made once, since that takes longer than all the rest.
+    /// Reads the events of each of `parsers`. They share one interner, because creating it dominates the run time.
     fn read_all<F: FnMut(Option<Refusal>) -> Vec<u8>>(
         parsers: impl IntoIterator<Item = F>,
     ) -> Vec<Result<(), LoadError>> {
         let mut names = Names::default();
-        let mut documents = Anything(Context::new(&mut names, Limits::default()));
+        let mut documents = AcceptAll(Context::new(&mut names, Limits::default()));
         let mut read = |mut parse: F| {
             let document = &mut |documents: &mut dyn Documents<'_>, node: Node<'_, '_>| {
                 documents.document(1, Input::Yaml(node))
@@ -469,7 +469,7 @@ mod tests {
     const TEXT: &str = "a: [1, -2, 1.5, yes, ~, 0_10, .inf]\nb: {c: 'd', 'é': [[x]]}\n";
 
     #[test]
-    fn events_that_are_cut_short_are_an_error_and_no_panic() {
+    fn truncated_events_are_an_error() {
         let whole = events(TEXT, None);
         assert_eq!(read_one(|_| whole.clone()), Ok(()));
         let cut = |end: usize| {
@@ -477,18 +477,21 @@ mod tests {
             move |_| whole[..end].to_vec()
         };
         for read in read_all((0..whole.len()).map(cut)) {
-            assert_eq!(read.expect_err("the end is missing").problem, damaged().2);
+            assert_eq!(
+                read.expect_err("the end is missing").problem,
+                malformed_events().2
+            );
         }
         let more = [&*whole, &*whole].concat();
         assert_eq!(
             read_one(|_| more.clone()),
             Ok(()),
-            "nobody reads on behind the end"
+            "events after the end are ignored"
         );
     }
 
     #[test]
-    fn events_that_were_changed_are_read_or_an_error_and_no_panic() {
+    fn corrupted_events_do_not_panic() {
         let whole = &events(TEXT, None);
         let changes = (0..whole.len()).flat_map(|at| (0..=255).map(move |other| (at, other)));
         let changed = changes.map(|(at, other)| {
@@ -499,27 +502,27 @@ mod tests {
             }
         });
         let read = read_all(changed);
-        let refused = read.iter().filter(|read| read.is_err()).count();
-        assert!(refused > 1000 && refused < read.len(), "{refused}");
+        let rejected = read.iter().filter(|read| read.is_err()).count();
+        assert!(rejected > 1000 && rejected < read.len(), "{rejected}");
     }
 
     #[test]
-    fn events_that_nest_without_end_do_not_use_up_the_stack() {
+    fn unbounded_nesting_does_not_overflow_the_stack() {
         let list = events("[]", None)[0];
-        let error = read_one(|_| vec![list; 1_000_000]).expect_err("they never close");
-        assert_eq!(error.problem, damaged().2);
+        let error = read_one(|_| vec![list; 1_000_000]).expect_err("the lists are never closed");
+        assert_eq!(error.problem, malformed_events().2);
     }
 
     #[test]
-    fn a_parser_that_cannot_find_a_node_again_is_an_error() {
+    fn failure_to_locate_a_rejected_node_is_an_error() {
         let text = "{a: {[1]: b}}";
-        let error = read_one(|refusal| events(text, refusal)).expect_err("a list is no key");
+        let error = read_one(|refusal| events(text, refusal)).expect_err("a list is not a valid key");
         assert_eq!(
             error.problem,
             Problem::Syntax("expected string scalar".to_owned())
         );
         assert_eq!(error.place.column, 6);
-        let error = read_one(|_| events(text, None)).expect_err("a list is no key");
-        assert_eq!((error.problem, error.place.column), (damaged().2, 0));
+        let error = read_one(|_| events(text, None)).expect_err("a list is not a valid key");
+        assert_eq!((error.problem, error.place.column), (malformed_events().2, 0));
     }
 }

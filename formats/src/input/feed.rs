@@ -23,7 +23,7 @@ pub(crate) struct Feed<'a> {
     stream: Option<usize>,
     size: u64,
     streams: usize,
-    /// Archives are refused.
+    /// Archives are rejected.
     single_file: bool,
     files: u64,
     /// The bytes of text of the finished files.
@@ -60,7 +60,8 @@ enum Stage {
         unpacked: u64,
     },
     Text(Box<Stream>),
-    /// The rest is discarded before the error counts: it may be caused by damage that a checksum further down reveals.
+    /// The remaining input is discarded before the error is reported, because a checksum in a lower layer may reveal
+    /// the damage that caused it.
     Failed(LoadError),
     Done,
 }
@@ -138,7 +139,7 @@ impl<'a> Feed<'a> {
         (self.done.saturating_add(current), self.added)
     }
 
-    /// Reads about `budget` bytes, or until a chunk is [wanted](Self::wanted). Returns whether all sources are finished.
+    /// Reads about `budget` bytes, or until another chunk is needed. Returns whether all sources are finished.
     pub(crate) fn advance(
         &mut self,
         documents: &mut dyn Documents<'_>,
@@ -217,7 +218,8 @@ impl<'a> Feed<'a> {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
                 let work = (layer.input.position() - before) as usize;
                 if ended {
-                    // A failed export or a full disk leaves an empty file. In a bundle, one can also list no errors.
+                    // A failed export or a full disk leaves an empty file. A bundle's error list may be empty on
+                    // purpose.
                     let is_lost =
                         layer.found && layer.input.received() == 0 && !layer.name.ends_with("-errors.json");
                     let outcome = if is_lost {

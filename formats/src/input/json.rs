@@ -54,7 +54,7 @@ pub(super) struct Cursor<'a> {
 }
 
 /// A problem at an offset of the [`Cursor`]. A more specific one may be stored in the context.
-pub(super) struct Stopped {
+pub(super) struct ParseError {
     pub(super) offset: usize,
     pub(super) problem: Problem,
 }
@@ -79,7 +79,7 @@ impl OpenDocument {
         &mut self,
         at: &mut Cursor<'_>,
         documents: &mut dyn Documents<'_>,
-    ) -> Result<bool, Stopped> {
+    ) -> Result<bool, ParseError> {
         let (closing, expected) = match self.level {
             Level::Fields => (b'}', "expected `,` or `}`"),
             Level::Items(_) | Level::Elements(_) => (b']', "expected `,` or `]`"),
@@ -100,17 +100,17 @@ impl OpenDocument {
         Ok(false)
     }
 
-    fn value(&mut self, at: &mut Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<(), Stopped> {
+    fn value(&mut self, at: &mut Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<(), ParseError> {
         let in_items = matches!(self.level, Level::Items(_));
         let (Level::Items(count) | Level::Elements(count)) = &mut self.level else {
             return self.field(at, documents);
         };
         let index = *count;
         let checkpoint = documents.checkpoint();
-        if let Err(stopped) = at.value(|input| documents.element(index, Input::Json(input))) {
+        if let Err(failure) = at.value(|input| documents.element(index, Input::Json(input))) {
             documents.restore(&checkpoint);
             // serde_json looks for the closing bracket before it locates an error, so the next chunk can move it.
-            if !at.is_complete && stopped.offset + 1 >= at.bytes.len() {
+            if !at.is_complete && failure.offset + 1 >= at.bytes.len() {
                 return Err(at.truncated());
             }
             let context = documents.context();
@@ -118,14 +118,14 @@ impl OpenDocument {
             if in_items {
                 context.passed(Segment::Field("items".to_owned()));
             }
-            return Err(stopped);
+            return Err(failure);
         }
         *count = count.saturating_add(1);
         self.expects = Expects::CommaOrEnd;
         Ok(())
     }
 
-    fn field(&mut self, at: &mut Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<(), Stopped> {
+    fn field(&mut self, at: &mut Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<(), ParseError> {
         if at.peek()? != b'"' {
             return Err(at.syntax("key must be a string"));
         }
@@ -147,7 +147,7 @@ impl OpenDocument {
         Ok(())
     }
 
-    fn close(&mut self, at: &Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<bool, Stopped> {
+    fn close(&mut self, at: &Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<bool, ParseError> {
         if let Level::Items(_) = self.level {
             (self.level, self.expects) = (Level::Fields, Expects::CommaOrEnd);
             return Ok(false);
@@ -159,13 +159,17 @@ impl OpenDocument {
 
 impl<'a> Cursor<'a> {
     /// Reads a whole document.
-    pub(super) fn document(&mut self, number: u32, documents: &mut dyn Documents<'_>) -> Result<(), Stopped> {
+    pub(super) fn document(
+        &mut self,
+        number: u32,
+        documents: &mut dyn Documents<'_>,
+    ) -> Result<(), ParseError> {
         self.require_value()?;
         self.value(|input| documents.document(number, Input::Json(input)))
     }
 
     /// Fails if the rest of the next value has yet to arrive. This is for readers whose effects cannot be undone.
-    fn require_value(&self) -> Result<(), Stopped> {
+    fn require_value(&self) -> Result<(), ParseError> {
         if self.is_complete {
             return Ok(());
         }
@@ -178,16 +182,16 @@ impl<'a> Cursor<'a> {
     fn value<T, E: Error>(
         &mut self,
         read: impl FnOnce(&mut Deserializer<SliceRead<'a>>) -> Result<T, E>,
-    ) -> Result<T, Stopped> {
+    ) -> Result<T, ParseError> {
         let mut input = Deserializer::from_slice(&self.bytes[self.offset..]);
-        let value = read(&mut input).map_err(|error| self.stopped(&Error::custom(error)))?;
+        let value = read(&mut input).map_err(|error| self.locate_error(&Error::custom(error)))?;
         // An iterator knows where it begins, which is where the value ends.
         self.offset += input.into_iter::<IgnoredAny>().byte_offset();
         Ok(value)
     }
 
     /// Skips whitespace, and returns the next byte without consuming it.
-    fn peek(&mut self) -> Result<u8, Stopped> {
+    fn peek(&mut self) -> Result<u8, ParseError> {
         self.offset += spaces(&self.bytes[self.offset..]);
         self.bytes
             .get(self.offset)
@@ -196,30 +200,30 @@ impl<'a> Cursor<'a> {
     }
 
     #[cold]
-    fn truncated(&self) -> Stopped {
-        Stopped {
+    fn truncated(&self) -> ParseError {
+        ParseError {
             offset: self.bytes.len(),
             problem: Problem::Truncated,
         }
     }
 
     #[cold]
-    fn syntax(&self, message: &str) -> Stopped {
+    fn syntax(&self, message: &str) -> ParseError {
         self.syntax_at(self.offset, message)
     }
 
-    fn syntax_at(&self, offset: usize, message: &str) -> Stopped {
+    fn syntax_at(&self, offset: usize, message: &str) -> ParseError {
         let problem = match self.bytes[offset..] {
             [0xc2, 0xa0, ..] => Issue::NoBreakSpace.with(""),
             [0x1b, ..] => Issue::Colours.with(""),
             _ => Problem::Syntax(message.to_owned()),
         };
-        Stopped { offset, problem }
+        ParseError { offset, problem }
     }
 
     /// Locates an error in the value that begins at the cursor.
     #[cold]
-    fn stopped(&self, error: &serde_json::Error) -> Stopped {
+    fn locate_error(&self, error: &serde_json::Error) -> ParseError {
         let message = error.to_string();
         if message.starts_with("EOF while parsing") {
             return self.truncated();
@@ -236,7 +240,7 @@ impl<'a> Cursor<'a> {
     }
 }
 
-impl Stopped {
+impl ParseError {
     /// The line and column, given those of the start of `bytes`.
     pub(super) fn position(&self, bytes: &[u8], (line, column): (u64, u64)) -> (u64, u64) {
         let before = &bytes[..self.offset];

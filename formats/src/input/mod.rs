@@ -1,17 +1,19 @@
-//! From bytes to documents: archives, encodings, formats, what kubectl prints in between, and the small seeds that
-//! everything else is read with. They intern as they go and never build a tree.
+//! Turns bytes into JSON and YAML documents. Handles archives, encodings and the text that kubectl prints between
+//! documents.
+//!
+//! Documents are read with serde seeds, which intern strings directly and build no tree.
 
 mod buffer;
-mod chatter;
+mod collections;
 mod context;
-mod either;
+mod deserializer;
 mod encoding;
 mod events;
 mod feed;
 mod gzip;
 mod json;
+mod kubectl_message;
 mod lines;
-mod members;
 mod parser;
 mod pasted;
 mod prune;
@@ -24,14 +26,14 @@ mod unpack;
 mod yaml;
 mod zip;
 
-pub(crate) use chatter::Chatter;
+pub(crate) use collections::{Element, Elements, Fields, Mapping};
 pub(crate) use context::{Aside, Checkpoint, Context, Documents, PendingError, Segment, excerpt, excerpt_of};
-pub(crate) use either::Input;
+pub(crate) use deserializer::Input;
 pub(crate) use feed::{Feed, read_source};
-pub(crate) use members::{Element, Elements, Fields, Members};
+pub(crate) use kubectl_message::KubectlMessage;
 pub use parser::{YamlParser, use_yaml_parser};
 pub(crate) use scalar::{
-    Bool, Excerpt, Integer, LooseBool, LooseInteger, LooseText, Owned, Text, Timestamp, Whole,
+    Bool, BoundedInteger, Excerpt, Integer, LooseBool, LooseInteger, LooseText, OwnedString, Text, Timestamp,
 };
 pub(crate) use seed::{Failed, MapReader, OneValue, Seed, SeqReader, Serde, Token};
 pub use source::Source;

@@ -1,18 +1,18 @@
 use kubeloupe_yaml::Request;
 use std::sync::OnceLock;
 
-/// Turns a text in YAML into events, which `kubeloupe_yaml` describes.
+/// Parses YAML text into the event stream that `kubeloupe_yaml` defines.
 pub type YamlParser = fn(&str, Request) -> Vec<u8>;
 
-/// The parser where none is built in. It is the same as long as a program lives, so what it reads depends on nothing else.
+/// It never changes once it is set, so the same text always gives the same result.
 static PARSER: OnceLock<YamlParser> = OnceLock::new();
 
-/// From now on YAML can be read. The first parser counts.
+/// Installs the YAML parser for builds without the `yaml` feature. Only the first call has an effect.
 pub fn use_yaml_parser(parser: YamlParser) {
     PARSER.get_or_init(|| parser);
 }
 
-/// What parses YAML, if anything does.
+/// The built-in or installed YAML parser, if there is one.
 pub(super) fn parser() -> Option<YamlParser> {
     #[cfg(feature = "yaml")]
     PARSER.get_or_init(|| kubeloupe_yaml::events);

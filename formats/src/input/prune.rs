@@ -1,4 +1,4 @@
-//! Empties large collections that nobody reads, before the YAML parser spends time on them.
+//! Empties large collections that are never read, before the YAML parser spends time on them.
 
 /// Replaces the block collection under each of `keys` with `[]` or `{}`. Line numbers stay the same.
 pub(super) fn prune(text: &str, keys: &[&str]) -> String {

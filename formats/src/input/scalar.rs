@@ -1,3 +1,5 @@
+//! Seeds that read scalars.
+
 use super::{Context, Failed, Seed, Serde, Token};
 use crate::epoch::parse_timestamp;
 use crate::error::{Expected, Problem};
@@ -6,40 +8,40 @@ use kubeloupe_core::object::Name;
 use serde::de::{Deserializer, Error};
 use std::fmt;
 
-/// A text, interned; `null` is the empty one, as it is in Go.
+/// An interned string. `null` is the empty string, as in Go.
 pub(crate) struct Text<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
     pub(crate) limit: Limit,
 }
 
-/// A text that is kept as it is; `null` is the empty one.
-pub(crate) struct Owned<'c, 'n> {
+/// A string that is not interned. `null` is the empty string.
+pub(crate) struct OwnedString<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
 }
 
-/// `true`, `false`, or `null` for neither.
+/// A boolean. `null` is `None`.
 pub(crate) struct Bool<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
 }
 
-/// A whole number, or `null` for none.
+/// An integer. `null` is `None`.
 pub(crate) struct Integer<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
 }
 
-/// A whole number within bounds, or `null` for none.
-pub(crate) struct Whole<'c, 'n> {
+/// An integer in `min..=max`. `null` is `None`.
+pub(crate) struct BoundedInteger<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
-    pub(crate) least: u64,
-    pub(crate) most: u64,
+    pub(crate) min: u64,
+    pub(crate) max: u64,
 }
 
-/// A time as the API writes it, in nanoseconds since 1970; `null` and Go's zero time are none.
+/// An RFC 3339 timestamp, as nanoseconds since 1970. `null` and Go's zero time are `None`.
 pub(crate) struct Timestamp<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
 }
 
-/// A text if it is one; anything else is passed over. For members whose type the kind does not guarantee.
+/// An interned string, or `None` for any other value. Use it for fields whose type depends on the kind.
 pub(crate) struct LooseText<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
     pub(crate) limit: Limit,
@@ -59,10 +61,10 @@ impl Seed for Excerpt {
     }
 }
 
-/// A truth value if it is one.
+/// A boolean, or `None` for any other value.
 pub(crate) struct LooseBool;
 
-/// A whole number if it is one.
+/// An integer, or `None` for any other value.
 pub(crate) struct LooseInteger;
 
 impl<'c, 'n> Text<'c, 'n> {
@@ -108,11 +110,11 @@ impl Seed for Text<'_, '_> {
     }
 }
 
-impl Seed for Owned<'_, '_> {
+impl Seed for OwnedString<'_, '_> {
     type Value = String;
 
     fn token(self, token: Token<'_>) -> Result<String, Failed> {
-        let Owned { context } = self;
+        let OwnedString { context } = self;
         match token {
             Token::Text(text) => {
                 context.check(Limit::MessageBytes, text.len())?;
@@ -147,7 +149,7 @@ impl Seed for Integer<'_, '_> {
             Token::Null => return Ok(None),
             Token::Signed(value) => return Ok(Some(*value)),
             Token::Unsigned(value) => (i64::try_from(*value).ok(), value),
-            Token::Float(value) => (whole(*value), value),
+            Token::Float(value) => (exact_integer(*value), value),
             other => return Err(context.wrong(Expected::Integer, other.found())),
         };
         match value {
@@ -157,26 +159,33 @@ impl Seed for Integer<'_, '_> {
     }
 }
 
-impl Seed for Whole<'_, '_> {
+impl Seed for BoundedInteger<'_, '_> {
     type Value = Option<u64>;
 
     fn token(self, token: Token<'_>) -> Result<Option<u64>, Failed> {
-        let Whole {
-            context, least, most, ..
+        let BoundedInteger {
+            context, min, max, ..
         } = self;
 
         let (value, found): (Option<u64>, &dyn fmt::Display) = match &token {
             Token::Null => return Ok(None),
             Token::Unsigned(value) => (Some(*value), value),
             Token::Signed(value) => (u64::try_from(*value).ok(), value),
-            Token::Float(value) => (whole(*value).and_then(|value| u64::try_from(value).ok()), value),
+            Token::Float(value) => (
+                exact_integer(*value).and_then(|value| u64::try_from(value).ok()),
+                value,
+            ),
             other => return Err(context.wrong(Expected::Integer, other.found())),
         };
         match value {
-            Some(value) if (least..=most).contains(&value) => Ok(Some(value)),
+            Some(value) if (min..=max).contains(&value) => Ok(Some(value)),
             _ => {
                 let found = found.to_string();
-                Err(context.fail(Problem::OutOfRange { least, most, found }))
+                Err(context.fail(Problem::OutOfRange {
+                    least: min,
+                    most: max,
+                    found,
+                }))
             }
         }
     }
@@ -197,10 +206,10 @@ impl Seed for Timestamp<'_, '_> {
     }
 }
 
-/// `value` without a fraction, where it is that of a whole number that floats hold exactly.
-fn whole(value: f64) -> Option<i64> {
-    const EXACT: f64 = 9_007_199_254_740_992.0;
-    (value.fract() == 0.0 && value.abs() <= EXACT).then_some(value as i64)
+/// Converts `value` if it is an integer that an `f64` represents exactly.
+fn exact_integer(value: f64) -> Option<i64> {
+    const MAX_EXACT: f64 = 9_007_199_254_740_992.0;
+    (value.fract() == 0.0 && value.abs() <= MAX_EXACT).then_some(value as i64)
 }
 
 impl Seed for LooseText<'_, '_> {
@@ -236,7 +245,7 @@ impl Seed for LooseInteger {
         match token {
             Token::Signed(value) => Ok(Some(value)),
             Token::Unsigned(value) => Ok(i64::try_from(value).ok()),
-            Token::Float(value) => Ok(whole(value)),
+            Token::Float(value) => Ok(exact_integer(value)),
             _ => Ok(None),
         }
     }

@@ -1,41 +1,42 @@
-/// One input: a file, standard input, what was pasted.
+pub(crate) use crate::compat::renamed::dump::*;
+
+/// One input, such as a file, standard input or pasted text.
 #[derive(Clone, Copy, Debug)]
 pub struct Source<'a> {
-    /// What messages call it.
+    /// The name shown in messages.
     pub name: &'a str,
-    /// What is in it: text, perhaps compressed, or an archive of texts.
+    /// Text, compressed text or an archive.
     pub bytes: &'a [u8],
 }
 
-/// Why a file was not looked into.
+/// Why a file in a folder or an archive was not opened.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum PassedOver {
+pub enum FileSkipReason {
     /// Its name is not that of a JSON or YAML file.
     Name,
-    /// It is a link: what it leads to is read where it is, or is not part of the folder.
+    /// It is a link. Links are not followed.
     Link,
-    /// It is no ordinary file: a device, a pipe, a socket.
+    /// It is not a regular file, but for example a device, a pipe or a socket.
     Special,
-    /// It may not be read.
+    /// It could not be read, for example for lack of permission.
     Unreadable,
 }
 
-impl PassedOver {
-    /// All reasons.
-    pub const ALL: [PassedOver; 4] = [
-        PassedOver::Name,
-        PassedOver::Link,
-        PassedOver::Special,
-        PassedOver::Unreadable,
+impl FileSkipReason {
+    pub const ALL: [FileSkipReason; 4] = [
+        FileSkipReason::Name,
+        FileSkipReason::Link,
+        FileSkipReason::Special,
+        FileSkipReason::Unreadable,
     ];
 
-    /// The word for it in JSON.
-    pub fn word(self) -> &'static str {
+    /// The name used in JSON output.
+    pub fn as_str(self) -> &'static str {
         match self {
-            PassedOver::Name => "name",
-            PassedOver::Link => "link",
-            PassedOver::Special => "special",
-            PassedOver::Unreadable => "unreadable",
+            FileSkipReason::Name => "name",
+            FileSkipReason::Link => "link",
+            FileSkipReason::Special => "special",
+            FileSkipReason::Unreadable => "unreadable",
         }
     }
 }

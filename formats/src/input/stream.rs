@@ -1,6 +1,6 @@
 use super::buffer::Buffer;
-use super::chatter::{self, Chatter};
-use super::json::{self, Cursor, OpenDocument, Stopped};
+use super::json::{self, Cursor, OpenDocument, ParseError};
+use super::kubectl_message::{self, KubectlMessage};
 use super::lines::{Lines, has_marker};
 use super::pasted::{
     Passage, fence_length, is_fence, is_plain_text, is_prompt, may_be_yaml, without_colours,
@@ -34,7 +34,7 @@ pub(super) struct Stream {
     after_marker: bool,
     /// The line of text that ended the last YAML document. It may be a wrapped line of that document.
     interruption: Option<u64>,
-    /// The last thing on this line was a JSON document.
+    /// A JSON document ended on the current line.
     after_json: bool,
     json_seen: bool,
     /// How much of the input had arrived when `partial_token` was measured, and its length.
@@ -51,7 +51,7 @@ enum State {
     WholeJson,
     Yaml(Box<YamlDocument>),
     Passage(Passage),
-    /// The collector's graph in DOT, up to the end.
+    /// The garbage collector's graph in DOT format, up to the end of the source.
     Graph,
 }
 
@@ -98,12 +98,13 @@ impl Stream {
                 Step::Continue => {}
                 Step::End => return Ok(true),
                 Step::Wait => {
-                    let held = input.unread().len();
-                    if held > MAX_PIECE_BYTES {
+                    let buffered = input.unread().len();
+                    if buffered > MAX_PIECE_BYTES {
                         return Err(self.error(input, too_large()));
                     }
                     // Doubling keeps the repeated attempts linear.
-                    self.lines.wait_for(input, (held * 2).min(MAX_PIECE_BYTES) + 1);
+                    self.lines
+                        .wait_for(input, (buffered * 2).min(MAX_PIECE_BYTES) + 1);
                     break;
                 }
             }
@@ -148,8 +149,8 @@ impl Stream {
         let after_marker = std::mem::replace(&mut self.after_marker, is_bare_marker(line));
         let number = self.lines.line(input);
         let mut length = line.len();
-        if let Some(chatter) = chatter::classify(line) {
-            self.chatter(number, line, chatter, documents);
+        if let Some(message) = kubectl_message::classify(line) {
+            self.kubectl_message(number, line, message, documents);
         } else if line.starts_with(b"--- ") && line.len() > 5 && json::begins(lookahead) {
             length = 3;
         } else if is_bare_marker(line) || line.starts_with(b"#") || line.starts_with(b"%YAML") {
@@ -210,11 +211,17 @@ impl Stream {
         skipped > 0
     }
 
-    fn chatter(&mut self, number: u64, line: &[u8], chatter: Chatter, documents: &mut dyn Documents<'_>) {
-        if chatter == Chatter::LogsBegin {
+    fn kubectl_message(
+        &mut self,
+        number: u64,
+        line: &[u8],
+        message: KubectlMessage,
+        documents: &mut dyn Documents<'_>,
+    ) {
+        if message == KubectlMessage::LogsBegin {
             self.logs = Some(line.to_vec());
         }
-        documents.aside(number, Aside::Chatter(chatter));
+        documents.aside(number, Aside::KubectlMessage(message));
     }
 
     fn skip_log_line(&mut self, input: &mut Buffer<'_>, documents: &mut dyn Documents<'_>) -> Step {
@@ -228,7 +235,7 @@ impl Stream {
             );
         }
         self.logs
-            .take_if(|begin| line.is_empty() || chatter::ends_logs(line, begin));
+            .take_if(|begin| line.is_empty() || kubectl_message::ends_logs(line, begin));
         input.consume(line.len());
         Step::Continue
     }
@@ -242,7 +249,7 @@ impl Stream {
         let Some(line) = next_line(input) else {
             return Step::Wait;
         };
-        let is_error = || chatter::classify(line).is_some_and(|chatter| chatter.is_failure());
+        let is_error = || kubectl_message::classify(line).is_some_and(|message| message.is_failure());
         if line.is_empty() || is_fence(line.trim_ascii_start()) || passage.ends_before(line) || is_error() {
             self.state = State::Between;
             return Step::Continue;
@@ -296,16 +303,16 @@ impl Stream {
         match outcome {
             Ok(true) => {
                 if let State::Json(_, line) = std::mem::take(&mut self.state) {
-                    documents.place(line);
+                    documents.set_line(line);
                 }
             }
-            Ok(false) if documents.has_unplaced() => documents.place(self.lines.line(input)),
+            Ok(false) if documents.needs_line() => documents.set_line(self.lines.line(input)),
             Ok(false) => {}
-            Err(stopped) if stopped.problem == Problem::Truncated && !input.is_closed() => {
+            Err(failure) if failure.problem == Problem::Truncated && !input.is_closed() => {
                 documents.context().error = Default::default();
                 return Ok(Step::Wait);
             }
-            Err(stopped) => return Err(self.json_error(input, stopped, documents)),
+            Err(failure) => return Err(self.json_error(input, failure, documents)),
         }
         input.consume(at.offset);
         Ok(Step::Continue)
@@ -328,13 +335,13 @@ impl Stream {
     fn json_error(
         &mut self,
         input: &Buffer<'_>,
-        stopped: Stopped,
+        failure: ParseError,
         documents: &mut dyn Documents<'_>,
     ) -> LoadError {
         let mut place = self.place(input);
-        (place.line, place.column) = stopped.position(input.unread(), (place.line, place.column));
+        (place.line, place.column) = failure.position(input.unread(), (place.line, place.column));
         let context = documents.context();
-        let problem = stopped.into_problem(context.limits.get(Limit::Depth));
+        let problem = failure.into_problem(context.limits.get(Limit::Depth));
         context.take_error(place, problem)
     }
 
@@ -393,8 +400,11 @@ impl Stream {
             if indent == 0 && content.iter().take(4).any(|byte| *byte == 0) {
                 return Err(self.error(input, Problem::NotText));
             }
-            if let Some(chatter) = (indent == 0).then(|| chatter::classify(content)).flatten() {
-                self.chatter(number, content, chatter, documents);
+            if let Some(message) = (indent == 0)
+                .then(|| kubectl_message::classify(content))
+                .flatten()
+            {
+                self.kubectl_message(number, content, message, documents);
             } else if document.buffered().saturating_add(indent) + content.len() > MAX_PIECE_BYTES {
                 return Err(self.error(input, too_large()));
             } else if line.is_empty() {
@@ -443,7 +453,7 @@ impl Stream {
     }
 }
 
-/// The error of a source as a whole.
+/// An error that has no position within the source.
 pub(crate) fn of_source(name: &str, problem: Problem) -> LoadError {
     let place = Place {
         source: name.to_owned(),

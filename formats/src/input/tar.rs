@@ -1,7 +1,7 @@
 //! Tar archives: POSIX ustar with pax records, and GNU's long names.
 
 use super::buffer::Buffer;
-use super::source::PassedOver;
+use super::source::FileSkipReason;
 use super::unpack::{CHUNK, Unpacked, is_archive_entry};
 use crate::error::Problem;
 use tar::EntryType;
@@ -111,9 +111,9 @@ impl Tar {
                 let name = header.name;
                 return Ok(Unpacked::File { name, size });
             }
-            Kind::File => Some(PassedOver::Name),
-            Kind::Link => Some(PassedOver::Link),
-            Kind::Special => Some(PassedOver::Special),
+            Kind::File => Some(FileSkipReason::Name),
+            Kind::Link => Some(FileSkipReason::Link),
+            Kind::Special => Some(FileSkipReason::Special),
             Kind::Folder | Kind::Ignored => None,
         };
         // A link has a size in some archives, but no content.
@@ -129,10 +129,10 @@ fn padding(size: u64) -> u64 {
     size.next_multiple_of(BLOCK as u64) - size
 }
 
-/// Bytes of a header, and what contents are filled up to a multiple of.
+/// The size of a header. Contents are padded to a multiple of it.
 pub(super) const BLOCK: usize = 512;
 
-/// One entry of an archive.
+/// The header of an archive entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Header {
     name: String,
@@ -145,17 +145,17 @@ enum Kind {
     File,
     Folder,
     Link,
-    /// A device, a pipe, a sparse file.
+    /// A device, a pipe or a sparse file.
     Special,
     /// Its content is the name of the next entry.
     LongName,
-    /// Its content are pax records about the next entry.
+    /// Its content is pax records that apply to the next entry.
     Records,
-    /// Its content is about nothing that matters here.
+    /// A global pax header or a long link name.
     Ignored,
 }
 
-/// Whether `block` is the header of an archive that names its format, and its checksum is right.
+/// Whether `block` is a ustar header with a valid checksum.
 pub(super) fn is_header(block: &[u8]) -> bool {
     block.get(257..262) == Some(b"ustar")
         && block
@@ -163,7 +163,7 @@ pub(super) fn is_header(block: &[u8]) -> bool {
             .is_some_and(|block| parse(block).is_some())
 }
 
-/// The header that `block` is; `None` where its checksum is wrong.
+/// Parses a header. Returns `None` if its checksum or size is invalid.
 fn parse(block: &[u8; BLOCK]) -> Option<Header> {
     let header = tar::Header::from_byte_slice(block);
     let mut expected = header.clone();
@@ -188,9 +188,10 @@ fn parse(block: &[u8; BLOCK]) -> Option<Header> {
     })
 }
 
-/// `path` and `size` of pax records: `LENGTH KEY=VALUE\n`, where the length counts all of it.
+/// Extracts `path` and `size` from pax records. Each is `LENGTH KEY=VALUE\n`, where `LENGTH` covers the whole record.
 ///
-/// `tar::PaxExtensions` splits at newlines, so it misreads values that contain them, such as binary extended attributes.
+/// `tar::PaxExtensions` splits at newlines, so it misreads values that contain them, such as binary extended
+/// attributes.
 fn records(mut bytes: &[u8]) -> (Option<String>, Option<u64>) {
     let (mut path, mut size) = (None, None);
     while let Some(space) = bytes.iter().position(|&byte| byte == b' ') {
@@ -211,7 +212,7 @@ fn records(mut bytes: &[u8]) -> (Option<String>, Option<u64>) {
     (path, size)
 }
 
-/// A text that ends with a zero or with its field.
+/// Reads a string that ends at a NUL byte or at the end of `field`.
 fn text(field: &[u8]) -> String {
     let end = field.iter().position(|&byte| byte == 0).unwrap_or(field.len());
     String::from_utf8_lossy(&field[..end]).into_owned()
@@ -222,7 +223,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn records_are_read_as_far_as_they_are_whole() {
+    fn parsing_stops_at_the_first_invalid_record() {
         assert_eq!(
             records(b"27 path=namespaces/a/b.yaml\n12 size=123\n"),
             (Some("namespaces/a/b.yaml".to_owned()), None),

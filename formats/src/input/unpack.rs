@@ -3,7 +3,7 @@
 use super::buffer::Buffer;
 use super::encoding::Utf16;
 use super::gzip::Gzip;
-use super::source::PassedOver;
+use super::source::FileSkipReason;
 use super::tar::{self, Tar};
 use super::zip::Zip;
 use crate::error::Problem;
@@ -33,7 +33,7 @@ pub(super) enum Unpacked {
     /// An entry of an archive is not read.
     Skipped {
         name: String,
-        why: PassedOver,
+        why: FileSkipReason,
     },
     End,
 }
@@ -89,7 +89,7 @@ pub fn is_dump_file(name: &str) -> bool {
     has_extension(name, &[".yaml", ".yml", ".json", ".jsonl", ".ndjson", ".dot"])
 }
 
-/// The same for a file in an archive. CI systems wrap their artifacts in another archive, so those are read too.
+/// Like [`is_dump_file`], for an archive entry. Nested archives are read too, because CI systems wrap their artifacts.
 pub(super) fn is_archive_entry(name: &str) -> bool {
     is_dump_file(name) || has_extension(name, &[".tar", ".tgz", ".zip"])
 }

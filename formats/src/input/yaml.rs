@@ -251,7 +251,7 @@ impl YamlDocument {
                 documents.document(number, Input::Yaml(input))
             })?;
         }
-        documents.place(start);
+        documents.set_line(start);
         Ok(())
     }
 
@@ -292,8 +292,8 @@ impl YamlDocument {
                 outcome.inspect_err(|_| documents.context().passed(Segment::Field(key.to_owned())))
             })
         })?;
-        if documents.has_unplaced() {
-            documents.place(self.place.line);
+        if documents.needs_line() {
+            documents.set_line(self.place.line);
         }
         Ok(index)
     }

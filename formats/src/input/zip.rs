@@ -1,5 +1,5 @@
 use super::buffer::Buffer;
-use super::source::PassedOver;
+use super::source::FileSkipReason;
 use super::unpack::{CHUNK, Unpacked, is_archive_entry};
 use crate::error::Problem;
 use crate::error::issue::Issue;
@@ -25,7 +25,7 @@ pub(super) struct Zip {
 #[derive(Debug)]
 enum Entry {
     File(String, Content),
-    Skipped(String, PassedOver),
+    Skipped(String, FileSkipReason),
 }
 
 #[derive(Debug)]
@@ -134,9 +134,9 @@ fn directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Problem> 
         let method = record.compression_method();
         let deflated = method == CompressionMethod::DEFLATE;
         entries.push_back(if record.mode().is_symlink() {
-            Entry::Skipped(name, PassedOver::Link)
+            Entry::Skipped(name, FileSkipReason::Link)
         } else if !is_archive_entry(&name) {
-            Entry::Skipped(name, PassedOver::Name)
+            Entry::Skipped(name, FileSkipReason::Name)
         } else if record.flags().is_encrypted() || !deflated && method != CompressionMethod::STORE {
             return Err(Problem::Compressed);
         } else {

@@ -17,7 +17,7 @@ use serde_json::{Map, Value};
 
 pub(super) const SUBRESOURCES: &[&str] = &["status"];
 
-/// An action as it was read: which kind and object it means is not looked up yet.
+/// A parsed action whose kind and target are not resolved yet.
 pub(super) struct DraftAction {
     pub(super) at: Time,
     pub(super) verb: DraftVerb,
@@ -34,7 +34,7 @@ pub(super) enum DraftVerb {
     Fault(DraftFault),
 }
 
-/// An object as a request names it. Words that were not given are empty.
+/// The target of a request, as written in the file. Absent fields are empty.
 #[derive(Clone, Copy, Default)]
 pub(super) struct DraftTarget {
     pub(super) api_version: Name,
@@ -96,9 +96,9 @@ readers! {
         let draft = found.drafts.pop().filter(|draft| found.drafts.is_empty() && draft.kind != Name::EMPTY);
         draft.ok_or_else(|| fail(Problem::NotAnObject))
     }
-    PolicyName(input) -> Policy { variant(input, Vocabulary::Policy, |word| PolicyDef::deserialize(word)) }
+    PolicyName(input) -> Policy { variant(input, Vocabulary::Policy, |name| PolicyDef::deserialize(name)) }
     PatchType(input) -> PatchForm {
-        variant(input, Vocabulary::PatchType, |word| PatchFormDef::deserialize(word))
+        variant(input, Vocabulary::PatchType, |name| PatchFormDef::deserialize(name))
     }
     IsStatus(input) -> bool { Ok(one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
     Replicas(input) -> Option<i32> { Ok(bounded(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }

@@ -1,8 +1,8 @@
 //! Connects derived `Deserialize` implementations to the reader's [`Context`].
 //!
 //! Names must be interned in the order of the file, because digests depend on it, and a derived implementation takes no
-//! arguments. So [`read_document`] moves the context into a thread-local while it reads. The adapters here add what serde
-//! lacks: typed problems with a field path, limits, and `null` as an empty collection.
+//! arguments. So [`read_document`] moves the context into a thread-local while it reads. The adapters here add what
+//! serde lacks: typed problems with a field path, limits, and `null` as an empty collection.
 
 use crate::dump::Collector;
 use crate::error::{Expected, LoadError, Problem, Vocabulary, nearest};
@@ -126,7 +126,8 @@ impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
     }
 }
 
-/// Defines value readers. Each works in `#[serde(with = "…")]`, also for an `Option`, and as the element of a [`ListOf`].
+/// Defines value readers. Each works in `#[serde(with = "…")]`, also for an `Option`, and as the element of a
+/// [`ListOf`].
 macro_rules! readers {
     ($($(#[$doc:meta])* $name:ident($input:ident) -> $type:ty $body:block)*) => {$(
         $(#[$doc])*

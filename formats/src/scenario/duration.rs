@@ -1,6 +1,6 @@
 use kubeloupe_core::object::Duration;
 
-/// Reads a span of time as Go writes it: `3s`, `1m30s`, `1.5h`, `20ms`, or `0`.
+/// Parses a Go duration, such as `3s`, `1m30s`, `1.5h`, `20ms` or `0`.
 pub fn parse_duration(text: &str) -> Option<Duration> {
     let (sign, mut rest) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),
@@ -14,10 +14,10 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
     }
     let mut total: i64 = 0;
     while !rest.is_empty() {
-        let number = rest.find(|letter: char| letter != '.' && !letter.is_ascii_digit())?;
+        let number = rest.find(|c: char| c != '.' && !c.is_ascii_digit())?;
         let (digits, after) = rest.split_at(number);
         let unit = after
-            .find(|letter: char| letter == '.' || letter.is_ascii_digit())
+            .find(|c: char| c == '.' || c.is_ascii_digit())
             .unwrap_or(after.len());
         let (unit, after) = after.split_at(unit);
         total = total.checked_add(scaled(digits, unit_ns(unit)?)?)?;
@@ -38,7 +38,7 @@ fn unit_ns(unit: &str) -> Option<i64> {
     })
 }
 
-/// `digits`, perhaps with a fraction, times `unit`.
+/// Multiplies `unit` by the decimal number in `digits`.
 fn scaled(digits: &str, unit: i64) -> Option<i64> {
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     if (whole.is_empty() && fraction.is_empty()) || fraction.contains('.') {
@@ -48,7 +48,7 @@ fn scaled(digits: &str, unit: i64) -> Option<i64> {
     let mut total = whole.checked_mul(unit)?;
     let mut place = unit;
     for digit in fraction.bytes() {
-        // Digits below a nanosecond do not count.
+        // Digits below a nanosecond are dropped.
         place /= 10;
         total = total.checked_add(place.checked_mul(i64::from(digit - b'0'))?)?;
     }
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn durations_are_gos() {
+    fn parses_go_duration_syntax() {
         for (text, nanoseconds) in [
             ("0", 0),
             ("3s", 3_000_000_000),

@@ -1,3 +1,5 @@
+//! The `expect` field.
+
 use super::derive::{ListOf, Record, fail, read_record, readers, wrong_type};
 use super::fields::{parsed, unreadable, variant};
 use super::parse_duration;
@@ -11,29 +13,25 @@ use kubeloupe_core::object::{Name, Names, Time};
 use serde::Deserialize;
 use std::fmt;
 
-/// What is expected of one object.
+/// The expected outcome for one object.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Expectation {
-    /// The object.
     pub object: ObjectRef,
-    /// Its fate.
     pub fate: Option<Fate>,
-    /// When that is settled.
+    /// When the object reaches its fate.
     pub at: Option<Comparison>,
-    /// What it waits for at the end; other things may be among what it waits for too.
-    pub waits_for: Vec<WaitsExpected>,
+    /// What the object must be waiting for at the end. It may be waiting for more.
+    pub waits_for: Vec<ExpectedWait>,
 }
 
-/// A comparison with a time.
+/// A bound on a time, such as `<= 40s`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// How.
     pub operator: Operator,
-    /// With what.
     pub time: Time,
 }
 
-/// How times are compared.
+/// The operator of a [`Comparison`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Operator {
     /// `<`
@@ -48,9 +46,9 @@ pub enum Operator {
     Greater,
 }
 
-/// One thing that an object is expected to wait for.
+/// Something that an object is expected to wait for.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum WaitsExpected {
+pub enum ExpectedWait {
     /// `finalizer NAME`.
     Finalizer(String),
     /// `kubelet`.
@@ -64,7 +62,7 @@ pub enum WaitsExpected {
 }
 
 impl Comparison {
-    /// Reads `<= 40s`; without an operator the times are to be equal.
+    /// Parses a string such as `<= 40s`. The default operator is `==`.
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         let (operator, rest) = [
@@ -84,7 +82,7 @@ impl Comparison {
         })
     }
 
-    /// Whether `time` is as expected.
+    /// Whether `time` satisfies the comparison.
     pub fn holds(self, time: Time) -> bool {
         match self.operator {
             Operator::Less => time < self.time,
@@ -109,63 +107,66 @@ impl fmt::Display for Comparison {
     }
 }
 
-impl WaitsExpected {
-    /// Reads what an object may wait for.
+impl ExpectedWait {
+    /// Parses an entry of `waitsFor`.
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         match text {
-            "kubelet" => return Some(WaitsExpected::Kubelet),
-            "namespace content" => return Some(WaitsExpected::NamespaceContent),
+            "kubelet" => return Some(ExpectedWait::Kubelet),
+            "namespace content" => return Some(ExpectedWait::NamespaceContent),
             _ => {}
         }
-        let named = |word: &str| {
-            text.strip_prefix(word)
+        let after = |prefix: &str| {
+            text.strip_prefix(prefix)
                 .map(str::trim)
                 .filter(|rest| !rest.is_empty())
         };
-        if let Some(name) = named("finalizer ") {
-            return Some(WaitsExpected::Finalizer(name.to_owned()));
+        if let Some(name) = after("finalizer ") {
+            return Some(ExpectedWait::Finalizer(name.to_owned()));
         }
-        if let Some(kind) = named("kind ") {
-            return Some(WaitsExpected::Kind(kind.to_owned()));
+        if let Some(kind) = after("kind ") {
+            return Some(ExpectedWait::Kind(kind.to_owned()));
         }
-        ObjectRef::parse(text).map(WaitsExpected::Object)
+        ObjectRef::parse(text).map(ExpectedWait::Object)
     }
 
-    /// Whether `waits` is what is expected.
-    pub fn is(&self, waits: &WaitsFor, names: &Names) -> bool {
+    /// Whether `waits` meets this expectation.
+    pub fn matches(&self, waits: &WaitsFor, names: &Names) -> bool {
         match (self, waits) {
-            (WaitsExpected::Finalizer(wanted), WaitsFor::Finalizer(name)) => names.text(*name) == wanted,
-            (WaitsExpected::Kubelet, WaitsFor::Kubelet | WaitsFor::SilentNode(_)) => true,
-            (WaitsExpected::NamespaceContent, WaitsFor::NamespaceContent) => true,
-            (WaitsExpected::Kind(wanted), WaitsFor::UnmappedKind { api_version, kind }) => wanted
+            (ExpectedWait::Finalizer(expected), WaitsFor::Finalizer(name)) => names.text(*name) == expected,
+            (ExpectedWait::Kubelet, WaitsFor::Kubelet | WaitsFor::SilentNode(_)) => true,
+            (ExpectedWait::NamespaceContent, WaitsFor::NamespaceContent) => true,
+            (ExpectedWait::Kind(expected), WaitsFor::UnmappedKind { api_version, kind }) => expected
                 .split_whitespace()
                 .eq([names.text(*api_version), names.text(*kind)]),
             (
-                WaitsExpected::Object(wanted),
+                ExpectedWait::Object(expected),
                 WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) | WaitsFor::Refusal(identity),
-            ) => names_identity(wanted, identity, names),
+            ) => refers_to(expected, identity, names),
             _ => false,
         }
     }
 }
 
-fn names_identity(wanted: &ObjectRef, identity: &Identity, names: &Names) -> bool {
+fn refers_to(expected: &ObjectRef, identity: &Identity, names: &Names) -> bool {
     let text = |name: Name| names.text(name);
-    text(identity.kind) == wanted.kind
-        && text(identity.name) == wanted.name
-        && text(identity.namespace) == wanted.namespace
-        && wanted.uid.as_deref().is_none_or(|uid| uid == text(identity.uid))
+    text(identity.kind) == expected.kind
+        && text(identity.name) == expected.name
+        && text(identity.namespace) == expected.namespace
+        && expected
+            .uid
+            .as_deref()
+            .is_none_or(|uid| uid == text(identity.uid))
 }
 
-impl fmt::Display for WaitsExpected {
+impl fmt::Display for ExpectedWait {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            WaitsExpected::Finalizer(name) => write!(f, "finalizer {name}"),
-            WaitsExpected::Kubelet => f.write_str("kubelet"),
-            WaitsExpected::NamespaceContent => f.write_str("namespace content"),
-            WaitsExpected::Kind(kind) => write!(f, "kind {kind}"),
-            WaitsExpected::Object(object) => object.fmt(f),
+            ExpectedWait::Finalizer(name) => write!(f, "finalizer {name}"),
+            ExpectedWait::Kubelet => f.write_str("kubelet"),
+            ExpectedWait::NamespaceContent => f.write_str("namespace content"),
+            ExpectedWait::Kind(kind) => write!(f, "kind {kind}"),
+            ExpectedWait::Object(object) => object.fmt(f),
         }
     }
 }
@@ -189,7 +190,7 @@ pub(super) struct DraftExpectation {
     #[serde(with = "TimeBound")]
     at: Option<Comparison>,
     #[serde(with = "Waits")]
-    waits_for: Vec<WaitsExpected>,
+    waits_for: Vec<ExpectedWait>,
 }
 
 impl Record for DraftExpectation {}
@@ -216,22 +217,22 @@ readers! {
         Ok(Expectation { object, fate, at, waits_for })
     }
     Reference(input) -> ObjectRef { parsed(input, Expected::Reference, ObjectRef::parse) }
-    FateName(input) -> Fate { variant(input, Vocabulary::Fate, |word| FateDef::deserialize(word)) }
+    FateName(input) -> Fate { variant(input, Vocabulary::Fate, |name| FateDef::deserialize(name)) }
     TimeBound(input) -> Comparison { parsed(input, Expected::Comparison, Comparison::parse) }
-    Waits(input) -> Vec<WaitsExpected> { WaitsSeed.read(input) }
+    Waits(input) -> Vec<ExpectedWait> { WaitsSeed.read(input) }
 }
 
 /// Reads `waitsFor`, which is a string or a list.
 struct WaitsSeed;
 
 impl Seed for WaitsSeed {
-    type Value = Vec<WaitsExpected>;
+    type Value = Vec<ExpectedWait>;
 
     fn token(self, token: Token<'_>) -> Result<Self::Value, Failed> {
         let Token::Text(text) = token else {
             return Err(wrong_type(Expected::WaitsFor, token));
         };
-        let waits = WaitsExpected::parse(text).ok_or_else(|| unreadable(Expected::WaitsFor, &text))?;
+        let waits = ExpectedWait::parse(text).ok_or_else(|| unreadable(Expected::WaitsFor, &text))?;
         Ok(vec![waits])
     }
 

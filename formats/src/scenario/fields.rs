@@ -3,7 +3,7 @@
 use super::derive::{ListOf, UnknownName, readers, with_context, wrong_type};
 use super::parse_duration;
 use crate::error::{Expected, Vocabulary};
-use crate::input::{Bool, Failed, Integer, Owned, Seed, Text, Token, Whole};
+use crate::input::{Bool, BoundedInteger, Failed, Integer, OwnedString, Seed, Text, Token};
 use crate::limits::Limit;
 use kubeloupe_core::object::{Duration, Name};
 use serde::Deserializer;
@@ -16,7 +16,7 @@ pub(super) type Keyword = &'static str;
 readers! {
     Interned(input) -> Name { with_context(|context| Text::new(context).read(input)) }
     InternedList(input) -> Vec<Name> { ListOf(&Interned, Limit::Finalizers).read(input) }
-    PlainString(input) -> String { with_context(|context| Owned { context }.read(input)) }
+    PlainString(input) -> String { with_context(|context| OwnedString { context }.read(input)) }
     OptionalBool(input) -> Option<bool> { with_context(|context| Bool { context }.read(input)) }
     OptionalInteger(input) -> Option<i64> { with_context(|context| Integer { context }.read(input)) }
     /// A Go duration, or a number of seconds.
@@ -55,18 +55,14 @@ pub(super) fn parsed<'de, T>(
     parse(&text).ok_or_else(|| unreadable(expected, &text))
 }
 
-pub(super) fn bounded<'de>(
-    input: impl Deserializer<'de>,
-    least: u64,
-    most: u64,
-) -> Result<Option<u64>, Failed> {
-    with_context(|context| Whole { context, least, most }.read(input))
+pub(super) fn bounded<'de>(input: impl Deserializer<'de>, min: u64, max: u64) -> Result<Option<u64>, Failed> {
+    with_context(|context| BoundedInteger { context, min, max }.read(input))
 }
 
-/// Reads an integer that fits in `T` and is at least `least`.
-pub(super) fn integer<'de, T: TryFrom<i64>>(input: impl Deserializer<'de>, least: i64) -> Result<T, Failed> {
+/// Reads an integer that fits in `T` and is at least `min`.
+pub(super) fn integer<'de, T: TryFrom<i64>>(input: impl Deserializer<'de>, min: i64) -> Result<T, Failed> {
     let value = OptionalInteger::read(input)?.ok_or_else(|| wrong_type(Expected::Integer, Token::Null))?;
-    let valid = T::try_from(value).ok().filter(|_| value >= least);
+    let valid = T::try_from(value).ok().filter(|_| value >= min);
     valid.ok_or_else(|| unreadable(Expected::Integer, &value))
 }
 
@@ -76,7 +72,7 @@ pub(super) fn variant<'de, T>(
     vocabulary: Vocabulary,
     deserialize: fn(StrDeserializer<'_, UnknownName>) -> Result<T, UnknownName>,
 ) -> Result<T, Failed> {
-    word(input, vocabulary, |word| deserialize(StrDeserializer::new(word)))
+    keyword(input, vocabulary, |name| deserialize(StrDeserializer::new(name)))
 }
 
 pub(super) fn one_of<'de>(
@@ -84,22 +80,22 @@ pub(super) fn one_of<'de>(
     vocabulary: Vocabulary,
     known: &'static [&'static str],
 ) -> Result<&'static str, Failed> {
-    word(input, vocabulary, |word| {
+    keyword(input, vocabulary, |name| {
         known
             .iter()
             .copied()
-            .find(|known| *known == word)
+            .find(|known| *known == name)
             .ok_or(UnknownName(known))
     })
 }
 
-fn word<'de, T>(
+fn keyword<'de, T>(
     input: impl Deserializer<'de>,
     vocabulary: Vocabulary,
     find: impl Fn(&str) -> Result<T, UnknownName>,
 ) -> Result<T, Failed> {
     Scalar(&|token| match token {
-        Token::Text(word) => find(word).map_err(|error| error.report(word, Some(vocabulary))),
+        Token::Text(name) => find(name).map_err(|error| error.report(name, Some(vocabulary))),
         other => Err(wrong_type(Expected::Text, other)),
     })
     .read(input)

@@ -1,9 +1,11 @@
+//! Reads a scenario file and the dumps that it lists.
+
 use super::action::{DraftAction, OneAction};
 use super::derive::{Variants, check, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set};
 use super::resolve::{resolve, resolve_action};
-use super::schema::{Field, StatedKind};
+use super::schema::{DeclaredKind, Field};
 use super::{Expectation, Loader, Scenario, Until};
 use crate::dump::{Collector, read_into};
 use crate::epoch::Epoch;
@@ -16,7 +18,7 @@ use kubeloupe_core::object::Names;
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::sync::Arc;
 
-/// A scenario file as it was read.
+/// A parsed scenario file whose names are not resolved yet.
 #[derive(Default)]
 pub(super) struct File {
     pub(super) title: String,
@@ -24,7 +26,7 @@ pub(super) struct File {
     pub(super) choice: VersionChoice,
     pub(super) seed: Option<u64>,
     pub(super) schedule: Option<Schedule>,
-    pub(super) kinds: Vec<StatedKind>,
+    pub(super) kinds: Vec<DeclaredKind>,
     pub(super) unsynced_monitors: Vec<Monitor>,
     files: Vec<String>,
     pub(super) generate: Option<super::Topology>,
@@ -49,7 +51,7 @@ pub(super) fn read(
     let mut names = Names::default();
     let limits = limits.for_scenario();
     let mut context = Context::new(&mut names, limits);
-    // Which controllers run may only be said after the objects.
+    // Keep all fields, because `controllers` may come after `objects`.
     context.workloads = true;
     context.keep_nodes = true;
     let mut file = File::read(source, &mut context)?;
@@ -82,7 +84,7 @@ pub(super) fn read(
     resolve(file, names, place, limits)
 }
 
-/// An action by itself.
+/// Reads a source that contains a single action.
 pub(super) fn read_action(
     source: Source<'_>,
     world: &mut World,
@@ -118,7 +120,7 @@ pub(super) fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<Str
     Ok(File::read(source, &mut context)?.files)
 }
 
-/// Reads what is listed under `files`.
+/// Loads and reads the dumps listed under `files`.
 fn read_files(
     context: &mut Context<'_>,
     file: &mut File,

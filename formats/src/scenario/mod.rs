@@ -1,4 +1,4 @@
-//! Scenario files, version `kubeloupe/v1`: a cluster, what is done to it and when, and what is expected.
+//! Scenario files, version `kubeloupe/v1`: a cluster, timed actions on it, and the expected outcome.
 
 mod action;
 mod amend;
@@ -10,6 +10,7 @@ mod fields;
 mod file;
 mod flags;
 mod generate;
+mod keywords;
 mod late_binding;
 mod node_fault;
 mod node_settings;
@@ -18,17 +19,17 @@ mod resolve;
 mod schema;
 mod step;
 mod tree;
-mod words;
 
+pub use crate::compat::renamed::scenario::*;
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::with_actions;
 pub use duration::parse_duration;
-pub use expectation::{Comparison, Expectation, Operator, WaitsExpected};
+pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use generate::Topology;
+pub use keywords::keywords;
 pub use late_binding::{active_pods, as_scale, bind_action};
-pub use step::{Course, NextStep, next_step};
+pub use step::{NextStep, ScenarioProgress, next_step};
 pub use tree::{locate, read_tree};
-pub use words::words;
 
 use crate::dump::Note;
 use crate::epoch::Epoch;
@@ -43,39 +44,36 @@ use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::sync::Arc;
 
-/// A scenario that is ready to be run.
+/// A scenario that is ready to run.
 #[derive(Clone, Debug)]
 pub struct Scenario {
-    /// What it is about.
     pub title: String,
-    /// The configuration of the world.
     pub config: Config,
     /// The seed of random schedules.
     pub seed: u64,
     /// How steps are chosen.
     pub schedule: Schedule,
-    /// Strings and kinds.
+    /// The interned strings and the kinds.
     pub cluster: Cluster,
-    /// The objects at the start.
+    /// The initial objects.
     pub objects: Vec<Arc<Object>>,
-    /// No namespaces are among the objects, so that all are taken to exist.
+    /// `objects` has no Namespaces, so every namespace is assumed to exist.
     pub namespaces_assumed: bool,
-    /// What is done, earliest first.
-    pub actions: Vec<Timed>,
-    /// When it ends.
+    /// The actions, sorted by time.
+    pub actions: Vec<TimedAction>,
     pub until: Until,
-    /// How many steps it may take.
+    /// The run stops after this many steps.
     pub max_steps: u64,
-    /// What is expected at the end.
+    /// The expected outcome.
     pub expectations: Vec<Expectation>,
-    /// What was assumed, made up or left out.
+    /// What the reader assumed, generated or skipped.
     pub notes: Vec<Note>,
-    /// Which moment time 0 is.
+    /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
 }
 
 impl Scenario {
-    /// The world at the start.
+    /// Creates the initial world.
     pub fn world(&self, seed: u64) -> World {
         if self.config.is_snapshot() {
             let Snapshot {
@@ -99,33 +97,31 @@ impl Scenario {
     }
 }
 
-/// Something that is done at a time.
+/// An action and the time at which it runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Timed {
-    /// When.
+pub struct TimedAction {
     pub at: Time,
-    /// What.
     pub action: Action,
 }
 
 /// When a scenario ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Until {
-    /// When nothing will change any more.
+    /// When no further changes can happen.
     Quiescent,
     /// At this time.
     Time(Time),
 }
 
-/// Fetches the files that a scenario names, relative to its own. The error is what is told to the user.
+/// Loads a file that a scenario lists, by a path relative to the scenario. The error is shown to the user.
 pub type Loader<'l> = &'l mut dyn FnMut(&str) -> Result<Vec<u8>, String>;
 
-/// Reads a scenario file, and the files that it names.
+/// Reads a scenario file and the files that it lists.
 pub fn read_scenario(source: Source<'_>, loader: Loader<'_>, limits: Limits) -> Result<Scenario, LoadError> {
     file::read(source, loader, limits, &VersionChoice::default(), true)
 }
 
-/// The same in another version of Kubernetes than the file names, or with other switches.
+/// Like [`read_scenario`], but `version` overrides the file's Kubernetes version, switches and feature gates.
 pub fn read_scenario_as(
     source: Source<'_>,
     loader: Loader<'_>,
@@ -135,8 +131,8 @@ pub fn read_scenario_as(
     file::read(source, loader, limits, version, true)
 }
 
-/// Like [`read_scenario_as`], with [`Config::disable_reconcilers`] applied first. Objects then keep only the fields that
-/// release 0.1.0 kept, so its steps and digests are reproduced.
+/// Like [`read_scenario_as`], with [`Config::disable_reconcilers`] applied first. Objects then keep only the fields
+/// that release 0.1.0 kept, so its steps and digests are reproduced.
 pub fn read_scenario_without_reconcilers(
     source: Source<'_>,
     loader: Loader<'_>,
@@ -146,8 +142,8 @@ pub fn read_scenario_without_reconcilers(
     file::read(source, loader, limits, version, false)
 }
 
-/// Reads one action as scenario files write it, without its time, for a world that is under way: kinds, nodes and zones
-/// are those that it knows.
+/// Reads one action in the scenario format, for a running world. Its time is ignored, and its kinds, nodes and zones
+/// must exist in `world`.
 pub fn read_action(
     source: Source<'_>,
     world: &mut World,
@@ -167,7 +163,7 @@ pub fn read_unbound_action(
     file::read_action(source, world, epoch, limits)
 }
 
-/// The files that a scenario file names, for whoever has to fetch them before the scenario is read.
+/// The files that a scenario lists, for a caller that must fetch them before reading it.
 pub fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<String>, LoadError> {
     file::files_needed(source, limits)
 }

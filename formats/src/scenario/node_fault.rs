@@ -92,7 +92,7 @@ readers! {
     Readiness(input) -> ConditionStatus {
         one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::of_text)
     }
-    VerbName(input) -> RefusedVerb { variant(input, Vocabulary::Fault, |word| VerbDef::deserialize(word)) }
-    ReasonName(input) -> Reason { variant(input, Vocabulary::Fault, |word| ReasonDef::deserialize(word)) }
+    VerbName(input) -> RefusedVerb { variant(input, Vocabulary::Fault, |name| VerbDef::deserialize(name)) }
+    ReasonName(input) -> Reason { variant(input, Vocabulary::Fault, |name| ReasonDef::deserialize(name)) }
     Times(input) -> u32 { integer(input, 1) }
 }

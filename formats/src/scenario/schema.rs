@@ -42,7 +42,7 @@ pub(super) enum Field {
     Flags(#[serde(deserialize_with = "record")] Flags),
     Latency(#[serde(deserialize_with = "record")] Latency),
     Finalizers(#[serde(with = "Finalizers")] Vec<(Name, Duration)>),
-    Kinds(#[serde(with = "Kinds")] Vec<StatedKind>),
+    Kinds(#[serde(with = "Kinds")] Vec<DeclaredKind>),
     UnsyncedMonitors(#[serde(with = "Monitors")] Vec<Monitor>),
     Objects(#[serde(with = "Objects")] ()),
     Generate(#[serde(with = "Generate")] Topology),
@@ -87,7 +87,7 @@ impl Record for FinalizerController {}
 /// One entry of `kinds`.
 #[derive(Clone, Copy, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct StatedKind {
+pub(super) struct DeclaredKind {
     #[serde(with = "Interned")]
     pub(super) api_version: Name,
     #[serde(with = "Interned")]
@@ -100,7 +100,7 @@ pub(super) struct StatedKind {
     pub(super) served: Option<bool>,
 }
 
-impl Record for StatedKind {
+impl Record for DeclaredKind {
     fn missing(&self) -> Option<&'static str> {
         first_empty(&[("apiVersion", self.api_version), ("kind", self.kind)])
     }
@@ -117,14 +117,14 @@ readers! {
     }
     RandomSeed(input) -> Option<u64> { bounded(input, 0, u64::MAX) }
     ScheduleName(input) -> Schedule {
-        variant(input, Vocabulary::Schedule, |word| ScheduleDef::deserialize(word))
+        variant(input, Vocabulary::Schedule, |name| ScheduleDef::deserialize(name))
     }
     Controllers(input) -> Vec<Keyword> { ListOf(&OneController, Limit::Actions).read(input) }
     OneController(input) -> Keyword { one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
     Finalizers(input) -> Vec<(Name, Duration)> { Entries { key: finalizer, value: &Delay }.read(input) }
     Delay(input) -> Duration { Ok(read_record::<FinalizerController>(input)?.after) }
-    Kinds(input) -> Vec<StatedKind> { ListOf(&OneKind, Limit::Actions).read(input) }
-    OneKind(input) -> StatedKind { read_record(input) }
+    Kinds(input) -> Vec<DeclaredKind> { ListOf(&OneKind, Limit::Actions).read(input) }
+    OneKind(input) -> DeclaredKind { read_record(input) }
     Monitors(input) -> Vec<Monitor> { ListOf(&OneMonitor, Limit::Actions).read(input) }
     OneMonitor(input) -> Monitor { read_record(input) }
     Objects(input) -> () { ListOf(&OneObject, Limit::Objects).read(input).map(drop) }

@@ -1,54 +1,54 @@
 //! Chooses the next step of a scenario.
 
-use super::{Scenario, Timed, Until};
+use super::{Scenario, TimedAction, Until};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 
-/// How far a scenario has come, beside its world.
+/// The state of a scenario's run that is not part of its world.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Course {
-    /// The controllers have learnt what there is.
+pub struct ScenarioProgress {
+    /// The controllers have finished their initial sync.
     pub started: bool,
-    /// How many of the file's actions were taken.
+    /// The number of the scenario's actions that have run.
     pub acted: usize,
-    /// Time has passed up to the end, and nothing more is done.
+    /// The run has reached its `until` time.
     pub ended: bool,
 }
 
-/// What comes next in a scenario.
+/// The result of [`next_step`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NextStep {
-    /// A step that the cluster takes by itself.
+    /// A step that the simulation takes by itself.
     Own(Action),
-    /// The next action of the file, whose time has come.
+    /// The scenario's next action, which is now due.
     Asked(Action),
-    /// Nothing more.
+    /// The run is finished.
     End {
-        /// But for time that passes until the end.
+        /// A last action that advances the clock to the `until` time.
         sleep: Option<Action>,
-        /// Nothing would change any more.
+        /// No further changes can happen.
         quiescent: bool,
     },
 }
 
-/// The next step of a scenario that ends at `until`, in `world`, to which `course` has come; it counts the step as taken.
+/// Chooses the next step of a scenario that ends at `until`, and records it in `progress`. The caller must apply it.
 pub fn next_step(
     scenario: &Scenario,
     until: Until,
     world: &World,
     schedule: Schedule,
-    course: &mut Course,
+    progress: &mut ScenarioProgress,
 ) -> NextStep {
-    // Whatever the file does finds controllers that have been running, and know what there is.
-    if !course.started {
+    // The scenario's actions run only after the controllers' initial sync.
+    if !progress.started {
         match world.next_of_start() {
             Some(action) => return NextStep::Own(action),
-            None => course.started = true,
+            None => progress.started = true,
         }
     }
-    let pending = scenario.actions.get(course.acted);
-    if let Some(Timed { action, .. }) = pending.filter(|timed| timed.at <= world.now()) {
-        course.acted += 1;
+    let pending = scenario.actions.get(progress.acted);
+    if let Some(TimedAction { action, .. }) = pending.filter(|timed| timed.at <= world.now()) {
+        progress.acted += 1;
         return NextStep::Asked(super::bind_action(world, action));
     }
     let pending = pending.map(|timed| timed.at);
@@ -60,20 +60,20 @@ pub fn next_step(
     let due = match next {
         Some(Action::Advance) => world.next_due(),
         Some(action) => return NextStep::Own(action),
-        // Nodes at rest still show signs of life, which must not be slept over.
+        // Idle nodes still send heartbeats, which must not be skipped.
         None if pending.is_some() && world.nodes().is_some() => world.next_due(),
         None => None,
     };
-    let at_rest = next.is_none() && pending.is_none();
-    // The clock moves: to what is due, to the file's next action, or to the end, whichever comes first.
+    let is_idle = next.is_none() && pending.is_none();
+    // Advance the clock to the next timer, the next action or the end, whichever comes first.
     let later =
         |time: Option<Time>, than: Option<Time>| than.is_some_and(|than| time.is_none_or(|time| than < time));
     if later(due, until) && later(pending, until) {
         let until = until.unwrap_or_default();
-        course.ended = true;
+        progress.ended = true;
         NextStep::End {
             sleep: (until > world.now()).then_some(Action::Fault(Fault::Sleep(until))),
-            quiescent: at_rest,
+            quiescent: is_idle,
         }
     } else if later(due, pending) {
         NextStep::Own(Action::Fault(Fault::Sleep(pending.unwrap_or_default())))

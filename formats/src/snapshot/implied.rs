@@ -23,7 +23,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
         .iter()
         .filter(|object| cluster.is_kind(object.kind, API_SERVICE));
     let api_services: Set<String> = api_services
-        .map(|one| cluster.names.text(one.meta.name).to_owned())
+        .map(|object| cluster.names.text(object.meta.name).to_owned())
         .collect();
     let shows_served = |api_version: &str, group: Name| {
         let name = api_version.rsplit('/').collect::<Vec<_>>().join(".");
@@ -123,13 +123,19 @@ pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], add
     }
 }
 
-/// Gives each assumed ReplicaSet named `DEPLOYMENT-HASH` that Deployment as its owner, so that a cascade reaches its pods.
+/// Gives each assumed ReplicaSet named `DEPLOYMENT-HASH` that Deployment as its owner, so that a cascade reaches its
+/// pods.
 pub(super) fn link_replica_sets(cluster: &Cluster, objects: &[Arc<Object>], added: &mut [Arc<Object>]) {
     let deployments = objects
         .iter()
         .filter(|object| cluster.is_kind(object.kind, ("apps", "Deployment")));
     let deployments: Map<_, _> = deployments
-        .map(|one| ((one.meta.namespace, cluster.names.text(one.meta.name)), one))
+        .map(|object| {
+            (
+                (object.meta.namespace, cluster.names.text(object.meta.name)),
+                object,
+            )
+        })
         .collect();
     for set in added
         .iter_mut()

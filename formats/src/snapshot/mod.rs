@@ -81,7 +81,7 @@ impl Snapshot {
             // The kubelet is not at fault if its request to remove the pod is refused.
             for (pod, _) in obstacles
                 .iter()
-                .flat_map(|one| &one.holds)
+                .flat_map(|obstacle| &obstacle.holds)
                 .filter(|(_, held)| *held == Held::Delete)
             {
                 config.unconfirmed_pods.remove(&pod.meta.uid);

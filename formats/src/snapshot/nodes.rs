@@ -96,12 +96,12 @@ impl NodeSnapshot {
         let taints = taints.collect();
         let conditions = items(&fields["status"]["conditions"])
             .iter()
-            .map(|one| NodeCondition {
-                kind: names.intern(string(&one["type"])),
-                status: ConditionStatus::of_text(string(&one["status"])),
+            .map(|condition| NodeCondition {
+                kind: names.intern(string(&condition["type"])),
+                status: ConditionStatus::of_text(string(&condition["status"])),
                 reason: Name::EMPTY,
-                last_heartbeat: time(&one["lastHeartbeatTime"]),
-                last_transition: time(&one["lastTransitionTime"]),
+                last_heartbeat: time(&condition["lastHeartbeatTime"]),
+                last_transition: time(&condition["lastTransitionTime"]),
             });
         Facts::Node(Arc::new(NodeFacts {
             taints,

@@ -58,44 +58,45 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
         )
     };
     let listed: Set<_> = view.listed.iter().map(|kind| resource(*kind)).collect();
-    let terminating = view.list(NAMESPACE).filter(|one| one.meta.is_deleting());
-    let terminating: Set<Name> = terminating.map(|one| one.meta.name).collect();
+    let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
+    let terminating: Set<Name> = terminating.map(|object| object.meta.name).collect();
     let dumped: Set<_> = view
         .objects()
-        .filter(|one| !terminating.is_empty() && terminating.contains(&one.meta.namespace))
-        .map(|one| (one.meta.namespace, resource(one.kind)))
+        .filter(|object| !terminating.is_empty() && terminating.contains(&object.meta.namespace))
+        .map(|object| (object.meta.namespace, resource(object.kind)))
         .collect();
     let present: Set<_> = view
         .objects()
-        .filter(|one| one.meta.is_deleting())
-        .flat_map(|one| {
-            one.meta
+        .filter(|object| object.meta.is_deleting())
+        .flat_map(|object| {
+            object
+                .meta
                 .finalizers
                 .iter()
-                .map(|finalizer| (one.meta.namespace, *finalizer))
+                .map(|finalizer| (object.meta.namespace, *finalizer))
         })
         .collect();
-    for namespace in view.list(NAMESPACE).filter(|one| one.meta.is_deleting()) {
+    for namespace in view.list(NAMESPACE).filter(|object| object.meta.is_deleting()) {
         if content_error(view, namespace)
             .is_some_and(|error| super::webhooks::named_in(error).next().is_none())
         {
             add(ObstacleKind::ContentError, namespace, Held::ContentDeletion);
         }
-        let all_present =
-            remaining_finalizers(namespace).all(|one| present.contains(&(namespace.meta.name, one)));
+        let all_present = remaining_finalizers(namespace)
+            .all(|finalizer| present.contains(&(namespace.meta.name, finalizer)));
         let has = |resource| listed.contains(&resource) || dumped.contains(&(namespace.meta.name, resource));
-        let is_dumped = |one: &&ResourceCount| {
-            has((one.group, Some(one.resource))) || all_present && has((one.group, None))
+        let is_dumped = |count: &&ResourceCount| {
+            has((count.group, Some(count.resource))) || all_present && has((count.group, None))
         };
         let unseen: Vec<_> = remaining_resources(namespace)
-            .filter(|one| !is_dumped(one))
+            .filter(|count| !is_dumped(count))
             .copied()
             .collect();
         if !unseen.is_empty() {
             add(ObstacleKind::UnseenContent(unseen), namespace, Held::Finalize);
         }
     }
-    for volume in view.list(VOLUME).filter(|one| age(one) >= OVERDUE) {
+    for volume in view.list(VOLUME).filter(|object| age(object) >= OVERDUE) {
         if matches!(
             view.fields(volume)["status"]["phase"].as_str(),
             Some("Released" | "Failed")
@@ -105,7 +106,7 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
     }
     for pod in view
         .list(POD)
-        .filter(|one| age(one) >= OVERDUE && one.meta.grace_is_over())
+        .filter(|object| age(object) >= OVERDUE && object.meta.grace_is_over())
     {
         add(ObstacleKind::StalledController, pod, Held::ControllerUpdate);
     }
@@ -145,7 +146,8 @@ pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = N
     counts.map(|count| count.finalizer)
 }
 
-/// The error with which the API server refused to delete content. Content that merely remains is parsed, and is no text.
+/// The error with which the API server rejected the deletion of content. Messages about remaining content are parsed
+/// into other variants, so they do not match.
 pub(super) fn content_error<'a>(view: &View<'a>, namespace: &Object) -> Option<&'a str> {
     conditions(namespace).find_map(|condition| match condition.message {
         ConditionMessage::Text(text) if condition.kind == Name::NAMESPACE_DELETION_CONTENT_FAILURE => {

@@ -6,7 +6,7 @@ use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::sim::{Config, World};
 use std::sync::Arc;
 
-/// The graph that the collector builds of the objects of a dump when it starts.
+/// The graph that the garbage collector builds at startup from the objects of a dump.
 #[derive(Clone, Debug)]
 pub struct SimulatedGraph {
     world: World,
@@ -15,7 +15,7 @@ pub struct SimulatedGraph {
 }
 
 impl SimulatedGraph {
-    /// The graph over a dump that was read into `cluster`.
+    /// Builds the graph of a dump that was read into `cluster`.
     pub fn of_dump(cluster: Cluster, dump: Dump, config: Config) -> Self {
         let mut world = World::new(config, cluster, 1);
         world.load(dump.objects.into_iter().map(Arc::new));
@@ -28,23 +28,22 @@ impl SimulatedGraph {
         }
     }
 
-    /// It in DOT, as the debug endpoint prints it or without its mistake.
+    /// Formats the graph as DOT. `form` selects whether upstream's handling of missing owners is reproduced (GC-62).
     pub fn text(&self, form: DotForm) -> String {
         let nodes: Vec<&DotNode> = self.nodes.iter().collect();
         write_dot(&self.world.cluster().names, &nodes, form)
     }
 
-    /// What tells a real graph from it.
+    /// Compares a real graph with this one.
     pub fn compare(&self, real: &DotGraph) -> GraphDiff {
         diff(real, &DotGraph::of(&self.world.cluster().names, &self.nodes))
     }
 
-    /// Strings and kinds.
     pub fn cluster(&self) -> &Cluster {
         self.world.cluster()
     }
 
-    /// What the reader assumed, made up or left out.
+    /// What the dump's reader assumed, generated or skipped.
     pub fn notes(&self) -> &[Note] {
         &self.notes
     }

@@ -73,7 +73,7 @@ impl<'a> View<'a> {
         let index = || {
             self.by_kind[&key.kind]
                 .iter()
-                .map(|&one| (one.key(), one))
+                .map(|&object| (object.key(), object))
                 .collect()
         };
         let by_key = self.by_key.get(&key.kind)?.get_or_init(index);
@@ -106,7 +106,7 @@ impl<'a> View<'a> {
         let fields = self.fields(object);
         items(&fields["status"]["conditions"])
             .iter()
-            .find(|one| one["type"] == "Ready")
+            .find(|condition| condition["type"] == "Ready")
             .cloned()
             .unwrap_or_default()
     }

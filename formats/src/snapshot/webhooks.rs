@@ -24,7 +24,7 @@ pub(crate) struct Webhook {
     pub(crate) backend: Option<Backend>,
 }
 
-/// Why a Service cannot answer.
+/// Why a Service cannot respond.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Backend {
     NoService,
@@ -49,11 +49,11 @@ impl Backend {
 
 /// Whether the snapshot appears to have all objects of a kind in a namespace: it has some, or was taken with `-A`.
 fn covers(view: &View<'_>, kind: GroupKind, namespace: &str) -> bool {
-    let mut others = view.objects().map(|one| view.text(one.meta.namespace));
+    let mut others = view.objects().map(|object| view.text(object.meta.namespace));
     let all_namespaces = view.named(SERVICE, "default", "kubernetes").is_some()
-        && others.any(|one| !["", "default"].contains(&one));
+        && others.any(|other| !["", "default"].contains(&other));
     view.list(kind)
-        .any(|one| all_namespaces || view.text(one.meta.namespace) == namespace)
+        .any(|object| all_namespaces || view.text(object.meta.namespace) == namespace)
 }
 
 /// The webhooks that an error message reports as unreachable.
@@ -65,11 +65,11 @@ pub(super) fn named_in(error: &str) -> impl Iterator<Item = &str> {
 }
 
 pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
-    let terminating = view.list(NAMESPACE).filter(|one| one.meta.is_deleting());
-    let terminating: Map<Name, _> = terminating.map(|one| (one.meta.name, one)).collect();
+    let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
+    let terminating: Map<Name, _> = terminating.map(|object| (object.meta.name, object)).collect();
     let affected: Vec<_> = view
         .objects()
-        .filter(|one| one.meta.is_deleting() || terminating.contains_key(&one.meta.namespace))
+        .filter(|object| object.meta.is_deleting() || terminating.contains_key(&object.meta.namespace))
         .collect();
     if affected.is_empty() {
         return Vec::new();
@@ -137,16 +137,16 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
 /// Whether the API server is certain to call the webhook. CEL match conditions are not evaluated.
 fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
     let (names, kind) = (&view.cluster.names, view.cluster.kinds.get(object.kind));
-    let has = |list: &Value, wanted: &str| {
+    let has = |list: &Value, expected: &str| {
         items(list)
             .iter()
-            .any(|one| ["*", "*/*", wanted].contains(&string(one)))
+            .any(|item| ["*", "*/*", expected].contains(&string(item)))
     };
     let matches = |rule: &Value| {
         let mut versions = kind
             .versions
             .iter()
-            .filter_map(|one| view.text(one.api_version).rsplit('/').next());
+            .filter_map(|version| view.text(version.api_version).rsplit('/').next());
         has(&rule["operations"], operation)
             && has(&rule["apiGroups"], view.text(kind.group))
             && has(&rule["resources"], view.text(kind.resource))
@@ -168,7 +168,7 @@ fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object
             || selector.as_object().is_none_or(serde_json::Map::is_empty)
             || view
                 .named(NAMESPACE, "", view.text(namespace))
-                .is_some_and(|one| selects(names, selector, &one.meta.labels))
+                .is_some_and(|namespace| selects(names, selector, &namespace.meta.labels))
     };
     view.text(kind.group) != GROUP
         && items(&webhook["matchConditions"]).is_empty()

@@ -7,8 +7,8 @@
 use super::view::{PARSING, fields};
 use crate::epoch::Epoch;
 use crate::wire::{
-    Hashed, TemplateHasher, WorkloadReader, is_read_annotation, read_deployment, read_pod, read_replica_set,
-    with_defaults,
+    HashedTemplate, TemplateHasher, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
+    read_replica_set, with_defaults,
 };
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::{Gaps, fields_read};
@@ -121,8 +121,8 @@ pub(super) fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl Te
     WorkloadReader {
         names,
         epoch: Epoch::DEFAULT,
-        template: move |_: &Value| Some(Hashed { state: 0, content }),
-        keep_annotation: is_read_annotation,
+        template: move |_: &Value| Some(HashedTemplate { state: 0, content }),
+        keep_annotation: is_workload_annotation,
     }
 }
 

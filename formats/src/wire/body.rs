@@ -1,15 +1,17 @@
-use super::metadata::{metadata, owner_reference, texts};
-use super::words::policy;
+use super::enum_strings::policy;
+use super::metadata::{metadata, owner_reference, string_array};
 use kubeloupe_core::apiserver::{DeleteOptions, OwnerDirective, OwnerPatch, Patch, Verb};
 use kubeloupe_core::object::{Name, Names, PodPhase};
 use serde_json::{Map, Value, json};
 
-/// The body of a request as recordings show it: only what the client sets. `None` for a request without one, and for
-/// the subresources of namespaces, whose bodies the namespace controller's own texts go into.
+/// The body of a request in the format of the recordings, with only the fields that the client sets.
+///
+/// Returns `None` for a request without a body, for updates, and for the subresources of namespaces, whose bodies
+/// contain the namespace controller's messages.
 pub fn body(names: &Names, verb: &Verb) -> Option<Value> {
     match verb {
         Verb::Get | Verb::List | Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => None,
-        // Only what is kept of such a body could be shown.
+        // Only some fields of such a body are stored.
         Verb::Update(_) | Verb::UpdateStatus(_) => None,
         Verb::Create(create) => {
             Some(json!({ "metadata": metadata(names, &create.object.meta, |_| Value::Bool(true)) }))
@@ -44,7 +46,7 @@ fn options_body(names: &Names, options: &DeleteOptions) -> Value {
         body.insert("preconditions".to_owned(), Value::Object(preconditions));
     }
     if !options.dry_run.is_empty() {
-        body.insert("dryRun".to_owned(), texts(names, &options.dry_run));
+        body.insert("dryRun".to_owned(), string_array(names, &options.dry_run));
     }
     Value::Object(body)
 }
@@ -65,7 +67,7 @@ fn patch_body(names: &Names, patch: &Patch) -> Value {
             if finalizers.is_empty() {
                 Value::Null
             } else {
-                texts(names, finalizers)
+                string_array(names, finalizers)
             },
         );
     }
@@ -81,7 +83,7 @@ fn patch_body(names: &Names, patch: &Patch) -> Value {
                     .collect(),
             );
         }
-        // GC-59: with nothing to set the list is left out.
+        // GC-59: the list is omitted if it has no directives.
         Some(OwnerPatch::Merge(directives)) if directives.is_empty() => {}
         Some(OwnerPatch::Merge(directives)) => {
             set(
@@ -107,7 +109,7 @@ fn patch_body(names: &Names, patch: &Patch) -> Value {
         body.insert("metadata".to_owned(), Value::Object(meta));
     }
     if let Some(phase) = patch.pod_phase {
-        body.insert("status".to_owned(), json!({ "phase": phase_word(phase) }));
+        body.insert("status".to_owned(), json!({ "phase": phase_name(phase) }));
     }
     Value::Object(body)
 }
@@ -119,7 +121,7 @@ fn directive(names: &Names, directive: &OwnerDirective) -> Value {
     }
 }
 
-fn phase_word(phase: PodPhase) -> &'static str {
+fn phase_name(phase: PodPhase) -> &'static str {
     match phase {
         PodPhase::Pending => "Pending",
         PodPhase::Running => "Running",

@@ -3,22 +3,21 @@ use std::fmt;
 /// Why a request could not be read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WireError {
-    /// The member, such as `body.metadata.finalizers[1]`.
+    /// The path of the field, such as `body.metadata.finalizers[1]`.
     pub field: String,
-    /// What is wrong with it.
     pub problem: WireProblem,
 }
 
-/// What is wrong with a member.
+/// What is wrong with a field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WireProblem {
-    /// It must be there.
+    /// It is required.
     Missing,
-    /// It is of another type.
+    /// It has the wrong type. The string describes the expected type.
     Expected(&'static str),
     /// It names a kind or resource that is not known, or that several groups have.
     UnknownKind,
-    /// It is none of the words that are read here.
+    /// Its value is not one of the supported strings.
     UnknownWord,
 }
 

@@ -1,14 +1,14 @@
-use super::member::Member;
+use super::json_field::JsonField;
 use super::{WireError, WireProblem};
 use kubeloupe_core::object::{List, Name, Names, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::sort_by;
 use serde_json::{Map, Value};
 
-/// Metadata as the server shows it: absent members are left out, creationTimestamp and managedFields always. `time`
-/// writes deletionTimestamp.
+/// Serializes metadata as the API server does, without empty fields, `creationTimestamp` and `managedFields`. `time`
+/// formats `deletionTimestamp`.
 pub fn metadata(names: &Names, meta: &ObjectMeta, time: impl Fn(Time) -> Value) -> Value {
-    let mut shown = Map::new();
-    let mut set = |key: &str, value: Value| drop(shown.insert(key.to_owned(), value));
+    let mut output = Map::new();
+    let mut set = |key: &str, value: Value| drop(output.insert(key.to_owned(), value));
     for (key, name) in [
         ("name", meta.name),
         ("namespace", meta.namespace),
@@ -31,7 +31,7 @@ pub fn metadata(names: &Names, meta: &ObjectMeta, time: impl Fn(Time) -> Value) 
         set("deletionGracePeriodSeconds", seconds.into());
     }
     if !meta.finalizers.is_empty() {
-        set("finalizers", texts(names, &meta.finalizers));
+        set("finalizers", string_array(names, &meta.finalizers));
     }
     if !meta.owner_references.is_empty() {
         let references = meta.owner_references.iter();
@@ -47,17 +47,17 @@ pub fn metadata(names: &Names, meta: &ObjectMeta, time: impl Fn(Time) -> Value) 
         let labels = labels.map(|&(key, value)| (names.text(key).to_owned(), names.text(value).into()));
         set("labels", Value::Object(labels.collect()));
     }
-    Value::Object(shown)
+    Value::Object(output)
 }
 
-/// A list of names.
-pub(super) fn texts(names: &Names, list: &[Name]) -> Value {
+/// A JSON array of the strings in `list`.
+pub(super) fn string_array(names: &Names, list: &[Name]) -> Value {
     list.iter().map(|&name| names.text(name)).collect()
 }
 
-/// An owner reference with the members that it has.
+/// Serializes an owner reference, without empty fields.
 pub fn owner_reference(names: &Names, reference: &OwnerReference) -> Value {
-    let mut shown = Map::new();
+    let mut output = Map::new();
     for (key, name) in [
         ("apiVersion", reference.api_version),
         ("kind", reference.kind),
@@ -65,7 +65,7 @@ pub fn owner_reference(names: &Names, reference: &OwnerReference) -> Value {
         ("uid", reference.uid),
     ] {
         if name != Name::EMPTY {
-            shown.insert(key.to_owned(), names.text(name).into());
+            output.insert(key.to_owned(), names.text(name).into());
         }
     }
     for (key, flag) in [
@@ -73,18 +73,18 @@ pub fn owner_reference(names: &Names, reference: &OwnerReference) -> Value {
         ("blockOwnerDeletion", reference.block_owner_deletion),
     ] {
         if let Some(flag) = flag {
-            shown.insert(key.to_owned(), flag.into());
+            output.insert(key.to_owned(), flag.into());
         }
     }
-    Value::Object(shown)
+    Value::Object(output)
 }
 
 pub(super) fn read_owner_reference(
     names: &mut Names,
-    entry: &Member<'_>,
+    entry: &JsonField<'_>,
 ) -> Result<OwnerReference, WireError> {
     if !entry.value.is_object() {
-        return Err(entry.wrong(WireProblem::Expected("a mapping")));
+        return Err(entry.error(WireProblem::Expected("a mapping")));
     }
     Ok(OwnerReference {
         api_version: entry.get("apiVersion").name(names)?,
@@ -96,14 +96,17 @@ pub(super) fn read_owner_reference(
     })
 }
 
-pub(super) fn read_names(names: &mut Names, list: &Member<'_>) -> Result<List<Name>, WireError> {
+pub(super) fn read_names(names: &mut Names, list: &JsonField<'_>) -> Result<List<Name>, WireError> {
     list.elements()?.map(|element| element.name(names)).collect()
 }
 
-/// Labels, sorted by the text of their keys.
-pub(super) fn read_labels(names: &mut Names, labels: &Member<'_>) -> Result<List<(Name, Name)>, WireError> {
+/// Reads labels, sorted by key.
+pub(super) fn read_labels(
+    names: &mut Names,
+    labels: &JsonField<'_>,
+) -> Result<List<(Name, Name)>, WireError> {
     let mut read = Vec::new();
-    for (key, value) in labels.members()? {
+    for (key, value) in labels.entries()? {
         let value = value.name(names)?;
         read.push((names.intern(key), value));
     }
@@ -111,8 +114,8 @@ pub(super) fn read_labels(names: &mut Names, labels: &Member<'_>) -> Result<List
     Ok(read.into())
 }
 
-/// What a client may say of a new object's metadata; the server makes the rest.
-pub(super) fn read_metadata(names: &mut Names, meta: &Member<'_>) -> Result<ObjectMeta, WireError> {
+/// Reads the metadata that a client can set on a new object. The server sets the rest.
+pub(super) fn read_metadata(names: &mut Names, meta: &JsonField<'_>) -> Result<ObjectMeta, WireError> {
     let references = meta.get("ownerReferences").elements()?;
     Ok(ObjectMeta {
         name: meta.get("name").name(names)?,

@@ -1,6 +1,8 @@
-/// A number as Go's JSON encoder writes a float: as few digits as tell it from its neighbours, with an exponent below
-/// 1e-6 and from 1e21 on. kubectl reads and writes every number with a fraction or an exponent this way before it sends
-/// it, so this is what a quantity that is written as a number arrives as.
+/// Formats a float as Go's JSON encoder does: the shortest digits that round-trip, with an exponent below 1e-6 and from
+/// 1e21 on.
+///
+/// kubectl re-encodes every number with a fraction or an exponent like this, so a numeric quantity reaches the server
+/// in this form.
 pub fn go_float(number: f64) -> String {
     let size = number.abs();
     if size != 0.0 && !(1e-6..1e21).contains(&size) {

@@ -1,4 +1,4 @@
-use super::member::Member;
+use super::json_field::JsonField;
 use super::metadata::read_names;
 use super::{WireError, WireProblem, read_create, read_patch};
 use kubeloupe_core::apiserver::{Cluster, DeleteOptions, PatchForm, Policy, Request, Target, Verb};
@@ -6,16 +6,16 @@ use kubeloupe_core::object::{KindId, Name, Names};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// A client's request in the form of the recordings: `verb`, `kind` (or `resource`) with or without `apiVersion`,
-/// `namespace`, `name`, `subresource`, `patchType`, `body`.
+/// Reads a request in the format of the recordings. Its fields are `verb`, `kind` or `resource`, `apiVersion`
+/// (optional), `namespace`, `name`, `subresource`, `patchType` and `body`.
 pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, WireError> {
-    let request = Member::new(request, "");
+    let request = JsonField::new(request, "");
     let body = request.get("body");
     let target = read_target(cluster, &request)?;
     let names = Arc::make_mut(&mut cluster.names);
     let verb = request.get("verb");
     let verb = match verb.text()? {
-        None => return Err(verb.wrong(WireProblem::Missing)),
+        None => return Err(verb.error(WireProblem::Missing)),
         Some("get") => Verb::Get,
         Some("list") => Verb::List,
         Some("create") => {
@@ -28,46 +28,50 @@ pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, W
             let form = match form.text()? {
                 Some("merge") => PatchForm::Merge,
                 Some("strategic") => PatchForm::Strategic,
-                None => return Err(form.wrong(WireProblem::Missing)),
-                Some(_) => return Err(form.wrong(WireProblem::UnknownWord)),
+                None => return Err(form.error(WireProblem::Missing)),
+                Some(_) => return Err(form.error(WireProblem::UnknownWord)),
             };
             let subresource = request.get("subresource");
             let status = match subresource.text()? {
                 None | Some("") => false,
                 Some("status") => true,
-                Some(_) => return Err(subresource.wrong(WireProblem::UnknownWord)),
+                Some(_) => return Err(subresource.error(WireProblem::UnknownWord)),
             };
             Verb::Patch(Box::new(read_patch(names, form, status, body.value)?))
         }
         Some("delete") => Verb::Delete(read_delete_options(names, body.value)?),
         Some("deletecollection") => Verb::DeleteCollection(read_delete_options(names, body.value)?),
-        Some(_) => return Err(verb.wrong(WireProblem::UnknownWord)),
+        Some(_) => return Err(verb.error(WireProblem::UnknownWord)),
     };
     Ok(Request { target, verb })
 }
 
-fn read_target(cluster: &mut Cluster, request: &Member<'_>) -> Result<Target, WireError> {
+fn read_target(cluster: &mut Cluster, request: &JsonField<'_>) -> Result<Target, WireError> {
     let in_body = request.get("body").get("apiVersion");
-    let created = request.get("verb").text()? == Some("create");
+    let is_create = request.get("verb").text()? == Some("create");
     let given = request
         .get("apiVersion")
         .text()?
-        .or(if created { in_body.text()? } else { None });
+        .or(if is_create { in_body.text()? } else { None });
     let (kind, api_version) = match (request.get("kind"), request.get("resource")) {
         (kind, resource) if kind.is_null() => {
-            let word = resource.text()?.ok_or_else(|| kind.wrong(WireProblem::Missing))?;
-            let found = resolve(cluster, given, |names, about| names.text(about.resource) == word);
-            found.ok_or_else(|| resource.wrong(WireProblem::UnknownKind))?
+            let name = resource.text()?.ok_or_else(|| kind.error(WireProblem::Missing))?;
+            let found = resolve(cluster, given, |names, candidate| {
+                names.text(candidate.resource) == name
+            });
+            found.ok_or_else(|| resource.error(WireProblem::UnknownKind))?
         }
         (kind, _) => {
-            let word = kind.text()?.unwrap_or_default();
-            let found = resolve(cluster, given, |names, about| names.text(about.kind) == word);
-            found.ok_or_else(|| kind.wrong(WireProblem::UnknownKind))?
+            let name = kind.text()?.unwrap_or_default();
+            let found = resolve(cluster, given, |names, candidate| {
+                names.text(candidate.kind) == name
+            });
+            found.ok_or_else(|| kind.error(WireProblem::UnknownKind))?
         }
     };
     let names = Arc::make_mut(&mut cluster.names);
     let namespace = request.get("namespace").name(names)?;
-    let name = if created {
+    let name = if is_create {
         Name::EMPTY
     } else {
         request.get("name").name(names)?
@@ -80,11 +84,12 @@ fn read_target(cluster: &mut Cluster, request: &Member<'_>) -> Result<Target, Wi
     })
 }
 
-/// The only kind that `fits` (and has the version, where one is given), with the version to ask for.
+/// Finds the kind that satisfies `matches` and has `api_version`, if one is given. Returns it with the version to
+/// request, or `None` unless there is exactly one such kind.
 pub fn resolve(
     cluster: &Cluster,
     api_version: Option<&str>,
-    fits: impl Fn(&Names, &kubeloupe_core::object::Kind) -> bool,
+    matches: impl Fn(&Names, &kubeloupe_core::object::Kind) -> bool,
 ) -> Option<(KindId, Name)> {
     let mut found = cluster.kinds.ids().filter_map(|id| {
         let kind = cluster.kinds.get(id);
@@ -98,13 +103,13 @@ pub fn resolve(
                     .api_version
             }
         };
-        fits(&cluster.names, kind).then_some((id, version))
+        matches(&cluster.names, kind).then_some((id, version))
     });
     let first = found.next()?;
     found.next().is_none().then_some(first)
 }
 
-/// The body of a DELETE; `null` is a request without one, and a text is one that cannot be read.
+/// Reads the body of a DELETE. `null` stands for no body, and a string for a malformed one.
 pub fn read_delete_options(names: &mut Names, body: &Value) -> Result<DeleteOptions, WireError> {
     if body.is_string() {
         return Ok(DeleteOptions {
@@ -112,13 +117,13 @@ pub fn read_delete_options(names: &mut Names, body: &Value) -> Result<DeleteOpti
             ..DeleteOptions::default()
         });
     }
-    let body = Member::new(body, "body");
+    let body = JsonField::new(body, "body");
     let preconditions = body.get("preconditions");
-    let policy = body.get("propagationPolicy").text()?.map(|word| match word {
+    let policy = body.get("propagationPolicy").text()?.map(|name| match name {
         "Foreground" => Policy::Foreground,
         "Background" => Policy::Background,
         "Orphan" => Policy::Orphan,
-        _ => Policy::Unknown(names.intern(word)),
+        _ => Policy::Unknown(names.intern(name)),
     });
     Ok(DeleteOptions {
         grace_period_s: body.get("gracePeriodSeconds").integer()?,

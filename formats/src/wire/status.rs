@@ -1,17 +1,17 @@
-use super::words::{cause_reason, field, reason};
+use super::enum_strings::{cause_reason, field, reason};
 use kubeloupe_core::apiserver::{Cause, Status};
 use serde_json::{Value, json};
 
-/// A refusal as recordings show it, without the message; causes only where there are any.
+/// Serializes an error `Status` in the format of the recordings: its reason and any causes, without the message.
 pub fn status(status: &Status) -> Value {
-    let mut shown = serde_json::Map::new();
+    let mut output = serde_json::Map::new();
     if let Some(why) = status.reason {
-        shown.insert("reason".to_owned(), reason(why).into());
+        output.insert("reason".to_owned(), reason(why).into());
     }
     if !status.causes.is_empty() {
-        shown.insert("causes".to_owned(), status.causes.iter().map(cause).collect());
+        output.insert("causes".to_owned(), status.causes.iter().map(cause).collect());
     }
-    Value::Object(shown)
+    Value::Object(output)
 }
 
 fn cause(cause: &Cause) -> Value {

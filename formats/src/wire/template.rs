@@ -1,4 +1,4 @@
-use super::member::Member;
+use super::json_field::JsonField;
 use super::metadata::{read_labels, read_names};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
@@ -9,46 +9,45 @@ use kubeloupe_core::sorted::sort_by;
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Grace of a pod that says nothing of it.
+/// The default of `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE_S: i64 = 30;
 
-/// The annotation with which a pod says how dear its deletion is.
+/// A ReplicaSet that scales down prefers to delete pods with a lower value of this annotation.
 pub(super) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
-/// What is kept of a template that is too much to keep: how it is hashed, and how it compares.
+/// The hashes that are stored in place of a whole pod template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Hashed {
-    /// Its `pod-template-hash` before any collision count, as the 32-bit state (HS-3).
+pub struct HashedTemplate {
+    /// The 32-bit state of its `pod-template-hash` before any collision count is added (HS-3).
     pub state: u32,
-    /// A digest of its content, equal for templates that are equal by meaning (HS-6).
+    /// A digest of its content, which is equal for semantically equal templates (HS-6).
     pub content: u128,
 }
 
 /// Hashes templates.
 pub trait TemplateHasher {
-    /// What is kept of this template, which has no label `pod-template-hash`. `None`: the API server would refuse to read
-    /// it.
-    fn hash(&mut self, template: &Value) -> Option<Hashed>;
+    /// Hashes a template that has no `pod-template-hash` label. Returns `None` if the API server could not decode it.
+    fn hash(&mut self, template: &Value) -> Option<HashedTemplate>;
 }
 
-impl<F: FnMut(&Value) -> Option<Hashed>> TemplateHasher for F {
-    fn hash(&mut self, template: &Value) -> Option<Hashed> {
+impl<F: FnMut(&Value) -> Option<HashedTemplate>> TemplateHasher for F {
+    fn hash(&mut self, template: &Value) -> Option<HashedTemplate> {
         self(template)
     }
 }
 
-/// Hashes a template as the controllers of `1.minor` do; without a `form` it is told by the template itself.
-pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option<Hashed> {
+/// Hashes a template as the controllers of `1.minor` do. Without a `form`, the form is detected from the template.
+pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option<HashedTemplate> {
     let template = Template::new(hash_value(template)).ok()?;
     let form = form.unwrap_or_else(|| form_of(&template));
     let prepared = prepare(&template, form, minor).ok()?;
-    Some(Hashed {
+    Some(HashedTemplate {
         state: prepared.dump_state().0,
         content: prepared.content_digest(),
     })
 }
 
-/// The core's form of a JSON value.
+/// Converts a JSON value to the representation that the hashing code uses.
 pub fn hash_value(value: &Value) -> hash::Value {
     match value {
         Value::Null => hash::Value::Null,
@@ -60,27 +59,27 @@ pub fn hash_value(value: &Value) -> hash::Value {
         },
         Value::String(text) => hash::Value::text(text),
         Value::Array(elements) => hash::Value::List(elements.iter().map(hash_value).collect()),
-        Value::Object(members) => {
-            let members = members
+        Value::Object(entries) => {
+            let entries = entries
                 .iter()
                 .map(|(name, value)| (name.as_str().into(), hash_value(value)));
-            hash::Value::from(members.collect::<Vec<_>>())
+            hash::Value::from(entries.collect::<Vec<_>>())
         }
     }
 }
 
-/// What is kept of `spec.template`.
+/// Reads a pod template. `path` is its field path, for errors.
 pub fn read_template(
     names: &mut Names,
-    reader: &mut impl TemplateHasher,
+    hasher: &mut impl TemplateHasher,
     template: &Value,
-    way: &str,
+    path: &str,
 ) -> Result<PodTemplate, WireError> {
-    let member = Member::new(template, way);
-    let (meta, spec) = (member.get("metadata"), member.get("spec"));
-    let hashed = reader
+    let field = JsonField::new(template, path);
+    let (meta, spec) = (field.get("metadata"), field.get("spec"));
+    let hashed = hasher
         .hash(&without_hash_label(template))
-        .ok_or_else(|| member.wrong(WireProblem::Expected("a pod template")))?;
+        .ok_or_else(|| field.error(WireProblem::Expected("a pod template")))?;
     let annotation = meta.get("annotations").get(POD_DELETION_COST);
     let deletion_cost = annotation.text()?.map_or(0, deletion_cost);
     let tolerations = read_tolerations(names, &spec.get("tolerations"))?;
@@ -118,22 +117,26 @@ fn without_hash_label(template: &Value) -> Value {
     template
 }
 
-/// The annotation's value as a 32-bit number. It has to begin with `-` or a digit from 1 to 9, or be `0`; everything
-/// else counts as 0.
+/// Parses the deletion cost annotation. A value that is not `0` and does not start with `-` or a digit from 1 to 9
+/// counts as 0, as does one that is not a 32-bit integer.
 pub(super) fn deletion_cost(text: &str) -> i32 {
     let first = text.bytes().next().unwrap_or_default();
-    let begins_well = text == "0" || first == b'-' || (b'1'..=b'9').contains(&first);
-    if begins_well { text.parse().unwrap_or(0) } else { 0 }
+    let has_valid_start = text == "0" || first == b'-' || (b'1'..=b'9').contains(&first);
+    if has_valid_start {
+        text.parse().unwrap_or(0)
+    } else {
+        0
+    }
 }
 
-/// Annotations for which `keep` is true, sorted by the text of their keys.
+/// Reads the annotations for which `keep` is true, sorted by key.
 pub(super) fn read_annotations(
     names: &mut Names,
-    annotations: &Member<'_>,
+    annotations: &JsonField<'_>,
     keep: impl Fn(&str) -> bool,
 ) -> Result<Vec<(Name, Name)>, WireError> {
     let mut read = Vec::new();
-    for (key, value) in annotations.members()? {
+    for (key, value) in annotations.entries()? {
         if keep(key) {
             let value = value.name(names)?;
             read.push((names.intern(key), value));

@@ -1,11 +1,11 @@
 use super::WireError;
-use super::member::Member;
+use super::json_field::JsonField;
 use kubeloupe_core::object::{List, Names, Toleration, TolerationOperator};
 
-/// `spec.tolerations` of a pod or a template, in their order (TE-4, TE-10).
+/// Reads `spec.tolerations` of a pod or a template, and keeps their order (TE-4, TE-10).
 pub(super) fn read_tolerations(
     names: &mut Names,
-    tolerations: &Member<'_>,
+    tolerations: &JsonField<'_>,
 ) -> Result<List<Toleration>, WireError> {
     let mut read = Vec::new();
     for toleration in tolerations.elements()? {

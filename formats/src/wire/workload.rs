@@ -1,6 +1,8 @@
-use super::member::Member;
-use super::metadata::texts;
-use super::revised_set::{read_revised_set, read_revision};
+//! Reads and serializes the fields of ReplicaSets, Deployments and pods that the workload controllers use.
+
+use super::json_field::JsonField;
+use super::metadata::string_array;
+use super::revision_history::{read_revised_set, read_revision};
 use super::template::{POD_DELETION_COST, TemplateHasher, deletion_cost, read_annotations, read_template};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
@@ -16,24 +18,23 @@ use kubeloupe_core::object::{Facts, KindId, Kinds};
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
 
-/// What reading a workload needs beside its JSON.
+/// The context for reading a workload.
 pub struct WorkloadReader<'a, T> {
-    /// The strings.
     pub names: &'a mut Names,
-    /// The moment of the start.
+    /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
-    /// How templates are hashed.
+    /// The [`TemplateHasher`].
     pub template: T,
-    /// Which annotations are kept.
+    /// Selects the annotations to keep, by key.
     pub keep_annotation: fn(&str) -> bool,
 }
 
-/// What is kept of a ReplicaSet's `spec`, `status` and annotations.
+/// Reads the facts in a ReplicaSet's `spec`, `status` and annotations.
 pub fn read_replica_set<T: TemplateHasher>(
     reader: &mut WorkloadReader<'_, T>,
     object: &Value,
 ) -> Result<ReplicaSetFacts, WireError> {
-    let object = Member::new(object, "");
+    let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
     let selector = spec.get("selector");
     let selector = if selector.is_null() {
@@ -67,12 +68,12 @@ pub fn read_replica_set<T: TemplateHasher>(
     })
 }
 
-/// What is kept of a Deployment's `spec`, `status` and annotations.
+/// Reads the facts in a Deployment's `spec`, `status` and annotations.
 pub fn read_deployment<T: TemplateHasher>(
     reader: &mut WorkloadReader<'_, T>,
     object: &Value,
 ) -> Result<DeploymentFacts, WireError> {
-    let object = Member::new(object, "");
+    let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
     let template = read_template(
         reader.names,
@@ -117,9 +118,9 @@ pub fn read_deployment<T: TemplateHasher>(
     })
 }
 
-/// What is kept of a pod where the controllers of workloads run.
+/// Reads the facts of a pod, including the detail that the workload controllers need.
 pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result<PodFacts, WireError> {
-    let object = Member::new(object, "");
+    let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
     let cost = object.get("metadata").get("annotations").get(POD_DELETION_COST);
     let mut sidecars = Vec::new();
@@ -128,14 +129,14 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
             sidecars.push(container.get("name").text()?.unwrap_or_default());
         }
     }
-    let restarts = |list: &Member<'_>, counts: &dyn Fn(&str) -> bool| -> Result<i32, WireError> {
-        let mut most = 0;
+    let restarts = |list: &JsonField<'_>, is_counted: &dyn Fn(&str) -> bool| -> Result<i32, WireError> {
+        let mut max = 0;
         for status in list.elements()? {
-            if counts(status.get("name").text()?.unwrap_or_default()) {
-                most = most.max(int(&status.get("restartCount"))?.unwrap_or(0));
+            if is_counted(status.get("name").text()?.unwrap_or_default()) {
+                max = max.max(int(&status.get("restartCount"))?.unwrap_or(0));
             }
         }
-        Ok(most)
+        Ok(max)
     };
     let mut conditions = Vec::new();
     for condition in status.get("conditions").elements()? {
@@ -150,8 +151,8 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
     }
     Ok(PodFacts {
         node: spec.get("nodeName").name(reader.names)?,
-        // A word that is no phase counts like none (section 2.4).
-        phase: super::object::read_phase(&status.get("phase"))
+        // An unknown phase is treated as an absent one.
+        phase: super::create::read_phase(&status.get("phase"))
             .ok()
             .flatten()
             .unwrap_or_default(),
@@ -170,43 +171,43 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
 
 fn annotations<T>(
     reader: &mut WorkloadReader<'_, T>,
-    object: &Member<'_>,
+    object: &JsonField<'_>,
 ) -> Result<List<(kubeloupe_core::object::Name, kubeloupe_core::object::Name)>, WireError> {
     let annotations = object.get("metadata").get("annotations");
     Ok(read_annotations(reader.names, &annotations, reader.keep_annotation)?.into())
 }
 
-pub(super) fn int(member: &Member<'_>) -> Result<Option<i32>, WireError> {
-    let Some(number) = member.integer()? else {
+pub(super) fn int(field: &JsonField<'_>) -> Result<Option<i32>, WireError> {
+    let Some(number) = field.integer()? else {
         return Ok(None);
     };
     i32::try_from(number)
         .map(Some)
-        .map_err(|_| member.wrong(WireProblem::Expected("a 32-bit number")))
+        .map_err(|_| field.error(WireProblem::Expected("a 32-bit number")))
 }
 
-fn count(status: &Member<'_>, name: &str) -> Result<i32, WireError> {
+fn count(status: &JsonField<'_>, name: &str) -> Result<i32, WireError> {
     Ok(int(&status.get(name))?.unwrap_or(0))
 }
 
-fn time(epoch: Epoch, member: &Member<'_>) -> Result<Option<Time>, WireError> {
-    let Some(text) = member.text()? else {
+fn time(epoch: Epoch, field: &JsonField<'_>) -> Result<Option<Time>, WireError> {
+    let Some(text) = field.text()? else {
         return Ok(None);
     };
     match crate::epoch::parse_timestamp(text) {
-        Ok(moment) => Ok(moment.map(|moment| epoch.time(moment))),
-        Err(_) => Err(member.wrong(WireProblem::Expected("a time"))),
+        Ok(unix_ns) => Ok(unix_ns.map(|unix_ns| epoch.time(unix_ns))),
+        Err(_) => Err(field.error(WireProblem::Expected("a time"))),
     }
 }
 
-fn int_or_percent(names: &mut Names, member: &Member<'_>) -> Result<Option<IntOrPercent>, WireError> {
-    Ok(match member.value {
+fn int_or_percent(names: &mut Names, field: &JsonField<'_>) -> Result<Option<IntOrPercent>, WireError> {
+    Ok(match field.value {
         Value::String(text) => Some(IntOrPercent::Text(names.intern(text))),
-        _ => int(member)?.map(IntOrPercent::Int),
+        _ => int(field)?.map(IntOrPercent::Int),
     })
 }
 
-pub(super) fn read_selector(names: &mut Names, selector: &Member<'_>) -> Result<LabelSelector, WireError> {
+pub(super) fn read_selector(names: &mut Names, selector: &JsonField<'_>) -> Result<LabelSelector, WireError> {
     let mut expressions = Vec::new();
     for expression in selector.get("matchExpressions").elements()? {
         expressions.push(Expression {
@@ -223,7 +224,7 @@ pub(super) fn read_selector(names: &mut Names, selector: &Member<'_>) -> Result<
 
 fn read_conditions<T>(
     reader: &mut WorkloadReader<'_, T>,
-    list: &Member<'_>,
+    list: &JsonField<'_>,
 ) -> Result<List<WorkloadCondition>, WireError> {
     let mut conditions = Vec::new();
     for condition in list.elements()? {
@@ -239,37 +240,37 @@ fn read_conditions<T>(
     Ok(conditions.into())
 }
 
-/// A selector with the members that it has.
+/// Serializes a label selector, without empty fields.
 pub fn selector(names: &Names, selector: &LabelSelector) -> Value {
-    let mut shown = Map::new();
+    let mut output = Map::new();
     if !selector.labels.is_empty() {
         let labels = selector.labels.iter();
         let labels = labels.map(|&(key, value)| (names.text(key).to_owned(), names.text(value).into()));
-        shown.insert("matchLabels".to_owned(), Value::Object(labels.collect()));
+        output.insert("matchLabels".to_owned(), Value::Object(labels.collect()));
     }
     if !selector.expressions.is_empty() {
         let expressions = selector.expressions.iter().map(|expression| {
-            let mut shown = json!({
+            let mut output = json!({
                 "key": names.text(expression.key),
                 "operator": expression.operator.text(names),
             });
             if !expression.values.is_empty() {
-                shown["values"] = texts(names, &expression.values);
+                output["values"] = string_array(names, &expression.values);
             }
-            shown
+            output
         });
-        shown.insert("matchExpressions".to_owned(), expressions.collect());
+        output.insert("matchExpressions".to_owned(), expressions.collect());
     }
-    Value::Object(shown)
+    Value::Object(output)
 }
 
-/// Conditions as the API shows them.
+/// Serializes workload conditions as the API server does.
 pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadCondition]) -> Value {
-    let shown = conditions.iter().map(|condition| {
-        let mut shown = Map::new();
+    let output = conditions.iter().map(|condition| {
+        let mut output = Map::new();
         let mut set = |key: &str, value: String| {
             if !value.is_empty() {
-                shown.insert(key.to_owned(), Value::String(value));
+                output.insert(key.to_owned(), Value::String(value));
             }
         };
         set("type", cluster.names.text(condition.kind).to_owned());
@@ -282,19 +283,19 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
         if let Some(at) = condition.last_transition {
             set("lastTransitionTime", epoch.timestamp(at));
         }
-        Value::Object(shown)
+        Value::Object(output)
     });
-    shown.collect()
+    output.collect()
 }
 
-/// The member, beside those of the API, that says for which minor version a template is hashed.
+/// The key of an extra top-level field, not part of the API, that selects the minor for which templates are hashed.
 pub(crate) const MINOR: &str = "minor";
 
-/// The minor for which a template is hashed where nothing is said: it only matters that it can be read.
+/// The minor used if [`MINOR`] is absent. The template is then only validated, so any minor would do.
 const NEWEST_MINOR: u32 = 37;
 
-/// Whether an annotation is one that a controller of workloads reads; only those are kept.
-pub fn is_read_annotation(key: &str) -> bool {
+/// Whether a workload controller reads the annotation `key`. Only those annotations are kept.
+pub fn is_workload_annotation(key: &str) -> bool {
     matches!(
         key,
         POD_DELETION_COST
@@ -306,7 +307,8 @@ pub fn is_read_annotation(key: &str) -> bool {
     )
 }
 
-/// The facts of a workload, a revision or a pod; `None` for another kind, or where a member is of the wrong type.
+/// Reads the facts of a workload, a revision or a pod. Returns `None` for other kinds, or if a field has the wrong
+/// type.
 pub fn workload_facts(
     names: &mut Names,
     kinds: &Kinds,
@@ -314,18 +316,18 @@ pub fn workload_facts(
     epoch: Epoch,
     object: &Value,
 ) -> Option<Facts> {
-    let about = kinds.get(kind);
-    let word = names.text(about.kind).to_owned();
-    let group = names.text(about.group).to_owned();
-    facts_of(names, epoch, &group, &word, object).ok().flatten()
+    let kind_info = kinds.get(kind);
+    let kind_name = names.text(kind_info.kind).to_owned();
+    let group = names.text(kind_info.group).to_owned();
+    facts_of(names, epoch, &group, &kind_name, object).ok().flatten()
 }
 
-/// Whether the members of a ReplicaSet, Deployment or pod are of the right types.
+/// Checks the types of the fields of a ReplicaSet, Deployment or pod.
 pub fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result<(), WireError> {
-    let words: &[&str] = if is_pod { &["Pod"] } else { &["ReplicaSet"] };
-    for word in words {
+    let kind_names: &[&str] = if is_pod { &["Pod"] } else { &["ReplicaSet"] };
+    for kind_name in kind_names {
         let group = if is_pod { "" } else { "apps" };
-        facts_of(names, Epoch::DEFAULT, group, word, object)?;
+        facts_of(names, Epoch::DEFAULT, group, kind_name, object)?;
     }
     Ok(())
 }
@@ -334,7 +336,7 @@ fn facts_of(
     names: &mut Names,
     epoch: Epoch,
     group: &str,
-    word: &str,
+    kind_name: &str,
     object: &Value,
 ) -> Result<Option<Facts>, WireError> {
     let minor = object[MINOR]
@@ -345,9 +347,9 @@ fn facts_of(
         names,
         epoch,
         template: |template: &Value| super::template::hash_template(template, minor, None),
-        keep_annotation: is_read_annotation,
+        keep_annotation: is_workload_annotation,
     };
-    Ok(match (group, word) {
+    Ok(match (group, kind_name) {
         ("", "Pod") => Some(Facts::Pod(read_pod(&mut reader, object)?)),
         ("apps", "ReplicaSet") => Some(Facts::ReplicaSet(Arc::new(read_replica_set(
             &mut reader,
@@ -359,7 +361,7 @@ fn facts_of(
         }
         ("apps", "StatefulSet" | "DaemonSet") => {
             let names = &mut *reader.names;
-            let read = read_revised_set(names, minor, word == "DaemonSet", object)?;
+            let read = read_revised_set(names, minor, kind_name == "DaemonSet", object)?;
             Some(Facts::RevisedSet(Arc::new(read)))
         }
         ("apps", "ControllerRevision") => Some(Facts::Revision(Arc::new(read_revision(minor, object)?))),
@@ -367,7 +369,7 @@ fn facts_of(
     })
 }
 
-/// What the API server sets in a Deployment where nothing is written: no controller sees one without it.
+/// Applies the API server's defaults to a Deployment. Controllers never see one without them.
 pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) -> DeploymentFacts {
     let spec = &mut deployment.spec;
     if spec.strategy.kind == StrategyKind::RollingUpdate {
@@ -387,5 +389,6 @@ pub(crate) fn selects(names: &Names, selector: &Value, labels: &[(Name, Name)]) 
         .iter()
         .map(|&(key, value)| (scratch.intern(names.text(key)), scratch.intern(names.text(value))));
     let labels: Vec<_> = labels.collect();
-    read_selector(scratch, &Member::new(selector, "selector")).is_ok_and(|selector| selector.matches(&labels))
+    read_selector(scratch, &JsonField::new(selector, "selector"))
+        .is_ok_and(|selector| selector.matches(&labels))
 }

@@ -1,23 +1,21 @@
-//! What the controllers of workloads write into conditions, Events and their logs, in their own words: the same in every
-//! language.
+//! Upstream's messages in the conditions, Events and logs of the workload controllers. They are never translated.
 
+pub use crate::compat::renamed::wire::workload_message::*;
 use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Reason};
 use kubeloupe_core::object::{IntOrPercent, KindId, Kinds, Message, Name, Names, Operator, Subject, Time};
 use kubeloupe_core::workloads::{ApiError, CannotAdopt, SyncError};
 
-/// What texts are looked up in.
+/// The tables that resolve the names and kinds in a message.
 #[derive(Clone, Copy)]
-pub struct Words<'a> {
-    /// The strings.
+pub struct MessageContext<'a> {
     pub names: &'a Names,
-    /// The kinds.
     pub kinds: &'a Kinds,
 }
 
-impl<'a> From<&'a Cluster> for Words<'a> {
+impl<'a> From<&'a Cluster> for MessageContext<'a> {
     fn from(cluster: &'a Cluster) -> Self {
-        Words {
+        MessageContext {
             names: &cluster.names,
             kinds: &cluster.kinds,
         }
@@ -25,10 +23,10 @@ impl<'a> From<&'a Cluster> for Words<'a> {
 }
 
 /// The message of a condition.
-pub fn condition_message<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, message: &Message) -> String {
-    let cx: Words<'_> = cx.into();
+pub fn condition_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, message: &Message) -> String {
+    let cx: MessageContext<'_> = cx.into();
     let text = |name: Name| cx.names.text(name);
-    let about = |subject: Subject| match subject {
+    let subject_name = |subject: Subject| match subject {
         Subject::ReplicaSet(name) => format!("ReplicaSet \"{}\"", text(name)),
         Subject::Deployment(name) => format!("Deployment \"{}\"", text(name)),
     };
@@ -46,15 +44,15 @@ pub fn condition_message<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, message: &M
             text(*name),
             sync_error(cx, epoch, error)
         ),
-        Message::Progressed(subject) => format!("{} has successfully progressed.", about(*subject)),
-        Message::Progressing(subject) => format!("{} is progressing.", about(*subject)),
-        Message::TimedOut(subject) => format!("{} has timed out progressing.", about(*subject)),
+        Message::Progressed(subject) => format!("{} has successfully progressed.", subject_name(*subject)),
+        Message::Progressing(subject) => format!("{} is progressing.", subject_name(*subject)),
+        Message::TimedOut(subject) => format!("{} has timed out progressing.", subject_name(*subject)),
     }
 }
 
-/// The text of an error.
-pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError) -> String {
-    let cx: Words<'_> = cx.into();
+/// The message of a sync error.
+pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &SyncError) -> String {
+    let cx: MessageContext<'_> = cx.into();
     let text = |name: Name| cx.names.text(name);
     match error {
         SyncError::Api(error) => api_error(cx, error),
@@ -68,17 +66,17 @@ pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError)
             cause,
         } => format!(
             "can't adopt {} {}/{} ({}): {}",
-            word(cx, *kind),
+            kind_name(cx, *kind),
             text(*namespace),
             text(*name),
             text(*uid),
             cannot_adopt(cx, epoch, cause)
         ),
         SyncError::Claim(errors) => {
-            let texts: Vec<String> = errors.iter().map(|error| sync_error(cx, epoch, error)).collect();
-            match texts.as_slice() {
+            let messages: Vec<String> = errors.iter().map(|error| sync_error(cx, epoch, error)).collect();
+            match messages.as_slice() {
                 [only] => only.clone(),
-                _ => format!("[{}]", texts.join(", ")),
+                _ => format!("[{}]", messages.join(", ")),
             }
         }
         SyncError::Stale(stale) => format!(
@@ -106,7 +104,7 @@ pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError)
                     "values: Invalid value: values set must be empty for exists and does not exist".to_owned()
                 }
             };
-            if word(cx, *kind) == "Deployment" {
+            if kind_name(cx, *kind) == "Deployment" {
                 format!(
                     "deployment {}/{} has invalid label selector: {why}",
                     text(*namespace),
@@ -134,12 +132,14 @@ pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError)
                 .collect();
             format!(
                 "user error! more than one {} is selecting pods with labels: map[{}]",
-                word(cx, *kind),
+                kind_name(cx, *kind),
                 labels.join(" ")
             )
         }
-        SyncError::Strategy(word) => format!("unexpected deployment strategy type: {}", text(*word)),
-        SyncError::UnsupportedStrategy(word) => format!("deployment type {} isn't supported", text(*word)),
+        SyncError::Strategy(strategy) => format!("unexpected deployment strategy type: {}", text(*strategy)),
+        SyncError::UnsupportedStrategy(strategy) => {
+            format!("deployment type {} isn't supported", text(*strategy))
+        }
         SyncError::Surge(None) => "nil value for IntOrString".to_owned(),
         SyncError::Surge(Some(IntOrPercent::Int(number))) => number.to_string(),
         SyncError::Surge(Some(IntOrPercent::Text(value))) => {
@@ -152,7 +152,7 @@ pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError)
             };
             format!("invalid value for IntOrString: {why}")
         }
-        // The cache's own error names the resource in the singular.
+        // The lister's error names the resource in the singular.
         SyncError::NotCached { kind, name } => {
             let kind = cx.kinds.get(*kind);
             format!(
@@ -175,7 +175,7 @@ pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError)
         ),
         SyncError::NotAnObject { kind, tombstone } => {
             if *tombstone {
-                let kind = match word(cx, *kind) {
+                let kind = match kind_name(cx, *kind) {
                     "Pod" => "pod",
                     other => other,
                 };
@@ -187,7 +187,7 @@ pub fn sync_error<'a>(cx: impl Into<Words<'a>>, epoch: Epoch, error: &SyncError)
     }
 }
 
-fn cannot_adopt(cx: Words<'_>, epoch: Epoch, cause: &CannotAdopt) -> String {
+fn cannot_adopt(cx: MessageContext<'_>, epoch: Epoch, cause: &CannotAdopt) -> String {
     let text = |name: Name| cx.names.text(name);
     match cause {
         CannotAdopt::JustDeleted { namespace, name, at } => format!(
@@ -204,7 +204,7 @@ fn cannot_adopt(cx: Words<'_>, epoch: Epoch, cause: &CannotAdopt) -> String {
             wanted,
         } => format!(
             "can't recheck DeletionTimestamp: original {} {}/{} is gone: got uid {}, wanted {}",
-            word(cx, *kind),
+            kind_name(cx, *kind),
             text(*namespace),
             text(*name),
             text(*got),
@@ -214,14 +214,14 @@ fn cannot_adopt(cx: Words<'_>, epoch: Epoch, cause: &CannotAdopt) -> String {
     }
 }
 
-/// `2000-01-01 00:00:00 +0000 UTC`.
+/// Formats a time as Go's `Time.String` does, for example `2000-01-01 00:00:00 +0000 UTC`.
 fn go_time(epoch: Epoch, at: Time) -> String {
     let stamp = epoch.timestamp(at);
     stamp.replace('T', " ").replace('Z', " +0000 UTC")
 }
 
-/// The API server's words, or what it would say to the reason.
-fn api_error(cx: Words<'_>, error: &ApiError) -> String {
+/// The error's message if it has one, or else the API server's usual message for its reason.
+fn api_error(cx: MessageContext<'_>, error: &ApiError) -> String {
     if error.status.message != Name::EMPTY {
         return cx.names.text(error.status.message).to_owned();
     }
@@ -248,11 +248,11 @@ fn api_error(cx: Words<'_>, error: &ApiError) -> String {
     }
 }
 
-fn word(cx: Words<'_>, kind: KindId) -> &str {
+fn kind_name(cx: MessageContext<'_>, kind: KindId) -> &str {
     cx.names.text(cx.kinds.get(kind).kind)
 }
 
-fn resource(cx: Words<'_>, kind: KindId) -> String {
+fn resource(cx: MessageContext<'_>, kind: KindId) -> String {
     let kind = cx.kinds.get(kind);
     match cx.names.text(kind.group) {
         "" => cx.names.text(kind.resource).to_owned(),

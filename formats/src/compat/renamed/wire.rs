@@ -1,1 +1,43 @@
 //! Former names of items in [`crate::wire`].
+
+use crate::epoch::Epoch;
+use crate::wire::{
+    HashedTemplate, is_workload_annotation, kind_declaration, object_json, object_metadata_json,
+};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{Kind, Name, Object};
+use serde_json::Value;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `HashedTemplate`")]
+pub type Hashed = HashedTemplate;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `is_workload_annotation`")]
+pub fn is_read_annotation(key: &str) -> bool {
+    is_workload_annotation(key)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `object_json`")]
+pub fn written(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
+    object_json(cluster, epoch, silent, object)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `object_metadata_json`")]
+pub fn written_metadata(cluster: &Cluster, epoch: Epoch, object: &Object) -> Value {
+    object_metadata_json(cluster, epoch, object)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `kind_declaration`")]
+pub fn stated_kind(cluster: &Cluster, kind: &Kind) -> Option<Value> {
+    kind_declaration(cluster, kind)
+}
+
+pub(crate) mod workload_message {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `MessageContext`")]
+    pub type Words<'a> = crate::wire::workload_message::MessageContext<'a>;
+}

@@ -1,11 +1,13 @@
-/// What kubectl prints beside objects, as one line of its output shows it.
+//! Recognizes the warnings, errors and logs that kubectl prints between objects.
+
+/// A line of kubectl output that is not part of an object.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Chatter {
-    /// Nothing that matters for what is loaded.
-    Message,
-    /// Some groups could not be listed, so their objects are missing: the group versions.
+pub(crate) enum KubectlMessage {
+    /// A message that does not affect the loaded objects.
+    Other,
+    /// These group versions could not be discovered, so their objects are missing.
     IncompleteDiscovery(Vec<String>),
-    /// The logs of containers begin, and go on to the line that says they end.
+    /// The start marker of a container's logs, as `kubectl cluster-info dump` prints it.
     LogsBegin,
     /// A request failed, so objects may be missing.
     Failure {
@@ -13,13 +15,13 @@ pub(crate) enum Chatter {
         /// The resource that may not be read, such as `deployments.apps`.
         forbidden: Option<String>,
     },
-    /// An error that says that there is nothing to read.
+    /// A `NotFound` or `MethodNotAllowed` error, which means that there is nothing to read.
     NotFound(String),
     /// `No resources found`
     NoResources,
 }
 
-impl Chatter {
+impl KubectlMessage {
     pub(crate) fn failure(message: &str) -> Self {
         let quoted = |before: &str| Some(message.split_once(before)?.1.split_once('"')?.0);
         let resource = quoted("cannot list resource \"").or_else(|| quoted("cannot get resource \""));
@@ -27,7 +29,7 @@ impl Chatter {
             None | Some("") => resource.to_owned(),
             Some(group) => format!("{resource}.{group}"),
         });
-        Chatter::Failure {
+        KubectlMessage::Failure {
             message: message.to_owned(),
             forbidden: forbidden.as_deref().map(|name| super::excerpt_of(name, 320)),
         }
@@ -35,7 +37,10 @@ impl Chatter {
 
     /// Whether it means that objects may be missing.
     pub(crate) fn is_failure(&self) -> bool {
-        matches!(self, Chatter::Failure { .. } | Chatter::IncompleteDiscovery(_))
+        matches!(
+            self,
+            KubectlMessage::Failure { .. } | KubectlMessage::IncompleteDiscovery(_)
+        )
     }
 }
 
@@ -75,10 +80,10 @@ const NO_DISCOVERY: &[&str] = &[
 const LOGS_BEGIN: &[u8] = b"==== START logs ";
 const LOGS_END: &[u8] = b"==== END logs ";
 
-/// What a line that is no part of a document is, or `None` for a line that nothing known prints.
-pub(super) fn classify(line: &[u8]) -> Option<Chatter> {
+/// Classifies a line outside a document. Returns `None` if it is not a known kubectl message.
+pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
     if line.starts_with(LOGS_BEGIN) {
-        return Some(Chatter::LogsBegin);
+        return Some(KubectlMessage::LogsBegin);
     }
     let line = std::str::from_utf8(line).ok()?.trim_end();
     // PowerShell, scripts and colours put text before kubectl's.
@@ -93,31 +98,31 @@ pub(super) fn classify(line: &[u8]) -> Option<Chatter> {
     if !(is_failure || starts(PREFIXES) || is_klog(line)) {
         return line
             .starts_with("No resources found")
-            .then_some(Chatter::NoResources);
+            .then_some(KubectlMessage::NoResources);
     }
     Some(match failing_groups(line) {
-        Some(groups) => Chatter::IncompleteDiscovery(groups),
+        Some(groups) => KubectlMessage::IncompleteDiscovery(groups),
         None if starts(&[
             "Error from server (NotFound)",
             "Error from server (MethodNotAllowed)",
         ]) =>
         {
-            Chatter::NotFound(line.to_owned())
+            KubectlMessage::NotFound(line.to_owned())
         }
-        None if is_failure => Chatter::failure(line),
-        None => Chatter::Message,
+        None if is_failure => KubectlMessage::failure(line),
+        None => KubectlMessage::Other,
     })
 }
 
-/// Whether `line` ends the logs that the line `begin` began. kubectl puts no newline after the last line of a log that
-/// has none, so the end may follow other text.
+/// Whether `line` is the end marker that matches the start marker `begin`. kubectl adds no newline to a log that lacks
+/// one, so the marker may follow other text.
 pub(super) fn ends_logs(line: &[u8], begin: &[u8]) -> bool {
     let container = begin.trim_ascii_end().get(LOGS_BEGIN.len()..).unwrap_or_default();
     let before = line.trim_ascii_end().strip_suffix(container);
     line.starts_with(LOGS_END) || before.is_some_and(|before| before.ends_with(LOGS_END))
 }
 
-/// `W0719 11:28:47.741188   68771 gcp.go:120] …`
+/// Whether `line` has a klog header, such as `W0719 11:28:47.741188   68771 gcp.go:120] …`.
 fn is_klog(line: &str) -> bool {
     let bytes = line.as_bytes();
     matches!(bytes, [b'I' | b'W' | b'E' | b'F', rest @ ..]
@@ -127,7 +132,7 @@ fn is_klog(line: &str) -> bool {
 
 /// The group versions of `…: metrics.k8s.io/v1beta1: the server is …, x.io/v1: …`.
 fn failing_groups(line: &str) -> Option<Vec<String>> {
-    let rest = NO_DISCOVERY.iter().find_map(|words| line.split_once(words))?.1;
+    let rest = NO_DISCOVERY.iter().find_map(|prefix| line.split_once(prefix))?.1;
     let groups: Vec<String> = rest
         .split([' ', ','])
         .filter_map(|word| word.strip_suffix(':'))
@@ -142,14 +147,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn klog_lines_and_kubectl_messages_are_known() {
+    fn klog_lines_and_kubectl_messages_are_recognized() {
         for line in [
             "W0719 11:28:47.741188   68771 gcp.go:120] WARNING: the auth plugin is deprecated",
             "Warning: v1 ComponentStatus is deprecated in v1.19+",
             "WARNING: version difference between client (1.37) and server (1.34) exceeds the supported minor version skew",
             "To learn more, consult https://cloud.google.com/blog/products/containers-kubernetes",
         ] {
-            assert_eq!(classify(line.as_bytes()), Some(Chatter::Message), "{line}");
+            assert_eq!(classify(line.as_bytes()), Some(KubectlMessage::Other), "{line}");
         }
         for line in [
             "apiVersion: v1",
@@ -164,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_that_could_not_be_listed_are_named() {
+    fn discovery_errors_yield_the_failing_groups() {
         let line = "error: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: \
                     the server is currently unable to handle the request, custom.metrics.k8s.io/v1: no";
         let groups = vec![
@@ -173,22 +178,22 @@ mod tests {
         ];
         assert_eq!(
             classify(line.as_bytes()),
-            Some(Chatter::IncompleteDiscovery(groups.clone()))
+            Some(KubectlMessage::IncompleteDiscovery(groups.clone()))
         );
         assert_eq!(
             classify(line.trim_start_matches("error: ").as_bytes()),
-            Some(Chatter::IncompleteDiscovery(groups))
+            Some(KubectlMessage::IncompleteDiscovery(groups))
         );
         let line = "E0101 10:00:00.000000    1 memcache.go:287] couldn't get resource list for x.io/v1: no";
         let groups = vec!["x.io/v1".to_owned()];
         assert_eq!(
             classify(line.as_bytes()),
-            Some(Chatter::IncompleteDiscovery(groups))
+            Some(KubectlMessage::IncompleteDiscovery(groups))
         );
     }
 
     #[test]
-    fn logs_end_where_kubectl_says_so() {
+    fn logs_end_at_the_matching_marker() {
         let begin = b"==== START logs for container c of pod n/p ====\n";
         for (line, ends) in [
             ("==== END logs for container c of pod n/p ====\n", true),

@@ -1,4 +1,4 @@
-//! Turns what surrounds the objects of a source into notes, and explains a source that has no objects.
+//! Creates notes about the parts of a source that are not objects, and explains a source that has no objects.
 
 use super::collector::Collector;
 use super::note::{NotListed, Note};
@@ -6,29 +6,29 @@ use super::pages::{self, Page};
 use super::watch::WatchEvent;
 use crate::error::issue::Issue;
 use crate::error::{LoadError, Place, Problem};
-use crate::input::{Aside, Chatter, Checkpoint, excerpt_of};
+use crate::input::{Aside, Checkpoint, KubectlMessage, excerpt_of};
 use kubeloupe_core::sorted::SortedMap;
 
-/// Further failures of a source are counted like any message.
-const LISTED_FAILURES: usize = 1_000;
+/// How many failures of a source get a note of their own. Further ones are counted as ordinary messages.
+const MAX_FAILURE_NOTES: usize = 1_000;
 
 /// What is known about the current source.
 #[derive(Default)]
-pub(super) struct SourceRemarks {
+pub(super) struct SourceNotes {
     /// The indexes of the notes that count its messages and stray lines.
     messages: Option<usize>,
-    strays: Option<usize>,
+    stray_lines: Option<usize>,
     /// The failures that have a note, with its index. kubectl repeats them.
-    failures: SortedMap<Chatter, usize>,
+    failures: SortedMap<KubectlMessage, usize>,
     has_duplicate_key: bool,
     /// The index of the note about its watch events.
     watch: Option<usize>,
-    /// What it is, if it turns out to have no objects.
+    /// The problem to report if it turns out to have no objects.
     unusable: Option<Problem>,
 }
 
-impl SourceRemarks {
-    /// The notes from this index on were removed.
+impl SourceNotes {
+    /// Forgets the notes from index `notes` on, which were removed.
     pub(super) fn forget_from(&mut self, notes: usize) {
         self.failures.retain(|_, index| *index < notes);
         self.watch.take_if(|index| *index >= notes);
@@ -38,11 +38,11 @@ impl SourceRemarks {
 impl Collector {
     pub(crate) fn aside(&mut self, line: u64, aside: Aside) {
         match aside {
-            Aside::Chatter(chatter) => self.chatter(line, chatter),
-            Aside::Stray => match self.source.strays.and_then(|at| self.notes.get_mut(at)) {
+            Aside::KubectlMessage(kubectl_message) => self.kubectl_message(line, kubectl_message),
+            Aside::Stray => match self.source.stray_lines.and_then(|at| self.notes.get_mut(at)) {
                 Some(Note::StrayText { count, .. }) => *count += 1,
                 _ => {
-                    self.source.strays = Some(self.notes.len());
+                    self.source.stray_lines = Some(self.notes.len());
                     let place = self.place_at(line);
                     self.notes.push(Note::StrayText { place, count: 1 });
                 }
@@ -56,12 +56,12 @@ impl Collector {
         }
     }
 
-    /// A `Status` object, which the API server returns for a failed request.
+    /// Records a `Status` object, which the API server returns for a failed request.
     pub(crate) fn status(&mut self, message: &str) {
-        self.chatter(0, Chatter::failure(message));
+        self.kubectl_message(0, KubectlMessage::failure(message));
     }
 
-    /// A watch event, whose object has this index unless it is of no interest.
+    /// Records a watch event. `index` is that of its object, if the object is kept.
     pub(crate) fn watch_event(&mut self, index: Option<usize>, event: WatchEvent) {
         self.list_seen();
         if self.source.watch.is_none() {
@@ -75,7 +75,7 @@ impl Collector {
         self.watch_events.extend(index.map(|index| (index, event)));
     }
 
-    /// A list, which may be a page of a longer one. `remaining` is `Some` if it has a continue token.
+    /// Records a list, which may be a page of a longer one. `remaining` is `Some` if it has a continue token.
     pub(crate) fn page(&mut self, list: (&str, u64), items: u64, remaining: Option<u64>) {
         if remaining.is_some() || list.1 != 0 {
             self.pages.push(Page {
@@ -96,7 +96,7 @@ impl Collector {
         }
     }
 
-    /// Fails if the current source has nothing of Kubernetes, with what it has instead.
+    /// Fails if the current source has no Kubernetes data. The problem describes what it has instead.
     pub(crate) fn end_source(&mut self, start: &Checkpoint) -> Result<(), Problem> {
         if self.found_since(start) {
             return Ok(());
@@ -113,16 +113,16 @@ impl Collector {
         })
     }
 
-    /// Fails if an archive had nothing of Kubernetes, with the error of its first damaged file if there is one.
+    /// Fails if an archive has no Kubernetes data, with the error of its first damaged file if there is one.
     pub(crate) fn end_archive(&self, name: &str, start: &Checkpoint) -> Result<(), LoadError> {
         if self.found_since(start) {
             return Ok(());
         }
-        let nothing = || crate::input::of_source(name, Problem::NothingFound);
-        Err(self.first_damaged(start.notes).unwrap_or_else(nothing))
+        let nothing_found = || crate::input::of_source(name, Problem::NothingFound);
+        Err(self.first_damaged(start.notes).unwrap_or_else(nothing_found))
     }
 
-    /// The error of the first file that was skipped although it may have objects, from this note on.
+    /// The error of the first skipped file that may contain objects, starting at note index `from`.
     pub(crate) fn first_damaged(&self, from: usize) -> Option<LoadError> {
         self.notes.iter().skip(from).find_map(|note| match note {
             Note::FileSkipped(error) if note.is_missing_input() => Some(error.clone()),
@@ -130,11 +130,11 @@ impl Collector {
         })
     }
 
-    fn chatter(&mut self, line: u64, chatter: Chatter) {
+    fn kubectl_message(&mut self, line: u64, kubectl_message: KubectlMessage) {
         let place = self.place_at(line);
         let source = &mut self.source;
-        match &chatter {
-            Chatter::Failure { message, .. } | Chatter::NotFound(message) => {
+        match &kubectl_message {
+            KubectlMessage::Failure { message, .. } | KubectlMessage::NotFound(message) => {
                 source
                     .unusable
                     .take_if(|problem| *problem == Issue::NoResources.with(""));
@@ -142,26 +142,26 @@ impl Collector {
                     .unusable
                     .get_or_insert(Issue::ErrorMessage.with(excerpt_of(message, 200)));
             }
-            Chatter::NoResources => drop(source.unusable.get_or_insert(Issue::NoResources.with(""))),
-            Chatter::Message | Chatter::LogsBegin | Chatter::IncompleteDiscovery(_) => {}
+            KubectlMessage::NoResources => drop(source.unusable.get_or_insert(Issue::NoResources.with(""))),
+            KubectlMessage::Other | KubectlMessage::LogsBegin | KubectlMessage::IncompleteDiscovery(_) => {}
         }
-        if chatter.is_failure() && source.failures.len() < LISTED_FAILURES {
-            if source.failures.contains_key(&chatter) {
+        if kubectl_message.is_failure() && source.failures.len() < MAX_FAILURE_NOTES {
+            if source.failures.contains_key(&kubectl_message) {
                 return;
             }
-            source.failures.insert(chatter.clone(), self.notes.len());
-            match chatter {
-                Chatter::IncompleteDiscovery(groups) => {
+            source.failures.insert(kubectl_message.clone(), self.notes.len());
+            match kubectl_message {
+                KubectlMessage::IncompleteDiscovery(groups) => {
                     self.notes.push(Note::IncompleteDiscovery { place, groups });
                 }
-                Chatter::Failure {
+                KubectlMessage::Failure {
                     forbidden: Some(what),
                     ..
                 } => {
                     let why = NotListed::Forbidden;
                     self.notes.push(Note::NotRead { what, why });
                 }
-                Chatter::Failure { message, .. } => {
+                KubectlMessage::Failure { message, .. } => {
                     self.warn(place, Issue::RequestFailed.with(excerpt_of(&message, 200)));
                 }
                 _ => {}

@@ -1,9 +1,11 @@
+//! Seeds that read mappings and lists, and record the path of an error.
+
 use super::{Context, Failed, MapReader, Seed, Segment, SeqReader, Token};
 use crate::error::Expected;
 use crate::limits::Limit;
 use serde::de::{DeserializeSeed, Deserializer, Error};
 
-/// What a mapping is read into. It takes the value of every member, or ignores it.
+/// Receives the fields of a mapping. An implementation must read or ignore each value.
 pub(crate) trait Fields {
     fn field<'de>(
         &mut self,
@@ -13,7 +15,7 @@ pub(crate) trait Fields {
     ) -> Result<(), Failed>;
 }
 
-/// What a list is read into.
+/// Receives the elements of a list.
 pub(crate) trait Element {
     fn element<'de>(
         &mut self,
@@ -22,27 +24,27 @@ pub(crate) trait Element {
     ) -> Result<(), Failed>;
 }
 
-/// Reads a mapping into `fields`; `null` is a mapping without members.
-pub(crate) struct Members<'c, 'n, T> {
+/// Reads a mapping into `fields`. `null` counts as an empty mapping.
+pub(crate) struct Mapping<'c, 'n, T> {
     context: &'c mut Context<'n>,
     fields: &'c mut T,
-    /// Anything but a mapping is passed over instead of refused.
+    /// Ignore a value that is not a mapping, instead of rejecting it.
     loose: bool,
 }
 
-/// Reads a list into `element`; `null` is the empty list.
+/// Reads a list into `element`. `null` counts as an empty list.
 pub(crate) struct Elements<'c, 'n, T> {
     context: &'c mut Context<'n>,
     element: &'c mut T,
-    /// How long the list may be.
+    /// The limit of the list's length.
     limit: Limit,
-    /// Anything but a list is passed over instead of refused.
+    /// Ignore a value that is not a list, instead of rejecting it.
     loose: bool,
 }
 
-impl<'c, 'n, T> Members<'c, 'n, T> {
+impl<'c, 'n, T> Mapping<'c, 'n, T> {
     pub(crate) fn strict(context: &'c mut Context<'n>, fields: &'c mut T) -> Self {
-        Members {
+        Mapping {
             context,
             fields,
             loose: false,
@@ -50,7 +52,7 @@ impl<'c, 'n, T> Members<'c, 'n, T> {
     }
 
     pub(crate) fn loose(context: &'c mut Context<'n>, fields: &'c mut T) -> Self {
-        Members {
+        Mapping {
             context,
             fields,
             loose: true,
@@ -78,7 +80,7 @@ impl<'c, 'n, T> Elements<'c, 'n, T> {
     }
 }
 
-impl<T: Fields> Seed for Members<'_, '_, T> {
+impl<T: Fields> Seed for Mapping<'_, '_, T> {
     type Value = ();
 
     fn token(self, token: Token<'_>) -> Result<(), Failed> {

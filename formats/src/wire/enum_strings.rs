@@ -1,3 +1,5 @@
+//! The strings that the API uses for enum values.
+
 use kubeloupe_core::apiserver::{CauseReason, Field, Policy, Reason, Verb};
 use kubeloupe_core::object::Names;
 use std::borrow::Cow;
@@ -32,7 +34,7 @@ pub fn cause_reason(reason: CauseReason) -> &'static str {
 
 /// `field` of a cause.
 pub fn field(field: Field) -> Cow<'static, str> {
-    let owner = |number: u32, member: &str| format!("metadata.ownerReferences[{number}]{member}").into();
+    let owner = |number: u32, suffix: &str| format!("metadata.ownerReferences[{number}]{suffix}").into();
     match field {
         Field::Name | Field::NameLength => "metadata.name".into(),
         Field::LabelKey(_) | Field::LabelValue(_) => "metadata.labels".into(),
@@ -56,17 +58,17 @@ pub fn field(field: Field) -> Cow<'static, str> {
     }
 }
 
-/// `propagationPolicy`, also one that is none.
+/// The value of `propagationPolicy`, which may be invalid.
 pub fn policy(names: &Names, policy: Policy) -> &str {
     match policy {
         Policy::Foreground => "Foreground",
         Policy::Background => "Background",
         Policy::Orphan => "Orphan",
-        Policy::Unknown(word) => names.text(word),
+        Policy::Unknown(name) => names.text(name),
     }
 }
 
-/// The verb as recordings call it.
+/// The name of a verb in the recordings.
 pub fn verb(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get => "get",

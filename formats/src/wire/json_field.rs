@@ -2,37 +2,36 @@ use super::{WireError, WireProblem};
 use kubeloupe_core::object::{Name, Names};
 use serde_json::{Map, Value};
 
-/// A JSON value with the way to it, for errors.
+/// A JSON value and its field path, which is used in errors.
 #[derive(Clone)]
-pub(super) struct Member<'a> {
+pub(super) struct JsonField<'a> {
     pub(super) value: &'a Value,
-    way: String,
+    path: String,
 }
 
 const NULL: &Value = &Value::Null;
 
-impl<'a> Member<'a> {
-    /// The member `way` of whatever is around it.
-    pub(super) fn new(value: &'a Value, way: &str) -> Self {
-        Member {
+impl<'a> JsonField<'a> {
+    pub(super) fn new(value: &'a Value, path: &str) -> Self {
+        JsonField {
             value,
-            way: way.to_owned(),
+            path: path.to_owned(),
         }
     }
 
-    /// One of its members; what is not there is `null`.
-    pub(super) fn get(&self, name: &str) -> Member<'a> {
+    /// A field of this object. An absent field is `null`.
+    pub(super) fn get(&self, name: &str) -> JsonField<'a> {
         let value = self.value.get(name).unwrap_or(NULL);
-        let way = if self.way.is_empty() {
+        let path = if self.path.is_empty() {
             name.to_owned()
         } else {
-            [&self.way, ".", name].concat()
+            [&self.path, ".", name].concat()
         };
-        Member { value, way }
+        JsonField { value, path }
     }
 
-    /// One of its members, if it is there at all, be it `null`.
-    pub(super) fn find(&self, name: &str) -> Option<Member<'a>> {
+    /// A field of this object, or `None` if it is absent. An explicit `null` is `Some`.
+    pub(super) fn find(&self, name: &str) -> Option<JsonField<'a>> {
         self.value.get(name).map(|_| self.get(name))
     }
 
@@ -40,18 +39,18 @@ impl<'a> Member<'a> {
         self.value.is_null()
     }
 
-    pub(super) fn wrong(&self, problem: WireProblem) -> WireError {
+    pub(super) fn error(&self, problem: WireProblem) -> WireError {
         WireError {
-            field: self.way.clone(),
+            field: self.path.clone(),
             problem,
         }
     }
 
     fn expected(&self, what: &'static str) -> WireError {
-        self.wrong(WireProblem::Expected(what))
+        self.error(WireProblem::Expected(what))
     }
 
-    /// A text, or `None` for `null`.
+    /// A string, or `None` for `null`.
     pub(super) fn text(&self) -> Result<Option<&'a str>, WireError> {
         match self.value {
             Value::Null => Ok(None),
@@ -60,7 +59,7 @@ impl<'a> Member<'a> {
         }
     }
 
-    /// The name of a text; `null` is the empty one.
+    /// An interned string. `null` is the empty string.
     pub(super) fn name(&self, names: &mut Names) -> Result<Name, WireError> {
         Ok(self.text()?.map_or(Name::EMPTY, |text| names.intern(text)))
     }
@@ -74,7 +73,7 @@ impl<'a> Member<'a> {
         }
     }
 
-    /// A whole number, or `None` for `null`.
+    /// An integer, or `None` for `null`.
     pub(super) fn integer(&self) -> Result<Option<i64>, WireError> {
         match self.value {
             Value::Null => Ok(None),
@@ -85,7 +84,7 @@ impl<'a> Member<'a> {
         }
     }
 
-    /// A resourceVersion. One that is no number is no version of any object.
+    /// A resourceVersion. A non-numeric one becomes `u64::MAX`, which matches no object.
     pub(super) fn version(&self) -> Result<Option<u64>, WireError> {
         Ok(self
             .text()?
@@ -94,35 +93,37 @@ impl<'a> Member<'a> {
     }
 
     /// The elements of a list; `null` has none.
-    pub(super) fn elements(&self) -> Result<impl Iterator<Item = Member<'a>> + use<'a>, WireError> {
+    pub(super) fn elements(&self) -> Result<impl Iterator<Item = JsonField<'a>> + use<'a>, WireError> {
         let elements = match self.value {
             Value::Null => &[],
             Value::Array(elements) => elements.as_slice(),
             _ => return Err(self.expected("a list")),
         };
-        let way = self.way.clone();
-        let member = move |(number, value)| Member {
+        let path = self.path.clone();
+        let element = move |(index, value)| JsonField {
             value,
-            way: format!("{way}[{number}]"),
+            path: format!("{path}[{index}]"),
         };
-        Ok(elements.iter().enumerate().map(member))
+        Ok(elements.iter().enumerate().map(element))
     }
 
-    /// The members of a mapping; `null` has none.
-    pub(super) fn members(&self) -> Result<impl Iterator<Item = (&'a str, Member<'a>)> + use<'a>, WireError> {
-        let members = match self.value {
+    /// The entries of a mapping; `null` has none.
+    pub(super) fn entries(
+        &self,
+    ) -> Result<impl Iterator<Item = (&'a str, JsonField<'a>)> + use<'a>, WireError> {
+        let entries = match self.value {
             Value::Null => None,
-            Value::Object(members) => Some(members),
+            Value::Object(entries) => Some(entries),
             _ => return Err(self.expected("a mapping")),
         };
-        let way = self.way.clone();
-        let pairs = members.into_iter().flat_map(Map::iter);
+        let path = self.path.clone();
+        let pairs = entries.into_iter().flat_map(Map::iter);
         Ok(pairs.map(move |(key, value)| {
             (
                 key.as_str(),
-                Member {
+                JsonField {
                     value,
-                    way: format!("{way}.{key}"),
+                    path: format!("{path}.{key}"),
                 },
             )
         }))

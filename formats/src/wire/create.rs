@@ -1,4 +1,4 @@
-use super::member::Member;
+use super::json_field::JsonField;
 use super::metadata::{read_labels, read_metadata, read_names};
 use super::{WireError, WireProblem};
 use kubeloupe_core::apiserver::Create;
@@ -6,18 +6,23 @@ use kubeloupe_core::object::{Facts, KindId, Names, NamespaceFacts, Object, PodFa
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Grace of a pod that says nothing of it.
+/// The default of `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE_S: i64 = 30;
 
-/// The body of a POST of an object of `kind`, whose word is `word`.
-pub fn read_create(names: &mut Names, kind: KindId, word: &str, body: &Value) -> Result<Create, WireError> {
-    let body = Member::new(body, "body");
+/// Reads the body of a POST. `kind_name` is the name of `kind`, such as `Pod`.
+pub fn read_create(
+    names: &mut Names,
+    kind: KindId,
+    kind_name: &str,
+    body: &Value,
+) -> Result<Create, WireError> {
+    let body = JsonField::new(body, "body");
     if !body.value.is_object() {
-        return Err(body.wrong(WireProblem::Expected("an object")));
+        return Err(body.error(WireProblem::Expected("an object")));
     }
     let meta = read_metadata(names, &body.get("metadata"))?;
     let spec = body.get("spec");
-    let facts = match word {
+    let facts = match kind_name {
         "Pod" => Facts::Pod(PodFacts {
             node: spec.get("nodeName").name(names)?,
             phase: PodPhase::Pending,
@@ -42,8 +47,8 @@ pub fn read_create(names: &mut Names, kind: KindId, word: &str, body: &Value) ->
     })
 }
 
-/// The phase of a pod, as a word.
-pub(super) fn read_phase(phase: &Member<'_>) -> Result<Option<PodPhase>, WireError> {
+/// Reads a pod's `status.phase`.
+pub(super) fn read_phase(phase: &JsonField<'_>) -> Result<Option<PodPhase>, WireError> {
     Ok(match phase.text()? {
         None => None,
         Some("Pending") => Some(PodPhase::Pending),
@@ -51,6 +56,6 @@ pub(super) fn read_phase(phase: &Member<'_>) -> Result<Option<PodPhase>, WireErr
         Some("Succeeded") => Some(PodPhase::Succeeded),
         Some("Failed") => Some(PodPhase::Failed),
         Some("Unknown") => Some(PodPhase::Unknown),
-        Some(_) => return Err(phase.wrong(WireProblem::UnknownWord)),
+        Some(_) => return Err(phase.error(WireProblem::UnknownWord)),
     })
 }

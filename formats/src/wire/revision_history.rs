@@ -1,4 +1,6 @@
-use super::member::Member;
+//! Reads StatefulSets, DaemonSets and their ControllerRevisions.
+
+use super::json_field::JsonField;
 use super::metadata::read_labels;
 use super::template::hash_value;
 use super::workload::{int, read_selector};
@@ -8,21 +10,21 @@ use kubeloupe_core::object::{Names, RevisedSetFacts, RevisedSetSpec, RevisedSetS
 use serde_json::Value;
 use std::sync::Arc;
 
-/// `revisionHistoryLimit` where the API server defaults it.
+/// The default of `revisionHistoryLimit`.
 const HISTORY_LIMIT: i32 = 10;
 
-/// What is kept of a StatefulSet or, with `is_daemon`, a DaemonSet.
+/// Reads the facts of a StatefulSet, or of a DaemonSet if `is_daemon` is true.
 pub(super) fn read_revised_set(
     names: &mut Names,
     minor: u32,
     is_daemon: bool,
     object: &Value,
 ) -> Result<RevisedSetFacts, WireError> {
-    let object = Member::new(object, "");
+    let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
     let template = spec.get("template");
     let prepared = prepared(template.value, minor, None)
-        .ok_or_else(|| template.wrong(WireProblem::Expected("a pod template")))?;
+        .ok_or_else(|| template.error(WireProblem::Expected("a pod template")))?;
     let integers = if is_daemon {
         Integers::Exact
     } else {
@@ -47,9 +49,9 @@ pub(super) fn read_revised_set(
     })
 }
 
-/// What is kept of a ControllerRevision. Members that are null are bytes of its data like any other.
+/// Reads the facts of a ControllerRevision. Null fields in `data` are preserved, because they affect its bytes.
 pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts, WireError> {
-    let number = Member::new(object, "").get("revision").integer()?.unwrap_or(0);
+    let number = JsonField::new(object, "").get("revision").integer()?.unwrap_or(0);
     let data = &object["data"];
     Ok(RevisionFacts {
         data: go_json(&hash_value(data), Integers::Exact).into(),
@@ -58,7 +60,7 @@ pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts,
     })
 }
 
-/// Restores a revision's data, defaults it and builds it anew (HS-24). Only StatefulSets compare that.
+/// Decodes a revision's template, applies defaults and encodes it again (HS-24). Only StatefulSets compare the result.
 fn rebuilt(data: &Value, minor: u32) -> Option<Arc<str>> {
     let mut template = data["spec"]["template"].as_object()?.clone();
     if template.remove("$patch")? != "replace" {

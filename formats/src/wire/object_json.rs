@@ -1,58 +1,61 @@
+//! Serializes simulated objects so that they can be read back as a dump or a scenario.
+
 use super::metadata;
 use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, Kind, KnownFrom, Name, NamespacePhase, Object, PodPhase, Scope, Time};
 use serde_json::{Value, json};
 
-/// When the kubelet of a silent node renewed its lease: longer ago than any grace period that is in use.
-const LAST_HEARD: Time = Time(-3_600_000_000_000);
+/// The `renewTime` of a silent node's Lease. It is older than any grace period in practical use.
+const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 
-/// An object as the API would show it at the start, as far as it is kept: reading it again gives the same object, and
-/// what objects tell about the cluster too, such as which nodes in `silent` have stopped renewing their leases. Of
-/// workloads and nodes only the metadata and the allow-listed fields are written.
-pub fn written(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
+/// Serializes the stored fields of an object as the API would return them at time 0.
+///
+/// Reading the result gives the same object and the same cluster state. For example, the Leases of the nodes in
+/// `silent` are written as expired. For workloads and Nodes, only metadata and allow-listed fields are written.
+pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
     let names = &cluster.names;
     let timestamp = |time| Value::from(epoch.timestamp(time));
-    let mut shown = written_metadata(cluster, epoch, object);
+    let mut output = object_metadata_json(cluster, epoch, object);
     match &object.facts {
         Facts::Pod(pod) => {
-            shown["spec"] = json!({ "terminationGracePeriodSeconds": pod.termination_grace_period_s });
+            output["spec"] = json!({ "terminationGracePeriodSeconds": pod.termination_grace_period_s });
             let node = names.text(pod.node);
             if !node.is_empty() {
-                shown["spec"]["nodeName"] = node.into();
+                output["spec"]["nodeName"] = node.into();
             }
-            shown["status"] = json!({ "phase": phase(pod.phase) });
+            output["status"] = json!({ "phase": phase(pod.phase) });
         }
         Facts::Namespace(namespace) => {
             let finalizers = namespace.spec_finalizers.iter();
             let finalizers: Vec<&str> = finalizers.map(|&name| names.text(name)).collect();
-            shown["spec"] = json!({ "finalizers": finalizers });
+            output["spec"] = json!({ "finalizers": finalizers });
             let phase = match namespace.phase {
                 NamespacePhase::Active => "Active",
                 NamespacePhase::Terminating => "Terminating",
             };
-            let of = names.text(object.meta.name);
+            let namespace_name = names.text(object.meta.name);
             let conditions = namespace.conditions.iter().map(|condition| {
-                let mut shown = json!({
+                let mut output = json!({
                     "type": names.text(condition.kind),
                     "status": names.text(condition.status),
                     "reason": names.text(condition.reason),
-                    "message": crate::condition::message(names, of, condition),
+                    "message": crate::condition::message(names, namespace_name, condition),
                 });
                 if let Some(time) = condition.last_transition {
-                    shown["lastTransitionTime"] = timestamp(time);
+                    output["lastTransitionTime"] = timestamp(time);
                 }
-                shown
+                output
             });
-            shown["status"] = json!({ "phase": phase, "conditions": conditions.collect::<Vec<Value>>() });
+            output["status"] = json!({ "phase": phase, "conditions": conditions.collect::<Vec<Value>>() });
         }
         Facts::Crd(crd) => {
             if let Some(defines) = crd.defines {
-                shown["spec"] = definition(cluster, cluster.kinds.get(defines));
+                output["spec"] = definition(cluster, cluster.kinds.get(defines));
             }
         }
         Facts::IpAddress(address) => {
-            shown["spec"] = json!({ "parentRef": {
+            output["spec"] = json!({ "parentRef": {
                 "resource": "services",
                 "namespace": names.text(address.parent_namespace),
                 "name": names.text(address.parent_name),
@@ -60,11 +63,11 @@ pub fn written(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object
         }
         Facts::None if is_kind(cluster, object, "coordination.k8s.io", "Lease") => {
             let is_silent = silent.contains(&object.meta.name);
-            let renewed = if is_silent { LAST_HEARD } else { Time::START };
-            shown["spec"] = json!({ "renewTime": timestamp(renewed) });
+            let renewed = if is_silent { STALE_RENEW_TIME } else { Time::START };
+            output["spec"] = json!({ "renewTime": timestamp(renewed) });
         }
         Facts::None if is_kind(cluster, object, "apiregistration.k8s.io", "APIService") => {
-            unavailable(cluster, object, &mut shown);
+            mark_unavailable(cluster, object, &mut output);
         }
         Facts::None
         | Facts::Node(_)
@@ -78,18 +81,18 @@ pub fn written(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object
         .fields(object.meta.uid)
         .and_then(|json| serde_json::from_str(json).ok())
     {
-        kubeloupe_core::object::merge_fields(&mut shown, &fields);
+        kubeloupe_core::object::merge_fields(&mut output, &fields);
     }
-    shown
+    output
 }
 
-/// What every object has: its apiVersion, its kind, and its metadata.
-pub fn written_metadata(cluster: &Cluster, epoch: Epoch, object: &Object) -> Value {
+/// Serializes an object's apiVersion, kind and metadata.
+pub fn object_metadata_json(cluster: &Cluster, epoch: Epoch, object: &Object) -> Value {
     let kind = cluster.kinds.get(object.kind);
     let timestamp = |time| Value::from(epoch.timestamp(time));
     let mut metadata = metadata(&cluster.names, &object.meta, timestamp);
-    if let (Some(created), Some(members)) = (object.meta.creation_timestamp, metadata.as_object_mut()) {
-        members.insert("creationTimestamp".to_owned(), timestamp(created));
+    if let (Some(created), Some(fields)) = (object.meta.creation_timestamp, metadata.as_object_mut()) {
+        fields.insert("creationTimestamp".to_owned(), timestamp(created));
     }
     json!({
         "apiVersion": cluster.names.text(kind.preferred()),
@@ -98,8 +101,8 @@ pub fn written_metadata(cluster: &Cluster, epoch: Epoch, object: &Object) -> Val
     })
 }
 
-/// The entry of a scenario's `kinds` for a kind that neither Kubernetes nor a definition among the objects tells.
-pub fn stated_kind(cluster: &Cluster, kind: &Kind) -> Option<Value> {
+/// The entry that declares `kind` under a scenario's `kinds`. Returns `None` if it is built in or defined by a CRD.
+pub fn kind_declaration(cluster: &Cluster, kind: &Kind) -> Option<Value> {
     if matches!(kind.known_from, KnownFrom::BuiltIn | KnownFrom::Crd) {
         return None;
     }
@@ -116,8 +119,8 @@ fn is_kind(cluster: &Cluster, object: &Object, group: &str, kind: &str) -> bool 
     cluster.names.text(known.group) == group && cluster.names.text(known.kind) == kind
 }
 
-/// What an APIService says of a group version that does not answer. Its name is the version, a dot, and the group.
-fn unavailable(cluster: &Cluster, object: &Object, shown: &mut Value) {
+/// Marks an APIService as unavailable if discovery of its group version fails. Its name is `version.group`.
+fn mark_unavailable(cluster: &Cluster, object: &Object, output: &mut Value) {
     let Some((version, group)) = cluster.names.text(object.meta.name).split_once('.') else {
         return;
     };
@@ -127,8 +130,8 @@ fn unavailable(cluster: &Cluster, object: &Object, shown: &mut Value) {
         .zip(group_version)
         .is_some_and(|(failure, name)| failure.concerns(name))
     {
-        shown["spec"] = json!({ "group": group, "version": version });
-        shown["status"] = json!({ "conditions": [
+        output["spec"] = json!({ "group": group, "version": version });
+        output["status"] = json!({ "conditions": [
             { "type": "Available", "status": "False", "reason": "ServiceNotFound" },
         ] });
     }

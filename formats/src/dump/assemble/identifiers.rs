@@ -1,0 +1,166 @@
+//! Fills in missing uids and resourceVersions, and finds uids that several objects share.
+
+use super::Assembly;
+use kubeloupe_core::object::{Name, ObjectKey, OwnerReference};
+use kubeloupe_core::{Map, Set};
+
+impl Assembly<'_> {
+    /// The key of the owner that `reference` names from `namespace`, ignoring the uid.
+    fn owner_key(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
+        let known = self.kinds.known(reference.api_version, reference.kind);
+        let kind = known.or_else(|| {
+            let group = match self.names.text(reference.api_version).split_once('/') {
+                Some((group, _)) => self.names.find(group)?,
+                None => Name::EMPTY,
+            };
+            self.kinds.of_group(group, reference.kind)
+        })?;
+        let namespaced = self.kinds.get(kind).is_namespaced();
+        Some(ObjectKey {
+            kind,
+            namespace: if namespaced { namespace } else { Name::EMPTY },
+            name: reference.name,
+        })
+    }
+
+    /// Gives an object without a uid the one in its dependents' owner references, if they all agree and no other object
+    /// has that uid.
+    pub(super) fn take_uids_from_references(&mut self) {
+        let mut candidates: Map<ObjectKey, Option<Name>> = self
+            .objects
+            .iter()
+            .filter(|object| object.meta.uid == Name::EMPTY)
+            .map(|object| (object.key(), None))
+            .collect();
+        if candidates.is_empty() {
+            return;
+        }
+        let mut taken: Set<Name> = self.objects.iter().map(|object| object.meta.uid).collect();
+        let mut conflicting: Set<ObjectKey> = Set::default();
+        for object in &self.objects {
+            for reference in object.meta.owner_references.iter() {
+                if taken.contains(&reference.uid) {
+                    continue;
+                }
+                let Some(key) = self.owner_key(reference, object.meta.namespace) else {
+                    continue;
+                };
+                if let Some(uid) = candidates.get_mut(&key)
+                    && *uid.get_or_insert(reference.uid) != reference.uid
+                {
+                    conflicting.insert(key);
+                }
+            }
+        }
+        for object in &mut self.objects {
+            let key = object.key();
+            let uid = candidates.get(&key).copied().flatten();
+            if let Some(uid) = uid.filter(|uid| !conflicting.contains(&key) && taken.insert(*uid)) {
+                object.meta.uid = uid;
+                self.noted_objects.uid_from_references.push(key);
+            }
+        }
+    }
+
+    pub(super) fn generate_uids(&mut self) {
+        for index in 0..self.objects.len() {
+            if self.objects[index].meta.uid == Name::EMPTY {
+                self.objects[index].meta.uid = self.next_generated_uid();
+                self.noted_objects.uid_generated.push(self.objects[index].key());
+            }
+        }
+    }
+
+    fn next_generated_uid(&mut self) -> Name {
+        loop {
+            self.generated_uids += 1;
+            let uid = format!("00000000-0000-4000-8000-{:012x}", self.generated_uids);
+            if self.names.find(&uid).is_none() {
+                break self.names.intern(&uid);
+            }
+        }
+    }
+
+    /// Fills in owner references that lack a uid. Each gets the uid of the object with that kind and name, or a
+    /// generated uid if there is no such object.
+    pub(super) fn complete_references(&mut self) {
+        let mut absent: Map<(Name, Name, Name, Name), Name> = Map::default();
+        for index in 0..self.objects.len() {
+            let meta = &self.objects[index].meta;
+            if meta
+                .owner_references
+                .iter()
+                .all(|reference| reference.uid != Name::EMPTY)
+            {
+                continue;
+            }
+            let namespace = meta.namespace;
+            let mut references = meta.owner_references.to_vec();
+            let (mut guessed, mut generated) = (false, false);
+            for reference in references
+                .iter_mut()
+                .filter(|reference| reference.uid == Name::EMPTY)
+            {
+                let owner_key = self.owner_key(reference, namespace);
+                reference.uid = match owner_key.and_then(|key| self.indexes.get(&key)) {
+                    Some(&owner_index) => {
+                        guessed = true;
+                        let uid = self.objects[owner_index].meta.uid;
+                        self.guessed_owners.push((self.objects[index].meta.uid, uid));
+                        uid
+                    }
+                    None => {
+                        generated = true;
+                        let scope = owner_key.map_or(namespace, |key| key.namespace);
+                        let cache_key = (reference.api_version, reference.kind, scope, reference.name);
+                        match absent.get(&cache_key) {
+                            Some(&uid) => uid,
+                            None => {
+                                let uid = self.next_generated_uid();
+                                absent.insert(cache_key, uid);
+                                uid
+                            }
+                        }
+                    }
+                };
+            }
+            let object = &mut self.objects[index];
+            object.meta.owner_references = references.into();
+            if guessed {
+                self.noted_objects.owner_guessed.push(object.key());
+            }
+            if generated {
+                self.noted_objects.owner_without_uid.push(object.key());
+            }
+        }
+    }
+
+    /// Gives each object without a resourceVersion one that is newer than all others.
+    pub(super) fn generate_resource_versions(&mut self) {
+        let mut newest = self
+            .objects
+            .iter()
+            .map(|object| object.meta.resource_version)
+            .max()
+            .unwrap_or(0);
+        for object in self
+            .objects
+            .iter_mut()
+            .filter(|object| object.meta.resource_version == 0)
+        {
+            newest = newest.saturating_add(1);
+            object.meta.resource_version = newest;
+        }
+    }
+
+    pub(super) fn find_shared_uids(&mut self) {
+        let mut first: Map<Name, usize> = Map::default();
+        for (index, object) in self.objects.iter().enumerate() {
+            if let Some(other) = first.insert(object.meta.uid, index) {
+                self.noted_objects
+                    .shared_uid
+                    .extend([self.objects[other].key(), object.key()]);
+            }
+        }
+    }
+}

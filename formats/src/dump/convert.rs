@@ -1,0 +1,93 @@
+//! Converts a single draft to an object, once its kind is resolved.
+
+use crate::dump::allow_list::Filter;
+use crate::dump::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
+use crate::epoch::Epoch;
+use kubeloupe_core::object::{
+    ConditionFact, CrdFacts, Facts, IpAddressFacts, KindId, Kinds, LeaseFacts, List, Name, Names,
+    NamespaceFacts, NamespacePhase, Object, PodFacts, Time,
+};
+use std::sync::Arc;
+
+/// The interned allow-listed fields of a draft of this kind.
+pub(crate) fn fields_of(draft: &Draft, kind: KindId, names: &mut Names, kinds: &Kinds) -> Option<Name> {
+    match draft.fields.as_ref()? {
+        DraftFields::Final(name) => Some(*name),
+        DraftFields::Provisional(json) => {
+            let kind = kinds.get(kind);
+            let filter = Filter::of(names.text(kind.group), names.text(kind.kind));
+            Some(names.intern(&filter.apply(&serde_json::from_str(json).ok()?)))
+        }
+    }
+}
+
+/// Converts a draft whose kind is resolved. For a CustomResourceDefinition, `defined` is the kind that it defines.
+pub(crate) fn object_of(
+    draft: Draft,
+    kind: KindId,
+    defined: Option<KindId>,
+    epoch: Epoch,
+    names: &mut Names,
+    kinds: &Kinds,
+) -> Object {
+    let Draft {
+        mut meta,
+        facts,
+        kind: kind_name,
+        whole,
+        ..
+    } = draft;
+    let make_relative = |time: &mut Option<Time>| *time = time.map(|time| epoch.time(time.0));
+    make_relative(&mut meta.creation_timestamp);
+    make_relative(&mut meta.deletion_timestamp);
+    let facts = match facts {
+        DraftFacts::Undecided(parts) => parts.into_facts_of(kind_name, names),
+        facts => facts,
+    };
+    // Another API group may have a kind with the same name.
+    let facts = match (names.text(kinds.get(kind).group), facts) {
+        ("", DraftFacts::Pod(pod, nodes)) => Facts::Pod(PodFacts {
+            detail: nodes.map(|nodes| Arc::new(nodes.into_pod(epoch, names))),
+            ..pod
+        }),
+        ("", DraftFacts::Node(nodes)) => Facts::Node(Arc::new(nodes.into_node(epoch, names))),
+        ("coordination.k8s.io", DraftFacts::Lease { renewed, kept: true }) => Facts::Lease(LeaseFacts {
+            renew_time: Some(epoch.time(renewed)),
+        }),
+        ("", DraftFacts::Namespace(namespace)) => {
+            let facts = namespace_facts(*namespace, meta.is_deleting(), epoch, names);
+            Facts::Namespace(Arc::new(facts))
+        }
+        ("apiextensions.k8s.io", DraftFacts::Definition(_)) => Facts::Crd(CrdFacts { defines: defined }),
+        ("networking.k8s.io", DraftFacts::IpAddress { namespace, name }) => {
+            Facts::IpAddress(IpAddressFacts {
+                parent_namespace: namespace,
+                parent_name: name,
+            })
+        }
+        _ => Facts::None,
+    };
+    let facts = match &whole {
+        Some(whole) => crate::wire::workload_facts(names, kinds, kind, epoch, whole).unwrap_or(facts),
+        None => facts,
+    };
+    Object { kind, meta, facts }
+}
+
+fn namespace_facts(draft: DraftNamespace, deleting: bool, epoch: Epoch, names: &mut Names) -> NamespaceFacts {
+    let phase = match names.text(draft.phase) {
+        "Terminating" => NamespacePhase::Terminating,
+        "" if deleting => NamespacePhase::Terminating,
+        _ => NamespacePhase::Active,
+    };
+    let mut conditions: Vec<ConditionFact> = draft.conditions;
+    for condition in &mut conditions {
+        condition.last_transition = condition.last_transition.map(|time| epoch.time(time.0));
+        crate::condition::recognise(names, condition);
+    }
+    NamespaceFacts {
+        spec_finalizers: List::from(draft.spec_finalizers),
+        phase,
+        conditions: conditions.into(),
+    }
+}

@@ -1,0 +1,228 @@
+//! Readers for the mappings and lists inside `spec` and `status`.
+
+use crate::dump::draft::DraftDefinition;
+use crate::input::{
+    Context, Element, Elements, Failed, Fields, LooseBool, LooseText, MapReader, Mapping, Seed,
+};
+use crate::limits::Limit;
+use kubeloupe_core::object::{ConditionFact, ConditionMessage, Name, Time};
+use serde::Deserializer;
+
+#[derive(Default)]
+pub(super) struct Parent {
+    pub(super) namespace: Name,
+    pub(super) name: Name,
+}
+
+/// Reads `spec.template`, and keeps only `metadata.labels`.
+#[derive(Default)]
+pub(super) struct Template(pub(super) Vec<(Name, Name)>);
+
+struct TemplateMetadata<'p>(&'p mut Template);
+
+struct TemplateLabels<'p>(&'p mut Template);
+
+#[derive(Default)]
+pub(super) struct Strings(pub(super) Vec<Name>);
+
+#[derive(Default)]
+pub(super) struct Versions(pub(super) Vec<(Name, bool)>);
+
+#[derive(Default)]
+pub(super) struct Conditions(pub(super) Vec<ConditionFact>);
+
+pub(super) struct DefinitionNames<'p>(pub(super) &'p mut DraftDefinition);
+
+impl Fields for DefinitionNames<'_> {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        match key {
+            "kind" => self.0.kind = map.read(LooseText::new(context))?.unwrap_or_default(),
+            "plural" => self.0.plural = map.read(LooseText::new(context))?.unwrap_or_default(),
+            "shortNames" => {
+                let mut short_names = Strings::default();
+                map.read(Elements::loose(context, &mut short_names, Limit::Versions))?;
+                self.0.short_names = short_names.0;
+            }
+            _ => map.ignore()?,
+        }
+        Ok(())
+    }
+}
+
+impl Fields for Parent {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        match key {
+            "namespace" => self.namespace = map.read(LooseText::new(context))?.unwrap_or_default(),
+            "name" => self.name = map.read(LooseText::new(context))?.unwrap_or_default(),
+            _ => map.ignore()?,
+        }
+        Ok(())
+    }
+}
+
+impl Fields for Template {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        match key {
+            "metadata" => map.read(Mapping::loose(context, &mut TemplateMetadata(self))),
+            _ => map.ignore(),
+        }
+    }
+}
+
+impl Fields for TemplateMetadata<'_> {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        match key {
+            "labels" => map.read(Mapping::loose(context, &mut TemplateLabels(self.0))),
+            _ => map.ignore(),
+        }
+    }
+}
+
+impl Fields for TemplateLabels<'_> {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        context.check(Limit::NameBytes, key.len())?;
+        let key = context.names.intern(key);
+        let value = map.read(LooseText::new(context))?;
+        let labels = &mut self.0.0;
+        labels.extend(value.map(|value| (key, value)));
+        context.check(Limit::Labels, labels.len())
+    }
+}
+
+impl Element for Strings {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
+        self.0.extend(LooseText::new(context).read(input)?);
+        Ok(())
+    }
+}
+
+impl Element for Versions {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
+        let mut version = Version {
+            name: Name::EMPTY,
+            served: true,
+        };
+        Mapping::loose(context, &mut version).read(input)?;
+        if version.name != Name::EMPTY {
+            self.0.push((version.name, version.served));
+        }
+        Ok(())
+    }
+}
+
+struct Version {
+    name: Name,
+    served: bool,
+}
+
+impl Fields for Version {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        match key {
+            "name" => self.name = map.read(LooseText::new(context))?.unwrap_or_default(),
+            "served" => self.served = map.read(LooseBool)?.unwrap_or(true),
+            _ => map.ignore()?,
+        }
+        Ok(())
+    }
+}
+
+impl Element for Conditions {
+    fn element<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        input: impl Deserializer<'de>,
+    ) -> Result<(), Failed> {
+        let mut condition = Condition::default();
+        Mapping::loose(context, &mut condition).read(input)?;
+        if condition.kind != Name::EMPTY {
+            self.0.push(ConditionFact {
+                kind: condition.kind,
+                status: condition.status,
+                reason: condition.reason,
+                message: ConditionMessage::Text(condition.message),
+                last_transition: condition.last_transition.map(Time),
+            });
+        }
+        Ok(())
+    }
+}
+
+#[derive(Default)]
+struct Condition {
+    kind: Name,
+    status: Name,
+    reason: Name,
+    message: Name,
+    last_transition: Option<i64>,
+}
+
+impl Fields for Condition {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), Failed> {
+        let text = match key {
+            "type" => &mut self.kind,
+            "status" => &mut self.status,
+            "reason" => &mut self.reason,
+            "message" => {
+                let text = LooseText {
+                    context,
+                    limit: Limit::MessageBytes,
+                };
+                self.message = map.read(text)?.unwrap_or_default();
+                return Ok(());
+            }
+            "lastTransitionTime" => {
+                let text = map.read(LooseText::new(context))?.unwrap_or_default();
+                self.last_transition = crate::epoch::parse_timestamp(context.names.text(text))
+                    .ok()
+                    .flatten();
+                return Ok(());
+            }
+            _ => return map.ignore(),
+        };
+        *text = map.read(LooseText::new(context))?.unwrap_or_default();
+        Ok(())
+    }
+}

@@ -1,0 +1,184 @@
+//! Resolves actions to API requests.
+
+use super::{Resolver, drop_node_facts};
+use crate::dump::{Draft, DraftFacts, Note, define, fields_of, object_of};
+use crate::error::{LoadError, Problem};
+use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
+use crate::wire::read_patch;
+use kubeloupe_core::apiserver::{Create, Finalize, Patch, Request, Target, Verb};
+use kubeloupe_core::object::{KindId, List, Name};
+use kubeloupe_core::sim::Action;
+use serde_json::{Value, json};
+
+impl Resolver<'_> {
+    /// Registers the kind of a CustomResourceDefinition that `action` creates. It is not served until the action runs.
+    pub(super) fn define_future_kind(&mut self, action: &DraftAction) -> Option<KindId> {
+        let DraftVerb::Create(draft) = &action.verb else {
+            return None;
+        };
+        let DraftFacts::Definition(definition) = &draft.facts else {
+            return None;
+        };
+        let known = self.kinds.of_group(definition.group, definition.kind);
+        if known.is_some() {
+            return known;
+        }
+        let defined = define(definition, self.names, self.kinds)?;
+        for version in &mut self.kinds.get_mut(defined).versions {
+            version.served = false;
+        }
+        Some(defined)
+    }
+
+    pub(super) fn action(
+        &mut self,
+        prefix: &str,
+        verb: DraftVerb,
+        defined: Option<KindId>,
+    ) -> Result<Action, LoadError> {
+        let (target, verb) = match verb {
+            DraftVerb::Create(draft) => {
+                let (target, create) = self.create(&format!("{prefix}create"), *draft, defined)?;
+                (target, Verb::Create(Box::new(create)))
+            }
+            DraftVerb::Update(draft) => {
+                let (target, create) = self.create(&format!("{prefix}update"), *draft, None)?;
+                let target = Target {
+                    name: create.object.meta.name,
+                    ..target
+                };
+                (target, Verb::Update(Box::new(create.object)))
+            }
+            DraftVerb::Delete(target, options) => {
+                let target = self.target(&format!("{prefix}delete"), target)?;
+                (target, Verb::Delete(options))
+            }
+            DraftVerb::Patch(target, patch) => {
+                let field = format!("{prefix}patch");
+                let target = self.target(&field, target)?;
+                (
+                    target,
+                    Verb::Patch(Box::new(self.patch(&field, target.kind, patch)?)),
+                )
+            }
+            DraftVerb::Scale(target, replicas) => {
+                let target = self.target(&format!("{prefix}scale"), target)?;
+                crate::scenario::late_binding::scale(self.names, target, replicas)
+            }
+            DraftVerb::Finalize(target, finalizers) => {
+                let finalize = Finalize {
+                    resource_version: 0,
+                    spec_finalizers: finalizers.into(),
+                };
+                (
+                    self.target(&format!("{prefix}finalize"), target)?,
+                    Verb::Finalize(Box::new(finalize)),
+                )
+            }
+            DraftVerb::Fault(fault) => return self.fault(&format!("{prefix}fault"), fault),
+        };
+        Ok(Action::Client(Box::new(Request { target, verb })))
+    }
+
+    fn create(
+        &mut self,
+        field: &str,
+        draft: Draft,
+        defined: Option<KindId>,
+    ) -> Result<(Target, Create), LoadError> {
+        let kind = self.kind(field, draft.api_version, draft.kind)?;
+        let api_version = match draft.api_version {
+            Name::EMPTY => self.kinds.get(kind).preferred(),
+            api_version => api_version,
+        };
+        let mut template_labels = List::EMPTY;
+        let mut draft = draft;
+        if let DraftFacts::Template(labels) = &mut draft.facts {
+            template_labels = std::mem::take(labels).into();
+        }
+        let fields = fields_of(&draft, kind, self.names, self.kinds).filter(|_| self.reconcilers);
+        let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
+        if let Some(fields) = fields {
+            kubeloupe_core::controllers::attach_fields(self.names, &mut object, fields);
+        }
+        if self.nodes.is_none() {
+            drop_node_facts(&mut object, self.reconcilers);
+        }
+        let namespaced = self.kinds.get(kind).is_namespaced();
+        if namespaced && object.meta.namespace == Name::EMPTY {
+            // As kubectl does.
+            object.meta.namespace = self.names.intern("default");
+        }
+        let target = Target {
+            kind,
+            api_version,
+            // The request path of a cluster-scoped kind has no namespace, even if the object has one.
+            namespace: if namespaced {
+                object.meta.namespace
+            } else {
+                Name::EMPTY
+            },
+            name: Name::EMPTY,
+        };
+        let create = Create {
+            template_labels,
+            ..Create::new(object)
+        };
+        Ok((target, create))
+    }
+
+    fn target(&mut self, field: &str, draft: DraftTarget) -> Result<Target, LoadError> {
+        let DraftTarget {
+            api_version,
+            kind,
+            namespace,
+            name,
+        } = draft;
+        let id = self.kind(field, api_version, kind)?;
+        let kind_info = self.kinds.get(id);
+        let kind_name = || self.names.text(kind).to_owned();
+        if kind_info.is_namespaced() && namespace == Name::EMPTY {
+            return Err(self.error_at(field, Problem::NamespaceMissing { kind: kind_name() }));
+        }
+        if !kind_info.is_namespaced() && namespace != Name::EMPTY {
+            return Err(self.error_at(field, Problem::NamespaceNotAllowed { kind: kind_name() }));
+        }
+        let api_version = if api_version == Name::EMPTY {
+            kind_info.preferred()
+        } else {
+            api_version
+        };
+        Ok(Target {
+            kind: id,
+            api_version,
+            namespace,
+            name,
+        })
+    }
+
+    fn patch(&mut self, field: &str, kind: KindId, draft: DraftPatch) -> Result<Patch, LoadError> {
+        let DraftPatch { form, status, body } = draft;
+        let body = Value::Object(body);
+        let mut patch = read_patch(self.names, form, status, &body).map_err(|error| {
+            let inside = error.field.strip_prefix("body").unwrap_or(&error.field);
+            self.error_at(&format!("{field}{inside}"), Problem::Patch(error.to_string()))
+        })?;
+        let ignored = Note::FlagWithoutEffect(Note::PATCHED_SPEC);
+        for (key, value) in body["spec"].as_object().into_iter().flatten() {
+            match (self.names.text(self.kinds.get(kind).kind), key.as_str()) {
+                ("Node", "taints" | "unschedulable") if !status => {}
+                ("PersistentVolume", "persistentVolumeReclaimPolicy") if self.reconcilers && !status => {
+                    if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
+                        let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
+                        return Err(self.error_at(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
+                    }
+                    let fields = self.names.intern(&json!({ "spec": { key: value } }).to_string());
+                    kubeloupe_core::controllers::attach_patch_fields(self.names, &mut patch, fields);
+                }
+                _ if self.notes.contains(&ignored) => {}
+                _ => self.notes.push(ignored.clone()),
+            }
+        }
+        Ok(patch)
+    }
+}

@@ -1,0 +1,223 @@
+//! Resolves faults, and checks the nodes and zones that they name.
+
+use super::Resolver;
+use crate::error::{LoadError, Problem};
+use crate::scenario::action::{DraftAction, DraftVerb};
+use crate::scenario::fault::DraftFault;
+use crate::scenario::node_fault::DraftNodeFault;
+use kubeloupe_core::apiserver::Reason;
+use kubeloupe_core::informer::EventLoss;
+use kubeloupe_core::nodes::{NodeFault, RefusedCalls, RefusedVerb, ZoneKey};
+use kubeloupe_core::object::{
+    ConditionStatus, DiscoveryFailure, GroupError, GroupFailure, KindId, Name, Object,
+};
+use kubeloupe_core::sim::{Action, Fault};
+use std::collections::BTreeSet;
+
+/// The nodes and zones that exist or will be created, which node faults can refer to.
+pub(super) struct KnownNodes {
+    pub(super) names: BTreeSet<Name>,
+    /// `None` if a Node is patched, which could move it to any zone.
+    pub(super) zones: Option<BTreeSet<(Name, Name)>>,
+}
+
+impl KnownNodes {
+    pub(super) fn of(objects: &[Object], actions: &[DraftAction], node: Option<KindId>) -> Self {
+        let mut known = KnownNodes {
+            names: BTreeSet::new(),
+            zones: Some(BTreeSet::new()),
+        };
+        for object in objects {
+            if Some(object.kind) == node {
+                known.add(object.meta.name, ZoneKey::of(object));
+            }
+        }
+        for action in actions {
+            match &action.verb {
+                DraftVerb::Create(draft) | DraftVerb::Update(draft) if draft.kind == Name::NODE => {
+                    known.add(draft.meta.name, ZoneKey::of_labels(&draft.meta.labels));
+                }
+                DraftVerb::Patch(target, _) if target.kind == Name::NODE => known.zones = None,
+                _ => {}
+            }
+        }
+        known
+    }
+
+    pub(super) fn add(&mut self, name: Name, zone: ZoneKey) {
+        self.names.insert(name);
+        if let Some(zones) = &mut self.zones {
+            zones.insert((zone.region, zone.zone));
+        }
+    }
+}
+
+impl Resolver<'_> {
+    pub(super) fn fault(&mut self, field: &str, fault: DraftFault) -> Result<Action, LoadError> {
+        let fault = match fault {
+            DraftFault::LagEvents(lag) => Fault::Lag {
+                kind: self.kind(field, Name::EMPTY, lag.kind)?,
+                by: lag.by,
+            },
+            DraftFault::LoseEvents(loss) => Fault::LoseEvents {
+                kind: self.kind(field, Name::EMPTY, loss.kind)?,
+                count: loss.count.map_or(1, |count| {
+                    EventLoss::from_count(count).map_or(count, |_| u32::MAX)
+                }),
+            },
+            DraftFault::LoseNextAdd(watch) => {
+                EventLoss::Add.fault(self.kind(field, Name::EMPTY, watch.kind)?)
+            }
+            DraftFault::LoseNextDeletion(watch) => {
+                EventLoss::Deletion.fault(self.kind(field, Name::EMPTY, watch.kind)?)
+            }
+            DraftFault::Relist(relist) => Fault::Relist(self.kind(field, Name::EMPTY, relist.kind)?),
+            DraftFault::Quota(quota) => Fault::Quota {
+                namespace: quota.namespace,
+                pods: quota.pods,
+            },
+            DraftFault::IgnoreExpectations(_) => Fault::Expectations(false),
+            DraftFault::HeedExpectations(_) => Fault::Expectations(true),
+            DraftFault::RestartControllers(_) => Fault::RestartControllers,
+            DraftFault::DiscoveryRecovers(_) => Fault::Discovery(None),
+            DraftFault::DiscoveryFails(discovery) => {
+                let failures = discovery
+                    .group_versions
+                    .into_iter()
+                    .map(|group_version| GroupFailure {
+                        group_version,
+                        error: GroupError::Stale,
+                    });
+                Fault::Discovery(DiscoveryFailure::of_groups(self.names, failures))
+            }
+            DraftFault::MonitorFails(ref monitor) | DraftFault::MonitorRecovers(ref monitor) => {
+                Fault::Monitor {
+                    kind: self.kind(field, monitor.api_version, monitor.kind)?,
+                    fails: matches!(fault, DraftFault::MonitorFails(_)),
+                }
+            }
+            DraftFault::Node(draft) => Fault::Nodes(self.node_fault(field, draft.fault, &draft)?),
+        };
+        Ok(Action::Fault(fault))
+    }
+
+    /// One fault for each of the first `count` nodes of a zone, ordered by name.
+    pub(super) fn expand_zone_fault<'o>(
+        &mut self,
+        field: &str,
+        draft: &DraftNodeFault,
+        zone: &str,
+        nodes: impl Iterator<Item = &'o Object>,
+    ) -> Result<Vec<NodeFault>, LoadError> {
+        let key = self.zone(zone);
+        let mut nodes: Vec<Name> = nodes
+            .filter(|node| ZoneKey::of(node) == key)
+            .map(|node| node.meta.name)
+            .collect();
+        if nodes.is_empty() {
+            return Err(self.error_at(
+                field,
+                Problem::NoSuchZone {
+                    name: zone.to_owned(),
+                },
+            ));
+        }
+        kubeloupe_core::sorted::sort_by(&mut nodes, |left, right| self.names.compare(*left, *right));
+        let fault = match draft.fault {
+            "zoneOutage" => "nodeOutage",
+            "zoneRecovers" => "nodeRecovers",
+            other => other,
+        };
+        let nodes = nodes.into_iter().take(draft.count.unwrap_or(u32::MAX) as usize);
+        nodes
+            .map(|node| {
+                self.node_fault(
+                    field,
+                    fault,
+                    &DraftNodeFault {
+                        node,
+                        zone: None,
+                        ..*draft
+                    },
+                )
+            })
+            .collect()
+    }
+
+    fn node_fault(
+        &mut self,
+        field: &str,
+        fault_name: &'static str,
+        draft: &DraftNodeFault,
+    ) -> Result<NodeFault, LoadError> {
+        if draft.expands_over().is_some() {
+            // `read_action` returns a single action.
+            return Err(self.error_at(field, Problem::MissingField("node")));
+        }
+        let (node, kind) = (draft.node, draft.kind);
+        let zone = draft.zone.as_deref().map(|text| (text, self.zone(text)));
+        let Some(known) = &self.nodes else {
+            return Err(self.error_at(field, Problem::NodesNotSimulated { fault: fault_name }));
+        };
+        if node != Name::EMPTY && !known.names.contains(&node) {
+            let name = self.names.text(node).to_owned();
+            return Err(self.error_at(field, Problem::NoSuchNode { name }));
+        }
+        if let (Some((text, zone)), Some(zones)) = (zone, &known.zones)
+            && !zones.contains(&(zone.region, zone.zone))
+        {
+            let name = text.to_owned();
+            return Err(self.error_at(field, Problem::NoSuchZone { name }));
+        }
+        let kind = |resolver: &Self| {
+            let kind = resolver.names.find(kind.unwrap_or_default()).unwrap_or_default();
+            resolver.kind(field, Name::EMPTY, kind)
+        };
+        Ok(match fault_name {
+            "zoneOutage" | "zoneRecovers" => NodeFault::Zone {
+                zone: zone.map(|(_, zone)| zone).unwrap_or_default(),
+                down: fault_name == "zoneOutage",
+            },
+            "nodeOutage" | "nodeRecovers" => NodeFault::Node {
+                node,
+                down: fault_name == "nodeOutage",
+            },
+            "leaseStops" | "leaseResumes" => NodeFault::Lease {
+                node,
+                stops: fault_name == "leaseStops",
+            },
+            "statusStops" | "statusResumes" => NodeFault::Status {
+                node,
+                stops: fault_name == "statusStops",
+            },
+            "clockBack" => NodeFault::Clock {
+                node,
+                behind: draft.by.unwrap_or_default(),
+            },
+            "kubeletReports" => NodeFault::Ready {
+                node,
+                ready: draft.ready.unwrap_or(ConditionStatus::True),
+            },
+            "cacheStalls" | "cacheResumes" => NodeFault::Cache {
+                kind: kind(self)?,
+                stalls: fault_name == "cacheStalls",
+            },
+            _ => NodeFault::Refuse(RefusedCalls {
+                verb: draft.verb.unwrap_or(RefusedVerb::Get),
+                kind: kind(self)?,
+                name: draft.name,
+                times: draft.times.unwrap_or(1),
+                reason: draft.reason.unwrap_or(Reason::InternalError),
+            }),
+        })
+    }
+
+    /// Parses a zone: `region:zone`, `zone`, or an empty string for nodes without topology labels.
+    fn zone(&mut self, text: &str) -> ZoneKey {
+        let (region, zone) = text.split_once(':').unwrap_or(("", text));
+        ZoneKey {
+            region: self.names.intern(region),
+            zone: self.names.intern(zone.trim_start_matches(':')),
+        }
+    }
+}

@@ -1,0 +1,336 @@
+//! Resolves the kinds, objects and actions of a parsed scenario file.
+
+mod action;
+mod fault;
+
+use self::fault::KnownNodes;
+use crate::dump::{Assembled, CustomKind, Draft, DraftFacts, Note, assemble, group_of, plural_of};
+use crate::epoch::Epoch;
+use crate::error::{LoadError, Place, Problem};
+use crate::limits::{Limit, Limits};
+use crate::scenario::action::{DraftAction, DraftVerb};
+use crate::scenario::fault::DraftFault;
+use crate::scenario::file::File;
+use crate::scenario::schema::DeclaredKind;
+use crate::scenario::{Scenario, TimedAction, Until};
+use crate::snapshot::NodeSnapshot;
+use crate::wire::MINOR;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
+use kubeloupe_core::object::{
+    Facts, KindId, Kinds, KnownFrom, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
+};
+use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
+use kubeloupe_core::sorted::sort_by_key;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+const DEFAULT_STEPS: u64 = 1_000_000;
+
+/// Builds a [`Scenario`] from a parsed file.
+pub(super) fn resolve(
+    mut file: File,
+    mut names: Names,
+    place: Place,
+    limits: Limits,
+) -> Result<Scenario, LoadError> {
+    let mut config = file.config;
+    let (minor, overrides) = file.choice.settle().map_err(|(gate, problem)| {
+        let field = format!("featureGates.{}", gate.name());
+        LoadError::of_field(place.clone(), field, problem)
+    })?;
+    config.minor = minor;
+    config.overrides.replace_switches(overrides);
+    let nodes = config.nodes.is_on();
+    for draft in &mut file.collector.drafts {
+        if config.is_snapshot() {
+            draft.whole = None;
+        }
+        trim_draft(draft, &config, &names);
+    }
+    for action in &mut file.actions {
+        if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut action.verb {
+            trim_draft(draft, &config, &names);
+        }
+    }
+    config.nodes.flags = NodeFlags::of(config.switches());
+    file.flags.iter().for_each(|flags| flags.apply(&mut config));
+    let mut kinds = builtin_kinds(&mut names, config.minor);
+    for declared in &file.kinds {
+        declare_kind(*declared, &mut names, &mut kinds);
+    }
+    let Assembled {
+        mut objects,
+        notes,
+        epoch,
+        discovery_failure,
+        silent_nodes,
+        ..
+    } = assemble(&mut names, &mut kinds, file.collector, None);
+    if config.nodes.found_running {
+        config.silent_nodes.extend(silent_nodes.iter().copied());
+        let mut snapshot = NodeSnapshot::new(&names, &kinds, epoch, objects.iter());
+        for object in &mut objects {
+            if let Some(facts) = snapshot.facts(&mut names, &kinds, object) {
+                object.facts = facts;
+            }
+        }
+    }
+    if let Some(topology) = file.generate {
+        let listed: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
+        objects.extend(
+            topology
+                .objects(&mut names, &kinds)
+                .filter(|object| !listed.contains(&object.key())),
+        );
+    }
+    if config.is_snapshot() {
+        config.silent_nodes.extend(silent_nodes);
+        config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
+    }
+    if !nodes {
+        objects
+            .iter_mut()
+            .for_each(|object| drop_node_facts(object, config.runs_reconcilers()));
+    }
+    let node_kind = kinds.of_group(Name::EMPTY, Name::NODE);
+    let mut resolver = Resolver {
+        names: &mut names,
+        kinds: &mut kinds,
+        epoch,
+        place,
+        nodes: nodes.then(|| KnownNodes::of(&objects, &file.actions, node_kind)),
+        reconcilers: config.runs_reconcilers(),
+        notes: file.choice.notes(),
+    };
+    let drafts = file.actions;
+    let defined: Vec<Option<KindId>> = drafts
+        .iter()
+        .map(|draft| resolver.define_future_kind(draft))
+        .collect();
+    for (index, monitor) in file.unsynced_monitors.iter().enumerate() {
+        let field = format!("unsyncedMonitors[{index}]");
+        config
+            .unsynced_monitors
+            .push(resolver.kind(&field, monitor.api_version, monitor.kind)?);
+    }
+    let mut actions = Vec::with_capacity(drafts.len());
+    for (index, (draft, defined)) in drafts.into_iter().zip(defined).enumerate() {
+        let at = draft.at;
+        if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
+            && let Some(zone) = fault.expands_over()
+        {
+            let field = format!("actions[{index}].fault");
+            let nodes = objects.iter().filter(|object| Some(object.kind) == node_kind);
+            let faults = resolver
+                .expand_zone_fault(&field, fault, zone, nodes)?
+                .into_iter();
+            actions.extend(faults.map(|fault| TimedAction {
+                at,
+                action: Action::Fault(Fault::Nodes(fault)),
+            }));
+            let (limit, value) = (Limit::Actions, limits.get(Limit::Objects));
+            if actions.len() as u64 > value {
+                return Err(resolver.error_at(&field, Problem::Limit { limit, value }));
+            }
+            continue;
+        }
+        let action = resolver.action(&format!("actions[{index}]."), draft.verb, defined)?;
+        actions.push(TimedAction { at, action });
+    }
+    // The sort is stable, so simultaneous actions keep the order of the file.
+    sort_by_key(&mut actions, |timed| timed.at);
+    let mut all_notes = resolver.notes;
+    all_notes.extend(notes);
+    let is_namespace = |kind: KindId| {
+        let kind = kinds.get(kind);
+        kind.group == Name::EMPTY && kind.kind == Name::NAMESPACE
+    };
+    let namespaces_assumed = !objects.iter().any(|object| is_namespace(object.kind));
+    let cluster = Cluster {
+        names: Arc::new(names),
+        kinds: Arc::new(kinds),
+        minor: config.minor,
+        overrides: config.overrides,
+        discovery_failure,
+    };
+    Ok(Scenario {
+        title: file.title,
+        config,
+        seed: file.seed.unwrap_or(1),
+        schedule: file.schedule.unwrap_or(Schedule::Fair),
+        cluster,
+        objects: objects.into_iter().map(Arc::new).collect(),
+        namespaces_assumed,
+        actions,
+        until: file.until.unwrap_or(Until::Quiescent),
+        max_steps: file.max_steps.unwrap_or(DEFAULT_STEPS),
+        expectations: file.expectations,
+        notes: all_notes,
+        epoch,
+    })
+}
+
+/// Resolves one action against a running world. A CustomResourceDefinition that it creates does not register its kind,
+/// because the kind would be missing from the world's earlier states.
+pub(super) fn resolve_action(
+    mut draft: DraftAction,
+    world: &mut World,
+    epoch: Epoch,
+    place: Place,
+) -> Result<Action, LoadError> {
+    if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut draft.verb {
+        trim_draft(draft, world.config(), &world.cluster().names);
+    }
+    let nodes = world.config().nodes.is_on().then(|| {
+        let node = world.cluster().kinds.of_group(Name::EMPTY, Name::NODE);
+        let stored = node.into_iter().flat_map(|node| world.api().of_kind(node));
+        let mut known = KnownNodes {
+            names: BTreeSet::new(),
+            zones: Some(BTreeSet::new()),
+        };
+        stored.for_each(|object| known.add(object.meta.name, ZoneKey::of(object)));
+        known
+    });
+    let reconcilers = world.config().runs_reconcilers();
+    let cluster = world.cluster_mut();
+    let mut resolver = Resolver {
+        names: Arc::make_mut(&mut cluster.names),
+        kinds: Arc::make_mut(&mut cluster.kinds),
+        epoch,
+        place,
+        notes: Vec::new(),
+        reconcilers,
+        nodes,
+    };
+    resolver.action("", draft.verb, None)
+}
+
+/// Drops a draft's full JSON unless an enabled controller reads it. Otherwise, records the minor to hash it for.
+fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
+    let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
+    let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
+    let is_read = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
+        config.keeps_histories()
+    } else {
+        config.runs_workloads()
+    };
+    match &mut draft.whole {
+        Some(whole) if is_read || (config.nodes.is_on() && is_pod) => whole[MINOR] = config.minor.into(),
+        whole => *whole = None,
+    }
+}
+
+/// Drops the facts that only the node controllers read. Reconcilers read taints.
+fn drop_node_facts(object: &mut Object, reconcilers: bool) {
+    if matches!(
+        (&object.facts, reconcilers),
+        (Facts::Node(_), false) | (Facts::Lease(_), _)
+    ) {
+        object.facts = Facts::None;
+    }
+}
+
+/// Applies an entry of `kinds`. For a kind that is already known, it only sets whether the version is served.
+fn declare_kind(declared: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
+    let DeclaredKind {
+        api_version,
+        kind,
+        resource,
+        namespaced,
+        served,
+    } = declared;
+    let (namespaced, served) = (namespaced.unwrap_or(true), served.unwrap_or(true));
+    let group = group_of(names, api_version);
+    let version = ServedVersion { api_version, served };
+    let Some(known) = kinds.of_group(group, kind) else {
+        let resource = if resource == Name::EMPTY {
+            plural_of(names, kind)
+        } else {
+            resource
+        };
+        let scope = if namespaced {
+            Scope::Namespaced
+        } else {
+            Scope::Cluster
+        };
+        let versions = vec![version];
+        let custom = CustomKind {
+            group,
+            kind,
+            resource,
+            scope,
+            versions,
+            known_from: KnownFrom::Stated,
+        };
+        kinds.add(custom.into_kind());
+        return;
+    };
+    let mut extended = kinds.get(known).clone();
+    match extended
+        .versions
+        .iter_mut()
+        .find(|version| version.api_version == api_version)
+    {
+        Some(version) => version.served = served,
+        None => extended.versions.push(version),
+    }
+    kinds.add(extended);
+}
+
+struct Resolver<'a> {
+    names: &'a mut Names,
+    kinds: &'a mut Kinds,
+    epoch: Epoch,
+    place: Place,
+    notes: Vec<Note>,
+    /// Whether request bodies carry allow-listed fields.
+    reconcilers: bool,
+    /// `None` if no node controller runs.
+    nodes: Option<KnownNodes>,
+}
+
+impl Resolver<'_> {
+    /// Resolves an apiVersion and kind. Without an apiVersion, a built-in kind takes precedence over custom ones.
+    fn kind(&self, field: &str, api_version: Name, kind: Name) -> Result<KindId, LoadError> {
+        let text = |name: Name| self.names.text(name).to_owned();
+        let unknown = Problem::UnknownKind {
+            api_version: text(api_version),
+            kind: text(kind),
+        };
+        if api_version != Name::EMPTY {
+            return self
+                .kinds
+                .known(api_version, kind)
+                .ok_or_else(|| self.error_at(field, unknown));
+        }
+        let candidates: Vec<KindId> = self
+            .kinds
+            .ids()
+            .filter(|&id| self.kinds.get(id).kind == kind)
+            .collect();
+        let built_in = |id: &&KindId| self.kinds.get(**id).known_from == KnownFrom::BuiltIn;
+        match (candidates.as_slice(), candidates.iter().find(built_in)) {
+            ([], _) => Err(self.error_at(field, unknown)),
+            ([only], _) => Ok(*only),
+            (_, Some(built_in)) => Ok(*built_in),
+            (several, None) => {
+                let versions = several
+                    .iter()
+                    .map(|&id| text(self.kinds.get(id).preferred()))
+                    .collect();
+                Err(self.error_at(
+                    field,
+                    Problem::AmbiguousKind {
+                        kind: text(kind),
+                        candidates: versions,
+                    },
+                ))
+            }
+        }
+    }
+
+    fn error_at(&self, field: &str, problem: Problem) -> LoadError {
+        LoadError::of_field(self.place.clone(), field.to_owned(), problem)
+    }
+}
