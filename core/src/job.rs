@@ -100,7 +100,7 @@ impl<T> fmt::Debug for Job<T> {
     }
 }
 
-/// A place for a job that only reads its owner's state. A clone is empty, so a cloned owner repeats the job.
+/// Holds a job that only reads its owner's state. A clone is empty, so a cloned owner restarts the job.
 #[derive(Debug)]
 pub struct Repeatable<T>(Option<Job<T>>);
 

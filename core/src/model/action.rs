@@ -3,73 +3,67 @@ use super::nodes::{NodeAction, NodeFault};
 use crate::object::{DiscoveryFailure, Duration, KindId, Name, ObjectKey, Reason, Time};
 use alloc::boxed::Box;
 
-/// One step of the world. The UI, scenario files, tests, recordings and permalinks all speak in these.
+/// One step of a simulation. The app, scenario files, tests, recordings and permalinks all drive a world with actions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// A user or another client makes a request.
+    /// A user or another client sends a request.
     Client(Box<Request>),
-    /// An informer gets its next watch event.
+    /// An informer receives its next watch event.
     Deliver(InformerId),
     /// An informer loses its next watch event.
     Drop(InformerId),
-    /// The graph builder takes one change.
+    /// The garbage collector's graph builder processes one change.
     Graph,
-    /// The collector looks at discovery, or ends its wait for monitors that do not sync (GC-71).
+    /// The garbage collector runs a discovery round, or its wait for unsynced monitors times out (GC-71).
     Discover,
-    /// A worker takes the head of its queue and works on it to the end, or until a call has to wait for the client's rate
-    /// limit: it goes on with [`Action::Call`] then.
+    /// A worker processes the head of its queue. If the client's rate limit delays a request, the worker stops there
+    /// and continues with [`Action::Call`].
     Attempt(WorkerId),
     /// A worker takes the head of its queue and stops before its first API call.
     Take(WorkerId),
-    /// A worker makes its next API call; with `answer` that is what comes back, and nothing is sent.
+    /// A worker makes its next API call.
     Call {
-        /// The worker.
         worker: WorkerId,
-        /// A fault in place of the API server's answer.
+        /// An error to return to the worker instead of sending the request.
         answer: Option<Injected>,
     },
-    /// The clock moves to the next due thing, and everything due is added.
+    /// The clock advances to the next deadline, and delayed items that become due are queued.
     Advance,
-    /// Something that waits for its time acts: a kubelet, a controller of finalizers.
+    /// A timer-driven actor runs, such as a kubelet or a finalizer's controller.
     Wake(Agent),
-    /// A step of the nodes' controllers or kubelets.
+    /// A step of the node controllers or the kubelets.
     Nodes(NodeAction),
-    /// A fault.
     Fault(Fault),
 }
 
-/// One informer: whose, and of which kind.
+/// Identifies an informer by its owner and the kind that it watches.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct InformerId {
-    /// Who watches.
     pub watcher: Watcher,
-    /// What.
     pub kind: KindId,
 }
 
-/// Who watches.
+/// The controller that owns an informer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Watcher {
-    /// The garbage collector's monitor.
+    /// The garbage collector, whose informers are called monitors.
     GarbageCollector,
-    /// The namespace controller.
     NamespaceController,
-    /// The controllers of workloads, which share their informers.
+    /// The workload controllers, which share their informers.
     Workloads,
-    /// The node lifecycle controller.
     NodeLifecycle,
-    /// The taint eviction controller.
     TaintEviction,
 }
 
 impl Watcher {
-    /// Whether it is one of the nodes' controllers, which get everything that has arrived in one step.
-    pub fn is_of_nodes(self) -> bool {
+    /// Whether this is the node lifecycle or the taint eviction controller. They receive all arrived events
+    /// in one step.
+    pub fn is_node_controller(self) -> bool {
         matches!(self, Watcher::NodeLifecycle | Watcher::TaintEviction)
     }
 }
 
-/// The queues of the world.
+/// Identifies a controller's work queue.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum QueueName {
     /// `garbage_collector_graph_changes`.
@@ -93,80 +87,62 @@ pub enum QueueName {
 /// One worker of a queue.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct WorkerId {
-    /// The queue that it serves.
     pub queue: QueueName,
-    /// Its number, from 0.
+    /// The worker's index within its queue, from 0.
     pub number: u32,
 }
 
-/// An answer put in place of the API server's.
+/// An error response that replaces the API server's response.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Injected {
-    /// The reason, which gives the code.
+    /// The status reason, which determines the HTTP code.
     pub reason: Reason,
 }
 
-/// Who acts when its time has come.
+/// An actor that runs when its timer expires.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Agent {
-    /// The kubelet of this pod's node: the grace period is over.
+    /// The kubelet that terminates this pod at the end of its grace period.
     Kubelet(ObjectKey),
     /// The controller of this finalizer on this object, or a reconciler that syncs it: see
     /// [`reconciler_of`](crate::controllers::reconciler_of).
-    Finalizer {
-        /// The object.
-        key: ObjectKey,
-        /// The finalizer.
-        finalizer: Name,
-    },
+    Finalizer { key: ObjectKey, finalizer: Name },
     /// The API server's cleanup of a CustomResourceDefinition's instances.
     CrdCleanup(ObjectKey),
-    /// Scheduler and kubelet, which place and start this pod.
+    /// The scheduler and kubelet that bind and start this pod.
     PodStart(ObjectKey),
 }
 
-/// Things that go wrong.
+/// An injected failure or change of the environment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
-    /// The controller manager stops and starts anew: caches, queues and graph are lost.
+    /// The controller manager restarts, and loses its caches, queues and graph.
     RestartControllers,
-    /// The clock moves to this time though nothing is due then.
+    /// The clock advances to this time, whether or not anything is due.
     Sleep(Time),
-    /// From now on discovery fails so; `None`: it is complete again. Namespaces are not finished while it fails.
+    /// Discovery starts to fail in this way, or recovers if `None`. Namespaces cannot be finalized while it fails.
     Discovery(Option<DiscoveryFailure>),
-    /// The lists and watches of the collector's monitor of this kind fail from now on, or work again.
-    Monitor {
-        /// The kind.
-        kind: KindId,
-        /// Whether they fail.
-        fails: bool,
-    },
-    /// Events of a kind reach the controllers of workloads so much later than the watch latency, from now on.
+    /// The list and watch requests of the garbage collector's monitor for a kind start to fail, or recover.
+    Monitor { kind: KindId, fails: bool },
+    /// Events of a kind reach the workload controllers late from now on.
     Lag {
-        /// The kind.
         kind: KindId,
-        /// How much later.
+        /// The delay in addition to the watch latency.
         by: Duration,
     },
-    /// The controllers of workloads lose their next events of a kind.
+    /// The workload controllers lose their next events of a kind.
     LoseEvents {
-        /// The kind.
         kind: KindId,
-        /// How many, or a value reserved by [`EventLoss`](crate::informer::EventLoss).
+        /// The number of events, or a value reserved by [`EventLoss`](crate::informer::EventLoss).
         count: u32,
     },
-    /// The informer of the controllers of workloads lists a kind anew: what was on its way is lost, and what it missed
-    /// becomes known, deletions as tombstones.
+    /// The workload controllers' informer relists a kind. Events in transit are dropped, and missed changes are
+    /// delivered, with deletions as tombstones.
     Relist(KindId),
-    /// From now on a namespace may hold so many unfinished pods; `None`: as many as it likes.
-    Quota {
-        /// The namespace.
-        namespace: Name,
-        /// How many.
-        pods: Option<u32>,
-    },
-    /// From now on ReplicaSets wait for what they expect, or do not: what expectations are for.
+    /// Limits the number of non-terminal pods in a namespace. `None` removes the limit.
+    Quota { namespace: Name, pods: Option<u32> },
+    /// Enables or disables the ReplicaSet controller's expectations, to demonstrate what they prevent.
     Expectations(bool),
-    /// Something goes wrong with nodes, or is put right.
+    /// Starts or ends a fault of nodes or their controllers.
     Nodes(NodeFault),
 }

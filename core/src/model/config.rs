@@ -4,36 +4,36 @@ use crate::object::{Duration, KindId, Name};
 use crate::versions::{Overrides, Switches};
 use alloc::vec::Vec;
 
-/// What is simulated, and how fast things are.
+/// The settings of a simulation: the Kubernetes version, the enabled controllers, their flags, and latencies.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Config {
     /// The minor version of Kubernetes: 37 for 1.37.
     pub minor: u32,
-    /// Switches that stand otherwise than that minor has them.
+    /// The switches that differ from the defaults of that version.
     pub overrides: Overrides,
-    /// The garbage collector runs.
+    /// Whether the garbage collector runs.
     pub garbage_collector: bool,
-    /// The namespace controller runs.
+    /// Whether the namespace controller runs.
     pub namespace_controller: bool,
-    /// Kubelets finish pods after their grace.
+    /// Whether kubelets remove terminating pods after their grace period.
     pub kubelet: bool,
-    /// Nodes whose kubelets do not answer: none of their pods is confirmed to have stopped. Where kubelets are simulated
-    /// one by one, that is how they begin; [`World::is_silent`](crate::sim::World::is_silent) tells at any time.
+    /// The nodes whose kubelets are unresponsive, and so never confirm that a pod has stopped. If heartbeats are
+    /// simulated, this is only the initial state; see [`World::is_silent`](crate::sim::World::is_silent).
     pub silent_nodes: Set<Name>,
-    /// uids of pods whose end no kubelet confirms, though their nodes may be well.
+    /// The UIDs of pods whose termination is never confirmed, even if their nodes are healthy.
     pub unconfirmed_pods: Set<Name>,
-    /// Owner references that came without a uid, by the dependent's uid and the one that the reference got: nothing is
-    /// done otherwise, but verdicts say that they lean on it.
+    /// Owner references that had no UID in the input, as `(dependent's UID, guessed owner UID)`. They do not affect the
+    /// simulation, but forecasts that depend on them report an assumption.
     pub guessed_owners: Set<(Name, Name)>,
-    /// The ReplicaSet controller runs.
+    /// Whether the ReplicaSet controller runs.
     pub replica_set_controller: bool,
-    /// The Deployment controller runs.
+    /// Whether the Deployment controller runs.
     pub deployment_controller: bool,
-    /// The StatefulSet controller runs, as far as the history of revisions goes.
+    /// Whether the StatefulSet controller manages revision histories.
     pub stateful_set_controller: bool,
-    /// The DaemonSet controller runs, as far as the history of revisions goes.
+    /// Whether the DaemonSet controller manages revision histories.
     pub daemon_set_controller: bool,
-    /// ReplicaSets wait for what they expect; `false` shows what expectations are for.
+    /// Whether the ReplicaSet controller uses expectations. Disable them to demonstrate what they prevent.
     pub expectations: bool,
     /// `concurrent-replicaset-syncs`.
     pub concurrent_replica_set_syncs: u32,
@@ -43,35 +43,37 @@ pub struct Config {
     pub concurrent_stateful_set_syncs: u32,
     /// `concurrent-daemonset-syncs`.
     pub concurrent_daemon_set_syncs: u32,
-    /// How long after its creation a pod has a node and is ready; `None`: nobody starts pods.
+    /// The time from a pod's creation until it is bound and ready. If `None`, pods stay pending.
     pub pod_start: Option<Duration>,
-    /// Which controllers of nodes run.
+    /// The settings of the node controllers and kubelet heartbeats.
     pub nodes: NodesConfig,
-    /// `concurrent-gc-syncs`: workers of each of the two collector queues (C-2).
+    /// `concurrent-gc-syncs`: the number of workers for each of the garbage collector's two attempt queues (C-2).
     pub concurrent_gc_syncs: u32,
-    /// Workers of the namespace controller.
+    /// `concurrent-namespace-syncs`.
     pub concurrent_namespace_syncs: u32,
-    /// Entries of the absent-owner cache (C-6).
+    /// The capacity of the absent-owner cache (C-6).
     pub absent_owner_cache_size: u32,
-    /// The overall bucket of the collector's queues counts (C-8); recordings show the per-item back-off alone.
+    /// Whether the garbage collector's queues apply their overall token bucket as well as the per-item back-off (C-8).
+    /// Recordings show only the back-off.
     pub overall_rate_limit: bool,
-    /// `kube-api-qps` in thousandths: the collector's client makes twice as many calls a second (C-15); 0 for no limit, as
-    /// recordings were made.
+    /// `kube-api-qps` in thousandths. The garbage collector's client uses twice this rate (C-15). 0 disables the limit,
+    /// as in the recordings.
     pub kube_api_qps_milli: u32,
-    /// `kube-api-burst`: how many calls it makes at once.
+    /// `kube-api-burst`.
     pub kube_api_burst: u32,
-    /// From a write to the informers' getting its event.
+    /// The time from a write until informers receive its event.
     pub watch_latency: Duration,
-    /// From a controller's request to its answer.
+    /// The time from a controller's request to the response.
     pub api_latency: Duration,
-    /// Who removes custom finalizers once an object is being deleted, and how long after.
+    /// The custom finalizers that a controller removes, each with its delay after the deletion starts.
     pub finalizer_controllers: Vec<(Name, Duration)>,
-    /// A pass that stops at remaining pods reports content and finalizers as gone, as the real controller does (NS-15);
-    /// `false` shows the totals.
+    /// Whether a namespace sync that stops at remaining pods reports no remaining content or finalizers, as upstream
+    /// does (NS-15). If `false`, it reports the totals.
     pub namespace_totals_missing: bool,
-    /// Kinds whose monitor never gets its first list: a conversion webhook that does not answer (GC-73).
+    /// The kinds whose monitors never receive an initial list, for example because a conversion webhook is
+    /// down (GC-73).
     pub unsynced_monitors: Vec<KindId>,
-    /// The resources that discovery shows to the namespace controller; `None` for everything that can be deleted.
+    /// The resources that discovery reports to the namespace controller. `None` means all deletable resources.
     pub namespace_resources: Option<Vec<KindId>>,
 }
 
@@ -116,22 +118,22 @@ impl Default for Config {
 impl Config {
     pub(crate) const POD_START: Duration = Duration::from_secs(2);
 
-    /// Whether a controller of workloads runs.
+    /// Whether any workload controller is enabled.
     pub fn runs_workloads(&self) -> bool {
-        self.makes_pods() || self.keeps_histories()
+        self.makes_pods() || self.manages_revisions()
     }
 
-    /// Whether a controller runs that has pods made.
+    /// Whether the ReplicaSet or the Deployment controller is enabled.
     pub fn makes_pods(&self) -> bool {
         self.replica_set_controller || self.deployment_controller
     }
 
-    /// Whether a controller runs that keeps a history of revisions.
-    pub fn keeps_histories(&self) -> bool {
+    /// Whether the StatefulSet or the DaemonSet controller is enabled.
+    pub fn manages_revisions(&self) -> bool {
         self.stateful_set_controller || self.daemon_set_controller
     }
 
-    /// Where controllers make pods and kubelets run, pods start after two seconds unless something else was said.
+    /// Sets [`Config::pod_start`] to two seconds if it is unset, a controller creates pods, and kubelets are enabled.
     pub fn start_pods_by_default(&mut self) {
         if (self.makes_pods() || self.reconcilers_create_pods()) && self.kubelet {
             self.pod_start = self.pod_start.or(Some(Self::POD_START));
@@ -148,7 +150,7 @@ impl Config {
         self.overrides.step_by_request = on;
     }
 
-    /// Every switch as it stands: that of the minor, or as it was set.
+    /// The effective switches: the defaults of the version, with the overrides applied.
     pub fn switches(&self) -> Switches {
         self.overrides.applied(self.minor)
     }

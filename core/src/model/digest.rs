@@ -1,7 +1,7 @@
 use super::api::Cluster;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Names, Object, ObjectKey, OwnerReference};
 
-/// Hashes a state to 128 bits: the same for equal states on every machine, whatever order names were interned in.
+/// Hashes simulation state to 128 bits. The result is independent of the platform and of the order of interning.
 #[derive(Clone, Debug)]
 pub struct Digester {
     low: u64,
@@ -31,12 +31,12 @@ impl Digester {
         self.number(value.cast_unsigned());
     }
 
-    /// Adds a string.
+    /// Adds an interned string, by its content.
     pub fn name(&mut self, names: &Names, name: Name) {
         self.number(names.hash_of(name));
     }
 
-    /// Adds a text that is no name.
+    /// Adds a string that is not interned.
     pub(super) fn text(&mut self, text: &str) {
         self.number(text.len() as u64);
         text.bytes().for_each(|byte| self.number(u64::from(byte)));
@@ -44,19 +44,19 @@ impl Digester {
 
     /// Adds a kind, by its group and kind.
     pub fn kind(&mut self, cluster: &Cluster, kind: KindId) {
-        let about = cluster.kinds.get(kind);
-        self.name(&cluster.names, about.group);
-        self.name(&cluster.names, about.kind);
+        let definition = cluster.kinds.get(kind);
+        self.name(&cluster.names, definition.group);
+        self.name(&cluster.names, definition.kind);
     }
 
-    /// Adds the place of an object.
+    /// Adds an object's kind, namespace and name.
     pub fn key(&mut self, cluster: &Cluster, key: &ObjectKey) {
         self.kind(cluster, key.kind);
         self.name(&cluster.names, key.namespace);
         self.name(&cluster.names, key.name);
     }
 
-    /// Adds an object with all that is kept of it.
+    /// Adds an object's metadata and facts.
     pub fn object(&mut self, cluster: &Cluster, object: &Object) {
         let names = &cluster.names;
         let meta = &object.meta;
@@ -161,7 +161,7 @@ impl Digester {
         }
     }
 
-    /// Adds what distinguishes messages of the same reason: the counts, or the text.
+    /// Adds the parts of a condition message that can differ for one reason.
     fn message(&mut self, names: &Names, message: &ConditionMessage) {
         match message {
             ConditionMessage::Fine => self.number(0),
@@ -195,7 +195,7 @@ impl Digester {
         }
     }
 
-    /// The digest of what was added.
+    /// Returns the digest of everything added so far.
     pub fn finish(&self) -> u128 {
         (u128::from(self.high) << 64) | u128::from(self.low)
     }

@@ -1,3 +1,5 @@
+//! Digests of the fields of Nodes, Leases and Pods.
+
 use super::Digester;
 use crate::object::{LeaseFacts, Names, NodeFacts, PodDetail, Time};
 
@@ -6,7 +8,6 @@ fn time(time: Option<Time>) -> i64 {
 }
 
 impl Digester {
-    /// Adds what is kept of a node.
     pub(super) fn node_facts(&mut self, names: &Names, node: &NodeFacts) {
         self.number(u64::from(node.unschedulable));
         self.number(node.taints.len() as u64);
@@ -26,12 +27,10 @@ impl Digester {
         }
     }
 
-    /// Adds what is kept of a lease.
     pub(super) fn lease_facts(&mut self, lease: LeaseFacts) {
         self.signed(time(lease.renew_time));
     }
 
-    /// Adds what only some controllers read of a pod.
     pub(super) fn pod_detail(&mut self, names: &Names, pod: &PodDetail) {
         self.number(pod.conditions.len() as u64);
         for condition in &pod.conditions {

@@ -1,3 +1,5 @@
+//! Digests of the fields of workloads.
+
 use super::Digester;
 use crate::object::{
     DeploymentFacts, IntOrPercent, LabelSelector, List, Message, Name, Names, PodTemplate, ReplicaSetFacts,
@@ -9,7 +11,6 @@ fn time(time: Option<Time>) -> i64 {
 }
 
 impl Digester {
-    /// Adds what is kept of a ReplicaSet.
     pub(super) fn replica_set(&mut self, names: &Names, facts: &ReplicaSetFacts) {
         let (spec, status) = (&facts.spec, &facts.status);
         self.number(u64::from(spec.selector.is_some()));
@@ -33,7 +34,6 @@ impl Digester {
         self.workload_conditions(names, &status.conditions);
     }
 
-    /// Adds what is kept of a Deployment.
     pub(super) fn deployment(&mut self, names: &Names, facts: &DeploymentFacts) {
         let (spec, status) = (&facts.spec, &facts.status);
         self.selector(names, &spec.selector);
@@ -42,7 +42,7 @@ impl Digester {
         match spec.strategy.kind {
             StrategyKind::RollingUpdate => self.number(0),
             StrategyKind::Recreate => self.number(1),
-            StrategyKind::Other(word) => self.name(names, word),
+            StrategyKind::Other(name) => self.name(names, name),
         }
         for value in [spec.strategy.max_surge, spec.strategy.max_unavailable] {
             match value {
@@ -71,7 +71,7 @@ impl Digester {
         self.workload_conditions(names, &status.conditions);
     }
 
-    /// Adds what is kept of a StatefulSet or DaemonSet.
+    /// Adds the fields of a StatefulSet or DaemonSet.
     pub(super) fn revised_set(&mut self, names: &Names, facts: &RevisedSetFacts) {
         let (spec, status) = (&facts.spec, &facts.status);
         self.selector(names, &spec.selector);

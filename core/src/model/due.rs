@@ -1,9 +1,9 @@
-/// Why the clock moves.
+/// What becomes due at a deadline.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum DueReason {
     /// A watch event arrives.
     WatchEvent,
-    /// A delayed item of the collector becomes due.
+    /// A delayed item of the garbage collector becomes due.
     Collector,
     /// A delayed namespace becomes due.
     Namespace,
@@ -11,14 +11,14 @@ pub enum DueReason {
     Workloads,
     /// A kubelet or another agent acts.
     Agent,
-    /// A worker comes free.
+    /// A worker becomes free.
     Worker,
-    /// The collector's workers start though not every monitor has synced (GC-73).
+    /// The garbage collector's workers start, although some monitors have not synced (GC-73).
     StartGate,
-    /// The collector looks at discovery, where there is anything new to find (GC-71).
+    /// The garbage collector runs a discovery round that can find a change (GC-71).
     Discovery,
-    /// A call of the collector no longer has to wait for the client's rate limit (C-15).
+    /// The client's rate limit allows a delayed request of the garbage collector (C-15).
     Client,
-    /// Something of the nodes' controllers or kubelets is due.
+    /// A node controller or a kubelet has work.
     Nodes,
 }

@@ -1,8 +1,10 @@
 use super::action::{InformerId, QueueName};
 use super::api::{Change, Request, Response};
-use super::gc::{GraphChangeKind, Identity, NodeId, Round};
+use super::decision::{ClassReason, Decision, ReferenceClass};
+use super::gc::{Identity, Round};
+use super::queue::{Item, QueueReason};
 use super::workloads::WorkloadEffect;
-use crate::object::{Duration, KindId, Name, Object, OwnerReference, Time};
+use crate::object::{Duration, KindId, Object, OwnerReference, Time};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -12,513 +14,223 @@ use alloc::vec::Vec;
 pub struct Rule(pub &'static str);
 
 impl Rule {
-    /// Whether this is the rule of a reconciler. Its catalogue entry is then the explanation of the write.
-    pub fn is_of_reconciler(self) -> bool {
+    /// Whether this is a reconciler's rule. If so, its catalogue entry explains the write.
+    pub fn is_reconciler_rule(self) -> bool {
         self.0.starts_with("CTL-")
     }
 }
 
-/// Who did something.
+/// The sender of a request.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Actor {
     /// A user or another client.
     Client,
-    /// The garbage collector.
     GarbageCollector,
-    /// The namespace controller.
     NamespaceController,
     /// The kubelet of a pod's node.
     Kubelet,
     /// A controller that removes custom finalizers (`finalizers:` of the scenario), or a reconciler that has no variant
     /// of its own.
     FinalizerController,
-    /// The API server's own part that removes the instances of a CustomResourceDefinition being deleted.
+    /// The API server's controller that deletes the instances of a terminating CustomResourceDefinition.
     CrdCleanup,
-    /// The node lifecycle controller.
     NodeLifecycle,
-    /// The taint eviction controller.
     TaintEviction,
-    /// The API server itself, beside a request (IPAddresses of a removed Service).
+    /// The API server itself, as a side effect of a request. For example, it deletes a Service's IPAddresses.
     ApiServer,
-    /// The ReplicaSet controller.
     ReplicaSetController,
-    /// The Deployment controller.
     DeploymentController,
-    /// The StatefulSet controller.
     StatefulSetController,
-    /// The DaemonSet controller.
     DaemonSetController,
 }
 
-/// One thing that happened, typed. Every sentence that people read is made from these, outside the core.
+/// Something that happened during a step. Other crates turn effects into text.
+///
+/// A `rule` field names the documented behaviour that caused the effect.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Effect {
-    /// An object was written or removed, and the watch event queued for every informer of its kind.
+    /// An object was created, updated or removed, and a watch event was queued for every informer of its kind.
     Written {
-        /// What happened to it.
         change: Change,
-        /// The object before; `None` when it was created.
+        /// The previous state, or `None` if the object was created.
         before: Option<Arc<Object>>,
-        /// The object as the watch event carries it.
+        /// The object in the watch event.
         after: Arc<Object>,
-        /// Whose request it was.
+        /// The sender of the request.
         by: Actor,
-        /// The rule of the API server.
         rule: Rule,
     },
-    /// A request was made and answered.
+    /// A request received a response.
     Call(Box<Call>),
-    /// An informer got its next watch event.
+    /// An informer received its next watch event.
     Delivered {
-        /// Which informer.
         informer: InformerId,
-        /// What it became for the handler: an object not in the store gives an add, else an update.
+        /// The change as the handler sees it: an add if the object was not cached, and otherwise an update or delete.
         change: Change,
-        /// The object.
         object: Arc<Object>,
     },
-    /// Several changes entered an informer's store together, before any of them is handed over.
-    TakenIn {
-        /// Which informer.
-        informer: InformerId,
-        /// How many.
-        count: u32,
-    },
+    /// An informer stored several changes in its cache before it called the handler for any of them.
+    TakenIn { informer: InformerId, count: u32 },
     /// A watch event was lost.
     Dropped {
-        /// Which informer lost it.
         informer: InformerId,
-        /// The object.
         object: Arc<Object>,
     },
-    /// An item was put into a queue.
+    /// An item was added to a queue.
     Enqueued {
-        /// The queue.
         queue: QueueName,
-        /// The item.
         item: Item,
-        /// When it becomes due; `None` for at once.
+        /// When the item becomes due, or `None` if it is due immediately.
         due: Option<Time>,
-        /// How often it failed so far, for a rate-limited add.
+        /// For a rate-limited add, the number of failures so far.
         failures: Option<u32>,
-        /// Why.
-        why: Why,
-        /// The rule.
+        why: QueueReason,
         rule: Rule,
     },
-    /// A delayed item became due and was added.
-    Due {
-        /// The queue.
-        queue: QueueName,
-        /// The item.
-        item: Item,
-    },
+    /// A delayed item became due and was added to its queue.
+    Due { queue: QueueName, item: Item },
     /// A worker took an item.
-    Dequeued {
-        /// The queue.
-        queue: QueueName,
-        /// The item.
-        item: Item,
-    },
-    /// A worker was done with an item and does not want it back.
+    Dequeued { queue: QueueName, item: Item },
+    /// A worker finished an item without requeueing it.
     Forgotten {
-        /// The queue.
         queue: QueueName,
-        /// The item.
         item: Item,
-        /// Why.
-        why: Why,
-        /// The rule.
+        why: QueueReason,
         rule: Rule,
     },
-    /// The graph builder put an observed node into the graph.
-    NodeAdded {
-        /// The node.
-        node: Identity,
-        /// The rule.
-        rule: Rule,
-    },
-    /// The graph builder made a node for an owner that nobody has observed yet.
+    /// The graph builder added a node for an observed object.
+    NodeAdded { node: Identity, rule: Rule },
+    /// The graph builder added a virtual node for an owner that has not been observed.
     VirtualAdded {
-        /// The node.
         node: Identity,
-        /// Whose reference named it.
+        /// The object whose owner reference names the node.
         dependent: Identity,
-        /// The rule.
         rule: Rule,
     },
     /// A virtual node's object was observed.
     NodeObserved {
-        /// The node as observed.
+        /// The observed identity.
         node: Identity,
-        /// What it was thought to be, where that was something else.
+        /// The virtual node's identity, if it was different.
         was: Option<Identity>,
-        /// The rule.
         rule: Rule,
     },
-    /// A virtual node took the identity that another dependent claims (GC-25).
+    /// A virtual node took the identity from another dependent's owner reference (GC-25).
     NodeReidentified {
-        /// Its new identity.
+        /// The new identity.
         node: Identity,
-        /// Its old one.
+        /// The previous identity.
         was: Identity,
-        /// The rule.
         rule: Rule,
     },
-    /// An observed node changed its owners or flags.
+    /// The owners or flags of an observed node changed.
     NodeUpdated {
-        /// The node.
         node: Identity,
         /// References that were added.
         added: Vec<OwnerReference>,
         /// References that were removed.
         removed: Vec<OwnerReference>,
-        /// The node is now marked `beingDeleted`.
+        /// Whether the node is now marked `beingDeleted`.
         being_deleted: bool,
-        /// The node is now marked `deletingDependents`.
+        /// Whether the node is now marked `deletingDependents`.
         deleting_dependents: bool,
-        /// The rule.
         rule: Rule,
     },
-    /// A node left the graph.
-    NodeRemoved {
-        /// The node.
-        node: Identity,
-        /// The rule.
-        rule: Rule,
-    },
-    /// An absent owner was remembered.
+    /// A node was removed from the graph.
+    NodeRemoved { node: Identity, rule: Rule },
+    /// An owner was added to the absent-owner cache.
     CacheAdded {
-        /// Coordinates with the namespace looked in.
+        /// The owner, with the namespace in which it was looked up.
         owner: Identity,
-        /// The rule.
         rule: Rule,
     },
-    /// An absent owner was found in the cache, which saved a request.
+    /// An owner was found in the absent-owner cache, which saved a request.
     CacheHit {
-        /// Coordinates with the namespace looked in.
+        /// The owner, with the namespace in which it was looked up.
         owner: Identity,
-        /// The rule.
         rule: Rule,
     },
-    /// The oldest entry of the cache had to go.
+    /// The oldest entry of the absent-owner cache was evicted.
     CacheEvicted {
-        /// Coordinates with the namespace looked in.
+        /// The owner, with the namespace in which it was looked up.
         owner: Identity,
     },
-    /// A reference of an object under attempt was classified.
+    /// The garbage collector classified an owner reference.
     Classified {
-        /// The object whose reference it is.
+        /// The dependent that has the reference.
         item: Identity,
-        /// The reference.
         reference: OwnerReference,
-        /// Its class.
         class: ReferenceClass,
-        /// Why.
         because: ClassReason,
-        /// The rule.
         rule: Rule,
     },
-    /// A controller decided.
+    /// The garbage collector or the namespace controller made a decision.
     Decided {
-        /// About which object.
+        /// The object that the decision is about.
         item: Identity,
-        /// What.
         decision: Decision,
-        /// The rule.
         rule: Rule,
     },
     /// A controller recorded an Event.
     EventRecorded(EventRecord),
-    /// A controller of workloads did or found something.
+    /// An effect of a workload controller.
     Workload(Box<WorkloadEffect>),
-    /// A controller waits before it goes on (back-off inside an attempt).
-    Waits {
-        /// Who.
-        by: Actor,
-        /// How long.
-        delay: Duration,
-        /// The rule.
-        rule: Rule,
-    },
-    /// Something happened in the nodes' controllers.
+    /// A controller backs off within an attempt.
+    Waits { by: Actor, delay: Duration, rule: Rule },
+    /// An effect of the node controllers or the kubelets.
     Nodes {
-        /// What.
         effect: super::nodes::NodeEffect,
-        /// The rule.
         rule: Rule,
     },
-    /// The collector looked at discovery, or a wait for its monitors ended.
-    DiscoveryRound {
-        /// What came of it.
-        round: Round,
-        /// The rule.
-        rule: Rule,
-    },
-    /// The REST mapper forgot what it knew, and asked discovery anew.
-    MapperReset {
-        /// The rule.
-        rule: Rule,
-    },
-    /// The collector started with as many monitors.
-    MonitorsStarted {
-        /// How many.
-        count: u64,
-        /// The rule.
-        rule: Rule,
-    },
-    /// The collector began to watch a kind.
-    MonitorStarted {
-        /// The kind.
-        kind: KindId,
-        /// The rule.
-        rule: Rule,
-    },
-    /// The collector no longer watches a kind; its nodes stay in the graph.
-    MonitorStopped {
-        /// The kind.
-        kind: KindId,
-        /// The rule.
-        rule: Rule,
-    },
-    /// A fault: the lists and watches of the collector's monitor fail from now on, or work again.
-    MonitorBroke {
-        /// The kind.
-        kind: KindId,
-        /// Whether they fail.
-        fails: bool,
-    },
-    /// The collector's workers start, after they had to wait for its monitors.
+    /// The garbage collector ran a discovery round, or its wait for monitors ended.
+    DiscoveryRound { round: Round, rule: Rule },
+    /// The REST mapper was reset and reloaded from discovery.
+    MapperReset { rule: Rule },
+    /// The garbage collector started with `count` monitors.
+    MonitorsStarted { count: u64, rule: Rule },
+    /// The garbage collector started to watch a kind.
+    MonitorStarted { kind: KindId, rule: Rule },
+    /// The garbage collector stopped watching a kind. Its nodes stay in the graph.
+    MonitorStopped { kind: KindId, rule: Rule },
+    /// An injected fault made a monitor's list and watch requests fail, or ended if `fails` is `false`.
+    MonitorBroke { kind: KindId, fails: bool },
+    /// The garbage collector's workers started after waiting for its monitors.
     WorkersStarted {
-        /// All monitors are synced; else the time was up.
+        /// `false` if the wait timed out.
         all_synced: bool,
-        /// The rule.
         rule: Rule,
     },
-    /// A call has to wait for the client's rate limit.
-    Throttled {
-        /// Whose call.
-        by: Actor,
-        /// How long.
-        delay: Duration,
-        /// The rule.
-        rule: Rule,
-    },
-    /// The clock moved.
-    ClockMoved {
-        /// To when.
-        to: Time,
-    },
+    /// The client's rate limit delayed a request.
+    Throttled { by: Actor, delay: Duration, rule: Rule },
+    /// The clock advanced.
+    ClockMoved { to: Time },
 }
 
-/// A request with its answer.
+/// A request and its response.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Call {
-    /// Who asked.
+    /// The sender of the request.
     pub by: Actor,
-    /// What.
     pub request: Request,
-    /// The answer.
     pub response: Response,
-    /// The answer was put in place of the API server's (a fault).
+    /// Whether a fault supplied the response, so that the request never reached the API server.
     pub injected: bool,
 }
 
-/// What a queue holds.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Item {
-    /// A node of the collector's graph.
-    Node {
-        /// The node object.
-        node: NodeId,
-        /// What it is.
-        identity: Identity,
-    },
-    /// A change that waits for the collector's graph builder.
-    GraphChange {
-        /// What it says.
-        change: GraphChangeKind,
-        /// About which object.
-        identity: Identity,
-    },
-    /// A namespace, by name and uid.
-    Namespace {
-        /// The namespace.
-        name: Name,
-    },
-    /// A workload, whose kind its queue tells.
-    Key {
-        /// The queue.
-        queue: QueueName,
-        /// `namespace/name`.
-        key: Name,
-    },
-}
-
-/// Queue reasons.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Why {
-    /// An owner that nobody has observed has to be looked up.
-    VirtualOwner,
-    /// A reference does not fit the owner that is known under its uid.
-    BadCoordinates,
-    /// An owner went.
-    OwnerRemoved,
-    /// The owner waits for its dependents.
-    OwnerWaits,
-    /// The object itself began to wait for its dependents.
-    StartsWaiting,
-    /// The object is to orphan its dependents.
-    StartsOrphaning,
-    /// A blocking reference was removed, or blocks no longer.
-    Unblocked,
-    /// A dependent of a waiting owner went.
-    DependentRemoved,
-    /// A virtual node took another identity.
-    Reidentified,
-    /// Still virtual after a successful attempt: looked at again later.
-    StillVirtual,
-    /// The attempt failed.
-    Failed,
-    /// The kind is not known to the REST mapper.
-    UnmappedKind,
-    /// Done.
-    Done,
-    /// The item is a virtual node that is no longer in the graph, or was observed meanwhile.
-    StaleVirtual,
-    /// The object is already being deleted.
-    AlreadyDeleting,
-    /// The object is gone; a virtual delete event was queued.
-    Gone,
-    /// A cluster-scoped object cannot have a namespaced owner: never looked at again.
-    ScopeMismatch,
-    /// The object still has content, or finalizers.
-    Remaining,
-    /// The namespace is being deleted.
-    NamespaceDeleting,
-    /// Something about it was observed.
-    Observed,
-    /// A pod becomes available then.
-    Availability,
-    /// The rollout's deadline is then.
-    ProgressDeadline,
-}
-
-/// The class of an owner reference (GC-40).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum ReferenceClass {
-    /// The owner lives.
-    Solid,
-    /// The owner is gone.
-    Dangling,
-    /// The owner waits for its dependents.
-    Waiting,
-}
-
-/// Why a reference has its class.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum ClassReason {
-    /// The absent-owner cache says so.
-    CachedAbsent,
-    /// GET answered 404.
-    NotFound,
-    /// The name is there with another uid.
-    OtherUid,
-    /// The owner exists and is not being deleted.
-    Lives,
-    /// The owner is being deleted but does not wait for its dependents.
-    DeletingWithoutForeground,
-    /// The owner is being deleted in the foreground.
-    DeletingInForeground,
-}
-
-/// What was decided.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Decision {
-    /// At least one owner is solid: the object stays as it is.
-    Keep,
-    /// At least one owner is solid: the other references are taken off.
-    StripReferences {
-        /// uids of the references, dangling ones first.
-        uids: Vec<Name>,
-    },
-    /// No owner is solid: the object is deleted.
-    Delete(super::api::Policy),
-    /// A circle of waiting objects is broken: the object's blocking references are unblocked.
-    Unblock,
-    /// A waiting object has no blocking dependents left: its finalizer is taken off.
-    RemoveFinalizer(Name),
-    /// A waiting object still has blocking dependents.
-    WaitForDependents {
-        /// How many.
-        blocking: u32,
-    },
-    /// The object has no owners: nothing to do.
-    NoOwners,
-    /// The dependents lose their reference to the object.
-    OrphanDependents {
-        /// How many dependents the graph knows.
-        dependents: u32,
-    },
-    /// The kind that a reference names is not known to the REST mapper.
-    UnmappedKind {
-        /// The reference.
-        reference: OwnerReference,
-    },
-    /// A cluster-scoped object names an owner of a namespaced kind.
-    ScopeMismatch {
-        /// The reference.
-        reference: OwnerReference,
-    },
-    /// The object's own kind is not known to the REST mapper, or is namespaced and it names no namespace.
-    Unreadable,
-    /// The conflict was harmless: the DELETE is repeated with the uid alone.
-    RetryWithUidOnly,
-    /// How a pass over a namespace that is being deleted ends.
-    Namespace(NamespaceDecision),
-}
-
-/// How a pass over a namespace that is being deleted ends (NS-11, NS-12).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum NamespaceDecision {
-    /// Pods are left: nothing else was touched.
-    PodsFirst {
-        /// How many.
-        pods: u32,
-    },
-    /// Content is left, and is expected to go.
-    ContentRemains {
-        /// How many objects.
-        objects: u32,
-        /// How long that may take.
-        estimate_s: i64,
-    },
-    /// Content could not be deleted, or is left though nothing holds it.
-    ContentFails {
-        /// Of how many resources.
-        resources: u32,
-    },
-    /// Discovery is incomplete, so that nobody knows whether content is left.
-    DiscoveryIncomplete,
-    /// Nothing is left: the controller's token is taken off.
-    Finalize,
-}
-
-/// An Event as a controller records it.
+/// A Kubernetes Event that a controller recorded.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct EventRecord {
-    /// About which object.
+    /// The object that the Event is about.
     pub regarding: Identity,
-    /// What it says.
     pub reason: EventReason,
 }
 
-/// Events that controllers record.
+/// The type and reason of a recorded Event.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum EventReason {
-    /// Warning `OwnerRefInvalidNamespace` (GC-60): the reference with the namespace of the dependent.
+    /// Warning `OwnerRefInvalidNamespace` (GC-60).
     OwnerRefInvalidNamespace {
-        /// The identity in the text.
+        /// The owner that the message names, with the dependent's namespace.
         owner: Identity,
     },
     /// Normal `RegisteredNode` (EV-1).
@@ -529,13 +241,13 @@ pub enum EventReason {
     NodeNotReady,
     /// Warning `NodeNotReady` of a pod (EV-4).
     PodNodeNotReady,
-    /// Normal `TaintManagerEviction`: the pod is being deleted (EV-5).
+    /// Normal `TaintManagerEviction`: the pod is marked for deletion (EV-5).
     MarkingForDeletion,
-    /// Normal `TaintManagerEviction`: it is not, after all (EV-6).
+    /// Normal `TaintManagerEviction`: the pod's deletion is cancelled (EV-6).
     CancellingDeletion,
 }
 
-/// Collects effects; switched off it costs nothing.
+/// Collects the effects of a step. When it is off, effects are not even constructed.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     list: Vec<Effect>,
@@ -543,7 +255,7 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// A collector that drops everything.
+    /// Creates a collector that discards all effects.
     pub fn off() -> Self {
         Effects {
             list: Vec::new(),
@@ -556,7 +268,7 @@ impl Effects {
         !self.off
     }
 
-    /// Adds what `make` makes, if effects are wanted.
+    /// Adds the result of `make`, which is only called if effects are collected.
     #[inline]
     pub fn push(&mut self, make: impl FnOnce() -> Effect) {
         if !self.off {
@@ -564,12 +276,12 @@ impl Effects {
         }
     }
 
-    /// Takes what was collected.
+    /// Removes and returns the collected effects.
     pub fn take(&mut self) -> Vec<Effect> {
         core::mem::take(&mut self.list)
     }
 
-    /// What was collected so far.
+    /// The effects collected so far.
     pub fn as_slice(&self) -> &[Effect] {
         &self.list
     }

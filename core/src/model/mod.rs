@@ -3,6 +3,7 @@
 mod action;
 mod api;
 mod config;
+mod decision;
 mod digest;
 mod digest_facts;
 mod digest_workloads;
@@ -10,27 +11,28 @@ mod due;
 mod effect;
 mod gc;
 mod nodes;
+mod queue;
 mod random;
 mod step;
 mod workloads;
 
+pub use crate::compat::renamed::model::*;
 pub use action::{Action, Agent, Fault, InformerId, Injected, QueueName, Watcher, WorkerId};
 pub use api::{
     Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
     Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,
 };
 pub use config::Config;
+pub use decision::{ClassReason, Decision, NamespaceDecision, ReferenceClass};
 pub use digest::Digester;
 pub use due::DueReason;
-pub use effect::{
-    Actor, Call, ClassReason, Decision, Effect, Effects, EventReason, EventRecord, Item, NamespaceDecision,
-    ReferenceClass, Rule, Why,
-};
+pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
 pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
 pub use nodes::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,
     RefusedCalls, RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,
 };
+pub use queue::{Item, QueueReason};
 pub use random::Random;
 pub use step::{Rejected, Step};
 pub use workloads::{

@@ -1,14 +1,12 @@
-/// The seeded generator (SplitMix64): the only randomness there is.
+/// A seeded SplitMix64 generator, the simulation's only source of randomness.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Random(u64);
 
 impl Random {
-    /// A generator that yields the same numbers for the same seed.
     pub fn new(seed: u64) -> Self {
         Random(seed)
     }
 
-    /// The next number.
     pub fn next_u64(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -17,8 +15,8 @@ impl Random {
         mixed ^ (mixed >> 31)
     }
 
-    /// A number below `bound`, which must not be 0. The bias of the remainder is far below what a schedule can show.
+    /// Returns a number below `bound`, which must not be 0. The modulo bias is negligible for the bounds in use.
     pub fn below(&mut self, bound: usize) -> usize {
-        usize::try_from(self.next_u64() % bound as u64).expect("smaller than a usize")
+        usize::try_from(self.next_u64() % bound as u64).expect("the remainder is below a usize bound")
     }
 }

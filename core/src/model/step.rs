@@ -2,40 +2,38 @@ use super::{Action, Effect};
 use crate::object::Time;
 use alloc::vec::Vec;
 
-/// One step that was taken.
+/// An applied action and its effects.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
-    /// Its number, from 0.
+    /// The index of the step, from 0.
     pub number: u64,
-    /// Virtual time after it.
+    /// The virtual time after the step.
     pub time: Time,
-    /// What was done.
     pub action: Action,
-    /// What happened.
     pub effects: Vec<Effect>,
 }
 
 /// Why an action cannot be applied now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Rejected {
-    /// No such informer, or nothing is on its way to it.
+    /// The informer does not exist, or has no pending event.
     NothingToDeliver,
-    /// There is no change for the graph builder.
+    /// The graph builder has no queued change.
     NoGraphChange,
-    /// The queue is empty, or its head may not be taken.
+    /// The queue is empty, or its workers may not run yet.
     QueueEmpty,
-    /// The worker does not exist, or its controller is switched off.
+    /// The worker does not exist, or its controller is disabled.
     NoSuchWorker,
-    /// The worker has an attempt under way.
+    /// The worker is in the middle of an attempt.
     WorkerBusy,
-    /// The worker has no call to make.
+    /// The worker has no pending request.
     NoCall,
-    /// Nothing will ever become due.
+    /// There is no deadline to advance to, or no discovery round is due.
     NothingDue,
-    /// The agent has nothing to do, or its time has not come.
+    /// The agent has no work, or its timer has not expired.
     AgentIdle,
-    /// The controllers of nodes have nothing of the kind to do, or are switched off.
+    /// The node controllers have no such work, or are disabled.
     NodesIdle,
-    /// The time asked for has passed.
+    /// The requested time is in the past.
     TimePassed,
 }

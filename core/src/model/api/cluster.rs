@@ -2,18 +2,16 @@ use crate::object::{DiscoveryFailure, KindId, Kinds, Names};
 use crate::versions::{Overrides, Switch};
 use alloc::sync::Arc;
 
-/// What everything in a world reads: its strings and its kinds.
+/// The context that all parts of a world share: interned strings, kinds, the version and the state of discovery.
 #[derive(Clone, Debug, Default)]
 pub struct Cluster {
-    /// The strings.
     pub names: Arc<Names>,
-    /// The kinds.
     pub kinds: Arc<Kinds>,
     /// The minor version of Kubernetes that is simulated: 37 for 1.37.
     pub minor: u32,
-    /// Switches that stand otherwise than that minor has them.
+    /// The switches that differ from the defaults of that version.
     pub overrides: Overrides,
-    /// What is wrong with discovery now.
+    /// How discovery currently fails, if it does.
     pub discovery_failure: Option<DiscoveryFailure>,
 }
 

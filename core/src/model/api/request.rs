@@ -5,47 +5,43 @@ use crate::object::{
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// What a client asks of the API server.
+/// A request to the API server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {
-    /// What it is asked about.
     pub target: Target,
-    /// What to do.
     pub verb: Verb,
 }
 
 /// The path of a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Target {
-    /// The kind asked for.
     pub kind: KindId,
     /// The apiVersion in the path.
     pub api_version: Name,
-    /// The namespace in the path; empty for none. A namespaced path of a cluster-scoped kind does not exist: 404
-    /// without a reason (GC-58).
+    /// The namespace in the path, or empty. For a cluster-scoped kind, a namespace gives 404 without a reason (GC-58).
     pub namespace: Name,
-    /// The name in the path; empty for lists, creations and deletecollection.
+    /// The name in the path. Empty for list, create and deletecollection.
     pub name: Name,
 }
 
-/// The verb with its body.
+/// The verb of a request, with its body.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verb {
     /// GET of one object.
     Get,
-    /// GET of all objects of the kind in the namespace (all namespaces where that is empty).
+    /// GET of all objects of the kind in the namespace, or in all namespaces if it is empty.
     List,
-    /// POST. `uid`, `resourceVersion` and timestamps in the body are not read.
+    /// POST. The `uid`, `resourceVersion` and timestamps in the body are ignored.
     Create(Box<Create>),
     /// PATCH of the object.
     Patch(Box<Patch>),
-    /// PUT of the whole object: `status` in the body is not read. With a resourceVersion that must be the stored one.
+    /// PUT of an object, ignoring its `status`. If the body has a resourceVersion, it must match the stored one.
     Update(Box<Object>),
-    /// PUT of an object's `status`: only `status` and annotations of the body are read.
+    /// PUT of the `status` subresource. Only the status and annotations in the body are used.
     UpdateStatus(Box<Object>),
-    /// PUT of a namespace's `status`: phase and conditions as given, with the resourceVersion read before.
+    /// PUT of a namespace's `status` subresource.
     UpdateNamespaceStatus(Box<NamespaceStatus>),
-    /// PUT of a namespace's `finalize` subresource (NS-11): `spec.finalizers` as given.
+    /// PUT of a namespace's `finalize` subresource, which sets `spec.finalizers` (NS-11).
     Finalize(Box<Finalize>),
     /// DELETE.
     Delete(DeleteOptions),
@@ -56,30 +52,30 @@ pub enum Verb {
 /// The body of a POST.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Create {
-    /// The object as sent.
     pub object: Object,
-    /// Labels of `spec.template`, sorted like the object's own: a ReplicationController or Job without labels gets them.
+    /// The labels of `spec.template`, sorted like `metadata.labels`. A ReplicationController or Job without labels
+    /// defaults to them.
     pub template_labels: List<(Name, Name)>,
-    /// `metadata.generateName`: where the object has no name, the API server makes one that begins so.
+    /// `metadata.generateName`: the prefix of the generated name, if the object has none.
     pub generate_name: Name,
     /// `dryRun=All`.
     pub dry_run: bool,
 }
 
-/// The body of a PATCH, as far as it touches what is kept.
+/// The body of a PATCH, reduced to the fields that are simulated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Patch {
-    /// Content type.
+    /// The content type.
     pub form: PatchForm,
-    /// Subresource `status` instead of the object itself.
+    /// Whether the patch is for the `status` subresource.
     pub status: bool,
-    /// `metadata.name`: another one than that of the path is refused; empty for `null`.
+    /// `metadata.name`, empty for `null`. It must match the path.
     pub name: Option<Name>,
-    /// `metadata.namespace`: another one than that of the path is refused.
+    /// `metadata.namespace`. It must match the path.
     pub namespace: Option<Name>,
-    /// `metadata.uid`: another one than the stored is refused (API-18).
+    /// `metadata.uid`. It must match the stored UID (API-18).
     pub uid: Option<Name>,
-    /// `metadata.resourceVersion`: another one than the stored is a conflict (API-18).
+    /// `metadata.resourceVersion`. A mismatch with the stored version is a conflict (API-18).
     pub resource_version: Option<u64>,
     /// `metadata.finalizers`; empty for both `null` and `[]`.
     pub finalizers: Option<List<Name>>,
@@ -87,28 +83,29 @@ pub struct Patch {
     pub removed_finalizers: List<Name>,
     /// `metadata.ownerReferences`.
     pub owner_references: Option<OwnerPatch>,
-    /// `metadata.labels` to set, or to remove.
+    /// `metadata.labels` to set, or to remove if the value is `None`.
     pub labels: Vec<(Name, Option<Name>)>,
-    /// `metadata.deletionTimestamp` set by hand (API-4).
+    /// `metadata.deletionTimestamp`, if the patch sets it directly (API-4).
     pub deletion_timestamp: Option<Time>,
     /// `status.phase` of a pod.
     pub pod_phase: Option<PodPhase>,
-    /// `spec.taints` of a node, whole.
+    /// The replacement for a node's `spec.taints`.
     pub taints: Option<List<Taint>>,
     /// `spec.unschedulable` of a node.
     pub unschedulable: Option<bool>,
     /// One entry of `status.conditions` of a pod, merged by its type.
     pub pod_condition: Option<PodCondition>,
-    /// It also changes members that are not kept (annotations, spec): it writes, even if nothing else changes.
+    /// Whether the patch also changes fields that are not simulated, such as annotations or the spec. It then causes a
+    /// write even if no simulated field changes.
     pub touches: bool,
     /// `dryRun=All`.
     pub dry_run: bool,
 }
 
-/// How a patch is merged.
+/// The content type of a patch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum PatchForm {
-    /// `application/merge-patch+json`: lists are replaced whole.
+    /// `application/merge-patch+json`: lists are replaced.
     #[default]
     Merge,
     /// `application/strategic-merge-patch+json`: lists are merged by key; refused (415) for custom resources.
@@ -118,22 +115,22 @@ pub enum PatchForm {
 /// What a patch does to the owner references.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OwnerPatch {
-    /// The list becomes this one.
+    /// Replaces the list.
     Replace(List<OwnerReference>),
-    /// Entries are merged by uid (strategic): GC-58, GC-59.
+    /// Merges entries by UID, as a strategic merge patch does (GC-58, GC-59).
     Merge(Vec<OwnerDirective>),
 }
 
-/// One entry of a strategic list of owner references.
+/// One entry of `ownerReferences` in a strategic merge patch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OwnerDirective {
-    /// `$patch: delete` of the entries with this uid.
+    /// Deletes the entries with this UID (`$patch: delete`).
     Delete(Name),
-    /// Set the members of the entry with the same uid, or add it.
+    /// Sets the fields of the entry with the same UID, or adds the entry.
     Set(OwnerReference),
 }
 
-/// `DeleteOptions`. The default is what a request without a body means.
+/// The options of a DELETE. The default corresponds to a request without a body.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DeleteOptions {
     /// `gracePeriodSeconds`.
@@ -146,29 +143,29 @@ pub struct DeleteOptions {
     pub uid: Option<Name>,
     /// `preconditions.resourceVersion`.
     pub resource_version: Option<u64>,
-    /// `dryRun`, as sent: anything but `All` is refused.
+    /// `dryRun`. Values other than `All` are rejected.
     pub dry_run: List<Name>,
-    /// The body cannot be read as `DeleteOptions`, whatever it is.
+    /// Whether the body could not be decoded as `DeleteOptions`.
     pub malformed: bool,
 }
 
 /// `propagationPolicy`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Policy {
-    /// The object waits for its blocking dependents.
+    /// The object is removed after its blocking dependents.
     Foreground,
-    /// The object goes at once, its dependents after it.
+    /// The object is removed immediately, and its dependents afterwards.
     Background,
-    /// The dependents lose their reference and stay.
+    /// The dependents are kept, and their references to the object are removed.
     Orphan,
-    /// A word that is no policy, which the API server refuses (API-5).
+    /// An invalid value, which the API server rejects (API-5).
     Unknown(Name),
 }
 
 /// The body of a PUT on a namespace's status.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NamespaceStatus {
-    /// The version read before.
+    /// The resourceVersion that the client last read.
     pub resource_version: u64,
     /// `status.phase`.
     pub phase: NamespacePhase,
@@ -179,9 +176,9 @@ pub struct NamespaceStatus {
 /// The body of a PUT on a namespace's `finalize`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Finalize {
-    /// The version read before.
+    /// The resourceVersion that the client last read.
     pub resource_version: u64,
-    /// `spec.finalizers` that are left.
+    /// The new value of `spec.finalizers`.
     pub spec_finalizers: List<Name>,
 }
 
@@ -208,7 +205,7 @@ impl Target {
         }
     }
 
-    /// Where the object with this path is stored.
+    /// The storage key of the object at this path.
     pub fn key(&self) -> ObjectKey {
         ObjectKey {
             kind: self.kind,

@@ -3,28 +3,25 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What the API server answers. A refusal is a value like any other.
+/// A response from the API server. Failures are ordinary responses with a [`Status`] body.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Response {
     /// HTTP status code.
     pub code: u16,
-    /// What comes with it.
     pub body: Body,
 }
 
-/// The body of an answer.
+/// The body of a [`Response`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Body {
-    /// One object.
     Object(Arc<Object>),
-    /// A list.
     List(Vec<Arc<Object>>),
-    /// Success that names the removed object's uid (API-13 step 6), or the refusal.
+    /// A failure, or a successful deletion with the UID of the removed object (API-13 step 6).
     Status(Box<Status>),
 }
 
 impl Response {
-    /// An answer with one object.
+    /// A response with one object.
     pub fn object(code: u16, object: Arc<Object>) -> Self {
         Response {
             code,
@@ -32,7 +29,7 @@ impl Response {
         }
     }
 
-    /// A list of objects.
+    /// A 200 response with a list of objects.
     pub fn list(objects: Vec<Arc<Object>>) -> Self {
         Response {
             code: 200,
@@ -40,7 +37,7 @@ impl Response {
         }
     }
 
-    /// A success that names the uid of what was removed (API-13 step 6).
+    /// A 200 `Status` with the UID of a removed object (API-13 step 6).
     pub fn removed(uid: Name) -> Self {
         Response::status(Status {
             code: 200,
@@ -49,12 +46,12 @@ impl Response {
         })
     }
 
-    /// A refusal with this reason and no causes.
+    /// A failure with this reason and no causes.
     pub fn refused(reason: Reason) -> Self {
         Response::refused_because(reason, Vec::new())
     }
 
-    /// A refusal with this reason and these causes.
+    /// A failure with this reason and these causes.
     pub fn refused_because(reason: Reason, causes: Vec<Cause>) -> Self {
         Response::status(Status {
             code: reason.code(),
@@ -64,7 +61,7 @@ impl Response {
         })
     }
 
-    /// The answer of a path that does not exist: 404 without a reason (GC-58).
+    /// The response for a path that does not exist: 404 without a reason (GC-58).
     pub fn no_such_path() -> Self {
         Response::status(Status {
             code: 404,
@@ -84,7 +81,7 @@ impl Response {
         (200..300).contains(&self.code)
     }
 
-    /// The object answered, if it is one.
+    /// Returns the body if it is a single object.
     pub fn as_object(&self) -> Option<&Arc<Object>> {
         match &self.body {
             Body::Object(object) => Some(object),
@@ -92,7 +89,7 @@ impl Response {
         }
     }
 
-    /// The status answered, if it is one.
+    /// Returns the body if it is a `Status`.
     pub fn as_status(&self) -> Option<&Status> {
         match &self.body {
             Body::Status(status) => Some(status),
@@ -100,14 +97,14 @@ impl Response {
         }
     }
 
-    /// The reason of a refusal.
+    /// The reason of a failure, if it has one.
     pub fn reason(&self) -> Option<Reason> {
         self.as_status()?.reason
     }
 }
 
 impl ApiError {
-    /// The error of a refusal; `None` for a success.
+    /// Converts a failure to an error. Returns `None` for a successful response.
     pub fn of(response: &Response, kind: KindId, namespace: Name, name: Name) -> Option<ApiError> {
         if response.is_success() {
             return None;

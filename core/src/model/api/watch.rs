@@ -1,24 +1,20 @@
 use crate::object::{Object, Time};
 use alloc::sync::Arc;
 
-/// One watch event, as every informer of the kind will get it.
+/// A watch event, which is sent to every informer of the object's kind.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WatchEvent {
-    /// What happened.
     pub change: Change,
-    /// The object: as written, or for a removal as last stored with the removal's resourceVersion (API-15).
+    /// The object as written. For a deletion, its last stored state with the deletion's resourceVersion (API-15).
     pub object: Arc<Object>,
-    /// When it happened.
+    /// The time of the write.
     pub at: Time,
 }
 
-/// `type` of a watch event.
+/// The `type` of a watch event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Change {
-    /// ADDED.
     Added,
-    /// MODIFIED.
     Modified,
-    /// DELETED.
     Deleted,
 }

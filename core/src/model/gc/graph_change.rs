@@ -3,34 +3,33 @@ use crate::model::api::{Change, Cluster};
 use crate::object::{Name, Object, ObjectMeta};
 use alloc::sync::Arc;
 
-/// One change that waits for the graph builder (WQ-6): what a monitor saw, or what a worker found out.
+/// An item in the graph builder's queue: an event from a monitor, or a virtual delete from a worker (WQ-6).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum GraphChange {
-    /// A watch event, as its monitor's handler got it.
+    /// A watch event from a monitor.
     Observed {
-        /// An object that was not in the monitor's store gives an add, else an update.
+        /// An add if the object was not in the monitor's cache, and otherwise an update or delete.
         change: Change,
-        /// The object.
         object: Arc<Object>,
-        /// It began to orphan its dependents with this event (GC-16).
+        /// Whether the object started to orphan its dependents with this event (GC-16).
         starts_orphaning: bool,
-        /// It began to wait for its dependents with this event (GC-16).
+        /// Whether the object started to wait for its dependents with this event (GC-16).
         starts_waiting: bool,
     },
-    /// A worker found that there is no such object (GC-35).
+    /// A worker found that the object does not exist (GC-35).
     VirtualDelete(Identity),
 }
 
-/// What a graph change says.
+/// The type of a [`GraphChange`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum GraphChangeKind {
-    /// An object that the monitor did not know.
+    /// An event for an object that was not in the monitor's cache.
     Add,
-    /// An object that it knew.
+    /// An event for an object that was in the cache.
     Update,
-    /// An object is gone.
+    /// The object was deleted.
     Delete,
-    /// A worker found that there is no such object.
+    /// A worker found that the object does not exist.
     VirtualDelete,
 }
 
@@ -48,7 +47,6 @@ impl GraphChange {
         }
     }
 
-    /// What it says.
     pub fn kind(&self) -> GraphChangeKind {
         match self {
             GraphChange::Observed {
@@ -67,7 +65,7 @@ impl GraphChange {
         }
     }
 
-    /// About which object; apiVersion and kind of a watched object are those of its monitor.
+    /// The identity of the changed object. An observed object has the apiVersion and kind of its monitor.
     pub fn identity(&self, cluster: &Cluster) -> Identity {
         match self {
             GraphChange::Observed { object, .. } => {

@@ -2,28 +2,24 @@ use crate::model::api::Cluster;
 use crate::model::digest::Digester;
 use crate::object::{Name, Names, Object, OwnerReference};
 
-/// One node object of the graph. A node that was replaced by a clone, or removed, keeps its number and never gets it
-/// back, as a pointer would in Go (WQ-1).
+/// Identifies a node of the garbage collector's graph, like upstream's `*node` pointer (WQ-1). A node keeps its id
+/// after it is removed or replaced by a clone, and ids are not reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct NodeId(pub u32);
 
-/// What the collector calls an object by: coordinates and namespace (GC-1).
+/// How the garbage collector refers to an object (upstream: `objectReference`, GC-1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Identity {
-    /// apiVersion.
     pub api_version: Name,
-    /// Kind.
     pub kind: Name,
-    /// Namespace; for virtual nodes that of the dependent, right or wrong.
+    /// For a virtual node, this is the dependent's namespace, which may be wrong.
     pub namespace: Name,
-    /// Name.
     pub name: Name,
-    /// uid.
     pub uid: Name,
 }
 
 impl Identity {
-    /// The identity of an observed object: apiVersion and kind are the monitor's.
+    /// The identity of an observed object, with the apiVersion and kind of its monitor.
     pub fn of(object: &Object, api_version: Name, kind: Name) -> Self {
         let meta = &object.meta;
         Identity {
@@ -35,7 +31,7 @@ impl Identity {
         }
     }
 
-    /// The identity that a reference in an object of `namespace` claims.
+    /// The owner's identity according to a reference in a dependent in `namespace`.
     pub fn of_reference(reference: &OwnerReference, namespace: Name) -> Self {
         Identity {
             api_version: reference.api_version,
@@ -60,7 +56,7 @@ impl Identity {
         }
     }
 
-    /// `apiVersion Kind namespace/name`, as recordings write it.
+    /// Formats the identity as `apiVersion Kind namespace/name`, as in recordings.
     pub fn describe(&self, names: &Names) -> alloc::string::String {
         let (api_version, kind, name) = (
             names.text(self.api_version),

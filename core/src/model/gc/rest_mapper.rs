@@ -3,8 +3,9 @@ use crate::model::digest::Digester;
 use crate::object::{DiscoveryFailure, KindId, Kinds, Name};
 use alloc::sync::Arc;
 
-/// The REST mapper of the controller manager: what discovery said when it was last reset (GC-71). A kind that came since
-/// is not known to it, and one that went is still asked for.
+/// The controller manager's REST mapper: a snapshot of discovery from its last reset (GC-71).
+///
+/// It does not know kinds that were added since then, and still maps kinds that were removed.
 #[derive(Clone, Debug)]
 pub struct RestMapper {
     kinds: Arc<Kinds>,
@@ -12,7 +13,7 @@ pub struct RestMapper {
 }
 
 impl RestMapper {
-    /// A mapper that knows what discovery says now.
+    /// Creates a mapper from the current state of discovery.
     pub fn new(cluster: &Cluster) -> Self {
         RestMapper {
             kinds: cluster.kinds.clone(),
@@ -20,7 +21,7 @@ impl RestMapper {
         }
     }
 
-    /// The kind that `apiVersion` and `kind` name: one that was served, in a group version that could be asked.
+    /// Looks up a kind. Returns `None` if it was not served, or if discovery of its group version had failed.
     pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
         let failed = self.failure.as_ref();
         self.kinds
@@ -28,17 +29,17 @@ impl RestMapper {
             .filter(|_| !failed.is_some_and(|failure| failure.concerns(api_version)))
     }
 
-    /// The kinds as they were.
+    /// The kinds at the time of the last reset.
     pub fn kinds(&self) -> &Kinds {
         &self.kinds
     }
 
-    /// Whether discovery still says the same.
+    /// Whether discovery is unchanged since the last reset.
     pub fn is_current(&self, cluster: &Cluster) -> bool {
         self.kinds.revision() == cluster.kinds.revision() && self.failure == cluster.discovery_failure
     }
 
-    /// Adds what it knows to a digest, unless that is what discovery says anyway.
+    /// Adds the mapper to a digest. Its content is included only if it is out of date.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         digester.number(u64::from(self.is_current(cluster)));
         if self.is_current(cluster) {

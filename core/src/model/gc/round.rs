@@ -1,18 +1,18 @@
-/// How a round of `ResourceSync` went.
+/// The outcome of one round of the garbage collector's resync with discovery. The steps are those of GC-71.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Round {
-    /// Discovery found nothing: the monitors stay (step 1).
+    /// Discovery returned no resources, so the monitors are kept (step 1).
     NothingFound,
-    /// The set is the accepted one (step 3).
+    /// The resources are the same as in the last accepted round (step 3).
     Unchanged,
-    /// Some resource got no monitor; the next round tries again (step 4).
+    /// A monitor could not be started, so the next round retries (step 4).
     MonitorsFailed,
-    /// The monitors are not all synced yet (step 5).
+    /// Some monitors have not synced yet (step 5).
     Waiting,
-    /// They were not synced in time, and the round is repeated: up to 1.31.
+    /// The monitors did not sync in time, so the round is repeated. Applies up to 1.31.
     TimedOut,
-    /// The set was accepted (step 6).
+    /// The new set of resources was accepted (step 6).
     Accepted,
-    /// It is not time for a round.
+    /// No round is due.
     Resting,
 }

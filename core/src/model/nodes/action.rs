@@ -1,26 +1,26 @@
-use super::work_item::NodeChoice;
+use super::choice::NodeChoice;
 use crate::model::action::InformerId;
 
-/// One step of the nodes' controllers or kubelets.
+/// One step of the node controllers or the kubelets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeAction {
-    /// Everything that has arrived reaches a cache of theirs.
+    /// An informer of a node controller receives all events that have arrived.
     Deliver(InformerId),
     /// The kubelets that are due renew their leases and post their statuses.
     Heartbeats,
-    /// The nodes that changed get their NoSchedule taints and labels (NL-19).
+    /// The node lifecycle controller reconciles the NoSchedule taints and labels of its queued nodes (NL-19).
     NodeWork,
-    /// The pods that were bound are looked at (NL-18).
+    /// The node lifecycle controller processes its queue of newly bound pods (NL-18).
     PodWork,
-    /// The nodes and pods that changed are looked at by taint eviction (TE-2, TE-3).
+    /// The taint eviction controller processes its queued nodes and pods (TE-2, TE-3).
     EvictionWork,
-    /// The timers of taint eviction that are due fire (TE-7).
+    /// The eviction timers that are due fire (TE-7).
     EvictionTimers,
-    /// The taint loop runs (NT-8). Runs that find no token are left out.
+    /// The taint loop runs once (NT-8). Runs that would get no token are skipped.
     TaintTick,
-    /// A pass over all nodes (NL-4), in one piece: the taint loop does not run inside (ZN-8). Or the rest of one that was
-    /// begun by a choice.
+    /// A monitor pass over all nodes runs without interleaving with the taint loop (NL-4, ZN-8). If a [`NodeChoice`]
+    /// started a pass, this finishes it.
     Pass,
-    /// One thing alone, where several could come first.
+    /// A single unit of work runs, possibly out of the default order.
     One(NodeChoice),
 }

@@ -1,25 +1,25 @@
 use super::flags::{NodeFlags, ZoneOrder};
 use crate::object::Duration;
 
-/// Which controllers of nodes run in a world, and with which flags. All of them are off unless they are asked for.
+/// The settings of the node controllers and kubelet heartbeats. All of them are disabled by default.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodesConfig {
-    /// The node lifecycle controller runs.
+    /// Whether the node lifecycle controller runs.
     pub lifecycle: bool,
-    /// The taint eviction controller runs.
+    /// Whether the taint eviction controller runs.
     pub taint_eviction: bool,
-    /// Kubelets renew leases and post statuses; without them every node falls silent.
+    /// Whether kubelets renew their Leases and post their statuses. Without heartbeats, every node becomes unreachable.
     pub heartbeats: bool,
     /// The node lifecycle controller's flags.
     pub flags: NodeFlags,
-    /// In which order a pass visits the zones.
+    /// The order in which a monitor pass visits the zones.
     pub zone_order: ZoneOrder,
-    /// How many nodes, pods or events one step works on at most; the same work goes on in the next step, so nothing comes
-    /// out otherwise. It is for whoever must not be held up.
+    /// The most nodes, pods or events to process in one step. The rest follow in later steps, with the same result. Use
+    /// it to keep a UI responsive.
     pub most_at_once: u32,
-    /// The controllers were running when the objects were found, and know of them what such ones would know: which nodes
-    /// there are, since when they are silent, which are tainted, and how long their pods have been tolerating that.
-    /// Otherwise they start, as after [`Fault::RestartControllers`](crate::model::action::Fault::RestartControllers) (NT-10, TE-6).
+    /// Whether the controllers are assumed to have been running before the objects were loaded. They then know the
+    /// existing nodes, their last heartbeats, their taints and how long pods have tolerated those. Otherwise they start
+    /// without state, as after [`Fault::RestartControllers`](crate::model::Fault::RestartControllers) (NT-10, TE-6).
     pub found_running: bool,
     /// How often a kubelet renews its lease (KL-1).
     pub renew_interval: Duration,
@@ -28,7 +28,7 @@ pub struct NodesConfig {
 }
 
 impl NodesConfig {
-    /// Nothing runs; flags as in the newest minor.
+    /// Disables all controllers and heartbeats. The flags are the defaults of the newest version.
     pub const OFF: NodesConfig = NodesConfig {
         lifecycle: false,
         taint_eviction: false,
@@ -41,12 +41,12 @@ impl NodesConfig {
         report_interval: Duration::from_secs(300),
     };
 
-    /// Whether kubelets are simulated one by one.
+    /// Whether each node's kubelet is simulated.
     pub const fn has_kubelets(&self) -> bool {
         self.heartbeats && self.is_on()
     }
 
-    /// Whether any of them runs, so that what nodes, leases and pods say beyond their metadata is kept.
+    /// Whether any node controller is enabled. If so, readers keep the spec and status fields that the controllers use.
     pub const fn is_on(&self) -> bool {
         self.lifecycle || self.taint_eviction
     }

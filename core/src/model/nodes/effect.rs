@@ -2,150 +2,106 @@ use super::rate::Rate;
 use super::zone_key::{ZoneKey, ZoneState};
 use crate::object::{ConditionStatus, Duration, Name, Time};
 
-/// What happened in the nodes' controllers.
+/// An effect of the node controllers or the kubelets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeEffect {
-    /// A pass over all nodes is over (NL-4).
+    /// A monitor pass ended (NL-4).
     Passed {
-        /// How many nodes were evaluated.
+        /// The number of nodes in the pass.
         nodes: u32,
-        /// How many of them were skipped.
+        /// The number of those nodes that were skipped.
         skipped: u32,
     },
-    /// A node that was silent for longer than its grace (NL-12).
+    /// A node has sent no heartbeat for longer than its grace period (NL-12).
     Silent {
-        /// The node.
         node: Name,
-        /// Since when.
+        /// When the last heartbeat was observed.
         since: Time,
-        /// Its grace.
+        /// The grace period that applies to the node.
         grace: Duration,
     },
-    /// A node that is not looked at in this pass (NL-7).
-    Skipped {
-        /// The node.
-        node: Name,
-        /// Why.
-        why: SkipReason,
-    },
-    /// The live lease is newer than what the cache knows: all evaluation waits for the cache (CB-6).
+    /// A node was skipped in this pass (NL-7).
+    Skipped { node: Name, why: SkipReason },
+    /// A Lease on the API server is newer than the cached one, so nodes are skipped until the cache catches up (CB-6).
     LeaseRecorded {
-        /// The node.
         node: Name,
-        /// The version to wait for.
+        /// The resourceVersion that the cache must reach.
         version: u64,
     },
-    /// A node that will be tainted when its turn comes (NT-7).
-    Queued {
-        /// The node.
-        node: Name,
-        /// In the queue of this zone.
-        zone: ZoneKey,
-    },
-    /// A node was taken out of a queue without being tainted (NT-9).
-    Unqueued {
-        /// The node.
-        node: Name,
-        /// The zone.
-        zone: ZoneKey,
-    },
-    /// A token let a node through (RQ-4).
+    /// A node was added to its zone's taint queue (NT-7).
+    Queued { node: Name, zone: ZoneKey },
+    /// A node was removed from its zone's taint queue because it is considered reachable (NT-9).
+    Unqueued { node: Name, zone: ZoneKey },
+    /// The taint loop spent a token on a node (RQ-4).
     Token {
-        /// The zone.
         zone: ZoneKey,
-        /// The node.
         node: Name,
-        /// Whether it was tainted for it.
+        /// Whether the node was tainted.
         tainted: bool,
     },
-    /// A zone is seen for the first time, or anew: its queue is empty and its bucket full (ZN-11).
+    /// A zone was initialized or reinitialized, with an empty queue and a full token bucket (ZN-11).
     ZoneAdded {
-        /// The zone.
         zone: ZoneKey,
-        /// Its rate.
+        /// The eviction rate, in nodes per second.
         qps: Rate,
     },
-    /// No node of the zone was counted in this pass: its state is forgotten (ZN-6).
-    ZoneForgotten {
-        /// The zone.
-        zone: ZoneKey,
-    },
-    /// A zone changed its state (ZN-6).
+    /// A zone's state was cleared, because this pass counted no node in it (ZN-6).
+    ZoneForgotten { zone: ZoneKey },
+    /// A zone's state or limiter changed (ZN-6).
     ZoneChanged {
-        /// The zone.
         zone: ZoneKey,
-        /// From.
         from: ZoneState,
-        /// To.
         to: ZoneState,
-        /// Counted nodes.
+        /// The number of counted nodes.
         size: u32,
-        /// Those not ready.
+        /// The number of those nodes that are not ready.
         not_ready: u32,
-        /// Nodes per second from now on; 0 for never.
+        /// The new eviction rate, in nodes per second. 0 stops evictions.
         qps: Rate,
-        /// Whether the limiter was swapped for it, or stays as it was (RQ-6).
+        /// Whether the limiter was replaced (RQ-6).
         swapped: bool,
     },
-    /// No zone has a ready node: nothing is evicted, and what was tainted NoExecute is untainted (ZN-8).
+    /// No zone has a ready node, so evictions stop and NoExecute taints are removed (ZN-8).
     MasterDisruptionEntered,
-    /// Some zone has a ready node again (ZN-9).
+    /// A zone has a ready node again (ZN-9).
     MasterDisruptionLeft,
-    /// Ready changed by the controller's hand (NL-14).
+    /// The controller set a node's Ready condition to `Unknown` (NL-14).
     ReadyWritten {
-        /// The node.
         node: Name,
-        /// What it was.
+        /// The previous status, or `None` if the node had no Ready condition.
         from: Option<ConditionStatus>,
     },
-    /// A pod will be deleted by the taint eviction (TE-4).
+    /// The eviction of the pod `namespace/name` was scheduled (TE-4).
     EvictionSet {
-        /// Namespace of the pod.
         namespace: Name,
-        /// The pod.
         name: Name,
-        /// When.
+        /// When the timer fires.
         at: Time,
     },
-    /// It will not (TE-8).
-    EvictionCancelled {
-        /// Namespace of the pod.
-        namespace: Name,
-        /// The pod.
-        name: Name,
-    },
-    /// The kubelets' heartbeats came in together (KL-1, KL-3).
+    /// The scheduled eviction of the pod `namespace/name` was cancelled (TE-8).
+    EvictionCancelled { namespace: Name, name: Name },
+    /// Kubelets sent heartbeats (KL-1, KL-3).
     Heartbeats {
-        /// How many leases were renewed.
+        /// The number of Leases renewed.
         leases: u32,
-        /// How many statuses were posted.
+        /// The number of statuses posted.
         statuses: u32,
     },
-    /// A pod's grace is over, and the kubelet that has to say so does not answer.
-    KubeletSilent {
-        /// The node.
-        node: Name,
-        /// Namespace of the pod.
-        namespace: Name,
-        /// The pod.
-        name: Name,
-    },
-    /// Here the real process would have crashed (ZN-17).
-    WouldCrash {
-        /// The node in question.
-        node: Name,
-    },
+    /// The grace period of the pod `namespace/name` ended, but its node is down and cannot confirm the termination.
+    KubeletSilent { node: Name, namespace: Name, name: Name },
+    /// The upstream controller would panic here (ZN-17).
+    WouldCrash { node: Name },
 }
 
-/// Why a node is not looked at in a pass (NL-7.3).
+/// Why a monitor pass skipped a node (NL-7.3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SkipReason {
-    /// The lease cache is stale, or was found to be (CB-5, CB-6).
+    /// The Lease cache is stale (CB-5, CB-6).
     Stale,
-    /// The lease could not be read (CB-6).
+    /// The Lease could not be read from the API server (CB-6).
     Lookup,
-    /// The status could not be written (NL-7.2).
+    /// Every attempt to update the node's status failed (NL-7.2).
     RetriesExhausted,
-    /// The node could not be read again.
+    /// The node could not be read again after a failed update.
     Other,
 }

@@ -5,58 +5,58 @@ use crate::versions::{Switch, Switches};
 /// The node lifecycle controller's flags (K-1 to K-7).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeFlags {
-    /// `node-monitor-period`: from the end of a pass to the next one.
+    /// `node-monitor-period`: the time from the end of one monitor pass to the start of the next.
     pub monitor_period: Duration,
-    /// `node-monitor-grace-period`: how long a node with a Ready condition may be silent.
+    /// `node-monitor-grace-period`: how long a node with a Ready condition may go without a heartbeat.
     pub monitor_grace_period: Duration,
-    /// `node-startup-grace-period`: the same for a node that never had one.
+    /// `node-startup-grace-period`: the grace period for a node that has no Ready condition yet.
     pub startup_grace_period: Duration,
-    /// `node-eviction-rate`: nodes tainted per second and zone.
+    /// `node-eviction-rate`: the number of nodes tainted per second in each zone.
     pub eviction_rate: Rate,
-    /// `secondary-node-eviction-rate`: the same in a large zone that is partially disrupted.
+    /// `secondary-node-eviction-rate`: the rate in a large zone that is partially disrupted.
     pub secondary_eviction_rate: Rate,
-    /// `large-cluster-size-threshold`: a zone with more counted nodes is large.
+    /// `large-cluster-size-threshold`: a zone with more nodes than this is large.
     pub large_cluster_size_threshold: i32,
-    /// `unhealthy-zone-threshold`: the share of nodes not ready from which a zone is partially disrupted.
+    /// `unhealthy-zone-threshold`: the fraction of not ready nodes at which a zone is partially disrupted.
     pub unhealthy_zone_threshold: Rate,
 }
 
-/// What the nodes' controllers do differently from minor to minor.
+/// The behaviours of the node controllers that depend on the Kubernetes version or on feature gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeSwitches {
-    /// NoExecute follows the Ready condition as it is now, not as it was when the evaluation began (NT-4 to NT-6).
+    /// NoExecute taints follow the Ready condition after the health update, rather than before it (NT-4 to NT-6).
     pub noexecute_by_current_condition: bool,
-    /// Gate NodeControllerLeaseCircuitBreaker (CB).
+    /// The NodeControllerLeaseCircuitBreaker gate (rules CB-*).
     pub lease_circuit_breaker: bool,
-    /// A node without a Ready condition in the taint loop is looked at again; before, the process crashed (NT-8).
+    /// The taint loop retries a node without a Ready condition, rather than panicking (NT-8).
     pub missing_ready_retries: bool,
-    /// Taint eviction forgets a pod whose deletion succeeded (TE-4, TE-8).
+    /// Taint eviction removes a pod's work entry after a successful deletion (TE-4, TE-8).
     pub eviction_forgets_done_work: bool,
-    /// Cancelling beats a timer whose time has come and whose deletion has not begun (TE-8).
+    /// Cancelling an eviction also stops a timer that is due but has not started its deletion (TE-8).
     pub cancel_beats_fired_timer: bool,
-    /// Gate PodObservedGenerationTracking: DisruptionTarget says of which generation of the pod it speaks (TE-7).
+    /// The PodObservedGenerationTracking gate: the DisruptionTarget condition has an `observedGeneration` (TE-7).
     pub condition_observed_generation: bool,
 }
 
-/// In which order a pass visits the zones where Go's is that of a map (ND-3).
+/// The order in which a monitor pass visits the zones. Upstream iterates over a Go map, in random order (ND-3).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ZoneOrder {
-    /// Zones of which no node was counted first, each part by key.
+    /// Zones without counted nodes first. Each group is sorted by key.
     #[default]
     AbsentFirst,
-    /// Zones of which no node was counted last.
+    /// Zones without counted nodes last.
     AbsentLast,
-    /// By key.
+    /// Sorted by key.
     Sorted,
-    /// By key, backwards.
+    /// Sorted by key, in descending order.
     Reverse,
-    /// By key, but those with a bit here come last, the first zone by key being bit 0. Zones after the 64th are never
-    /// last.
+    /// Like `AbsentFirst`, but the zones in this bit mask come last. Bit 0 is the first zone by key, and only the first
+    /// 64 zones can be selected.
     Late(u64),
 }
 
 impl NodeFlags {
-    /// The defaults of the newest minor.
+    /// The defaults of the newest version.
     pub const DEFAULT: NodeFlags = NodeFlags {
         monitor_period: Duration::from_secs(5),
         monitor_grace_period: Duration::from_secs(50),
@@ -67,7 +67,7 @@ impl NodeFlags {
         unhealthy_zone_threshold: Rate::new(0.55),
     };
 
-    /// The defaults with these switches: the grace period was 40 s once (K-2).
+    /// The defaults for these switches. Older versions have a grace period of 40 s (K-2).
     pub fn of(switches: Switches) -> Self {
         let grace_s = if switches.has(Switch::NodeGrace50s) {
             50
@@ -80,7 +80,7 @@ impl NodeFlags {
         }
     }
 
-    /// The rate of a zone of this size that is partially disrupted (ZN-4).
+    /// The eviction rate of a partially disrupted zone with `size` nodes (upstream: `ReducedQPSFunc`, ZN-4).
     pub fn reduced_rate(&self, size: u32) -> f32 {
         if i64::from(size) > i64::from(self.large_cluster_size_threshold) {
             self.secondary_eviction_rate.get()
@@ -91,7 +91,7 @@ impl NodeFlags {
 }
 
 impl NodeSwitches {
-    /// The behaviour that these switches ask for.
+    /// Extracts the switches that the node controllers read.
     pub fn of(switches: Switches) -> Self {
         NodeSwitches {
             noexecute_by_current_condition: switches.has(Switch::NodeNoexecuteByCurrentCondition),
@@ -103,7 +103,7 @@ impl NodeSwitches {
         }
     }
 
-    /// The behaviour of a minor version with its default gates.
+    /// The switches of a minor version with its default feature gates.
     pub fn of_minor(minor: u32) -> Self {
         NodeSwitches::of(Switches::of_minor(minor))
     }

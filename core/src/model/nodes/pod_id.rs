@@ -1,17 +1,14 @@
 use crate::object::{Name, Names, Object};
 use core::cmp::Ordering;
 
-/// A pod, by its place.
+/// The namespace and name of a pod.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PodId {
-    /// Its namespace.
     pub namespace: Name,
-    /// Its name.
     pub name: Name,
 }
 
 impl PodId {
-    /// The place of this pod.
     pub fn of(pod: &Object) -> Self {
         PodId {
             namespace: pod.meta.namespace,
@@ -19,7 +16,7 @@ impl PodId {
         }
     }
 
-    /// Compares two pods by the texts of namespace and name.
+    /// Compares by namespace and then by name, as strings. The derived `Ord` compares interned ids instead.
     pub fn compare(self, other: Self, names: &Names) -> Ordering {
         names
             .compare(self.namespace, other.namespace)

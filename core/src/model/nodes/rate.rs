@@ -1,14 +1,12 @@
-/// A rate or a share as a flag gives it: a 32-bit float, compared by its bits so that a configuration can be compared.
+/// A rate or fraction from a flag. It stores the bits of an `f32`, so that configurations can implement `Eq`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rate(u32);
 
 impl Rate {
-    /// This number.
     pub const fn new(value: f32) -> Self {
         Rate(value.to_bits())
     }
 
-    /// The number.
     pub const fn get(self) -> f32 {
         f32::from_bits(self.0)
     }

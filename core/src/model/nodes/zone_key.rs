@@ -3,12 +3,10 @@ use crate::object::{Name, Names, Object};
 use alloc::string::String;
 use core::cmp::Ordering;
 
-/// A zone as the controller tells them apart: both parts may be empty (ZN-1).
+/// The region and zone of a node, either of which may be empty (upstream: `GetZoneKey`, ZN-1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ZoneKey {
-    /// The region.
     pub region: Name,
-    /// The zone in it.
     pub zone: Name,
 }
 
@@ -18,7 +16,7 @@ impl ZoneKey {
         Self::of_labels(&node.meta.labels)
     }
 
-    /// The zone that labels name: the old ones win where they exist (ZN-1).
+    /// Reads the key from a node's labels. The beta labels take precedence over the stable ones (ZN-1).
     pub fn of_labels(labels: &[(Name, Name)]) -> Self {
         let label = |key: Name| {
             let found = labels.iter().find(|&&(label, _)| label == key);
@@ -31,12 +29,12 @@ impl ZoneKey {
         }
     }
 
-    /// The key as the controller writes it.
+    /// The key in upstream's format: `region:\0:zone`, or an empty string if both are empty.
     pub fn text(self, names: &Names) -> String {
         self.chars(names).collect()
     }
 
-    /// Compares two keys by their texts.
+    /// Compares two keys by their [`text`](Self::text).
     pub fn compare(self, other: Self, names: &Names) -> Ordering {
         if self == other {
             return Ordering::Equal;
@@ -45,41 +43,41 @@ impl ZoneKey {
     }
 
     fn chars(self, names: &Names) -> impl Iterator<Item = char> {
-        let between = if self == ZoneKey::default() { "" } else { ":\0:" };
-        let texts = [names.text(self.region), between, names.text(self.zone)];
+        let separator = if self == ZoneKey::default() { "" } else { ":\0:" };
+        let texts = [names.text(self.region), separator, names.text(self.zone)];
         texts.into_iter().flat_map(str::chars)
     }
 }
 
-/// What a zone was last found to be (ZN-3).
+/// The health of a zone as of the last monitor pass (ZN-3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ZoneState {
-    /// Not judged yet.
+    /// No pass has computed the state yet.
     Initial,
     /// Enough nodes are ready.
     Normal,
-    /// Three nodes or more, and the threshold's share of them, are not ready.
+    /// At least three nodes are not ready, and their fraction has reached `unhealthy-zone-threshold`.
     PartialDisruption,
     /// No node is ready.
     FullDisruption,
-    /// The empty string, by which a zone without counted nodes may be left over (ZN-12).
+    /// The empty string, which upstream can store for a zone without counted nodes (ZN-12).
     Empty,
 }
 
 impl ZoneState {
-    /// ComputeZoneState (ZN-3): both sides of the comparison are 32-bit floats.
+    /// Upstream: `ComputeZoneState` (ZN-3). Like upstream, it compares the fraction with the threshold as `f32`.
     pub fn of(ready: u32, not_ready: u32, flags: &NodeFlags) -> Self {
-        let share = not_ready as f32 / (not_ready + ready) as f32;
+        let fraction = not_ready as f32 / (not_ready + ready) as f32;
         if ready == 0 && not_ready > 0 {
             ZoneState::FullDisruption
-        } else if not_ready > 2 && share >= flags.unhealthy_zone_threshold.get() {
+        } else if not_ready > 2 && fraction >= flags.unhealthy_zone_threshold.get() {
             ZoneState::PartialDisruption
         } else {
             ZoneState::Normal
         }
     }
 
-    /// The word that the controller has for it.
+    /// Upstream's name for the state.
     pub fn text(self) -> &'static str {
         match self {
             ZoneState::Initial => "Initial",

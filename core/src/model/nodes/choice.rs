@@ -1,0 +1,37 @@
+use super::flags::ZoneOrder;
+use super::pod_id::PodId;
+use super::zone_key::ZoneKey;
+use crate::object::Name;
+
+/// A single unit of work of the node controllers or the kubelets.
+///
+/// The other [`NodeAction`](super::NodeAction)s do this work in a fixed order, which Kubernetes does not guarantee.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum NodeChoice {
+    /// This node's kubelet sends its heartbeat before the others that are due (ND-7).
+    Beat(Name),
+    /// The NoSchedule taints and labels of this queued node are reconciled (NL-19).
+    Node(Name),
+    /// The node lifecycle controller processes this newly bound pod (NL-18).
+    Pod(PodId),
+    /// The taint eviction controller processes this queued node (TE-2).
+    EvictionNode(Name),
+    /// The taint eviction controller processes this pod, which was queued with this node (TE-3).
+    EvictionPod(PodId, Name),
+    /// The started deletion of this pod runs (TE-4).
+    Deletion(PodId),
+    /// The due eviction timer of this pod fires (TE-7).
+    Timer(PodId),
+    /// The taint loop processes this zone next (ND-3).
+    Zone(ZoneKey),
+    /// A monitor pass begins. Any other action can run before it ends (ND-4).
+    BeginPass,
+    /// A worker claims this node and passes the circuit breaker, before another worker can trip it (ND-8).
+    TakeUp(Name),
+    /// The pass evaluates this node next (ND-1).
+    Evaluate(Name),
+    /// Like `Evaluate`, but with six attempts to update the status instead of seven (ND-5).
+    EvaluateBriefly(Name),
+    /// The pass ends, visiting the zones in this order (ND-3).
+    EndPass(ZoneOrder),
+}
