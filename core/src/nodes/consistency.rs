@@ -3,16 +3,14 @@ use crate::sorted::SortedMap;
 use alloc::string::String;
 use core::cmp::Ordering;
 
-/// Whose writes, or reads past the cache, are remembered.
+/// The key of a record in a [`ConsistencyStore`]: the object on whose behalf a version was recorded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Owner {
-    /// Namespace.
     pub namespace: Name,
-    /// Name.
     pub name: Name,
 }
 
-/// Remembers which version a controller has seen past its cache, until the cache has caught up (CB-2 to CB-4).
+/// Tracks resourceVersions that a controller has seen on the API server until its cache catches up (CB-2 to CB-4).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ConsistencyStore {
     records: SortedMap<Owner, Record>,
@@ -25,8 +23,8 @@ struct Record {
 }
 
 impl ConsistencyStore {
-    /// WroteAt: the first version is kept whatever it is; a later one unless both are valid and the kept one is not
-    /// older (CB-3).
+    /// Records a version (upstream: `WroteAt`, CB-3). It replaces the stored version, unless both are valid and the
+    /// stored one is at least as new.
     pub fn wrote_at(&mut self, owner: Owner, uid: Name, resource: Name, version: &str) {
         let record = self.records.entry(owner).or_insert_with(|| Record {
             uid,
@@ -38,17 +36,17 @@ impl ConsistencyStore {
                 versions: SortedMap::new(),
             };
         }
-        let kept = record.versions.get(&resource);
-        let stays = kept
-            .and_then(|kept| compare(kept, version))
+        let stored = record.versions.get(&resource);
+        let keep_stored = stored
+            .and_then(|stored| compare(stored, version))
             .is_some_and(Ordering::is_ge);
-        if !stays {
+        if !keep_stored {
             record.versions.insert(resource, String::from(version));
         }
     }
 
-    /// EnsureReady: whether the caches have caught up; `last_sync` answers for the resources that have a cache. A record
-    /// that was reached is forgotten (CB-4).
+    /// Returns whether the caches have caught up, and if so deletes the record (upstream: `EnsureReady`, CB-4).
+    /// `last_sync` returns the last synced version of a resource, or `None` if the resource has no cache.
     pub fn ensure_ready(&mut self, owner: Owner, last_sync: impl Fn(Name) -> Option<String>) -> bool {
         let Some(record) = self.records.get(&owner) else {
             return true;
@@ -63,15 +61,15 @@ impl ConsistencyStore {
         !behind
     }
 
-    /// Clear: forgets the record of this uid, or any where the uid is empty (CB-3).
+    /// Deletes the owner's record if it has this UID, or if `uid` is empty (upstream: `Clear`, CB-3).
     pub fn clear(&mut self, owner: Owner, uid: Name) {
-        let fits = |record: &Record| record.uid == uid || uid == Name::EMPTY;
-        if self.records.get(&owner).is_some_and(fits) {
+        let uid_matches = |record: &Record| record.uid == uid || uid == Name::EMPTY;
+        if self.records.get(&owner).is_some_and(uid_matches) {
             self.records.remove(&owner);
         }
     }
 
-    /// What is remembered: owner, its uid, resource, version.
+    /// Every recorded version, as `(owner, owner UID, resource, version)`.
     pub fn records(&self) -> impl Iterator<Item = (Owner, Name, Name, &str)> {
         self.records.iter().flat_map(|(&owner, record)| {
             let versions = record.versions.iter();
@@ -79,18 +77,18 @@ impl ConsistencyStore {
         })
     }
 
-    /// The owners that have a record, with its uid.
+    /// The owners that have a record, with their UIDs.
     pub fn owners(&self) -> impl Iterator<Item = (Owner, Name)> {
         self.records.iter().map(|(&owner, record)| (owner, record.uid))
     }
 
-    /// Whether nothing is remembered.
     pub fn is_empty(&self) -> bool {
         self.records.is_empty()
     }
 }
 
-/// Compares two resourceVersions as whole numbers of any length; `None` where one is none.
+/// Compares two resourceVersions as integers of any length. Returns `None` if either is not a positive integer
+/// without leading zeros.
 fn compare(left: &str, right: &str) -> Option<Ordering> {
     let valid = |version: &str| {
         !version.is_empty() && !version.starts_with('0') && version.bytes().all(|byte| byte.is_ascii_digit())

@@ -1,13 +1,16 @@
-use super::lifecycle::{Pass, rate_of};
+//! Updates zone states and eviction rates at the end of a monitor pass.
+
+use super::lifecycle::eviction_rate_for;
+use super::monitor_pass::Pass;
 use super::{Crash, NodeContext, NodeLifecycle, ZoneMetrics};
 use crate::model::{NodeEffect, Rate, ZoneKey, ZoneOrder, ZoneState};
 use crate::object::Name;
 use crate::sorted::{sort_by, sort_by_key};
 use alloc::vec::Vec;
 
-/// What a zone with counted nodes is now.
+/// The state of a zone, computed from the nodes that this pass counted.
 #[derive(Clone, Copy)]
-struct Judged {
+struct ZoneStatus {
     zone: ZoneKey,
     state: ZoneState,
     size: u32,
@@ -15,54 +18,63 @@ struct Judged {
 }
 
 impl NodeLifecycle {
-    /// handleDisruption (ZN-6).
+    /// Upstream: `handleDisruption` (ZN-6).
     pub(super) fn handle_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass, order: ZoneOrder) {
-        let judged = self.judge(cx, pass);
-        let all_now = judged.iter().all(|zone| zone.state == ZoneState::FullDisruption);
-        let all_before = self.forget_absent(cx, &judged, order);
-        match (all_now, all_before) {
+        let statuses = self.compute_zone_statuses(cx, pass);
+        let all_disrupted = statuses
+            .iter()
+            .all(|zone| zone.state == ZoneState::FullDisruption);
+        let all_were_disrupted = self.clear_absent_zones(cx, &statuses, order);
+        match (all_disrupted, all_were_disrupted) {
             (true, true) => {}
             (true, false) => self.enter_master_disruption(cx, pass),
-            (false, true) => self.leave_master_disruption(cx, pass, &judged),
-            (false, false) => self.follow_states(cx, &judged),
+            (false, true) => self.leave_master_disruption(cx, pass, &statuses),
+            (false, false) => self.apply_state_changes(cx, &statuses),
         }
     }
 
-    /// Step 1: metrics and new states of the zones with counted nodes, by key.
-    fn judge(&mut self, cx: &NodeContext<'_>, pass: &Pass) -> Vec<Judged> {
+    /// Updates the metrics of the zones with counted nodes, and returns their new states, sorted by key (ZN-6 step 1).
+    fn compute_zone_statuses(&mut self, cx: &NodeContext<'_>, pass: &Pass) -> Vec<ZoneStatus> {
         let names = &cx.cluster.names;
-        let mut judged: Vec<Judged> = pass
+        let mut statuses: Vec<ZoneStatus> = pass
             .counted
             .iter()
-            .map(|(&zone, &(ready, not_ready))| Judged {
+            .map(|(&zone, &(ready, not_ready))| ZoneStatus {
                 zone,
                 state: ZoneState::of(ready, not_ready, &self.flags),
                 size: ready + not_ready,
                 not_ready,
             })
             .collect();
-        sort_by(&mut judged, |left, right| left.zone.compare(right.zone, names));
-        for found in &judged {
-            let zone = self.zone_entry(found.zone, names);
+        sort_by(&mut statuses, |left, right| left.zone.compare(right.zone, names));
+        for status in &statuses {
+            let zone = self.zone_entry(status.zone, names);
             zone.metrics = ZoneMetrics {
-                size: found.size,
-                unhealthy: found.not_ready,
+                size: status.size,
+                unhealthy: status.not_ready,
                 absent: false,
                 ..zone.metrics
             };
             zone.state.get_or_insert(ZoneState::Initial);
         }
-        judged
+        statuses
     }
 
-    /// Step 2: whether every zone that was counted was fully disrupted before. Zones of which nobody was counted are
-    /// forgotten until the first that was not; the rest of them is left over (ZN-12).
-    fn forget_absent(&mut self, cx: &mut NodeContext<'_>, judged: &[Judged], visit: ZoneOrder) -> bool {
-        let is_absent = |key: ZoneKey| judged.iter().all(|found| found.zone != key);
+    /// Returns whether every zone with counted nodes was fully disrupted before this pass (ZN-6 step 2).
+    ///
+    /// Also clears the state of zones without counted nodes. Upstream's loop stops at the first zone that was not fully
+    /// disrupted, so later zones keep their state (ZN-12).
+    fn clear_absent_zones(
+        &mut self,
+        cx: &mut NodeContext<'_>,
+        statuses: &[ZoneStatus],
+        zone_order: ZoneOrder,
+    ) -> bool {
+        let is_absent = |key: ZoneKey| statuses.iter().all(|status| status.zone != key);
         let mut order: Vec<usize> = (0..self.zones().len())
             .filter(|&index| self.zones()[index].state.is_some())
             .collect();
-        match visit {
+        match zone_order {
             ZoneOrder::Sorted => {}
             ZoneOrder::Reverse => order.reverse(),
             ZoneOrder::AbsentFirst => sort_by_key(&mut order, |&index| !is_absent(self.zones()[index].key)),
@@ -86,7 +98,7 @@ impl NodeLifecycle {
                     ..zone.metrics
                 };
                 zone.state = None;
-                cx.tell("ZN-6", || NodeEffect::ZoneForgotten { zone: key });
+                cx.report("ZN-6", || NodeEffect::ZoneForgotten { zone: key });
             } else if zone.state != Some(ZoneState::FullDisruption) {
                 return false;
             }
@@ -94,8 +106,8 @@ impl NodeLifecycle {
         true
     }
 
-    /// Places of the zones with a state of which the pass under way has counted nobody so far, where it depends on the
-    /// order whether they are forgotten (ZN-12).
+    /// The indexes of the zones that have a state but no counted nodes in the current pass. Empty if the order of
+    /// visiting zones cannot affect whether their state is cleared (ZN-12).
     pub(super) fn absent_zones(&self) -> Vec<u32> {
         let Some(pass) = &self.pass else {
             return Vec::new();
@@ -107,15 +119,15 @@ impl NodeLifecycle {
         }
         let known = self.zones().iter().zip(0_u32..);
         let absent = known.filter(|(zone, _)| zone.state.is_some() && !pass.counted.contains_key(&zone.key));
-        absent.map(|(_, place)| place).collect()
+        absent.map(|(_, index)| index).collect()
     }
 
-    /// ZN-8.
+    /// Removes the NoExecute taints from all nodes and stops evictions in all zones (ZN-8).
     fn enter_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass) {
-        cx.tell("ZN-8", || NodeEffect::MasterDisruptionEntered);
+        cx.report("ZN-8", || NodeEffect::MasterDisruptionEntered);
         for node in &pass.nodes {
             self.mark_reachable(cx, node);
-            if self.stops() {
+            if self.has_halted() {
                 return;
             }
         }
@@ -125,7 +137,7 @@ impl NodeLifecycle {
             if state.is_some() {
                 self.change_state(
                     cx,
-                    Judged {
+                    ZoneStatus {
                         zone: key,
                         state: ZoneState::FullDisruption,
                         size: metrics.size,
@@ -137,9 +149,9 @@ impl NodeLifecycle {
         }
     }
 
-    /// ZN-9: every node gets its grace anew, which helps only those that are not Unknown yet.
-    fn leave_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass, judged: &[Judged]) {
-        cx.tell("ZN-9", || NodeEffect::MasterDisruptionLeft);
+    /// Restarts every node's grace period, which only helps nodes that are not yet `Unknown` (ZN-9).
+    fn leave_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass, statuses: &[ZoneStatus]) {
+        cx.report("ZN-9", || NodeEffect::MasterDisruptionLeft);
         for node in &pass.nodes {
             let name = node.meta.name;
             if let Some(Some(health)) = self.health.get_mut(&name) {
@@ -147,39 +159,40 @@ impl NodeLifecycle {
                 health.ready_transition = cx.now;
                 continue;
             }
-            self.crashed(cx, Crash::NoHealth(name), name);
-            if self.stops() {
+            self.record_crash(cx, Crash::NoHealth(name), name);
+            if self.has_halted() {
                 return;
             }
         }
-        for &found in judged {
-            let rate = rate_of(&self.flags, found.state, found.size);
-            self.change_state(cx, found, rate);
+        for &status in statuses {
+            let rate = eviction_rate_for(&self.flags, status.state, status.size);
+            self.change_state(cx, status, rate);
         }
     }
 
-    /// Step 6: a zone whose state stays keeps its limiter, however its size changed (ZN-14).
-    fn follow_states(&mut self, cx: &mut NodeContext<'_>, judged: &[Judged]) {
+    /// Applies changed states (ZN-6 step 6). A zone in the same state keeps its limiter, even if its size changed
+    /// (ZN-14).
+    fn apply_state_changes(&mut self, cx: &mut NodeContext<'_>, statuses: &[ZoneStatus]) {
         for index in 0..self.zones().len() {
             let (key, old) = (self.zones()[index].key, self.zones()[index].state);
-            let found = judged.iter().find(|found| found.zone == key).copied();
-            let new = found.unwrap_or(Judged {
+            let status = statuses.iter().find(|status| status.zone == key).copied();
+            let new = status.unwrap_or(ZoneStatus {
                 zone: key,
                 state: ZoneState::Empty,
                 size: 0,
                 not_ready: 0,
             });
             if old.is_some_and(|old| old != new.state) {
-                let rate = rate_of(&self.flags, new.state, new.size);
+                let rate = eviction_rate_for(&self.flags, new.state, new.size);
                 self.change_state(cx, new, rate);
             }
         }
     }
 
-    /// Swaps the limiter where the state asks for a rate, and stores the state (ZN-5).
-    fn change_state(&mut self, cx: &mut NodeContext<'_>, new: Judged, rate: Option<Rate>) {
+    /// Stores the zone's new state, and swaps its limiter if there is a `rate` (ZN-5).
+    fn change_state(&mut self, cx: &mut NodeContext<'_>, new: ZoneStatus, rate: Option<Rate>) {
         let now = cx.now;
-        if rate.is_some() && self.queue_of(cx, new.zone, Name::EMPTY).is_none() && self.stops() {
+        if rate.is_some() && self.queue_of(cx, new.zone, Name::EMPTY).is_none() && self.has_halted() {
             return;
         }
         let Some(zone) = self.zone_mut(new.zone) else {
@@ -191,14 +204,14 @@ impl NodeLifecycle {
         if let (Some(rate), Some(queue)) = (rate, &mut zone.queue) {
             swapped = queue.swap_limiter(rate.get(), now);
         }
-        let Judged {
+        let ZoneStatus {
             zone,
             state,
             size,
             not_ready,
         } = new;
         if from != state || swapped {
-            cx.tell("ZN-6", || NodeEffect::ZoneChanged {
+            cx.report("ZN-6", || NodeEffect::ZoneChanged {
                 zone,
                 from,
                 to: state,

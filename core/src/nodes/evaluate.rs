@@ -1,5 +1,7 @@
+//! Evaluates the health of one node during a monitor pass.
+
 use super::health::SeenLease;
-use super::lifecycle::Pass;
+use super::monitor_pass::Pass;
 use super::{Health, NodeContext, NodeLifecycle, NodeStores, Owner, pods, taints};
 use crate::model::{EventReason, NodeEffect, SkipReason, Verb, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, Time};
@@ -8,45 +10,46 @@ use alloc::format;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The conditions that the controller sets Unknown, in its order (NL-13).
-const WATCHED: [Name; 4] = [
+/// The conditions that the controller sets to `Unknown`, in upstream's order (NL-13).
+const MONITORED_CONDITIONS: [Name; 4] = [
     Name::READY,
     Name::MEMORY_PRESSURE,
     Name::DISK_PRESSURE,
     Name::PID_PRESSURE,
 ];
 
-/// What one run of tryUpdateNodeHealth finds.
-struct Found {
-    /// Ready when the run began.
+/// The result of one call of upstream's `tryUpdateNodeHealth`.
+struct ReadyTransition {
+    /// The status of the Ready condition before the call.
     observed: ConditionStatus,
-    /// Ready now; `None` where there is none.
+    /// The status after the call, or `None` if the node has no Ready condition.
     current: Option<ConditionStatus>,
 }
 
 enum Failure {
-    /// The circuit breaker ends the evaluation of this node.
+    /// The lease circuit breaker ended the evaluation of this node.
     ShortCircuit(SkipReason),
-    /// The status could not be written.
+    /// The status update failed.
     Write,
 }
 
 impl NodeLifecycle {
-    /// How often a node's health is tried in one pass: six or seven times in reality, seven being the more frequent
-    /// (ND-5).
-    pub(super) const LEAST_TRIES: u32 = 6;
+    /// The fewest attempts to update a node's health in one pass. Upstream makes six or, more often, seven (ND-5).
+    pub(super) const MIN_TRIES: u32 = 6;
 
-    /// Evaluates one node of a pass (NL-7). `passed` says that its worker is past the breaker already.
-    pub(super) fn evaluate(&mut self, cx: &mut NodeContext<'_>, mut node: Arc<Object>, passed: bool) {
+    /// Evaluates one node of a pass (NL-7). `past_breaker` means that its worker has already passed the
+    /// circuit breaker.
+    pub(super) fn evaluate(&mut self, cx: &mut NodeContext<'_>, mut node: Arc<Object>, past_breaker: bool) {
         let name = node.meta.name;
-        let found = match self.update_health_with_retries(cx, &mut node, passed) {
-            Ok(found) => found,
+        let transition = match self.update_health_with_retries(cx, &mut node, past_breaker) {
+            Ok(transition) => transition,
             Err(why) => {
-                cx.tell("NL-7", || NodeEffect::Skipped { node: name, why });
+                cx.report("NL-7", || NodeEffect::Skipped { node: name, why });
                 if let Some(pass) = &mut self.pass {
-                    // Where the node could not be read again its name is lost.
-                    let lost = why == SkipReason::Other;
-                    pass.skipped.push((if lost { Name::EMPTY } else { name }, why));
+                    // Upstream loses the node's name when the GET after a failed update fails too.
+                    let name_is_lost = why == SkipReason::Other;
+                    pass.skipped
+                        .push((if name_is_lost { Name::EMPTY } else { name }, why));
                 }
                 return;
             }
@@ -57,17 +60,18 @@ impl NodeLifecycle {
             .iter()
             .any(|&(label, _)| label == Name::EXCLUDE_DISRUPTION);
         if let Some(pass) = self.pass.as_mut().filter(|_| !excluded) {
-            count(pass, &node, found.current);
+            count(pass, &node, transition.current);
         }
-        if let Some(current) = found.current
-            && !self.act_on_condition(cx, &node, found.observed, current)
+        if let Some(current) = transition.current
+            && !self.act_on_condition(cx, &node, transition.observed, current)
         {
             return;
         }
         self.retry.remove(&name);
     }
 
-    /// NL-7.5. Says whether the node is done with for this pass.
+    /// Updates the node's NoExecute taints and marks its pods not ready (NL-7.5). Returns `false` if it
+    /// failed part way.
     fn act_on_condition(
         &mut self,
         cx: &mut NodeContext<'_>,
@@ -76,27 +80,27 @@ impl NodeLifecycle {
         current: ConditionStatus,
     ) -> bool {
         let name = node.meta.name;
-        let turned = current != ConditionStatus::True && observed == ConditionStatus::True;
+        let became_not_ready = current != ConditionStatus::True && observed == ConditionStatus::True;
         if cx.stores.pod_list_fails(name) {
-            if turned {
+            if became_not_ready {
                 self.retry.insert(name);
             }
             return false;
         }
-        let deciding = if self.switches.noexecute_by_current_condition {
+        let status = if self.switches.noexecute_by_current_condition {
             current
         } else {
             observed
         };
-        self.process_no_execute(cx, node, deciding);
-        if self.stops() {
+        self.process_no_execute(cx, node, status);
+        if self.has_halted() {
             return false;
         }
-        if turned {
+        if became_not_ready {
             self.event(cx, node, EventReason::NodeNotReady);
         }
-        let again = observed != ConditionStatus::True && self.retry.contains(&name);
-        if turned || again {
+        let is_retry = observed != ConditionStatus::True && self.retry.contains(&name);
+        if became_not_ready || is_retry {
             let pods = self.pods_of(name, &cx.cluster.names);
             if !pods::mark_not_ready(cx, name, &pods) {
                 self.retry.insert(name);
@@ -106,16 +110,16 @@ impl NodeLifecycle {
         true
     }
 
-    /// Tries until it succeeds or the time is over; the node is read again after each failure (NL-7.2).
+    /// Updates the node's health, and reads the node again after each failed attempt (NL-7.2).
     fn update_health_with_retries(
         &mut self,
         cx: &mut NodeContext<'_>,
         node: &mut Arc<Object>,
-        passed: bool,
-    ) -> Result<Found, SkipReason> {
+        past_breaker: bool,
+    ) -> Result<ReadyTransition, SkipReason> {
         for attempt in 0..self.tries {
-            match self.update_health(cx, node, passed && attempt == 0) {
-                Ok(found) => return Ok(found),
+            match self.update_health(cx, node, past_breaker && attempt == 0) {
+                Ok(transition) => return Ok(transition),
                 Err(Failure::ShortCircuit(why)) => return Err(why),
                 Err(Failure::Write) => {
                     let key = node.key();
@@ -127,30 +131,30 @@ impl NodeLifecycle {
         Err(SkipReason::RetriesExhausted)
     }
 
-    /// One run of tryUpdateNodeHealth (NL-8 to NL-14). The health entry is stored whatever the run comes to.
+    /// Upstream: `tryUpdateNodeHealth` (NL-8 to NL-14). The health entry is stored on every path, including errors.
     fn update_health(
         &mut self,
         cx: &mut NodeContext<'_>,
         node: &mut Arc<Object>,
-        passed: bool,
-    ) -> Result<Found, Failure> {
+        past_breaker: bool,
+    ) -> Result<ReadyTransition, Failure> {
         let name = node.meta.name;
-        if !passed && !self.store_is_ready(cx) {
-            // CB-11: the first evaluation ever leaves a null entry.
+        if !past_breaker && !self.breaker_allows_evaluation(cx) {
+            // If this is the node's first evaluation, upstream stores a nil entry (CB-11).
             self.health.entry(name).or_insert(None);
             return Err(Failure::ShortCircuit(SkipReason::Stale));
         }
-        let found = ready_of(node);
-        let observed = found.unwrap_or_else(|| never_posted(node));
-        let (mut health, grace) = self.refreshed(&*cx.stores, cx.now, node, found);
+        let posted_ready = ready_of(node);
+        let observed = posted_ready.unwrap_or_else(|| assumed_ready_condition(node));
+        let (mut health, grace) = self.refreshed_health(&*cx.stores, cx.now, node, posted_ready);
         if cx.now <= health.probe + grace {
             self.health.insert(name, Some(health));
-            return Ok(Found {
+            return Ok(ReadyTransition {
                 observed: observed.status,
-                current: found.map(|ready| ready.status),
+                current: posted_ready.map(|ready| ready.status),
             });
         }
-        cx.tell("NL-12", || NodeEffect::Silent {
+        cx.report("NL-12", || NodeEffect::Silent {
             node: name,
             since: health.probe,
             grace,
@@ -161,47 +165,47 @@ impl NodeLifecycle {
             self.health.insert(name, Some(health));
             return Err(Failure::ShortCircuit(why));
         }
-        if WATCHED.iter().all(|&kind| is_unknown(node, kind)) {
+        if MONITORED_CONDITIONS.iter().all(|&kind| is_unknown(node, kind)) {
             self.health.insert(name, Some(health));
-            return Ok(Found {
+            return Ok(ReadyTransition {
                 observed: observed.status,
                 current: Some(ConditionStatus::Unknown),
             });
         }
         *node = Arc::new(with_unknown(node, cx.now));
         let current = ready_of(node);
-        if found.is_none() {
-            // The entry shares the node's status, so it shows what was only set in memory (NL-8).
+        if posted_ready.is_none() {
+            // Upstream's entry points to the node's status, so it sees this change even if the update fails (NL-8).
             health.ready = current;
         }
         if current == Some(observed) {
             self.health.insert(name, Some(health));
-            return Ok(Found {
+            return Ok(ReadyTransition {
                 observed: observed.status,
                 current: current.map(|ready| ready.status),
             });
         }
-        let answer = cx.request(node.key(), Verb::UpdateStatus(Box::new((**node).clone())));
-        if !answer.is_success() {
+        let response = cx.request(node.key(), Verb::UpdateStatus(Box::new((**node).clone())));
+        if !response.is_success() {
             self.health.insert(name, Some(health));
             return Err(Failure::Write);
         }
-        cx.tell("NL-14", || NodeEffect::ReadyWritten {
+        cx.report("NL-14", || NodeEffect::ReadyWritten {
             node: name,
-            from: found.map(|ready| ready.status),
+            from: posted_ready.map(|ready| ready.status),
         });
         health.ready = current;
         health.ready_transition = cx.now;
         health.lease = seen_lease(&*cx.stores, name);
         self.health.insert(name, Some(health));
-        Ok(Found {
+        Ok(ReadyTransition {
             observed: observed.status,
             current: current.map(|ready| ready.status),
         })
     }
 
-    /// The health entry with what the node and its lease show now, and the node's grace (NL-9 to NL-11).
-    fn refreshed(
+    /// Returns the health entry, updated from the node and its Lease, and the node's grace period (NL-9 to NL-11).
+    fn refreshed_health(
         &self,
         stores: &dyn NodeStores,
         now: Time,
@@ -210,7 +214,7 @@ impl NodeLifecycle {
     ) -> (Health, Duration) {
         let saved = self.health.get(&node.meta.name).copied().flatten();
         let saved_lease = saved.and_then(|health| health.lease);
-        let fresh = |probe: Time, ready_transition: Time| Health {
+        let new_health = |probe: Time, ready_transition: Time| Health {
             probe,
             ready_transition,
             ready: current,
@@ -219,16 +223,16 @@ impl NodeLifecycle {
         let (mut health, grace) = match (saved, current) {
             (None, None) => {
                 let created = created(node);
-                (fresh(created, created), self.flags.startup_grace_period)
+                (new_health(created, created), self.flags.startup_grace_period)
             }
             (Some(saved), None) => (Health { ready: None, ..saved }, self.flags.startup_grace_period),
-            (None, Some(_)) => (fresh(now, now), self.flags.monitor_grace_period),
+            (None, Some(_)) => (new_health(now, now), self.flags.monitor_grace_period),
             (Some(saved), Some(ready)) => {
                 let health = match saved.ready {
-                    None => fresh(now, now),
+                    None => new_health(now, now),
                     Some(old) if old.last_heartbeat != ready.last_heartbeat => {
-                        let moved = old.last_transition != ready.last_transition;
-                        fresh(now, if moved { now } else { saved.ready_transition })
+                        let transitioned = old.last_transition != ready.last_transition;
+                        new_health(now, if transitioned { now } else { saved.ready_transition })
                     }
                     Some(_) => saved,
                 };
@@ -242,7 +246,7 @@ impl NodeLifecycle {
             health.probe = now;
         }
         if self.found_running {
-            // It saw the last sign of life when it came.
+            // A controller that was already running would have observed the last heartbeat when it was sent.
             let renewed = health.lease.and_then(|lease| lease.renew_time);
             let posted = current.and_then(|ready| ready.last_heartbeat);
             let seen = renewed.max(posted).or(node.meta.creation_timestamp);
@@ -251,8 +255,8 @@ impl NodeLifecycle {
         (health, grace)
     }
 
-    /// CB-5: whether the breaker lets an evaluation begin.
-    pub(super) fn store_is_ready(&mut self, cx: &NodeContext<'_>) -> bool {
+    /// Whether the circuit breaker allows an evaluation to start (CB-5).
+    pub(super) fn breaker_allows_evaluation(&mut self, cx: &NodeContext<'_>) -> bool {
         if !self.switches.lease_circuit_breaker || self.store.is_empty() {
             return true;
         }
@@ -261,33 +265,33 @@ impl NodeLifecycle {
             .ensure_ready(Owner::default(), |_| Some(stores.lease_last_sync()))
     }
 
-    /// Whether the evaluation of this node would read its lease live (CB-6), if it began now.
+    /// Whether evaluating this node now would read its Lease from the API server (CB-6).
     pub(super) fn reads_lease(&self, stores: &dyn NodeStores, now: Time, node: &Object) -> bool {
         if !self.switches.lease_circuit_breaker || !self.store.is_empty() {
             return false;
         }
-        let (health, grace) = self.refreshed(stores, now, node, ready_of(node));
+        let (health, grace) = self.refreshed_health(stores, now, node, ready_of(node));
         now > health.probe + grace
     }
 
-    /// Does something with one try less for each node (ND-5).
-    pub(super) fn briefly<T>(&mut self, run: impl FnOnce(&mut Self) -> T) -> T {
-        self.tries = Self::LEAST_TRIES;
+    /// Calls `run` with [`Self::MIN_TRIES`] attempts per node, one fewer than usual (ND-5).
+    pub(super) fn with_min_tries<T>(&mut self, run: impl FnOnce(&mut Self) -> T) -> T {
+        self.tries = Self::MIN_TRIES;
         let result = run(self);
-        self.tries = Self::LEAST_TRIES + 1;
+        self.tries = Self::MIN_TRIES + 1;
         result
     }
 
-    /// CB-6: the live lease must be the one that the judgement rests on.
+    /// Checks that the Lease on the API server is the one that was found to be expired (CB-6).
     fn check_live_lease(
         &mut self,
         cx: &mut NodeContext<'_>,
         node: Name,
         seen: Option<SeenLease>,
     ) -> Result<(), SkipReason> {
-        let answer = cx.request(cx.lease_key(node), Verb::Get);
-        let Some(live) = answer.as_object() else {
-            return if taints::not_found(&answer) {
+        let response = cx.request(cx.lease_key(node), Verb::Get);
+        let Some(live) = response.as_object() else {
+            return if taints::not_found(&response) {
                 Ok(())
             } else {
                 Err(SkipReason::Lookup)
@@ -300,13 +304,13 @@ impl NodeLifecycle {
         let text = format!("{version}");
         self.store
             .wrote_at(Owner::default(), Name::EMPTY, Name::LEASES_RESOURCE, &text);
-        cx.tell("CB-6", || NodeEffect::LeaseRecorded { node, version });
+        cx.report("CB-6", || NodeEffect::LeaseRecorded { node, version });
         Err(SkipReason::Stale)
     }
 
-    /// processTaintBaseEviction (NT-4 to NT-6).
+    /// Upstream: `processTaintBaseEviction` (NT-4 to NT-6).
     fn process_no_execute(&mut self, cx: &mut NodeContext<'_>, node: &Object, ready: ConditionStatus) {
-        let (wanted, other) = match ready {
+        let (taint, opposite) = match ready {
             ConditionStatus::True => {
                 self.mark_reachable(cx, node);
                 return;
@@ -314,27 +318,27 @@ impl NodeLifecycle {
             ConditionStatus::False => (Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE),
             ConditionStatus::Unknown => (Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY),
         };
-        if taints::has_taint(node, other, Name::NO_EXECUTE) {
-            taints::swap(cx, node, &[wanted], &[other], Name::NO_EXECUTE);
+        if taints::has_taint(node, opposite, Name::NO_EXECUTE) {
+            taints::swap(cx, node, &[taint], &[opposite], Name::NO_EXECUTE);
         } else {
-            self.mark_for_tainting(cx, node, wanted);
+            self.mark_for_tainting(cx, node, taint);
         }
     }
 
-    /// markNodeForTainting (NT-7).
+    /// Upstream: `markNodeForTainting` (NT-7).
     fn mark_for_tainting(&mut self, cx: &mut NodeContext<'_>, node: &Object, taint: Name) {
         let (name, zone, now) = (node.meta.name, ZoneKey::of(node), cx.now);
         let Some(queue) = self.queue_of(cx, zone, name) else {
             return;
         };
-        let known = !taints::has_taint(node, taint, Name::NO_EXECUTE) && queue.remove(name);
-        if queue.add(name, now) && !known {
-            cx.tell("NT-7", || NodeEffect::Queued { node: name, zone });
+        let was_queued = !taints::has_taint(node, taint, Name::NO_EXECUTE) && queue.remove(name);
+        if queue.add(name, now) && !was_queued {
+            cx.report("NT-7", || NodeEffect::Queued { node: name, zone });
         }
     }
 }
 
-/// NL-7.4, ZN-2: a node without a Ready condition is not ready.
+/// Counts the node for its zone. A node without a Ready condition counts as not ready (NL-7.4, ZN-2).
 fn count(pass: &mut Pass, node: &Object, current: Option<ConditionStatus>) {
     let (ready, not_ready) = pass.counted.entry(ZoneKey::of(node)).or_default();
     if current == Some(ConditionStatus::True) {
@@ -357,8 +361,8 @@ fn created(node: &Object) -> Time {
     node.meta.creation_timestamp.unwrap_or(Time::START)
 }
 
-/// What stands for the Ready condition of a node that has none (NL-9).
-fn never_posted(node: &Object) -> NodeCondition {
+/// The Ready condition that is assumed for a node that has never posted one (NL-9).
+fn assumed_ready_condition(node: &Object) -> NodeCondition {
     NodeCondition {
         kind: Name::READY,
         status: ConditionStatus::Unknown,
@@ -368,11 +372,11 @@ fn never_posted(node: &Object) -> NodeCondition {
     }
 }
 
-/// The node with its watched conditions Unknown (NL-13).
+/// Returns a copy of the node with the [`MONITORED_CONDITIONS`] set to `Unknown` (NL-13).
 fn with_unknown(node: &Object, now: Time) -> Object {
     let facts = taints::facts_of(node).cloned().unwrap_or_default();
     let mut conditions: Vec<NodeCondition> = facts.conditions.to_vec();
-    for kind in WATCHED {
+    for kind in MONITORED_CONDITIONS {
         match conditions.iter_mut().find(|condition| condition.kind == kind) {
             None => conditions.push(NodeCondition {
                 kind,
@@ -410,7 +414,7 @@ fn seen_lease(stores: &dyn NodeStores, node: Name) -> Option<SeenLease> {
     })
 }
 
-/// A time that is missing is never before, and nothing is before it (NL-11).
+/// Returns `false` if either time is missing (NL-11).
 fn is_before(left: Option<Time>, right: Option<Time>) -> bool {
     matches!((left, right), (Some(left), Some(right)) if left < right)
 }

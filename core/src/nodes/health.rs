@@ -1,23 +1,23 @@
 use crate::object::{NodeCondition, Time};
 
-/// What the controller remembers of a node's signs of life (ST-1).
+/// What the node lifecycle controller last observed of a node (upstream: `nodeHealthData`, ST-1).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Health {
-    /// When it last saw a sign of life, by its own clock.
+    /// When the controller last observed a heartbeat, by its own clock (upstream: `probeTimestamp`).
     pub probe: Time,
-    /// When it last saw Ready change; nothing reads it.
+    /// When the controller last observed a Ready transition (upstream: `readyTransitionTimestamp`). No
+    /// decision uses it.
     pub ready_transition: Time,
-    /// Ready of the status that it saw last.
+    /// The Ready condition in the last observed status.
     pub ready: Option<NodeCondition>,
-    /// The lease that it took last.
+    /// The last Lease that counted as a heartbeat.
     pub lease: Option<SeenLease>,
 }
 
-/// What is remembered of a lease.
+/// The fields of an observed Lease that the controller uses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SeenLease {
-    /// Its version.
     pub resource_version: u64,
-    /// Its renewTime.
+    /// `spec.renewTime`.
     pub renew_time: Option<Time>,
 }

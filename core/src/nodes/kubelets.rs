@@ -9,66 +9,65 @@ use alloc::vec::Vec;
 const SECOND: i64 = 1_000_000_000;
 const MILLISECOND: i64 = 1_000_000;
 
-/// The kubelets' heartbeats. Each renews its lease every ten seconds and posts its status
-/// every five minutes, or when it is not what the API server has. All that is due in one second comes as one step, and
-/// each node has a second of its own, as in a cluster that did not start at once. Since 1.34 the report that follows
-/// something new comes up to half of the five minutes earlier or later, once.
+/// Simulates the heartbeats of all kubelets.
+///
+/// By default, a kubelet renews its Lease every 10 seconds. It posts its status every 5 minutes, and whenever the
+/// status differs from the stored one. Each node has its own offset in whole seconds, as if the nodes had started at
+/// different times, and all heartbeats of one second form one step.
 #[derive(Clone, Debug)]
 pub struct Kubelets {
     renew_interval: Duration,
     report_interval: Duration,
-    /// A report of something new shifts the one that follows it (KL-3).
-    shifts: bool,
-    /// The nodes that are down when they first appear.
-    silent: Set<Name>,
+    /// Whether the report after a status change is shifted by up to half the interval, as it is since 1.34 (KL-3).
+    offsets_reports: bool,
+    /// The nodes that are down from the start.
+    initially_down: Set<Name>,
     nodes: SortedMap<Name, Kubelet>,
     due: SortedMap<Time, Vec<Name>>,
 }
 
-/// What came from the kubelets at one time.
+/// A summary of the heartbeats of one step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Beats {
-    /// Leases that were renewed.
+pub(super) struct HeartbeatSummary {
     pub(super) leases: u32,
-    /// Statuses that were posted.
     pub(super) statuses: u32,
-    /// A status says something new.
-    pub(super) news: bool,
+    /// Whether any posted status differed from the stored one.
+    pub(super) status_changed: bool,
 }
 
-/// One kubelet.
+/// The state of one node's kubelet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Kubelet {
-    /// The node is down: nothing comes from it, and nobody stops its pods.
+    /// Whether the node is down. Its kubelet then sends no heartbeats and terminates no pods.
     pub down: bool,
-    /// It renews its lease.
+    /// Whether the kubelet renews its Lease.
     pub renews: bool,
-    /// It posts its status.
+    /// Whether the kubelet posts its status.
     pub posts: bool,
-    /// What it reports as Ready.
+    /// The status that the kubelet reports for the Ready condition.
     pub ready: ConditionStatus,
-    /// How much its clock is behind.
+    /// How far the node's clock is behind.
     pub behind: Duration,
-    /// When it renews next.
+    /// The time of the next Lease renewal.
     pub next: Time,
-    /// When it posts its status next, at the latest.
+    /// When the next periodic status report is due.
     pub next_report: Time,
 }
 
 impl Kubelets {
-    /// No kubelets yet: each comes with its node.
+    /// Creates an empty set. [`Kubelets::observe`] adds a kubelet for each node.
     pub fn new(config: &Config) -> Self {
         Kubelets {
             renew_interval: config.nodes.renew_interval,
             report_interval: config.nodes.report_interval,
-            shifts: config.switches().has(Switch::KubeletStatusOffset),
-            silent: config.silent_nodes.clone(),
+            offsets_reports: config.switches().has(Switch::KubeletStatusOffset),
+            initially_down: config.silent_nodes.clone(),
             nodes: SortedMap::new(),
             due: SortedMap::new(),
         }
     }
 
-    /// Shows a change of a node. The kubelet of a node that is found with Ready Unknown is taken as down.
+    /// Handles a Node event. A node that is added with Ready `Unknown` is considered down.
     pub fn observe(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time) {
         let name = event.object.meta.name;
         if event.change == Change::Deleted {
@@ -83,9 +82,9 @@ impl Kubelets {
             _ => None,
         };
         let hash = cluster.names.hash_of(name).cast_signed();
-        let next = after(now, self.renew_interval, hash);
+        let next = next_periodic_time(now, self.renew_interval, hash);
         let kubelet = Kubelet {
-            down: ready == Some(ConditionStatus::Unknown) || self.silent.contains(&name),
+            down: ready == Some(ConditionStatus::Unknown) || self.initially_down.contains(&name),
             renews: true,
             posts: true,
             ready: match ready {
@@ -94,48 +93,45 @@ impl Kubelets {
             },
             behind: Duration::ZERO,
             next,
-            next_report: after(now, self.report_interval, hash.wrapping_shr(7)),
+            next_report: next_periodic_time(now, self.report_interval, hash.wrapping_shr(7)),
         };
         if self.nodes.insert(name, kubelet).is_none() {
             self.due.entry(next).or_default().push(name);
         }
     }
 
-    /// One kubelet.
     pub fn get(&self, node: Name) -> Option<&Kubelet> {
         self.nodes.get(&node)
     }
 
-    /// All kubelets.
     pub fn iter(&self) -> impl Iterator<Item = (Name, &Kubelet)> {
         self.nodes.iter().map(|(&name, kubelet)| (name, kubelet))
     }
 
-    /// Whether the node is known to be down.
     pub fn is_down(&self, node: Name) -> bool {
         self.nodes.get(&node).is_some_and(|kubelet| kubelet.down)
     }
 
-    /// When somebody is due next.
+    /// The time of the earliest pending heartbeat.
     pub fn next_due(&self) -> Option<Time> {
         self.due.first_key_value().map(|(&at, _)| at)
     }
 
-    /// When somebody is due next after `now`, whoever is due already.
+    /// The time of the first heartbeat after `now`, ignoring those that are already due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = Time(now.0.saturating_add(1));
         self.due.range_from(&from).next().map(|(&at, _)| at)
     }
 
-    /// Makes a fault, or puts it right. Returns the nodes that came up again.
+    /// Starts or ends a fault. `nodes` lists the nodes of a zone. Returns the nodes that came back up.
     pub fn fault(&mut self, fault: NodeFault, nodes: impl Fn(ZoneKey) -> Vec<Name>) -> Vec<Name> {
-        let mut came_up = Vec::new();
+        let mut recovered = Vec::new();
         let mut set = |node: Name, change: &mut dyn FnMut(&mut Kubelet)| {
             if let Some(kubelet) = self.nodes.get_mut(&node) {
                 let was_down = kubelet.down;
                 change(kubelet);
                 if was_down && !kubelet.down {
-                    came_up.push(node);
+                    recovered.push(node);
                 }
             }
         };
@@ -152,36 +148,36 @@ impl Kubelets {
             NodeFault::Ready { node, ready } => set(node, &mut |kubelet| kubelet.ready = ready),
             NodeFault::Cache { .. } | NodeFault::Refuse(_) => {}
         }
-        came_up
+        recovered
     }
 
-    /// Those who are due, the earliest first.
+    /// The nodes whose heartbeats are due, earliest first.
     pub fn due_at(&self, now: Time) -> impl Iterator<Item = Name> {
         let due = self.due.iter().take_while(move |(at, _)| **at <= now);
         due.flat_map(|(_, names)| names.iter().copied())
     }
 
-    /// Takes who is due out of the calendar: the one that is named, or else so many at most.
-    fn take_due(&mut self, now: Time, only: Option<Name>, most: usize) -> Vec<Name> {
+    /// Removes and returns the due nodes: `only` that node if it is given, or else up to `limit` nodes.
+    fn take_due(&mut self, now: Time, only: Option<Name>, limit: usize) -> Vec<Name> {
         let mut taken = Vec::new();
         if let Some(name) = only {
             let found = self.due.iter().take_while(|(at, _)| **at <= now);
             let mut found =
-                found.filter_map(|(&at, names)| Some((at, names.iter().position(|&one| one == name)?)));
-            if let Some((at, place)) = found.next()
+                found.filter_map(|(&at, names)| Some((at, names.iter().position(|&other| other == name)?)));
+            if let Some((at, index)) = found.next()
                 && let Some(names) = self.due.get_mut(&at)
             {
-                taken.push(names.remove(place));
+                taken.push(names.remove(index));
                 if names.is_empty() {
                     self.due.remove(&at);
                 }
             }
             return taken;
         }
-        while taken.len() < most
+        while taken.len() < limit
             && let Some((at, mut names)) = self.due.pop_first_if(|due| *due <= now)
         {
-            let rest = names.split_off(names.len().min(most - taken.len()));
+            let rest = names.split_off(names.len().min(limit - taken.len()));
             taken.append(&mut names);
             if !rest.is_empty() {
                 self.due.insert(at, rest);
@@ -190,18 +186,18 @@ impl Kubelets {
         taken
     }
 
-    /// Lets those act who are due at `now`: the one that is named, or else so many at most.
-    pub(super) fn beat(
+    /// Sends the heartbeats that are due: `only` that node's if it is given, or else those of up to `limit` nodes.
+    pub(super) fn send_heartbeats(
         &mut self,
-        (only, most): (Option<Name>, usize),
+        (only, limit): (Option<Name>, usize),
         api: &mut ApiServer,
         cluster: &mut Cluster,
         (node_kind, lease_kind): (KindId, KindId),
         now: Time,
         fx: &mut Effects,
-    ) -> Beats {
-        let mut beats = Beats::default();
-        for name in self.take_due(now, only, most) {
+    ) -> HeartbeatSummary {
+        let mut summary = HeartbeatSummary::default();
+        for name in self.take_due(now, only, limit) {
             let Some(kubelet) = self.nodes.get_mut(&name) else {
                 continue;
             };
@@ -214,56 +210,55 @@ impl Kubelets {
             };
             let at = Time(now.0.saturating_sub(kubelet.behind.0));
             if let Some(node) = api.get(&key).cloned().filter(|_| !kubelet.down) {
-                let mut untold = Effects::off();
+                let mut discarded = Effects::off();
                 if kubelet.renews {
-                    let mut beat = Heartbeat {
+                    let mut heartbeat = Heartbeat {
                         cluster: &mut *cluster,
                         now,
                         at,
-                        fx: &mut untold,
+                        fx: &mut discarded,
                     };
-                    api.renew_lease(&mut beat, lease_kind, &node);
-                    beats.leases += 1;
+                    api.renew_lease(&mut heartbeat, lease_kind, &node);
+                    summary.leases += 1;
                 }
-                let differs = ready_of(&node) != Some(kubelet.ready);
-                if kubelet.posts && (differs || kubelet.next_report <= now) {
-                    // Only a status that says something new is told.
-                    let mut beat = Heartbeat {
+                let status_changed = ready_of(&node) != Some(kubelet.ready);
+                if kubelet.posts && (status_changed || kubelet.next_report <= now) {
+                    // Only a changed status is reported as an effect.
+                    let mut heartbeat = Heartbeat {
                         cluster: &mut *cluster,
                         now,
                         at,
-                        fx: if differs { &mut *fx } else { &mut untold },
+                        fx: if status_changed { &mut *fx } else { &mut discarded },
                     };
-                    api.post_status(&mut beat, &node, kubelet.ready);
-                    beats.statuses += 1;
-                    beats.news |= differs;
+                    api.post_status(&mut heartbeat, &node, kubelet.ready);
+                    summary.statuses += 1;
+                    summary.status_changed |= status_changed;
                     kubelet.next_report = now + self.report_interval;
-                    if differs && self.shifts {
+                    if status_changed && self.offsets_reports {
                         let seed = cluster.names.hash_of(name).wrapping_add(now.0.cast_unsigned());
-                        kubelet.next_report = kubelet.next_report + shift(self.report_interval, seed);
+                        kubelet.next_report = kubelet.next_report + report_offset(self.report_interval, seed);
                     }
                 }
             }
             self.due.entry(next).or_default().push(name);
         }
-        beats
+        summary
     }
 
-    /// Adds the kubelets to a digest.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        // The map is in the order of interning, which need not be the same everywhere.
+        // The map is ordered by interned id, which can differ between equal states, so use an order-independent sum.
         let mut sum: u128 = 0;
         for (&name, kubelet) in &self.nodes {
-            let mut own = Digester::default();
-            own.name(&cluster.names, name);
-            own.number(
+            let mut entry = Digester::default();
+            entry.name(&cluster.names, name);
+            entry.number(
                 u64::from(kubelet.down) | u64::from(kubelet.renews) << 1 | u64::from(kubelet.posts) << 2,
             );
-            own.number(kubelet.ready as u64);
-            own.signed(kubelet.behind.0);
-            own.signed(kubelet.next.0);
-            own.signed(kubelet.next_report.0);
-            sum = sum.wrapping_add(own.finish());
+            entry.number(kubelet.ready as u64);
+            entry.signed(kubelet.behind.0);
+            entry.signed(kubelet.next.0);
+            entry.signed(kubelet.next_report.0);
+            sum = sum.wrapping_add(entry.finish());
         }
         digester.number(sum as u64);
         digester.number((sum >> 64) as u64);
@@ -277,16 +272,16 @@ fn ready_of(node: &Object) -> Option<ConditionStatus> {
     }
 }
 
-/// By how much the report after a new one is earlier or later: up to half of the interval, in whole milliseconds, drawn
-/// anew for every node and time (KL-3).
-fn shift(interval: Duration, seed: u64) -> Duration {
+/// A pseudo-random offset for the report after a status change: up to half of `interval` in either direction, in whole
+/// milliseconds (KL-3).
+fn report_offset(interval: Duration, seed: u64) -> Duration {
     let half_ms = interval.0 / (2 * MILLISECOND);
-    let drawn = Random::new(seed).next_u64() % (half_ms.unsigned_abs() * 2 + 1);
-    Duration((drawn.cast_signed() - half_ms) * MILLISECOND)
+    let random = Random::new(seed).next_u64() % (half_ms.unsigned_abs() * 2 + 1);
+    Duration((random.cast_signed() - half_ms) * MILLISECOND)
 }
 
-/// The first time after `now` in the second that `hash` picks of every `interval`.
-fn after(now: Time, interval: Duration, hash: i64) -> Time {
+/// The first time after `now` on a schedule that repeats every `interval`, at a whole-second offset chosen by `hash`.
+fn next_periodic_time(now: Time, interval: Duration, hash: i64) -> Time {
     let seconds = (interval.0 / SECOND).max(1);
     let phase = hash.rem_euclid(seconds) * SECOND;
     let interval = interval.0.max(SECOND);

@@ -2,24 +2,23 @@ use crate::model::Digester;
 use crate::object::{Duration, Time};
 use crate::queue::TokenBucket;
 
-/// What paces the evictions of one zone (RQ-5). Rates are 32-bit floats as the flags are.
+/// The rate limiter of a zone's taint queue (RQ-5). Rates are `f32`, like upstream's flags.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Limiter {
-    /// A bucket of one token.
+    /// A token bucket with a burst of 1.
     Bucket {
         /// Tokens per second.
         qps: f32,
-        /// The bucket.
         bucket: TokenBucket,
     },
-    /// Never lets anything through.
+    /// Rejects every request.
     Never,
-    /// Lets everything through, as the real queue's own tests do.
+    /// Accepts every request. Upstream's tests of the queue use such a limiter.
     Always,
 }
 
 impl Limiter {
-    /// A full bucket of one token, whatever the rate: at a rate of 0 it never fills again (RQ-6).
+    /// Creates a bucket that holds one token. At a rate of 0 it still starts full, but never refills (RQ-6).
     pub fn bucket(qps: f32) -> Self {
         Limiter::Bucket {
             qps,
@@ -27,7 +26,8 @@ impl Limiter {
         }
     }
 
-    /// The rate as `QPS()` reads it: 1 for the two that are no buckets, which is what RQ-6 stumbles over.
+    /// The rate that upstream's `QPS()` returns. It is 1 for `Never` and `Always`, so a swap from either of them to a
+    /// rate of 1 has no effect (RQ-6).
     pub fn qps(&self) -> f32 {
         match self {
             Limiter::Bucket { qps, .. } => *qps,
@@ -35,7 +35,7 @@ impl Limiter {
         }
     }
 
-    /// TryAccept: takes a token if there is one.
+    /// Takes a token if one is available (upstream: `TryAccept`).
     pub fn try_accept(&mut self, now: Time) -> bool {
         match self {
             Limiter::Bucket { bucket, .. } => bucket.try_take(now),
@@ -44,7 +44,7 @@ impl Limiter {
         }
     }
 
-    /// How long after `now` there is a token; `None` for never.
+    /// The time from `now` until a token is available, or `None` if none ever will be.
     pub fn next_token(&self, now: Time) -> Option<Duration> {
         match self {
             Limiter::Bucket { bucket, .. } => bucket.next_token(now),
@@ -53,7 +53,7 @@ impl Limiter {
         }
     }
 
-    /// How full it is at `now`, between 0 and 1, for views; `None` where there is no bucket.
+    /// The fill level of the bucket at `now`, from 0 to 1. Returns `None` for `Never` and `Always`.
     pub fn level(&self, now: Time) -> Option<f64> {
         match self {
             Limiter::Bucket { bucket, .. } => Some(bucket.tokens(now)),
@@ -61,7 +61,6 @@ impl Limiter {
         }
     }
 
-    /// Adds the limiter to a digest.
     pub fn digest(&self, digester: &mut Digester) {
         digester.number(u64::from(self.qps().to_bits()));
         match self {

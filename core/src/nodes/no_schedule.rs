@@ -1,17 +1,19 @@
+//! Reconciles a node's NoSchedule taints with its conditions, and its beta labels with the stable ones.
+
 use super::{NodeContext, taints};
 use crate::model::{Patch, PatchForm, Verb};
 use crate::object::{ConditionStatus, Name, NodeFacts, Taint};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// The labels that follow others: the old name of each (NL-19).
-const LABELS: [(Name, Name); 2] = [
+/// Each stable label, with the beta label that its value is copied to (NL-19).
+const MIRRORED_LABELS: [(Name, Name); 2] = [
     (Name::OS_LABEL, Name::BETA_OS_LABEL),
     (Name::ARCH_LABEL, Name::BETA_ARCH_LABEL),
 ];
 
-/// The taint that a condition asks for (NT-1).
-fn wanted_by(kind: Name, status: ConditionStatus) -> Option<Name> {
+/// The key of the NoSchedule taint for a node condition (NT-1).
+fn taint_for_condition(kind: Name, status: ConditionStatus) -> Option<Name> {
     match (kind, status) {
         (Name::READY, ConditionStatus::False) => Some(Name::TAINT_NOT_READY),
         (Name::READY, ConditionStatus::Unknown) => Some(Name::TAINT_UNREACHABLE),
@@ -37,18 +39,18 @@ fn is_managed(taint: &Taint) -> bool {
         )
 }
 
-fn wanted(facts: &NodeFacts) -> Vec<Name> {
+fn desired(facts: &NodeFacts) -> Vec<Name> {
     let conditions = facts.conditions.iter();
-    let mut wanted: Vec<Name> = conditions
-        .filter_map(|condition| wanted_by(condition.kind, condition.status))
+    let mut desired: Vec<Name> = conditions
+        .filter_map(|condition| taint_for_condition(condition.kind, condition.status))
         .collect();
     if facts.unschedulable {
-        wanted.push(Name::TAINT_UNSCHEDULABLE);
+        desired.push(Name::TAINT_UNSCHEDULABLE);
     }
-    wanted
+    desired
 }
 
-/// doNoScheduleTaintingPass (NT-1). Says whether all went well.
+/// Upstream: `doNoScheduleTaintingPass` (NT-1). Returns `false` on an error.
 pub(super) fn reconcile_taints(cx: &mut NodeContext<'_>, name: Name) -> bool {
     if cx.stores.node_read_fails(name) {
         return false;
@@ -59,21 +61,21 @@ pub(super) fn reconcile_taints(cx: &mut NodeContext<'_>, name: Name) -> bool {
     let Some(facts) = taints::facts_of(&node) else {
         return true;
     };
-    let wanted = wanted(facts);
+    let desired = desired(facts);
     let managed = || facts.taints.iter().filter(|taint| is_managed(taint));
-    let add: Vec<Name> = wanted
+    let add: Vec<Name> = desired
         .iter()
         .copied()
         .filter(|&key| managed().all(|taint| taint.key != key))
         .collect();
-    let drop: Vec<Name> = managed()
+    let remove: Vec<Name> = managed()
         .map(|taint| taint.key)
-        .filter(|key| !wanted.contains(key))
+        .filter(|key| !desired.contains(key))
         .collect();
-    add.is_empty() && drop.is_empty() || taints::swap(cx, &node, &add, &drop, Name::NO_SCHEDULE)
+    add.is_empty() && remove.is_empty() || taints::swap(cx, &node, &add, &remove, Name::NO_SCHEDULE)
 }
 
-/// reconcileNodeLabels (NL-19). Says whether all went well.
+/// Upstream: `reconcileNodeLabels` (NL-19). Returns `false` on an error.
 pub(super) fn reconcile_labels(cx: &mut NodeContext<'_>, name: Name) -> bool {
     if cx.stores.node_read_fails(name) {
         return false;
@@ -85,7 +87,7 @@ pub(super) fn reconcile_labels(cx: &mut NodeContext<'_>, name: Name) -> bool {
         let mut labels = node.meta.labels.iter();
         labels.find(|&&(label, _)| label == key).map(|&(_, value)| value)
     };
-    let updates: Vec<(Name, Option<Name>)> = LABELS
+    let updates: Vec<(Name, Option<Name>)> = MIRRORED_LABELS
         .into_iter()
         .filter_map(|(from, to)| Some((to, label(from)?)))
         .filter(|&(to, value)| label(to) != Some(value))

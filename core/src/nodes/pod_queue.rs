@@ -5,12 +5,12 @@ use crate::object::{ConditionStatus, Names, Time};
 use crate::queue::{QueueConfig, WorkQueue};
 use alloc::vec::Vec;
 
-/// The queue of pods that were bound to a node (NL-18). It never forgets how often a pod failed.
+/// The queue of pods that were bound to a node (NL-18). As upstream, it never resets a pod's failure count.
 #[derive(Clone, Debug)]
 pub(super) struct PodQueue {
     queue: WorkQueue<usize>,
     pods: Vec<PodId>,
-    numbers: Map<PodId, usize>,
+    indexes: Map<PodId, usize>,
 }
 
 impl Default for PodQueue {
@@ -18,47 +18,47 @@ impl Default for PodQueue {
         PodQueue {
             queue: WorkQueue::new(QueueConfig::CONTROLLER),
             pods: Vec::new(),
-            numbers: Map::default(),
+            indexes: Map::default(),
         }
     }
 }
 
 impl PodQueue {
     pub(super) fn add(&mut self, pod: PodId) {
-        let number = self.number(pod);
-        self.queue.add(number);
+        let index = self.index(pod);
+        self.queue.add(index);
     }
 
-    fn number(&mut self, pod: PodId) -> usize {
+    fn index(&mut self, pod: PodId) -> usize {
         let next = self.pods.len();
-        let number = *self.numbers.entry(pod).or_insert(next);
-        if number == next {
+        let index = *self.indexes.entry(pod).or_insert(next);
+        if index == next {
             self.pods.push(pod);
         }
-        number
+        index
     }
 
     pub(super) fn digest(&self, names: &Names, digester: &mut Digester) {
-        self.queue.digest(digester, |number, digester| {
-            digester.name(names, self.pods[number].namespace);
-            digester.name(names, self.pods[number].name);
+        self.queue.digest(digester, |index, digester| {
+            digester.name(names, self.pods[index].namespace);
+            digester.name(names, self.pods[index].name);
         });
     }
 }
 
 impl NodeLifecycle {
-    /// Works on the next pod (NL-18). Returns which one it was; `None` where none waits.
+    /// Processes the next queued pod and returns it, or `None` if the queue is empty (NL-18).
     pub fn work_on_next_pod(&mut self, cx: &mut NodeContext<'_>) -> Option<PodId> {
-        let number = self.pod_queue.queue.take()?;
-        let pod = self.pod_queue.pods[number];
+        let index = self.pod_queue.queue.take()?;
+        let pod = self.pod_queue.pods[index];
         if !self.process_pod(cx, pod) {
-            self.pod_queue.queue.add_rate_limited(number, cx.now);
+            self.pod_queue.queue.add_rate_limited(index, cx.now);
         }
-        self.pod_queue.queue.done(number);
+        self.pod_queue.queue.done(index);
         Some(pod)
     }
 
-    /// Says whether the pod is done with.
+    /// Marks the pod not ready if its node is not ready (upstream: `processPod`). Returns `false` to requeue it.
     fn process_pod(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> bool {
         let Some(pod) = cx.stores.pod(id.namespace, id.name).cloned() else {
             return true;
@@ -76,45 +76,45 @@ impl NodeLifecycle {
         }
     }
 
-    /// Lets a waiting pod be the next one. Says whether it waits.
+    /// Moves `pod` to the front of the pod queue. Returns `false` if it is not queued.
     pub(super) fn prefer_pod(&mut self, pod: PodId) -> bool {
         let queue = &mut self.pod_queue;
         let mut order: Vec<usize> = queue.queue.listed().collect();
-        let found = lifecycle::bring_forward(&mut order, |&number| queue.pods[number] == pod);
+        let found = lifecycle::move_to_front(&mut order, |&index| queue.pods[index] == pod);
         found && queue.queue.reorder(&order)
     }
 
-    /// Lists the pod, wherever it waits.
+    /// Adds the pod to the queue now, without waiting for its back-off.
     pub fn requeue_pod(&mut self, pod: PodId) {
         self.pod_queue.add(pod);
     }
 
-    /// Lists the pods that have become due; to be called when the clock has moved.
+    /// Queues the pods whose back-off has ended. Call it after the clock has advanced.
     pub fn add_due_pods(&mut self, now: Time) {
         while self.pod_queue.queue.add_due(now).is_some() {}
     }
 
-    /// When the next pod that was put off becomes due.
+    /// When the next back-off of a requeued pod ends.
     pub fn next_due_pod(&self) -> Option<Time> {
         self.pod_queue.queue.next_due()
     }
 
-    /// How many pods wait.
+    /// The length of the pod queue, excluding pods in back-off.
     pub fn pods_waiting(&self) -> usize {
         self.pod_queue.queue.len()
     }
 
-    /// The pods that wait, the next one first.
+    /// The queued pods, in order.
     pub fn pod_queue(&self) -> impl Iterator<Item = PodId> {
         self.pod_queue
             .queue
             .listed()
-            .map(|number| self.pod_queue.pods[number])
+            .map(|index| self.pod_queue.pods[index])
     }
 
-    /// How often the pod failed so far; it is never forgotten.
+    /// How many times processing the pod has failed. A success does not reset the count.
     pub fn pod_failures(&self, pod: PodId) -> u32 {
-        let number = self.pod_queue.numbers.get(&pod);
-        number.map_or(0, |&number| self.pod_queue.queue.failures(number))
+        let index = self.pod_queue.indexes.get(&pod);
+        index.map_or(0, |&index| self.pod_queue.queue.failures(index))
     }
 }

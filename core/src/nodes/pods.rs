@@ -6,38 +6,39 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// MarkPodsNotReady (NL-16): all are tried; says whether all went well.
+/// Sets Ready to `False` on the pods (upstream: `MarkPodsNotReady`, NL-16). Continues after an error, and returns
+/// whether every update succeeded.
 pub(super) fn mark_not_ready(cx: &mut NodeContext<'_>, node: Name, pods: &[PodId]) -> bool {
-    let mut all_went_well = true;
+    let mut all_succeeded = true;
     for &pod in pods {
         let Some(pod) = cx.stores.pod(pod.namespace, pod.name).cloned() else {
             continue;
         };
         if node_of(&pod) == node {
-            all_went_well &= mark(cx, &pod);
+            all_succeeded &= mark_pod(cx, &pod);
         }
     }
-    all_went_well
+    all_succeeded
 }
 
-fn mark(cx: &mut NodeContext<'_>, pod: &Object) -> bool {
-    let Some(facts) = not_ready(cx, pod) else {
+fn mark_pod(cx: &mut NodeContext<'_>, pod: &Object) -> bool {
+    let Some(facts) = not_ready_facts(cx, pod) else {
         return true;
     };
     let marked = Object {
         facts: Facts::Pod(facts),
         ..pod.clone()
     };
-    let answer = cx.request(pod.key(), Verb::UpdateStatus(Box::new(marked)));
-    if taints::not_found(&answer) {
+    let response = cx.request(pod.key(), Verb::UpdateStatus(Box::new(marked)));
+    if taints::not_found(&response) {
         return true;
     }
     taints::event(cx, pod.key(), pod.meta.uid, EventReason::PodNodeNotReady);
-    answer.is_success()
+    response.is_success()
 }
 
-/// The pod's facts with Ready False, where that changes something.
-fn not_ready(cx: &NodeContext<'_>, pod: &Object) -> Option<PodFacts> {
+/// Returns the pod's facts with Ready set to `False`, or `None` if no update is needed.
+fn not_ready_facts(cx: &NodeContext<'_>, pod: &Object) -> Option<PodFacts> {
     let Facts::Pod(facts) = &pod.facts else {
         return None;
     };
@@ -54,7 +55,7 @@ fn not_ready(cx: &NodeContext<'_>, pod: &Object) -> Option<PodFacts> {
     Some(with_condition(facts, detail, new))
 }
 
-/// The facts with this condition in the place of the one of its type, or at the end.
+/// Returns the facts with `new` replacing the condition of the same type, or appended if there is none.
 pub(super) fn with_condition(facts: &PodFacts, detail: &PodDetail, new: PodCondition) -> PodFacts {
     let mut conditions: Vec<PodCondition> = detail.conditions.to_vec();
     match conditions.iter_mut().find(|condition| condition.kind == new.kind) {

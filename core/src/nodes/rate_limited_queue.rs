@@ -4,72 +4,72 @@ use crate::model::Digester;
 use crate::object::{Duration, Name, Names, Time};
 use alloc::vec::Vec;
 
-/// One entry of a zone's queue (RQ-1).
+/// An entry of a zone's taint queue (upstream: `TimedValue`, RQ-1).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct QueueEntry {
-    /// The node.
+    /// The name of the node.
     pub value: Name,
-    /// When it was added.
     pub added_at: Time,
-    /// Before when it is not processed.
+    /// The earliest time at which the entry may be processed.
     pub process_at: Time,
 }
 
-/// A heap of entries by `process_at`, beside a set of all values that may not be added again (RQ-2). A value that was
-/// processed leaves the heap and stays in the set. Entries of the same time stand as in Go's `container/heap`.
+/// A min-heap of entries by `process_at`, and a set of values that cannot be added again (RQ-2).
+///
+/// A processed value leaves the heap but stays in the set. Ties are ordered as in Go's `container/heap`. The methods
+/// mirror those of upstream's `UniqueQueue`.
 #[derive(Clone, Debug, Default)]
 pub struct UniqueQueue {
     heap: Vec<QueueEntry>,
-    /// The set, with the place in the heap of what is there.
-    places: Map<Name, Option<u32>>,
+    /// The set. Each value maps to its index in the heap, if it is there.
+    heap_indexes: Map<Name, Option<u32>>,
 }
 
 impl UniqueQueue {
-    /// Add: nothing happens to a value that is in the set.
+    /// Adds the entry. Returns `false` and does nothing if its value is already in the set.
     pub fn add(&mut self, entry: QueueEntry) -> bool {
-        if self.places.contains_key(&entry.value) {
+        if self.heap_indexes.contains_key(&entry.value) {
             return false;
         }
         self.push(entry);
         true
     }
 
-    /// Replace: changes the entry of a value that is in the heap.
+    /// Replaces the entry with the same value. Returns `false` if the value is not in the heap.
     pub fn replace(&mut self, entry: QueueEntry) -> bool {
-        let found = self.take_out(entry.value);
+        let found = self.remove_from_heap(entry.value);
         if found {
             self.push(entry);
         }
         found
     }
 
-    /// RemoveFromQueue: the value leaves the heap and stays in the set.
+    /// Removes the value from the heap, but not from the set. Returns whether it was in the heap.
     pub fn remove_from_queue(&mut self, value: Name) -> bool {
-        self.take_out(value)
+        self.remove_from_heap(value)
     }
 
-    /// Remove: the value leaves both. Says whether it was in the set.
+    /// Removes the value from the heap and the set. Returns whether it was in the set.
     pub fn remove(&mut self, value: Name) -> bool {
-        self.take_out(value);
-        self.places.remove(&value).is_some()
+        self.remove_from_heap(value);
+        self.heap_indexes.remove(&value).is_some()
     }
 
-    /// Get: takes the head out of both.
+    /// Removes the earliest entry from the heap and the set, and returns it.
     pub fn get(&mut self) -> Option<QueueEntry> {
         let head = self.head()?;
         self.remove(head.value);
         Some(head)
     }
 
-    /// Head.
+    /// Returns the earliest entry without removing it.
     pub fn head(&self) -> Option<QueueEntry> {
         self.heap.first().copied()
     }
 
-    /// Clear.
     pub fn clear(&mut self) {
         self.heap.clear();
-        self.places.clear();
+        self.heap_indexes.clear();
     }
 
     /// The entries in the order of the heap's array.
@@ -77,7 +77,7 @@ impl UniqueQueue {
         &self.heap
     }
 
-    /// The entries in the order in which they would be taken out, if none came or went meanwhile.
+    /// The entries in the order in which [`UniqueQueue::get`] would return them.
     pub fn in_order(&self) -> Vec<QueueEntry> {
         let mut rest = self.clone();
         core::iter::from_fn(|| rest.get()).collect()
@@ -85,41 +85,41 @@ impl UniqueQueue {
 
     /// Whether the value is in the set.
     pub fn contains(&self, value: Name) -> bool {
-        self.places.contains_key(&value)
+        self.heap_indexes.contains_key(&value)
     }
 
-    /// The values that are in the set alone, in no particular order.
+    /// The values that are in the set but not in the heap, in no particular order.
     pub fn set_only(&self) -> impl Iterator<Item = Name> {
-        let alone = self.places.iter().filter(|(_, place)| place.is_none());
-        alone.map(|(&value, _)| value)
+        let processed = self.heap_indexes.iter().filter(|(_, index)| index.is_none());
+        processed.map(|(&value, _)| value)
     }
 
     fn push(&mut self, entry: QueueEntry) {
-        let place = self.heap.len();
+        let index = self.heap.len();
         self.heap.push(entry);
-        self.note(place);
-        self.up(place);
+        self.record_index(index);
+        self.sift_up(index);
     }
 
-    /// heap.Remove: the last entry takes the place, and sinks or else rises from there.
-    fn take_out(&mut self, value: Name) -> bool {
-        let Some(&Some(place)) = self.places.get(&value) else {
+    /// Go's `heap.Remove`: moves the last entry into the gap, then sifts it down or up.
+    fn remove_from_heap(&mut self, value: Name) -> bool {
+        let Some(&Some(index)) = self.heap_indexes.get(&value) else {
             return false;
         };
-        let (place, last) = (place as usize, self.heap.len() - 1);
-        if place != last {
-            self.heap.swap(place, last);
-            self.note(place);
+        let (index, last) = (index as usize, self.heap.len() - 1);
+        if index != last {
+            self.heap.swap(index, last);
+            self.record_index(index);
         }
         self.heap.pop();
-        self.places.insert(value, None);
-        if place != last && !self.down(place) {
-            self.up(place);
+        self.heap_indexes.insert(value, None);
+        if index != last && !self.sift_down(index) {
+            self.sift_up(index);
         }
         true
     }
 
-    fn up(&mut self, mut child: usize) {
+    fn sift_up(&mut self, mut child: usize) {
         while child > 0 {
             let parent = (child - 1) / 2;
             if self.heap[child].process_at >= self.heap[parent].process_at {
@@ -130,7 +130,7 @@ impl UniqueQueue {
         }
     }
 
-    fn down(&mut self, from: usize) -> bool {
+    fn sift_down(&mut self, from: usize) -> bool {
         let mut parent = from;
         loop {
             let mut child = 2 * parent + 1;
@@ -152,13 +152,14 @@ impl UniqueQueue {
 
     fn swap(&mut self, left: usize, right: usize) {
         self.heap.swap(left, right);
-        self.note(left);
-        self.note(right);
+        self.record_index(left);
+        self.record_index(right);
     }
 
-    fn note(&mut self, place: usize) {
-        let number = u32::try_from(place).expect("fewer entries than four billion");
-        self.places.insert(self.heap[place].value, Some(number));
+    fn record_index(&mut self, index: usize) {
+        let stored_index = u32::try_from(index).expect("the heap has fewer than 2^32 entries");
+        self.heap_indexes
+            .insert(self.heap[index].value, Some(stored_index));
     }
 
     fn digest(&self, names: &Names, digester: &mut Digester) {
@@ -167,34 +168,33 @@ impl UniqueQueue {
             digester.name(names, entry.value);
             digester.signed(entry.process_at.0);
         }
-        // The set has no order.
-        let alone = self.set_only().map(|value| names.hash_of(value));
-        digester.number(alone.fold(0, u64::wrapping_add));
+        // The set is unordered, so use an order-independent sum.
+        let processed = self.set_only().map(|value| names.hash_of(value));
+        digester.number(processed.fold(0, u64::wrapping_add));
     }
 }
 
-/// A zone's queue of nodes to taint, with the limiter that paces it (RQ-3, RQ-4).
+/// A zone's rate-limited queue of nodes to taint (upstream: `RateLimitedTimedQueue`, RQ-3, RQ-4).
 #[derive(Clone, Debug)]
 pub struct RateLimitedQueue {
     queue: UniqueQueue,
     limiter: Limiter,
 }
 
-/// What a turn of Try comes to.
+/// The outcome of [`RateLimitedQueue::try_next`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Turn {
-    /// The heap is empty: no token was asked for.
+pub enum TryOutcome {
+    /// The queue is empty. No token was taken.
     Empty,
-    /// There is no token.
+    /// The limiter has no token.
     NoToken,
-    /// The head is not due; the token is spent all the same (RQ-4 b).
+    /// The first entry is not due yet. A token was spent anyway (RQ-4 b).
     NotDue,
-    /// The head is to be worked on; [`RateLimitedQueue::succeeded`] or [`RateLimitedQueue::failed`] comes next.
+    /// Process this entry, then call [`RateLimitedQueue::succeeded`] or [`RateLimitedQueue::failed`].
     Due(QueueEntry),
 }
 
 impl RateLimitedQueue {
-    /// An empty queue.
     pub fn new(limiter: Limiter) -> Self {
         RateLimitedQueue {
             queue: UniqueQueue::default(),
@@ -202,7 +202,7 @@ impl RateLimitedQueue {
         }
     }
 
-    /// Add: to be processed from now on (RQ-3).
+    /// Adds a value that is due immediately (RQ-3). Returns `false` if it is queued or was already processed.
     pub fn add(&mut self, value: Name, now: Time) -> bool {
         self.queue.add(QueueEntry {
             value,
@@ -211,37 +211,36 @@ impl RateLimitedQueue {
         })
     }
 
-    /// Remove.
+    /// Removes the value, so that it can be added again. Returns whether it was queued or already processed.
     pub fn remove(&mut self, value: Name) -> bool {
         self.queue.remove(value)
     }
 
-    /// Clear.
+    /// Removes all values, including processed ones.
     pub fn clear(&mut self) {
         self.queue.clear();
     }
 
-    /// One turn of Try's loop (RQ-4 a, b).
-    pub fn turn(&mut self, now: Time) -> Turn {
+    /// Runs one iteration of the loop in upstream's `Try`, up to the call of its action (RQ-4 a, b).
+    pub fn try_next(&mut self, now: Time) -> TryOutcome {
         let Some(head) = self.queue.head() else {
-            return Turn::Empty;
+            return TryOutcome::Empty;
         };
         if !self.limiter.try_accept(now) {
-            return Turn::NoToken;
+            return TryOutcome::NoToken;
         }
         if now < head.process_at {
-            return Turn::NotDue;
+            return TryOutcome::NotDue;
         }
-        Turn::Due(head)
+        TryOutcome::Due(head)
     }
 
-    /// The action of a turn succeeded.
+    /// Marks the entry as processed. Its value cannot be added again until it is removed.
     pub fn succeeded(&mut self, entry: QueueEntry) {
         self.queue.remove_from_queue(entry.value);
     }
 
-    /// The action of a turn that began at `now` failed: it is due again a nanosecond after `wait`, unless it was
-    /// removed meanwhile (RQ-4 c).
+    /// Reschedules the entry for 1 ns after `now + wait`, unless it has been removed (RQ-4 c).
     pub fn failed(&mut self, entry: QueueEntry, wait: Duration, now: Time) {
         self.queue.replace(QueueEntry {
             process_at: now + Duration(wait.0.saturating_add(1)),
@@ -249,8 +248,8 @@ impl RateLimitedQueue {
         });
     }
 
-    /// SwapLimiter: a limiter that reads the same rate stays, a new one is drained if the old one has no token (RQ-6).
-    /// Says whether it was swapped.
+    /// Replaces the limiter unless it already has this rate, and returns whether it did (upstream: `SwapLimiter`,
+    /// RQ-6). The new bucket starts empty if the old limiter has no token.
     pub fn swap_limiter(&mut self, qps: f32, now: Time) -> bool {
         if self.limiter.qps() == qps {
             return false;
@@ -267,17 +266,14 @@ impl RateLimitedQueue {
         true
     }
 
-    /// The limiter.
     pub fn limiter(&self) -> &Limiter {
         &self.limiter
     }
 
-    /// What is queued.
     pub fn queue(&self) -> &UniqueQueue {
         &self.queue
     }
 
-    /// Adds the queue to a digest.
     pub fn digest(&self, names: &Names, digester: &mut Digester) {
         self.queue.digest(names, digester);
         self.limiter.digest(digester);

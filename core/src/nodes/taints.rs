@@ -1,76 +1,85 @@
+//! Helpers that read and patch the taints of a node, and record Events.
+
 use super::NodeContext;
 use crate::model::{Effect, EventReason, EventRecord, Identity, Patch, PatchForm, Response, Verb};
 use crate::object::{Facts, List, Name, NodeFacts, Object, ObjectKey, Reason, Taint, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// How often a taint is written when the writes conflict (K-13); the waits in between are jitter and not modelled.
+/// The number of attempts to patch taints when writes conflict (K-13). The jittered waits between them are
+/// not modelled.
 const CONFLICT_TRIES: u32 = 5;
 
-/// SwapNodeControllerTaint (NT-3): adds, then removes, each with a write of its own. True only if both succeed.
+/// Adds and then removes taints, in separate writes (upstream: `SwapNodeControllerTaint`, NT-3). Returns whether both
+/// succeeded.
 pub(super) fn swap(
     cx: &mut NodeContext<'_>,
     node: &Object,
     add: &[Name],
-    drop: &[Name],
+    to_remove: &[Name],
     effect: Name,
 ) -> bool {
     let now = cx.now;
-    let stamp = |&key: &Name| Taint {
+    let new_taint = |&key: &Name| Taint {
         key,
         value: Name::EMPTY,
         effect,
         time_added: Some(now),
     };
-    let add: Vec<Taint> = add.iter().map(stamp).collect();
-    let drop: Vec<(Name, Name)> = drop.iter().map(|&key| (key, effect)).collect();
-    add_or_update(cx, node.meta.name, &add) && remove(cx, node, &drop)
+    let add: Vec<Taint> = add.iter().map(new_taint).collect();
+    let to_remove: Vec<(Name, Name)> = to_remove.iter().map(|&key| (key, effect)).collect();
+    add_or_update(cx, node.meta.name, &add) && remove(cx, node, &to_remove)
 }
 
-/// AddOrUpdateTaintOnNode: an existing taint takes the new time in its place; only one that is the same to the
-/// nanosecond needs no write.
+/// Upstream: `AddOrUpdateTaintOnNode`. An existing taint is updated in place with the new `timeAdded`. The write is
+/// skipped only if the times are equal to the nanosecond.
 fn add_or_update(cx: &mut NodeContext<'_>, node: Name, taints: &[Taint]) -> bool {
     if taints.is_empty() {
         return true;
     }
-    write(cx, node, |stored| {
+    patch_taints(cx, node, |stored| {
         let mut new: Vec<Taint> = stored.to_vec();
-        let mut changes = false;
+        let mut changed = false;
         for taint in taints {
             match new.iter_mut().find(|other| other.is(taint.key, taint.effect)) {
                 Some(same) if same == taint => {}
                 Some(other) => {
                     *other = *taint;
-                    changes = true;
+                    changed = true;
                 }
                 None => {
                     new.push(*taint);
-                    changes = true;
+                    changed = true;
                 }
             }
         }
-        changes.then_some(new)
+        changed.then_some(new)
     })
 }
 
-/// RemoveTaintOffNode: nothing is asked where the caller's copy of the node shows none of the taints.
+/// Upstream: `RemoveTaintOffNode`. Sends no request if the caller's copy of the node has none of the taints.
 pub(super) fn remove(cx: &mut NodeContext<'_>, node: &Object, taints: &[(Name, Name)]) -> bool {
-    let shown = taints_of(node);
+    let current = taints_of(node);
     if !taints
         .iter()
-        .any(|&(key, effect)| shown.iter().any(|taint| taint.is(key, effect)))
+        .any(|&(key, effect)| current.iter().any(|taint| taint.is(key, effect)))
     {
         return true;
     }
-    write(cx, node.meta.name, |stored| {
-        let goes = |taint: &Taint| taints.iter().any(|&(key, effect)| taint.is(key, effect));
-        let kept: Vec<Taint> = stored.iter().copied().filter(|taint| !goes(taint)).collect();
+    patch_taints(cx, node.meta.name, |stored| {
+        let is_removed = |taint: &Taint| taints.iter().any(|&(key, effect)| taint.is(key, effect));
+        let kept: Vec<Taint> = stored
+            .iter()
+            .copied()
+            .filter(|taint| !is_removed(taint))
+            .collect();
         (kept.len() < stored.len()).then_some(kept)
     })
 }
 
-/// Reads the node, from the cache first and live after a conflict, and patches its taints.
-fn write(cx: &mut NodeContext<'_>, node: Name, new: impl Fn(&[Taint]) -> Option<Vec<Taint>>) -> bool {
+/// Reads the node and patches its taints to the result of `new`, unless that is `None`. The first read may be served
+/// from the API server's cache; reads after a conflict are not.
+fn patch_taints(cx: &mut NodeContext<'_>, node: Name, new: impl Fn(&[Taint]) -> Option<Vec<Taint>>) -> bool {
     let key = cx.node_key(node);
     for attempt in 0..CONFLICT_TRIES {
         let read = cx.send(key, Verb::Get, attempt == 0);
@@ -83,7 +92,7 @@ fn write(cx: &mut NodeContext<'_>, node: Name, new: impl Fn(&[Taint]) -> Option<
         for taint in &mut taints {
             taint.time_added = taint.time_added.map(Time::as_stored);
         }
-        // A time that differs within the second leaves nothing to patch but the version.
+        // Times are stored in whole seconds. If that makes the taints equal, the patch has only the resourceVersion.
         let changed = taints != taints_of(&stored);
         let patch = Patch {
             form: PatchForm::Strategic,
@@ -91,9 +100,9 @@ fn write(cx: &mut NodeContext<'_>, node: Name, new: impl Fn(&[Taint]) -> Option<
             taints: changed.then(|| List::from(taints)),
             ..Patch::default()
         };
-        let answer = cx.request(key, Verb::Patch(Box::new(patch)));
-        if answer.reason() != Some(Reason::Conflict) {
-            return answer.is_success();
+        let response = cx.request(key, Verb::Patch(Box::new(patch)));
+        if response.reason() != Some(Reason::Conflict) {
+            return response.is_success();
         }
     }
     false
@@ -128,7 +137,6 @@ pub(super) fn event(cx: &mut NodeContext<'_>, about: ObjectKey, uid: Name, reaso
         .push(|| Effect::EventRecorded(EventRecord { regarding, reason }));
 }
 
-/// Whether the object is simply not there.
-pub(super) fn not_found(answer: &Response) -> bool {
-    answer.reason() == Some(Reason::NotFound)
+pub(super) fn not_found(response: &Response) -> bool {
+    response.reason() == Some(Reason::NotFound)
 }

@@ -5,64 +5,68 @@ use alloc::string::ToString;
 
 const NANOS_PER_SECOND: i64 = 1_000_000_000;
 
-/// How long a pod with these tolerations may stay with these taints: `None` where a taint is not tolerated at all
-/// (TE-4.1), a negative span for ever (TE-5). `numbers` is what [`comparing`] says.
+/// Returns how long a pod with these tolerations may stay on a node with these taints.
+///
+/// The result is `None` if a taint is not tolerated (TE-4.1), and negative if there is no limit (TE-5). Pass the result
+/// of [`names_for_comparison`] as `names`.
 pub fn tolerated_for(
     tolerations: &[Toleration],
     taints: &[Taint],
-    numbers: Option<&Names>,
+    names: Option<&Names>,
 ) -> Option<Duration> {
     let mut used = alloc::vec::Vec::with_capacity(taints.len());
     for taint in taints {
-        // The first that tolerates the taint counts, even if a later one does so for longer (V75).
+        // The first matching toleration counts, even if a later one lasts longer (V75).
         used.push(
             tolerations
                 .iter()
-                .find(|toleration| tolerates(toleration, taint, numbers))?
+                .find(|toleration| tolerates(toleration, taint, names))?
                 .seconds,
         );
     }
     Some(min_toleration_time(&used))
 }
 
-/// The texts in which `Lt` and `Gt` find their numbers, where they compare at all: they never match while the gate
-/// TaintTolerationComparisonOperators is off (TE-10).
-pub fn comparing(cluster: &Cluster) -> Option<&Names> {
+/// Returns the string table that the `Lt` and `Gt` operators need to parse their values. Returns `None` if the
+/// TaintTolerationComparisonOperators gate is off, in which case they never match (TE-10).
+pub fn names_for_comparison(cluster: &Cluster) -> Option<&Names> {
     cluster
         .has(Switch::TolerationComparisonOperators)
         .then_some(&cluster.names)
 }
 
-/// Whether the toleration tolerates the taint (TE-10). `numbers` is what [`comparing`] says.
-pub fn tolerates(toleration: &Toleration, taint: &Taint, numbers: Option<&Names>) -> bool {
-    let fits = |asked: Name, given: Name| asked == Name::EMPTY || asked == given;
-    fits(toleration.effect, taint.effect)
-        && fits(toleration.key, taint.key)
+/// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_for_comparison`] as `names`.
+pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) -> bool {
+    let matches = |pattern: Name, given: Name| pattern == Name::EMPTY || pattern == given;
+    matches(toleration.effect, taint.effect)
+        && matches(toleration.key, taint.key)
         && match toleration.operator {
             TolerationOperator::Equal => toleration.value == taint.value,
             TolerationOperator::Exists => true,
             TolerationOperator::Other => false,
-            TolerationOperator::Lt => is_less(numbers, taint.value, toleration.value),
-            TolerationOperator::Gt => is_less(numbers, toleration.value, taint.value),
+            TolerationOperator::Lt => is_less(names, taint.value, toleration.value),
+            TolerationOperator::Gt => is_less(names, toleration.value, taint.value),
         }
 }
 
-fn is_less(numbers: Option<&Names>, left: Name, right: Name) -> bool {
+fn is_less(names: Option<&Names>, left: Name, right: Name) -> bool {
     let number = |names: &Names, name: Name| {
         let text = names.text(name);
-        // Only the form in which the number itself would be written counts: no plus, no leading zeros.
+        // Only canonical integers are valid: no plus sign and no leading zeros.
         text.parse::<i64>()
             .ok()
             .filter(|number| number.to_string() == text)
     };
-    numbers.is_some_and(|names| {
+    names.is_some_and(|names| {
         let (left, right) = (number(names, left), number(names, right));
         left.is_some() && right.is_some() && left < right
     })
 }
 
-/// The shortest of the given `tolerationSeconds`; negative for ever. The product with a second is taken modulo 2^64, so
-/// that very large numbers come out negative, or short (TE-5).
+/// The shortest of the `tolerationSeconds` values, or a negative duration if there is no limit (TE-5).
+///
+/// As upstream, the conversion to nanoseconds wraps around, so a very large value can give a negative or
+/// short duration.
 pub fn min_toleration_time(seconds: &[Option<i64>]) -> Duration {
     if seconds.is_empty() {
         return Duration::ZERO;

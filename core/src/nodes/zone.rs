@@ -2,35 +2,33 @@ use super::RateLimitedQueue;
 use crate::model::{ZoneKey, ZoneState};
 use crate::object::{Duration, Time};
 
-/// What the metrics of a zone read (ME-1 to ME-4).
+/// The values of a zone's metrics (ME-1 to ME-4).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ZoneMetrics {
-    /// Counted nodes.
+    /// The number of nodes that the last pass counted.
     pub size: u32,
-    /// Counted nodes that are not ready.
+    /// The number of those nodes that are not ready.
     pub unhealthy: u32,
-    /// Whether the health reads 100 though no node was counted.
+    /// Whether the zone's state was cleared because it had no counted nodes. Its health is then reported as 100%.
     pub absent: bool,
-    /// Nodes tainted through the queue.
+    /// The number of nodes tainted through the zone's queue.
     pub evictions: u64,
 }
 
-/// One zone that the controller ever saw.
+/// A zone that the node lifecycle controller has seen.
 #[derive(Clone, Debug)]
 pub struct Zone {
-    /// Its key.
     pub key: ZoneKey,
-    /// Its state; `None` while it has no entry.
+    /// `None` if the zone has no entry in upstream's `zoneStates`.
     pub state: Option<ZoneState>,
-    /// Its queue; `None` for a zone that was counted without ever having been ensured (ZN-17).
+    /// The queue of nodes to taint. `None` if the zone's nodes were counted before it was initialized (ZN-17).
     pub queue: Option<RateLimitedQueue>,
-    /// Its metrics.
     pub metrics: ZoneMetrics,
 }
 
 impl Zone {
-    /// Whether a node waits, and there is a token for it.
-    pub(super) fn can_be_served(&self, now: Time) -> bool {
+    /// Whether a node is queued and a token is available.
+    pub(super) fn can_taint_node(&self, now: Time) -> bool {
         self.queue.as_ref().is_some_and(|queue| {
             queue.queue().head().is_some() && queue.limiter().next_token(now) == Some(Duration::ZERO)
         })
@@ -38,7 +36,7 @@ impl Zone {
 }
 
 impl ZoneMetrics {
-    /// ME-1: the share of healthy nodes in percent.
+    /// The percentage of healthy nodes (ME-1).
     pub fn health(&self) -> f64 {
         if self.size > 0 {
             100.0 * f64::from(self.size - self.unhealthy) / f64::from(self.size)

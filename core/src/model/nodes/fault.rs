@@ -2,93 +2,57 @@ use super::zone_key::ZoneKey;
 use crate::model::api::{Request, Verb};
 use crate::object::{ConditionStatus, Duration, KindId, Name, Reason};
 
-/// What goes wrong with nodes, and how it is put right.
+/// Starts or ends a fault of a node, a zone or the node lifecycle controller.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeFault {
-    /// A node is down: its kubelet neither renews nor posts, and stops no pods. Or it is up again.
-    Node {
-        /// The node.
-        node: Name,
-        /// Down, or up.
-        down: bool,
-    },
-    /// The same for all nodes of a zone.
-    Zone {
-        /// The zone.
-        zone: ZoneKey,
-        /// Down, or up.
-        down: bool,
-    },
-    /// A kubelet stops renewing its lease, or goes on; its status comes all the same.
-    Lease {
-        /// The node.
-        node: Name,
-        /// Stops, or goes on.
-        stops: bool,
-    },
-    /// A kubelet stops posting its status, or goes on; its lease is renewed all the same.
-    Status {
-        /// The node.
-        node: Name,
-        /// Stops, or goes on.
-        stops: bool,
-    },
-    /// A node's clock is this much behind from now on.
-    Clock {
-        /// The node.
-        node: Name,
-        /// By how much.
-        behind: Duration,
-    },
-    /// A kubelet reports another Ready from now on.
-    Ready {
-        /// The node.
-        node: Name,
-        /// What it reports.
-        ready: ConditionStatus,
-    },
-    /// A cache of the node lifecycle controller stalls, or goes on.
+    /// A node goes down or comes back up. While it is down, its kubelet sends no heartbeats and terminates no pods.
+    Node { node: Name, down: bool },
+    /// All nodes of a zone go down or come back up.
+    Zone { zone: ZoneKey, down: bool },
+    /// A kubelet stops or resumes renewing its Lease. Status reports are not affected.
+    Lease { node: Name, stops: bool },
+    /// A kubelet stops or resumes posting its status. Lease renewals are not affected.
+    Status { node: Name, stops: bool },
+    /// A node's clock is `behind` from now on.
+    Clock { node: Name, behind: Duration },
+    /// A kubelet reports this status for the Ready condition from now on.
+    Ready { node: Name, ready: ConditionStatus },
+    /// An informer of the node lifecycle controller stalls or resumes.
     Cache {
-        /// Of this kind: nodes, leases or pods.
+        /// Node, Lease or Pod.
         kind: KindId,
-        /// Stalls, or goes on.
         stalls: bool,
     },
-    /// The next calls of the node lifecycle controller are refused.
+    /// The next matching requests of the node lifecycle controller fail.
     Refuse(RefusedCalls),
 }
 
-/// Calls that are to be refused.
+/// Selects the requests that [`NodeFault::Refuse`] makes fail.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RefusedCalls {
-    /// GET, PATCH, PUT or DELETE.
     pub verb: RefusedVerb,
-    /// Of this kind.
     pub kind: KindId,
-    /// Of this name; empty for any.
+    /// The object's name, or empty to match any name.
     pub name: Name,
-    /// How many.
+    /// The number of requests that fail.
     pub times: u32,
-    /// With this reason.
+    /// The status reason of the error response.
     pub reason: Reason,
 }
 
-/// Which calls.
+/// The verb that [`RefusedCalls`] matches.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RefusedVerb {
     /// GET of one object.
     Get,
-    /// PATCH.
     Patch,
     /// PUT of an object or its status.
     Update,
-    /// DELETE.
     Delete,
 }
 
 impl RefusedCalls {
-    /// Whether it is meant.
-    pub(crate) fn fits(&self, request: &Request) -> bool {
+    pub(crate) fn matches(&self, request: &Request) -> bool {
         let verb = matches!(
             (self.verb, &request.verb),
             (RefusedVerb::Get, Verb::Get)

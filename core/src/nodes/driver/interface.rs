@@ -1,3 +1,5 @@
+//! Connects [`Nodes`] to the world's [`Controller`] interface.
+
 use super::Nodes;
 use crate::informer::Delivery;
 use crate::interface::{Context, Controller};
@@ -20,7 +22,7 @@ impl Controller for Option<Box<Nodes>> {
 
     fn on_write(&mut self, event: &WatchEvent, loaded: bool, cx: &mut Context<'_>) {
         if let Some(nodes) = self {
-            nodes.follow(cx.cluster, event, cx.now, loaded);
+            nodes.observe_write(cx.cluster, event, cx.now, loaded);
         }
     }
 
@@ -43,6 +45,6 @@ impl Controller for Option<Box<Nodes>> {
     }
 
     fn is_quiescent(&self, now: Time, _: &dyn Fn(&Item) -> bool) -> bool {
-        self.as_ref().is_none_or(|nodes| nodes.is_at_rest(now))
+        self.as_ref().is_none_or(|nodes| nodes.is_quiescent(now))
     }
 }

@@ -1,59 +1,53 @@
+//! The caches, API client and clock through which a node controller accesses the cluster.
+
 use crate::model::{Cluster, Effect, Effects, NodeEffect, Request, Response, Rule, Target, Verb};
 use crate::object::{KindId, Name, Object, ObjectKey, Time};
 use alloc::string::String;
 use alloc::sync::Arc;
 
-/// What the nodes' controllers see of their informers' stores.
+/// Read access to the informer caches of a node controller.
 pub trait NodeStores {
-    /// A node as the cache has it.
     fn node(&self, name: Name) -> Option<&Arc<Object>>;
-    /// A node's lease as the cache has it.
+    /// Returns the cached Lease of the node `name`.
     fn lease(&self, name: Name) -> Option<&Arc<Object>>;
-    /// A pod as the cache has it.
     fn pod(&self, namespace: Name, name: Name) -> Option<&Arc<Object>>;
-    /// The last version that the lease cache has seen; empty where that is not known (CB-4).
+    /// The last resourceVersion that the Lease informer has synced, or an empty string if it is unknown (CB-4).
     fn lease_last_sync(&self) -> String;
-    /// Whether the next read of this node from the cache fails (a fault).
+    /// Whether an injected fault makes the next cache read of this node fail.
     fn node_read_fails(&mut self, name: Name) -> bool;
-    /// Whether the next listing of this node's pods from the cache fails (a fault).
+    /// Whether an injected fault makes the next listing of this node's pods fail.
     fn pod_list_fails(&mut self, node: Name) -> bool;
 }
 
-/// How the nodes' controllers make requests.
+/// The API client of a node controller.
 pub trait NodeClient {
-    /// Makes a request and gets the answer. `cached` marks a read that the API server may answer from its cache.
+    /// Sends a request and returns the response. `cached` marks a read that the API server may serve from its cache.
     fn ask(&mut self, request: Request, cached: bool, fx: &mut Effects) -> Response;
 }
 
-/// The kinds that the nodes' controllers work with.
+/// The ids of the kinds that the node controllers use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeKinds {
-    /// Node.
     pub node: KindId,
-    /// Lease of coordination.k8s.io.
+    /// `Lease` in `coordination.k8s.io`.
     pub lease: KindId,
-    /// Pod.
     pub pod: KindId,
 }
 
-/// A controller's surroundings while it runs.
+/// Everything that a node controller can access during one step.
 pub struct NodeContext<'a> {
-    /// Strings and kinds.
     pub cluster: &'a Cluster,
-    /// The kinds.
     pub kinds: NodeKinds,
-    /// The controller's clock.
+    /// The controller's clock, which can run ahead of the world's within a step.
     pub now: Time,
-    /// Its caches.
     pub stores: &'a mut dyn NodeStores,
-    /// Its way to the API server.
     pub client: &'a mut dyn NodeClient,
-    /// What happens.
+    /// Collects the effects of the step.
     pub fx: &'a mut Effects,
 }
 
 impl NodeKinds {
-    /// The kinds of this cluster; `None` where it lacks one.
+    /// Looks up the kinds. Returns `None` if the cluster lacks one of them.
     pub fn of(cluster: &Cluster) -> Option<Self> {
         Some(NodeKinds {
             node: cluster.kinds.of_group(Name::EMPTY, Name::NODE)?,
@@ -89,7 +83,7 @@ impl NodeContext<'_> {
         }
     }
 
-    pub(super) fn tell(&mut self, rule: &'static str, effect: impl FnOnce() -> NodeEffect) {
+    pub(super) fn report(&mut self, rule: &'static str, effect: impl FnOnce() -> NodeEffect) {
         self.fx.push(|| Effect::Nodes {
             effect: effect(),
             rule: Rule(rule),

@@ -1,0 +1,227 @@
+//! Lists and applies [`NodeChoice`]s, the alternatives to the default order of work.
+
+use super::environment::InformerStores;
+use super::{NodeEnvironment, NodeWrites, Nodes};
+use crate::informer::Informers;
+use crate::model::{Cluster, NodeAction, NodeChoice, RefusedVerb, Watcher, ZoneKey, ZoneOrder};
+use crate::nodes::{NodeLifecycle, TaintEviction};
+use crate::object::{Name, Names, Object, Time};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// The most choices of one kind that are listed at a time. Unlisted choices can still be applied.
+const MAX_LISTED: usize = 64;
+/// The number of monitor pass workers, and so of nodes that can be past the circuit breaker at once (NL-6, CB-9).
+const PASS_WORKERS: usize = 8;
+/// The number of workers of the node queue (NL-1).
+const NODE_WORKERS: usize = 8;
+/// The number of workers of the pod queue (NL-1).
+const POD_WORKERS: usize = 4;
+/// Every order of visiting zones is listed for up to this many zones without counted nodes (ND-3).
+const MAX_ABSENT_ZONES: usize = 4;
+
+impl Nodes {
+    /// Lists the alternatives to the default order of the work that is ready at `now`.
+    pub fn choices(&self, cluster: &Cluster, informers: &Informers, now: Time) -> Vec<NodeAction> {
+        let mut choices = Vec::new();
+        if let Some(kubelets) = &self.kubelets {
+            let due = kubelets.due_at(now).take(MAX_LISTED);
+            append_if_several(&mut choices, due.map(NodeChoice::Beat).collect());
+        }
+        if let Some(eviction) = &self.eviction {
+            // A deletion runs separately from the worker that started it, so even a single item is a choice.
+            choices.append(&mut eviction_choices(eviction, &cluster.names));
+            let due = eviction.due().take_while(|(at, _)| *at <= now).take(MAX_LISTED);
+            let due = due.map(|(_, pod)| NodeChoice::Timer(pod));
+            append_if_several(&mut choices, due.collect());
+        }
+        if let Some(lifecycle) = &self.lifecycle {
+            let waiting = lifecycle.node_queue().take(NODE_WORKERS).map(NodeChoice::Node);
+            append_if_several(&mut choices, waiting.collect());
+            let waiting = lifecycle.pod_queue().take(POD_WORKERS).map(NodeChoice::Pod);
+            append_if_several(&mut choices, waiting.collect());
+            let zones: Vec<ZoneKey> = self.zones_to_process(now);
+            if zones.len() > 1 || !self.pending_zones.is_empty() {
+                choices.extend(zones.into_iter().map(NodeChoice::Zone));
+            }
+            let stores = InformerStores::of(informers, Watcher::NodeLifecycle, self.kinds);
+            self.append_pass_choices(&mut choices, lifecycle, &stores, now);
+        }
+        let mut actions: Vec<NodeAction> = choices.into_iter().map(NodeAction::One).collect();
+        // At one instant, the taint loop and the pass can run in either order (ND-4). By default the loop is first.
+        if self.may_tick_after_pass(now) {
+            actions.push(NodeAction::TaintTick);
+        }
+        actions
+    }
+
+    /// The zones that the due or running taint loop can still process.
+    fn zones_to_process(&self, now: Time) -> Vec<ZoneKey> {
+        if !self.pending_zones.is_empty() {
+            return self.pending_zones.clone();
+        }
+        let zones = self.lifecycle.iter().flat_map(NodeLifecycle::zones);
+        let may_tick = self.next_tick(now).is_some_and(|due| due <= now) || self.may_tick_after_pass(now);
+        zones
+            .filter(|zone| may_tick && zone.can_taint_node(now))
+            .map(|zone| zone.key)
+            .collect()
+    }
+
+    fn append_pass_choices(
+        &self,
+        choices: &mut Vec<NodeChoice>,
+        lifecycle: &NodeLifecycle,
+        stores: &InformerStores<'_>,
+        now: Time,
+    ) {
+        if !lifecycle.is_pass_in_progress() {
+            if self.next_pass <= now && !lifecycle.listed().is_empty() {
+                choices.push(NodeChoice::BeginPass);
+            }
+            return;
+        }
+        let remaining = lifecycle.unevaluated();
+        let claimed = lifecycle.claimed_nodes();
+        let in_flight = claimed.len();
+        for node in claimed.chain(remaining.iter().take(MAX_LISTED)) {
+            let name = node.meta.name;
+            choices.push(NodeChoice::Evaluate(name));
+            let fails = self.refused.iter().any(|calls| {
+                calls.verb == RefusedVerb::Update
+                    && calls.kind == self.kinds.node
+                    && (calls.name == Name::EMPTY || calls.name == name)
+                    && calls.times >= NodeLifecycle::MIN_TRIES
+            });
+            if fails {
+                choices.push(NodeChoice::EvaluateBriefly(name));
+            }
+        }
+        // Only a worker that is about to read a Lease can trip the circuit breaker or be past it.
+        let reads_lease = |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
+        let lease_readers: Vec<Name> = remaining
+            .iter()
+            .take(MAX_LISTED)
+            .filter(reads_lease)
+            .map(|node| node.meta.name)
+            .collect();
+        if in_flight + 1 < PASS_WORKERS && in_flight + lease_readers.len() > 1 {
+            choices.extend(lease_readers.into_iter().map(NodeChoice::TakeUp));
+        }
+        if remaining.is_empty() && in_flight == 0 {
+            choices.extend(
+                distinct_zone_orders(lifecycle)
+                    .into_iter()
+                    .map(NodeChoice::EndPass),
+            );
+        }
+    }
+
+    /// Applies one choice. Returns `None` if it is not possible now.
+    pub(super) fn choose(&mut self, choice: NodeChoice, env: &mut NodeEnvironment<'_>) -> Option<NodeWrites> {
+        let in_pass = self
+            .lifecycle
+            .as_ref()
+            .is_some_and(NodeLifecycle::is_pass_in_progress);
+        match choice {
+            NodeChoice::Beat(node) => self.send_heartbeats(env, Some(node)),
+            NodeChoice::Node(node) => self.with_lifecycle(env, |lifecycle, cx| {
+                lifecycle.prefer_node(node) && lifecycle.work_on_next_node(cx).is_some()
+            }),
+            NodeChoice::Pod(pod) => self.with_lifecycle(env, |lifecycle, cx| {
+                lifecycle.add_due_pods(cx.now);
+                lifecycle.prefer_pod(pod) && lifecycle.work_on_next_pod(cx).is_some()
+            }),
+            NodeChoice::EvictionNode(node) => self.with_eviction(env, |eviction, cx| {
+                eviction.prefer_node(node) && eviction.work_on_next_node(cx).is_some()
+            }),
+            NodeChoice::EvictionPod(pod, node) => self.with_eviction(env, |eviction, cx| {
+                eviction.prefer_pod(pod, node) && eviction.work_on_next_pod(cx).is_some()
+            }),
+            NodeChoice::Deletion(pod) => self.with_eviction(env, |eviction, cx| {
+                eviction.prefer_started(pod) && eviction.run_started(cx).is_some()
+            }),
+            NodeChoice::Timer(pod) => {
+                self.with_eviction(env, |eviction, cx| eviction.fire(cx, pod).is_some())
+            }
+            NodeChoice::Zone(zone) => {
+                let mut remaining = self.zones_to_process(env.now);
+                let index = remaining.iter().position(|&other| other == zone)?;
+                remaining.remove(index);
+                if self.pending_zones.is_empty() {
+                    self.begin_tick(env.now)?;
+                }
+                self.pending_zones = remaining;
+                self.with_lifecycle(env, |lifecycle, cx| {
+                    lifecycle.taint_zone(cx, zone);
+                    true
+                })
+            }
+            NodeChoice::BeginPass if in_pass => None,
+            NodeChoice::BeginPass => self.run_pass(env, |lifecycle, cx, _| {
+                lifecycle.begin_pass(cx, None);
+                true
+            }),
+            _ if !in_pass => None,
+            NodeChoice::TakeUp(node) => self.run_pass(env, |lifecycle, cx, _| lifecycle.claim_node(cx, node)),
+            NodeChoice::Evaluate(node) => self.run_pass(env, |lifecycle, cx, progress| {
+                lifecycle.prefer_evaluation(node) && progress.evaluate(lifecycle, cx)
+            }),
+            NodeChoice::EvaluateBriefly(node) => self.run_pass(env, |lifecycle, cx, progress| {
+                lifecycle.prefer_evaluation(node)
+                    && lifecycle.with_min_tries(|lifecycle| progress.evaluate(lifecycle, cx))
+            }),
+            NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, _| {
+                let ends = lifecycle.unevaluated().is_empty() && lifecycle.claimed_nodes().len() == 0;
+                if ends {
+                    lifecycle.end_pass_in(cx, order);
+                }
+                ends
+            }),
+        }
+    }
+}
+
+/// Appends `found` if it has more than one element. A single element is the default order.
+fn append_if_several(choices: &mut Vec<NodeChoice>, mut found: Vec<NodeChoice>) {
+    if found.len() > 1 {
+        choices.append(&mut found);
+    }
+}
+
+/// The next item of each taint eviction worker, nodes before pods (TE-1), and the deletions that have been started.
+fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> {
+    let mut busy = [false; TaintEviction::WORKERS as usize];
+    let mut is_first = |node: Name| {
+        let worker = TaintEviction::worker_of(names.text(node)) as usize;
+        !core::mem::replace(&mut busy[worker], true)
+    };
+    let mut found: Vec<NodeChoice> = eviction
+        .started()
+        .take(MAX_LISTED)
+        .map(NodeChoice::Deletion)
+        .collect();
+    let nodes = eviction.node_items().filter(|&node| is_first(node));
+    found.extend(nodes.map(NodeChoice::EvictionNode));
+    let pods = eviction.pod_items().filter(|&(_, node)| is_first(node));
+    found.extend(pods.map(|(pod, node)| NodeChoice::EvictionPod(pod, node)));
+    found
+}
+
+/// The zone orders for the end of a pass that give different results. They differ in which zones without counted nodes
+/// are visited after the first zone that was not fully disrupted.
+fn distinct_zone_orders(lifecycle: &NodeLifecycle) -> Vec<ZoneOrder> {
+    let absent = lifecycle.absent_zones();
+    if absent.is_empty() {
+        return Vec::from([lifecycle.zone_order]);
+    }
+    let subsets = 1_u32 << absent.len().min(MAX_ABSENT_ZONES);
+    let late = |subset: u32| {
+        let late = absent.iter().take(MAX_ABSENT_ZONES).enumerate();
+        let late = late.filter(|(index, _)| subset & (1 << index) != 0);
+        late.fold(0, |late, (_, index)| {
+            late | 1_u64.checked_shl(*index).unwrap_or(0)
+        })
+    };
+    (0..subsets).map(|subset| ZoneOrder::Late(late(subset))).collect()
+}

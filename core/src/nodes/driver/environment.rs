@@ -1,0 +1,156 @@
+//! Gives the node controllers access to the world's informers and API server.
+
+use crate::apiserver::ApiServer;
+use crate::informer::{Informer, Informers};
+use crate::model::{
+    Actor, Call, Cluster, Effect, Effects, InformerId, RefusedCalls, Request, Response, WatchEvent, Watcher,
+};
+use crate::nodes::{NodeClient, NodeContext, NodeKinds, NodeStores};
+use crate::object::{KindId, Name, Object, ObjectKey, Time};
+use alloc::boxed::Box;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// The parts of the world that [`Nodes`](super::Nodes) accesses while it applies an action or a fault.
+pub struct NodeEnvironment<'a> {
+    pub api: &'a mut ApiServer,
+    pub cluster: &'a mut Cluster,
+    pub informers: &'a mut Informers,
+    pub now: Time,
+    /// Collects the effects of the step.
+    pub fx: &'a mut Effects,
+}
+
+/// The watch events that a [`NodeAction`](crate::model::NodeAction) caused.
+#[derive(Default)]
+pub struct NodeWrites {
+    pub events: Vec<WatchEvent>,
+    /// Whether the events are kubelet heartbeats.
+    pub heartbeats: bool,
+}
+
+/// Calls `run` with the context of one controller. Returns its result and the watch events of its writes.
+pub(super) fn with_context<T>(
+    env: &mut NodeEnvironment<'_>,
+    kinds: NodeKinds,
+    (watcher, by): (Watcher, Actor),
+    refused: &mut Vec<RefusedCalls>,
+    run: impl FnOnce(&mut NodeContext<'_>) -> T,
+) -> (T, Vec<WatchEvent>) {
+    let cluster = env.cluster.clone();
+    let mut stores = InformerStores::of(&*env.informers, watcher, kinds);
+    let mut client = ApiClient {
+        api: &mut *env.api,
+        cluster: &mut *env.cluster,
+        now: env.now,
+        by,
+        refused,
+    };
+    let result = run(&mut NodeContext {
+        cluster: &cluster,
+        kinds,
+        now: env.now,
+        stores: &mut stores,
+        client: &mut client,
+        fx: &mut *env.fx,
+    });
+    (result, env.api.take_log())
+}
+
+/// The informer caches of one controller.
+pub(super) struct InformerStores<'a> {
+    kinds: NodeKinds,
+    nodes: Option<&'a Informer>,
+    leases: Option<&'a Informer>,
+    pods: Option<&'a Informer>,
+}
+
+impl<'a> InformerStores<'a> {
+    pub(super) fn of(informers: &'a Informers, watcher: Watcher, kinds: NodeKinds) -> Self {
+        let of = |kind: KindId| informers.get(InformerId { watcher, kind });
+        InformerStores {
+            kinds,
+            nodes: of(kinds.node),
+            leases: of(kinds.lease),
+            pods: of(kinds.pod),
+        }
+    }
+}
+
+impl NodeStores for InformerStores<'_> {
+    fn node(&self, name: Name) -> Option<&Arc<Object>> {
+        self.nodes?.get(&ObjectKey {
+            kind: self.kinds.node,
+            namespace: Name::EMPTY,
+            name,
+        })
+    }
+
+    fn lease(&self, name: Name) -> Option<&Arc<Object>> {
+        self.leases?.get(&ObjectKey {
+            kind: self.kinds.lease,
+            namespace: Name::NODE_LEASE_NAMESPACE,
+            name,
+        })
+    }
+
+    fn pod(&self, namespace: Name, name: Name) -> Option<&Arc<Object>> {
+        self.pods?.get(&ObjectKey {
+            kind: self.kinds.pod,
+            namespace,
+            name,
+        })
+    }
+
+    fn lease_last_sync(&self) -> String {
+        match self.leases.map(Informer::last_version) {
+            None | Some(0) => String::new(),
+            Some(version) => version.to_string(),
+        }
+    }
+
+    fn node_read_fails(&mut self, _: Name) -> bool {
+        false
+    }
+
+    fn pod_list_fails(&mut self, _: Name) -> bool {
+        false
+    }
+}
+
+/// Sends a controller's requests to the API server, except those that an injected fault refuses.
+struct ApiClient<'a> {
+    api: &'a mut ApiServer,
+    cluster: &'a mut Cluster,
+    now: Time,
+    by: Actor,
+    refused: &'a mut Vec<RefusedCalls>,
+}
+
+impl NodeClient for ApiClient<'_> {
+    fn ask(&mut self, request: Request, _: bool, fx: &mut Effects) -> Response {
+        let refusal = self.refused.iter().position(|calls| calls.matches(&request));
+        let response = match refusal {
+            Some(index) => {
+                let calls = &mut self.refused[index];
+                let reason = calls.reason;
+                calls.times = calls.times.saturating_sub(1);
+                if calls.times == 0 {
+                    self.refused.remove(index);
+                }
+                Response::refused(reason)
+            }
+            None => self.api.handle(self.cluster, self.now, self.by, &request, fx),
+        };
+        fx.push(|| {
+            Effect::Call(Box::new(Call {
+                by: self.by,
+                request,
+                response: response.clone(),
+                injected: refusal.is_some(),
+            }))
+        });
+        response
+    }
+}

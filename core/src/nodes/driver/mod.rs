@@ -1,0 +1,414 @@
+//! Runs the node controllers and kubelets as part of a world.
+
+mod choice;
+mod environment;
+mod interface;
+mod pass;
+mod timing;
+
+pub use environment::{NodeEnvironment, NodeWrites};
+
+use super::kubelets::HeartbeatSummary;
+use super::lifecycle::node_of;
+use super::{Kubelets, NodeContext, NodeKinds, NodeLifecycle, TaintEviction};
+use crate::informer::Delivery;
+use crate::model::{
+    Actor, Cluster, Config, Digester, Effect, Effects, InformerId, NodeAction, NodeEffect, NodeFault,
+    NodeSwitches, NodesConfig, RefusedCalls, Rule, WatchEvent, Watcher, ZoneKey,
+};
+use crate::object::{KindId, Name, Object, Time};
+use alloc::boxed::Box;
+use alloc::vec::Vec;
+use environment::with_context;
+use pass::PassProgress;
+
+/// Drives the node lifecycle controller, the taint eviction controller and the kubelets of one world.
+#[derive(Clone, Debug)]
+pub struct Nodes {
+    config: NodesConfig,
+    switches: NodeSwitches,
+    kinds: NodeKinds,
+    lifecycle: Option<NodeLifecycle>,
+    eviction: Option<TaintEviction>,
+    kubelets: Option<Kubelets>,
+    /// Injected failures for upcoming requests of the node lifecycle controller.
+    refused: Vec<RefusedCalls>,
+    /// The kinds whose informers in the node lifecycle controller are stalled.
+    stalled: Vec<KindId>,
+    /// When the controllers started. The taint loop runs every 100 ms from this time.
+    started: Time,
+    /// The scheduled time of the latest run of the taint loop, whether it was executed or skipped.
+    last_tick: Option<Time>,
+    /// When the taint loop was last executed.
+    last_executed_tick: Option<Time>,
+    /// The zones that the current run of the taint loop has yet to process.
+    pending_zones: Vec<ZoneKey>,
+    next_pass: Time,
+    /// The current monitor pass, if one is in progress.
+    pass_progress: Option<PassProgress>,
+    passes: u64,
+    /// When the node state last changed. Routine heartbeats do not count.
+    last_change: Time,
+    /// The number of such changes.
+    changes: u64,
+}
+
+impl Nodes {
+    /// Creates the controllers that `config` enables. Returns `None` if it enables none, or if the cluster lacks one of
+    /// the [`NodeKinds`].
+    pub fn new(config: &Config, cluster: &Cluster, now: Time) -> Option<Box<Self>> {
+        let kinds = NodeKinds::of(cluster).filter(|_| config.nodes.is_on())?;
+        let mut nodes = Nodes {
+            config: config.nodes,
+            switches: NodeSwitches::of(config.switches()),
+            kinds,
+            lifecycle: None,
+            eviction: None,
+            kubelets: config.nodes.has_kubelets().then(|| Kubelets::new(config)),
+            refused: Vec::new(),
+            stalled: Vec::new(),
+            started: now,
+            last_tick: None,
+            last_executed_tick: None,
+            pending_zones: Vec::new(),
+            next_pass: now,
+            pass_progress: None,
+            passes: 0,
+            last_change: now,
+            changes: 0,
+        };
+        nodes.restart(now);
+        if config.nodes.found_running {
+            if let Some(lifecycle) = &mut nodes.lifecycle {
+                lifecycle.found_running = true;
+            }
+            if let Some(eviction) = &mut nodes.eviction {
+                eviction.found_running = Some(now);
+            }
+        }
+        Some(Box::new(nodes))
+    }
+
+    /// Restarts the controllers, which lose their state (NT-10, TE-6). The kubelets are not affected.
+    pub fn restart(&mut self, now: Time) {
+        let config = &self.config;
+        self.lifecycle = config
+            .lifecycle
+            .then(|| NodeLifecycle::new(config.flags, self.switches, config.zone_order));
+        self.eviction = config.taint_eviction.then(|| TaintEviction::new(self.switches));
+        self.started = now;
+        self.last_tick = None;
+        self.last_executed_tick = None;
+        self.pending_zones.clear();
+        self.next_pass = now;
+        self.pass_progress = None;
+        self.record_change(now);
+    }
+
+    /// The informers that the enabled controllers need.
+    pub fn watches(&self) -> Vec<InformerId> {
+        let NodeKinds { node, lease, pod } = self.kinds;
+        let of = |watcher: Watcher, kinds: &[KindId]| -> Vec<InformerId> {
+            kinds.iter().map(|&kind| InformerId { watcher, kind }).collect()
+        };
+        let mut watches = Vec::new();
+        if self.lifecycle.is_some() {
+            watches.extend(of(Watcher::NodeLifecycle, &[node, lease, pod]));
+        }
+        if self.eviction.is_some() {
+            watches.extend(of(Watcher::TaintEviction, &[node, pod]));
+        }
+        watches
+    }
+
+    /// The informers that a [`NodeFault::Cache`] has stalled.
+    pub fn stalled(&self) -> impl Iterator<Item = InformerId> {
+        self.stalled.iter().map(|&kind| InformerId {
+            watcher: Watcher::NodeLifecycle,
+            kind,
+        })
+    }
+
+    /// Passes a delivered watch event to the controller that owns `informer`.
+    pub fn observe(&mut self, cluster: &Cluster, informer: InformerId, delivery: &Delivery) {
+        let (change, old, object) = (delivery.change, delivery.old.as_deref(), &*delivery.object);
+        let (is_node, is_pod) = (informer.kind == self.kinds.node, informer.kind == self.kinds.pod);
+        match (informer.watcher, &mut self.lifecycle, &mut self.eviction) {
+            (Watcher::NodeLifecycle, Some(lifecycle), _) if is_node => {
+                lifecycle.observe_node(cluster, change, object);
+            }
+            (Watcher::NodeLifecycle, Some(lifecycle), _) if is_pod => {
+                lifecycle.observe_pod(change, old, object)
+            }
+            (Watcher::TaintEviction, _, Some(eviction)) if is_node => {
+                eviction.observe_node(change, old, object)
+            }
+            (Watcher::TaintEviction, _, Some(eviction)) if is_pod => {
+                eviction.observe_pod(change, old, object)
+            }
+            _ => {}
+        }
+    }
+
+    /// Handles a write to storage, which adds or removes a kubelet along with its node. `loaded` means that the object
+    /// is part of the initial state.
+    pub fn observe_write(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time, loaded: bool) {
+        let kind = event.object.kind;
+        if kind == self.kinds.node
+            && let Some(kubelets) = &mut self.kubelets
+        {
+            kubelets.observe(cluster, event, now);
+        }
+        let is_relevant = kind == self.kinds.node || kind == self.kinds.pod;
+        if is_relevant && !loaded {
+            self.record_change(now);
+        }
+    }
+
+    /// Returns the pod's node if that node is down.
+    pub fn silent_kubelet(&self, pod: &Object) -> Option<Name> {
+        let node = node_of(pod);
+        self.kubelets
+            .as_ref()
+            .is_some_and(|kubelets| kubelets.is_down(node))
+            .then_some(node)
+    }
+
+    /// Applies an action and returns its writes, which the caller must publish. Returns `None` if there is
+    /// nothing to do.
+    pub fn act(&mut self, action: NodeAction, env: &mut NodeEnvironment<'_>) -> Option<NodeWrites> {
+        let limit = self.config.most_at_once;
+        match action {
+            NodeAction::Deliver(informer) => {
+                let mut progressed = false;
+                for _ in 0..limit {
+                    let Some(delivery) = env.informers.deliver_due(informer, env.now) else {
+                        break;
+                    };
+                    progressed = true;
+                    self.observe(env.cluster, informer, &delivery);
+                    self.report_delivery(informer, &delivery, env.fx);
+                }
+                progressed.then(NodeWrites::default)
+            }
+            NodeAction::Heartbeats => self.send_heartbeats(env, None),
+            NodeAction::NodeWork => self.with_lifecycle(env, |lifecycle, cx| {
+                repeat(limit, || lifecycle.work_on_next_node(cx).is_some())
+            }),
+            NodeAction::PodWork => self.with_lifecycle(env, |lifecycle, cx| {
+                lifecycle.add_due_pods(cx.now);
+                let waiting = u32::try_from(lifecycle.pods_waiting()).unwrap_or(u32::MAX);
+                repeat(limit.min(waiting), || lifecycle.work_on_next_pod(cx).is_some())
+            }),
+            NodeAction::EvictionWork => self.with_eviction(env, |eviction, cx| {
+                repeat(limit, || {
+                    let progressed =
+                        eviction.work_on_next_node(cx).is_some() || eviction.work_on_next_pod(cx).is_some();
+                    // Deletions that were started by an earlier `NodeChoice` also count as work.
+                    repeat(u32::MAX, || eviction.run_started(cx).is_some()) || progressed
+                })
+            }),
+            NodeAction::EvictionTimers => self.with_eviction(env, |eviction, cx| {
+                repeat(limit, || eviction.fire_next(cx).is_some())
+            }),
+            NodeAction::TaintTick => {
+                let remaining = core::mem::take(&mut self.pending_zones);
+                if remaining.is_empty() {
+                    self.begin_tick(env.now)?;
+                    return self.with_lifecycle(env, |lifecycle, cx| {
+                        lifecycle.taint_tick(cx);
+                        true
+                    });
+                }
+                self.with_lifecycle(env, |lifecycle, cx| {
+                    remaining
+                        .into_iter()
+                        .for_each(|zone| lifecycle.taint_zone(cx, zone));
+                    true
+                })
+            }
+            NodeAction::Pass => self.run_pass(env, |lifecycle, cx, progress| {
+                if !lifecycle.is_pass_in_progress() {
+                    lifecycle.begin_pass(cx, None);
+                }
+                for _ in 0..limit {
+                    if !progress.evaluate(lifecycle, cx) {
+                        lifecycle.end_pass(cx);
+                        break;
+                    }
+                }
+                true
+            }),
+            NodeAction::One(choice) => self.choose(choice, env),
+        }
+    }
+
+    /// Sends the heartbeats that are due, or `only` that node's if it is given.
+    fn send_heartbeats(&mut self, env: &mut NodeEnvironment<'_>, only: Option<Name>) -> Option<NodeWrites> {
+        let limit = usize::try_from(self.config.most_at_once).unwrap_or(usize::MAX);
+        let kubelets = self.kubelets.as_mut()?;
+        if !kubelets
+            .due_at(env.now)
+            .any(|due| only.is_none_or(|only| only == due))
+        {
+            return None;
+        }
+        let kinds = (self.kinds.node, self.kinds.lease);
+        let HeartbeatSummary {
+            leases,
+            statuses,
+            status_changed,
+        } = kubelets.send_heartbeats((only, limit), env.api, env.cluster, kinds, env.now, env.fx);
+        env.fx.push(|| Effect::Nodes {
+            effect: NodeEffect::Heartbeats { leases, statuses },
+            rule: Rule("KL-1"),
+        });
+        let events = env.api.take_log();
+        if status_changed {
+            self.record_change(env.now);
+        }
+        Some(NodeWrites {
+            events,
+            heartbeats: true,
+        })
+    }
+
+    fn with_lifecycle(
+        &mut self,
+        env: &mut NodeEnvironment<'_>,
+        run: impl FnOnce(&mut NodeLifecycle, &mut NodeContext<'_>) -> bool,
+    ) -> Option<NodeWrites> {
+        let lifecycle = self.lifecycle.as_mut()?;
+        let by = (Watcher::NodeLifecycle, Actor::NodeLifecycle);
+        let (progressed, events) =
+            with_context(env, self.kinds, by, &mut self.refused, |cx| run(lifecycle, cx));
+        progressed.then_some(NodeWrites {
+            events,
+            heartbeats: false,
+        })
+    }
+
+    fn with_eviction(
+        &mut self,
+        env: &mut NodeEnvironment<'_>,
+        run: impl FnOnce(&mut TaintEviction, &mut NodeContext<'_>) -> bool,
+    ) -> Option<NodeWrites> {
+        let eviction = self.eviction.as_mut()?;
+        let by = (Watcher::TaintEviction, Actor::TaintEviction);
+        let (progressed, events) = with_context(env, self.kinds, by, &mut Vec::new(), |cx| run(eviction, cx));
+        progressed.then_some(NodeWrites {
+            events,
+            heartbeats: false,
+        })
+    }
+
+    /// Reports a delivery as an effect, unless it is a Lease event.
+    fn report_delivery(&self, informer: InformerId, delivery: &Delivery, fx: &mut Effects) {
+        if informer.kind != self.kinds.lease {
+            fx.push(|| Effect::Delivered {
+                informer,
+                change: delivery.change,
+                object: delivery.object.clone(),
+            });
+        }
+    }
+
+    /// Starts or ends a fault. Returns the nodes that came back up.
+    pub fn fault(&mut self, fault: NodeFault, env: &mut NodeEnvironment<'_>) -> Vec<Name> {
+        self.record_change(env.now);
+        match fault {
+            NodeFault::Cache { kind, stalls } => {
+                self.stalled.retain(|&other| other != kind);
+                if stalls {
+                    self.stalled.push(kind);
+                }
+                let watcher = Watcher::NodeLifecycle;
+                env.informers.hold(InformerId { watcher, kind }, stalls);
+            }
+            NodeFault::Refuse(calls) => self.refused.push(calls),
+            _ => {}
+        }
+        let (api, kind) = (&*env.api, self.kinds.node);
+        let nodes_in_zone = |zone: ZoneKey| {
+            let nodes = api.of_kind(kind).filter(|node| ZoneKey::of(node) == zone);
+            nodes.map(|node| node.meta.name).collect()
+        };
+        self.kubelets
+            .as_mut()
+            .map_or_else(Vec::new, |kubelets| kubelets.fault(fault, nodes_in_zone))
+    }
+
+    fn record_change(&mut self, now: Time) {
+        self.last_change = now;
+        self.changes += 1;
+    }
+
+    /// A counter that increases whenever a node, pod or zone changes. Routine heartbeats do not count.
+    pub fn changes(&self) -> u64 {
+        self.changes
+    }
+
+    pub fn config(&self) -> &NodesConfig {
+        &self.config
+    }
+
+    pub fn kinds(&self) -> NodeKinds {
+        self.kinds
+    }
+
+    /// The node lifecycle controller, if it is enabled.
+    pub fn lifecycle(&self) -> Option<&NodeLifecycle> {
+        self.lifecycle.as_ref()
+    }
+
+    /// The taint eviction controller, if it is enabled.
+    pub fn eviction(&self) -> Option<&TaintEviction> {
+        self.eviction.as_ref()
+    }
+
+    /// The kubelets, if heartbeats are simulated.
+    pub fn kubelets(&self) -> Option<&Kubelets> {
+        self.kubelets.as_ref()
+    }
+
+    /// The start time of the next monitor pass, and the number of completed passes.
+    pub fn passes(&self) -> (Time, u64) {
+        (self.next_pass, self.passes)
+    }
+
+    pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
+        if let Some(lifecycle) = &self.lifecycle {
+            lifecycle.digest(cluster, digester);
+        }
+        if let Some(eviction) = &self.eviction {
+            eviction.digest(cluster, digester);
+        }
+        if let Some(kubelets) = &self.kubelets {
+            kubelets.digest(cluster, digester);
+        }
+        digester.number(self.refused.len() as u64);
+        digester.number(self.stalled.len() as u64);
+        digester.signed(self.next_pass.0);
+        digester.signed(self.last_tick.map_or(i64::MIN, |tick| tick.0));
+        if let Some(progress) = &self.pass_progress {
+            digester.signed(progress.start.0);
+            digester.signed(progress.spent.0);
+        }
+        for zone in &self.pending_zones {
+            digester.name(&cluster.names, zone.region);
+            digester.name(&cluster.names, zone.zone);
+        }
+    }
+}
+
+/// Calls `act` until it returns `false`, at most `limit` times. Returns whether any call returned `true`.
+fn repeat(limit: u32, mut act: impl FnMut() -> bool) -> bool {
+    let mut progressed = false;
+    for _ in 0..limit {
+        if !act() {
+            break;
+        }
+        progressed = true;
+    }
+    progressed
+}

@@ -1,0 +1,130 @@
+//! Decides which node actions are due, and when the taint loop runs.
+
+use super::Nodes;
+use crate::model::NodeAction;
+use crate::nodes::{Kubelets, NodeLifecycle, TaintEviction};
+use crate::object::{Duration, Time};
+
+/// The period of the taint loop (K-8).
+pub(super) const TAINT_LOOP_PERIOD: Duration = Duration::from_millis(100);
+
+/// How long after its grace period a heartbeat can still count: one pass, plus the extra refresh of NL-11a.
+const GRACE_MARGIN: Duration = Duration::from_secs(30);
+
+impl Nodes {
+    /// The first action of [`Nodes::ready`].
+    pub fn next_now(&self, now: Time) -> Option<NodeAction> {
+        self.ready(now).next()
+    }
+
+    /// The actions that are possible at `now`, in the default order: heartbeats, queued work, eviction timers, the
+    /// taint loop and the monitor pass (ND-4).
+    pub fn ready(&self, now: Time) -> impl Iterator<Item = NodeAction> {
+        let is_due = |due: Option<Time>| due.is_some_and(|due| due <= now);
+        let next_heartbeat = self.kubelets.as_ref().and_then(Kubelets::next_due);
+        let eviction = self.eviction.as_ref();
+        let lifecycle = self.lifecycle.as_ref();
+        let eviction_work = eviction.is_some_and(|eviction| {
+            eviction.node_items().len() + eviction.pod_items().len() + eviction.started().len() > 0
+        });
+        let node_work = lifecycle.is_some_and(|lifecycle| lifecycle.node_queue().len() > 0);
+        let pod_work = lifecycle.is_some_and(|lifecycle| lifecycle.pods_waiting() > 0)
+            || is_due(lifecycle.and_then(NodeLifecycle::next_due_pod));
+        [
+            (is_due(next_heartbeat), NodeAction::Heartbeats),
+            (eviction_work, NodeAction::EvictionWork),
+            (node_work, NodeAction::NodeWork),
+            (pod_work, NodeAction::PodWork),
+            (
+                is_due(eviction.and_then(TaintEviction::next_due)),
+                NodeAction::EvictionTimers,
+            ),
+            (
+                !self.pending_zones.is_empty() || is_due(self.next_tick(now)),
+                NodeAction::TaintTick,
+            ),
+            (
+                lifecycle.is_some() && (self.pass_progress.is_some() || self.next_pass <= now),
+                NodeAction::Pass,
+            ),
+        ]
+        .into_iter()
+        .filter_map(|(ready, action)| ready.then_some(action))
+    }
+
+    /// The first time after `now` at which an action becomes due.
+    pub fn next_due_after(&self, now: Time) -> Option<Time> {
+        let lifecycle = self.lifecycle.as_ref();
+        [
+            self.kubelets
+                .as_ref()
+                .and_then(|kubelets| kubelets.next_due_after(now)),
+            self.eviction
+                .as_ref()
+                .and_then(|eviction| eviction.next_due_after(now)),
+            lifecycle.and_then(NodeLifecycle::next_due_pod),
+            self.next_tick(now),
+            lifecycle.map(|_| self.next_pass),
+        ]
+        .into_iter()
+        .flatten()
+        .filter(|due| *due > now)
+        .min()
+    }
+
+    /// The time of the next run of the taint loop that would get a token. Other runs are skipped.
+    pub(super) fn next_tick(&self, now: Time) -> Option<Time> {
+        let from = self
+            .last_tick
+            .map_or(self.started, |last| last + TAINT_LOOP_PERIOD);
+        let token = self.lifecycle.as_ref()?.next_token(now.max(from))?;
+        let since = (token.max(from) - self.started).0;
+        let ticks =
+            since.div_euclid(TAINT_LOOP_PERIOD.0) + i64::from(since.rem_euclid(TAINT_LOOP_PERIOD.0) > 0);
+        Some(self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0)))
+    }
+
+    /// Whether the taint loop can still run at this instant, after a pass that by default would follow it (ND-4).
+    pub(super) fn may_tick_after_pass(&self, now: Time) -> bool {
+        self.last_tick == Some(now)
+            && self.last_executed_tick != Some(now)
+            && self.pending_zones.is_empty()
+            && self
+                .lifecycle
+                .as_ref()
+                .and_then(|lifecycle| lifecycle.next_token(now))
+                == Some(now)
+    }
+
+    /// Starts a run of the taint loop. Returns `None` if none is due.
+    pub(super) fn begin_tick(&mut self, now: Time) -> Option<()> {
+        let late = self.may_tick_after_pass(now).then_some(now);
+        let due = late.or_else(|| self.next_tick(now).filter(|due| *due <= now))?;
+        self.last_tick = Some(due);
+        self.last_executed_tick = Some(now);
+        self.record_change(now);
+        Some(())
+    }
+
+    /// Whether only heartbeats and monitor passes without effect remain: no work is pending, and the last change is
+    /// older than the time for which any heartbeat stays valid.
+    pub fn is_quiescent(&self, now: Time) -> bool {
+        let flags = &self.config.flags;
+        let grace = flags.monitor_grace_period.max(flags.startup_grace_period);
+        let heartbeat_validity = Duration(grace.0.saturating_add(GRACE_MARGIN.0))
+            .max(Duration(2 * self.config.flags.monitor_period.0));
+        let eviction_pending = self.eviction.as_ref().is_some_and(|eviction| {
+            eviction.next_due().is_some() || eviction.node_items().len() + eviction.pod_items().len() > 0
+        });
+        let lifecycle_pending = self.lifecycle.as_ref().is_some_and(|lifecycle| {
+            lifecycle.node_queue().len() + lifecycle.pods_waiting() > 0
+                || lifecycle.next_due_pod().is_some()
+                || lifecycle.next_token(now).is_some()
+                || now <= self.last_change + heartbeat_validity
+        });
+        !eviction_pending
+            && !lifecycle_pending
+            && self.pass_progress.is_none()
+            && self.pending_zones.is_empty()
+    }
+}

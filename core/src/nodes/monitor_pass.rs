@@ -1,0 +1,184 @@
+//! The steps of the node lifecycle controller's monitor pass (upstream: `monitorNodeHealth`).
+
+use super::lifecycle::move_to_front;
+use super::{NodeContext, NodeLifecycle, QueueEntry, taints};
+use crate::model::{EventReason, NodeEffect, SkipReason, ZoneKey, ZoneOrder};
+use crate::object::{Name, Names, Object};
+use crate::sorted::sort_by;
+use crate::{Map, Set};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// A monitor pass in progress.
+#[derive(Clone, Debug)]
+pub(super) struct Pass {
+    /// The nodes as listed at the start of the pass.
+    pub(super) nodes: Vec<Arc<Object>>,
+    pub(super) next: usize,
+    /// Nodes to evaluate before `nodes[next]`, each with whether its worker has passed the circuit breaker
+    /// (ND-1, ND-8).
+    pub(super) claimed: Vec<(Arc<Object>, bool)>,
+    /// The numbers of ready and not ready nodes, for each zone with counted nodes.
+    pub(super) counted: Map<ZoneKey, (u32, u32)>,
+    pub(super) skipped: Vec<(Name, SkipReason)>,
+}
+
+impl NodeLifecycle {
+    /// Starts a monitor pass: lists the nodes, registers new ones and unregisters deleted ones (NL-4, NL-5).
+    ///
+    /// `order` overrides the order of the list, which is by name.
+    pub fn begin_pass(&mut self, cx: &mut NodeContext<'_>, order: Option<&[Name]>) {
+        let names = order.unwrap_or(&self.listed);
+        let mut nodes = Vec::with_capacity(names.len());
+        nodes.extend(names.iter().filter_map(|&name| cx.stores.node(name).cloned()));
+        let added: Vec<usize> = (0..nodes.len())
+            .filter(|&index| !self.known.contains_key(&nodes[index].meta.name))
+            .collect();
+        let deleted = self.deleted(&nodes, added.len(), &cx.cluster.names);
+        let mut added_indexes = added.iter().copied().peekable();
+        for (index, node) in nodes.iter().enumerate() {
+            // A known node may be in a new zone. The zones of added nodes are initialized below.
+            if added_indexes.next_if_eq(&index).is_none() {
+                self.ensure_zone(cx, ZoneKey::of(node));
+            }
+        }
+        for &index in &added {
+            let node = &nodes[index];
+            self.known.insert(node.meta.name, node.meta.uid);
+            if self.found_running {
+                self.ensure_zone(cx, ZoneKey::of(node));
+                self.restore_queue_entry(cx, node);
+                continue;
+            }
+            self.event(cx, node, EventReason::RegisteredNode);
+            self.ensure_zone(cx, ZoneKey::of(node));
+            self.mark_reachable(cx, node);
+        }
+        for name in deleted {
+            let uid = self.known.remove(&name).unwrap_or(Name::EMPTY);
+            let key = cx.node_key(name);
+            taints::event(cx, key, uid, EventReason::RemovingNode);
+        }
+        self.pass = Some(Pass {
+            nodes,
+            next: 0,
+            claimed: Vec::new(),
+            counted: Map::default(),
+            skipped: Vec::new(),
+        });
+    }
+
+    /// If the node already has a NoExecute taint, records it as processed by its zone's queue (RQ-2).
+    fn restore_queue_entry(&mut self, cx: &mut NodeContext<'_>, node: &Object) {
+        let (name, now) = (node.meta.name, cx.now);
+        let tainted = [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY]
+            .into_iter()
+            .any(|key| taints::has_taint(node, key, Name::NO_EXECUTE));
+        if let Some(queue) = self.queue_of(cx, ZoneKey::of(node), name).filter(|_| tainted) {
+            queue.add(name, now);
+            queue.succeeded(QueueEntry {
+                value: name,
+                added_at: now,
+                process_at: now,
+            });
+        }
+    }
+
+    /// The known nodes that are no longer listed. Like upstream, this only searches if the counts differ (NL-5).
+    fn deleted(&self, nodes: &[Arc<Object>], added: usize, names: &Names) -> Vec<Name> {
+        if self.known.len() + added == nodes.len() {
+            return Vec::new();
+        }
+        let listed: Set<Name> = nodes.iter().map(|node| node.meta.name).collect();
+        let deleted = self.known.keys().filter(|name| !listed.contains(*name));
+        let mut deleted: Vec<Name> = deleted.copied().collect();
+        sort_by(&mut deleted, |&left, &right| names.compare(left, right));
+        deleted
+    }
+
+    /// Evaluates the next node of the pass, claimed nodes first. Returns `false` if none is left.
+    pub fn evaluate_next(&mut self, cx: &mut NodeContext<'_>) -> bool {
+        let Some(pass) = &mut self.pass else {
+            return false;
+        };
+        let (node, past_breaker) = if !pass.claimed.is_empty() {
+            pass.claimed.remove(0)
+        } else if let Some(node) = pass.nodes.get(pass.next).cloned() {
+            pass.next += 1;
+            (node, false)
+        } else {
+            return false;
+        };
+        self.evaluate(cx, node, past_breaker);
+        true
+    }
+
+    /// The nodes of the current pass that no worker has claimed or evaluated, in order.
+    pub fn unevaluated(&self) -> &[Arc<Object>] {
+        self.pass.as_ref().map_or(&[], |pass| &pass.nodes[pass.next..])
+    }
+
+    /// The nodes of the current pass that workers have claimed but not yet evaluated, in order.
+    pub fn claimed_nodes(&self) -> impl ExactSizeIterator<Item = &Arc<Object>> {
+        let claimed = self.pass.as_ref().map_or(&[][..], |pass| &pass.claimed);
+        claimed.iter().map(|(node, _)| node)
+    }
+
+    /// Makes `node` the next one to be evaluated (ND-1). Returns `false` if the pass has no such node left.
+    pub(super) fn prefer_evaluation(&mut self, node: Name) -> bool {
+        let Some(pass) = &mut self.pass else {
+            return false;
+        };
+        if move_to_front(&mut pass.claimed, |(other, _)| other.meta.name == node) {
+            return true;
+        }
+        let found = move_to_front(&mut pass.nodes[pass.next..], |other| other.meta.name == node);
+        if found {
+            pass.claimed.insert(0, (pass.nodes[pass.next].clone(), false));
+            pass.next += 1;
+        }
+        found
+    }
+
+    /// Lets a worker claim `node` and pass the circuit breaker, which its first attempt then skips (ND-8). Returns
+    /// `false` if the node is not available or the breaker has tripped.
+    pub(super) fn claim_node(&mut self, cx: &NodeContext<'_>, node: Name) -> bool {
+        let is_available = self.unevaluated().iter().any(|other| other.meta.name == node);
+        let past_breaker = is_available && self.breaker_allows_evaluation(cx) && self.prefer_evaluation(node);
+        if let Some(pass) = self.pass.as_mut().filter(|_| past_breaker) {
+            pass.claimed[0].1 = true;
+        }
+        past_breaker
+    }
+
+    /// Ends the pass and updates the zone states (NL-4.7).
+    pub fn end_pass(&mut self, cx: &mut NodeContext<'_>) {
+        self.end_pass_in(cx, self.zone_order);
+    }
+
+    /// Like [`Self::end_pass`], but visits the zones in `order`.
+    pub(super) fn end_pass_in(&mut self, cx: &mut NodeContext<'_>, order: ZoneOrder) {
+        let Some(mut pass) = self.pass.take() else {
+            return;
+        };
+        self.skipped = core::mem::take(&mut pass.skipped);
+        let (nodes, skipped) = (pass.nodes.len(), self.skipped.len());
+        cx.report("NL-4", || NodeEffect::Passed {
+            nodes: u32::try_from(nodes).unwrap_or(u32::MAX),
+            skipped: u32::try_from(skipped).unwrap_or(u32::MAX),
+        });
+        self.handle_disruption(cx, &pass, order);
+        self.found_running = false;
+    }
+
+    /// The nodes skipped by the current pass, or by the last one if none is in progress. The name is empty for
+    /// [`SkipReason::Other`].
+    pub fn skipped(&self) -> &[(Name, SkipReason)] {
+        self.pass.as_ref().map_or(&self.skipped, |pass| &pass.skipped)
+    }
+
+    /// Whether a monitor pass has begun and not yet ended.
+    pub fn is_pass_in_progress(&self) -> bool {
+        self.pass.is_some()
+    }
+}
