@@ -2,10 +2,10 @@ use super::{Action, Rejected, Step, World};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Everything that was done to a world, with a way back to every step of it.
+/// A world together with the actions applied to it, which can be rewound to any step.
 ///
-/// Acting in the past in a way that no branch knows begins a branch; what had been done stays on its own branch. A step
-/// is addressed by its branch and its number.
+/// Applying a new action at an earlier step starts a branch, and the original steps stay on theirs. A state is
+/// identified by a branch and a position: the number of steps from the start.
 #[derive(Clone, Debug)]
 pub struct History {
     start: World,
@@ -16,14 +16,14 @@ pub struct History {
     limits: HistoryLimits,
 }
 
-/// What a history may hold.
+/// Limits on the size of a [`History`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HistoryLimits {
-    /// Steps of one branch.
+    /// The most steps in one branch, excluding inherited steps.
     pub steps: usize,
-    /// Branches.
+    /// The most branches.
     pub branches: usize,
-    /// Whole worlds kept on the way of each branch, so that going back need not begin at the start.
+    /// The most copies of the world per branch. Rewinding replays from the nearest copy.
     pub checkpoints: usize,
 }
 
@@ -37,7 +37,7 @@ impl Default for HistoryLimits {
     }
 }
 
-/// One branch of a history.
+/// The index of a branch in a [`History`]. The root branch is 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct BranchId(pub usize);
 
@@ -46,40 +46,40 @@ struct Branch {
     parent: Option<(BranchId, usize)>,
     actions: Vec<Action>,
     checkpoints: Vec<(usize, World)>,
-    spacing: usize,
+    checkpoint_interval: usize,
 }
 
-/// Why a history cannot go on.
+/// An error from an operation on a [`History`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HistoryError {
-    /// The world rejects the action.
+    /// The world rejected the action.
     Rejected(Rejected),
-    /// The branch holds as many steps as it may.
+    /// The branch has reached [`HistoryLimits::steps`].
     TooManySteps,
-    /// There are as many branches as there may be.
+    /// The history has reached [`HistoryLimits::branches`].
     TooManyBranches,
     /// There is no such step or branch.
     NoSuchStep,
 }
 
-const FIRST_SPACING: usize = 256;
+const INITIAL_CHECKPOINT_INTERVAL: usize = 256;
 
 impl History {
-    /// A history that begins with `world`.
+    /// Creates a history that starts at `world`, with the default limits.
     pub fn new(world: World) -> Self {
         Self::with_limits(world, HistoryLimits::default())
     }
 
-    /// A history that may hold only so much.
+    /// Creates a history that starts at `world`.
     pub fn with_limits(world: World, limits: HistoryLimits) -> Self {
-        let trunk = Branch {
-            spacing: FIRST_SPACING,
+        let root = Branch {
+            checkpoint_interval: INITIAL_CHECKPOINT_INTERVAL,
             ..Branch::default()
         };
         let current = BranchId::default();
         History {
             start: world.clone(),
-            branches: alloc::vec![trunk],
+            branches: alloc::vec![root],
             current,
             position: 0,
             world,
@@ -87,48 +87,47 @@ impl History {
         }
     }
 
-    /// The world at the present position.
+    /// The world at the current position.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// The world at the present position, to intern names for a request. Its state must be changed by actions alone.
+    /// The world at the current position, for interning names. Change its state only through [`History::apply`].
     pub fn world_mut(&mut self) -> &mut World {
         &mut self.world
     }
 
-    /// How many steps of the branch were taken at the present position.
+    /// The number of steps from the start to the current state.
     pub fn position(&self) -> usize {
         self.position
     }
 
-    /// How many steps the present branch has, with those of the branches that it came from.
+    /// The number of steps in the current branch, including those inherited from its ancestors.
     pub fn len(&self) -> usize {
         self.base(self.current) + self.branches[self.current.0].actions.len()
     }
 
-    /// How many steps a branch has, with those of the branches that it came from.
+    /// The number of steps in `branch`, including those inherited from its ancestors.
     pub fn len_of(&self, branch: BranchId) -> Option<usize> {
         let found = self.branches.get(branch.0)?;
         Some(self.base(branch) + found.actions.len())
     }
 
-    /// What a history may hold.
     pub fn limits(&self) -> HistoryLimits {
         self.limits
     }
 
-    /// Whether no step was taken.
+    /// Whether the current branch has no steps.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The present branch.
+    /// The current branch.
     pub fn branch(&self) -> BranchId {
         self.current
     }
 
-    /// Every branch with the one that it came from and the step at which it left it.
+    /// Every branch, with its parent and the position at which it forks. The root branch has no parent.
     pub fn branches(&self) -> impl ExactSizeIterator<Item = (BranchId, Option<(BranchId, usize)>)> {
         self.branches
             .iter()
@@ -136,7 +135,7 @@ impl History {
             .map(|(number, branch)| (BranchId(number), branch.parent))
     }
 
-    /// The action of step `number` of the present branch.
+    /// The action of step `number` in the current branch.
     pub fn action(&self, number: usize) -> Option<&Action> {
         let mut branch = self.current;
         loop {
@@ -148,23 +147,25 @@ impl History {
         }
     }
 
-    /// The actions from the start to the present position: the address of the state, as permalinks carry it.
+    /// The actions from the start to the current position. Permalinks identify a state by this list.
     pub fn path(&self) -> Vec<Action> {
         (0..self.position)
             .filter_map(|number| self.action(number).cloned())
             .collect()
     }
 
+    /// The position at which the branch forks from its parent, or 0 for the root.
     fn base(&self, branch: BranchId) -> usize {
         self.branches[branch.0].parent.map_or(0, |(_, at)| at)
     }
 
-    /// Takes a step at the present position. In the past an action that was taken here before goes the known way, on
-    /// whichever branch that is; another one begins a branch.
+    /// Applies an action at the current position.
+    ///
+    /// At an earlier position, this switches to the branch that already has this action there, or else starts a branch.
     pub fn apply(&mut self, action: &Action) -> Result<Step, HistoryError> {
-        let known = self.position < self.len();
-        if known && self.action(self.position) != Some(action) {
-            let Some(other) = self.known_way(action) else {
+        let is_replay = self.position < self.len();
+        if is_replay && self.action(self.position) != Some(action) {
+            let Some(other) = self.branch_with_action(action) else {
                 return self.apply_on_new_branch(action);
             };
             let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
@@ -172,22 +173,22 @@ impl History {
             self.position += 1;
             return Ok(step);
         }
-        if !known && self.branches[self.current.0].actions.len() >= self.limits.steps {
+        if !is_replay && self.branches[self.current.0].actions.len() >= self.limits.steps {
             return Err(HistoryError::TooManySteps);
         }
         let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
-        if !known {
+        if !is_replay {
             self.branches[self.current.0].actions.push(action.clone());
         }
         self.position += 1;
-        if !known {
+        if !is_replay {
             self.checkpoint();
         }
         Ok(step)
     }
 
-    /// The branch on which this action was taken at the present position.
-    fn known_way(&self, action: &Action) -> Option<BranchId> {
+    /// The branch that has `action` at the current position.
+    fn branch_with_action(&self, action: &Action) -> Option<BranchId> {
         let owner = self.owner_of(self.position);
         let own = self.position - self.base(owner);
         if self.branches[owner.0].actions.get(own) == Some(action) {
@@ -199,13 +200,14 @@ impl History {
         self.branches.iter().position(begins_here).map(BranchId)
     }
 
-    /// Forgets the steps after the present position that the present branch alone has, but for those that lead to
-    /// another branch. A branch of which nothing is left goes, the one that it came from becomes the present one, and
-    /// the numbers of those after it move down; it is returned.
-    pub fn forget_ahead(&mut self) -> Option<BranchId> {
+    /// Discards the steps of the current branch after the current position, except those that other branches inherit.
+    ///
+    /// If that empties the branch, it is removed and its id is returned. Its parent becomes the current branch, and all
+    /// higher ids decrease by one.
+    pub fn discard_later_steps(&mut self) -> Option<BranchId> {
         let branch = self.current;
-        let leaving = self.branches.iter().filter_map(|other| other.parent);
-        let kept = leaving
+        let forks = self.branches.iter().filter_map(|other| other.parent);
+        let kept = forks
             .filter(|(parent, _)| *parent == branch)
             .map(|(_, at)| at)
             .fold(self.position, usize::max);
@@ -218,19 +220,20 @@ impl History {
             self.current = parent;
             return Some(branch);
         }
-        let forgetful = &mut self.branches[branch.0];
-        forgetful.actions.truncate(own);
-        forgetful.checkpoints.retain(|(at, _)| *at <= kept);
+        let truncated = &mut self.branches[branch.0];
+        truncated.actions.truncate(own);
+        truncated.checkpoints.retain(|(at, _)| *at <= kept);
         None
     }
 
-    /// Removes a branch and those that left it. Where the present branch is among them, the state at which the removed one
-    /// left its parent becomes the present one. Returns the removed ones in order, by the numbers that they had; the
-    /// numbers of those that stay close up. The first branch, from which all others come, cannot be removed.
+    /// Removes a branch and its descendants, and returns their former ids in ascending order.
+    ///
+    /// The remaining branches are renumbered without gaps. If the current branch is removed, the history moves to the
+    /// position at which `branch` forked. The root branch cannot be removed.
     pub fn remove(&mut self, branch: BranchId) -> Result<Vec<BranchId>, HistoryError> {
-        let left = self.branches.get(branch.0).and_then(|found| found.parent);
-        let (parent, at) = left.ok_or(HistoryError::NoSuchStep)?;
-        // A branch has a higher number than the one that it left.
+        let fork = self.branches.get(branch.0).and_then(|found| found.parent);
+        let (parent, at) = fork.ok_or(HistoryError::NoSuchStep)?;
+        // A branch always has a higher id than its parent.
         let mut removed = alloc::vec![branch];
         for (number, other) in self.branches.iter().enumerate().skip(branch.0 + 1) {
             if other.parent.is_some_and(|(parent, _)| removed.contains(&parent)) {
@@ -240,15 +243,14 @@ impl History {
         if removed.contains(&self.current) {
             self.switch(parent, at)?;
         }
-        for gone in removed.iter().rev() {
-            self.branches.remove(gone.0);
+        for id in removed.iter().rev() {
+            self.branches.remove(id.0);
         }
-        let closed_up =
-            |old: BranchId| BranchId(old.0 - removed.iter().filter(|gone| gone.0 < old.0).count());
+        let renumbered = |old: BranchId| BranchId(old.0 - removed.iter().filter(|id| id.0 < old.0).count());
         for (other, _) in self.branches.iter_mut().filter_map(|other| other.parent.as_mut()) {
-            *other = closed_up(*other);
+            *other = renumbered(*other);
         }
-        self.current = closed_up(self.current);
+        self.current = renumbered(self.current);
         Ok(removed)
     }
 
@@ -262,7 +264,7 @@ impl History {
             parent: Some((parent, self.position)),
             actions: alloc::vec![action.clone()],
             checkpoints: Vec::new(),
-            spacing: FIRST_SPACING,
+            checkpoint_interval: INITIAL_CHECKPOINT_INTERVAL,
         };
         self.branches.push(branch);
         self.current = BranchId(self.branches.len() - 1);
@@ -270,7 +272,7 @@ impl History {
         Ok(step)
     }
 
-    /// The branch of the present line that holds the state before step `position`.
+    /// The current branch or the ancestor that owns the state at `position`. A fork point belongs to the parent.
     fn owner_of(&self, position: usize) -> BranchId {
         let mut branch = self.current;
         while let Some((parent, at)) = self.branches[branch.0].parent {
@@ -282,15 +284,16 @@ impl History {
         branch
     }
 
-    /// Keeps the present world now and then; when there are too many, every second one goes and the gaps double.
+    /// Saves a copy of the world at regular intervals. Over the limit, drops every second copy and doubles
+    /// the interval.
     fn checkpoint(&mut self) {
         let branch = &mut self.branches[self.current.0];
-        if !branch.actions.len().is_multiple_of(branch.spacing) {
+        if !branch.actions.len().is_multiple_of(branch.checkpoint_interval) {
             return;
         }
         branch.checkpoints.push((self.position, self.world.clone()));
         if branch.checkpoints.len() > self.limits.checkpoints {
-            branch.spacing *= 2;
+            branch.checkpoint_interval *= 2;
             let mut number = 0;
             branch.checkpoints.retain(|_| {
                 number += 1;
@@ -299,16 +302,16 @@ impl History {
         }
     }
 
-    /// Goes to the state after `position` steps of the present branch.
+    /// Moves to the state after `position` steps of the current branch.
     pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
         if position > self.len() {
             return Err(HistoryError::NoSuchStep);
         }
-        let (from, world) = self.nearest(position);
+        let (from, world) = self.nearest_checkpoint(position);
         let forward_from_here = self.position <= position && self.position >= from;
         if !forward_from_here {
-            // Names are only ever added, so the newest table serves every earlier state. Kinds are as well, but which of
-            // them are served is of the state.
+            // Names and kinds are only ever added, so the newest tables are valid for every earlier state. Whether a
+            // kind is served does depend on the state.
             let newest = self.world.cluster().clone();
             self.world = world.clone();
             let cluster = self.world.cluster_mut();
@@ -331,13 +334,13 @@ impl History {
         Ok(())
     }
 
-    /// The last world kept on the way to `position` of the present branch, with its own position.
-    fn nearest(&self, position: usize) -> (usize, &World) {
+    /// The latest checkpoint of the current branch at or before `position`, with its position.
+    fn nearest_checkpoint(&self, position: usize) -> (usize, &World) {
         let mut branch = self.current;
         loop {
             let kept = self.branches[branch.0].checkpoints.iter().rev();
-            let mut on_the_way = kept.filter(|(at, _)| *at <= position && self.owner_of(*at) == branch);
-            if let Some((at, world)) = on_the_way.next() {
+            let mut candidates = kept.filter(|(at, _)| *at <= position && self.owner_of(*at) == branch);
+            if let Some((at, world)) = candidates.next() {
                 return (*at, world);
             }
             match self.branches[branch.0].parent {
@@ -347,7 +350,7 @@ impl History {
         }
     }
 
-    /// Goes to a step of any branch.
+    /// Moves to `position` in `branch`, or to the end of the branch if it is shorter.
     pub fn switch(&mut self, branch: BranchId, position: usize) -> Result<(), HistoryError> {
         if branch.0 >= self.branches.len() {
             return Err(HistoryError::NoSuchStep);
@@ -370,9 +373,9 @@ impl History {
             .unwrap_or(shared)
     }
 
-    /// The branch that holds step `number` on the line that leads to `line`.
-    fn branch_at(&self, line: BranchId, number: usize) -> BranchId {
-        let mut branch = line;
+    /// The branch that owns step `number` of `tip`: `tip` itself or one of its ancestors.
+    fn branch_at(&self, tip: BranchId, number: usize) -> BranchId {
+        let mut branch = tip;
         while let Some((parent, at)) = self.branches[branch.0].parent {
             if number >= at {
                 break;
@@ -399,42 +402,48 @@ mod tests {
         Action::Fault(Fault::Sleep(Time::from_secs(seconds)))
     }
 
-    fn go(history: &mut History, from: usize, seconds: i64) -> usize {
-        history.seek(from).expect("the step is there");
-        history.apply(&sleep(seconds)).expect("time moves on");
+    fn sleep_from(history: &mut History, from: usize, seconds: i64) -> usize {
+        history.seek(from).expect("the position exists");
+        history.apply(&sleep(seconds)).expect("the time is in the future");
         history.branch().0
     }
 
     #[test]
-    fn a_known_step_is_found_on_its_branch_and_forgotten_steps_leave_none() {
+    fn repeated_action_reuses_its_branch_and_discarding_removes_an_empty_branch() {
         let mut history = History::new(World::new(Config::default(), Cluster::default(), 1));
-        assert_eq!([go(&mut history, 0, 1), go(&mut history, 1, 2)], [0, 0]);
-        assert_eq!(go(&mut history, 1, 3), 1);
-        assert_eq!(go(&mut history, 1, 4), 2);
-        // Each of the three ways is known here.
         assert_eq!(
-            [2, 3, 4, 3].map(|seconds| go(&mut history, 1, seconds)),
+            [sleep_from(&mut history, 0, 1), sleep_from(&mut history, 1, 2)],
+            [0, 0]
+        );
+        assert_eq!(sleep_from(&mut history, 1, 3), 1);
+        assert_eq!(sleep_from(&mut history, 1, 4), 2);
+        // All three actions already exist at this position, so no branch is added.
+        assert_eq!(
+            [2, 3, 4, 3].map(|seconds| sleep_from(&mut history, 1, seconds)),
             [0, 1, 2, 1]
         );
 
-        history.seek(1).expect("the step is there");
-        assert_eq!(history.forget_ahead(), Some(BranchId(1)));
+        history.seek(1).expect("the position exists");
+        assert_eq!(history.discard_later_steps(), Some(BranchId(1)));
         assert_eq!((history.branch(), history.len()), (BranchId(0), 2));
-        assert_eq!(go(&mut history, 1, 4), 1);
+        assert_eq!(sleep_from(&mut history, 1, 4), 1);
 
-        history.switch(BranchId(0), 0).expect("the branch is there");
-        assert_eq!(history.forget_ahead(), None);
-        // The first step leads to the other branch.
+        history.switch(BranchId(0), 0).expect("the branch exists");
+        assert_eq!(history.discard_later_steps(), None);
+        // The first step is kept, because the other branch inherits it.
         assert_eq!((history.len(), history.branches().len()), (1, 2));
     }
 
-    /// Declares a kind, creates its definition and an instance, and runs to the rest. Returns the steps and the digest.
-    fn define(history: &mut History, word: &str) -> (usize, u128) {
+    /// Declares a kind, creates its CRD and an instance, and runs until quiescent. Returns the position and the digest.
+    fn define(history: &mut History, kind_name: &str) -> (usize, u128) {
         let cluster = history.world_mut().cluster_mut();
         let names = Arc::make_mut(&mut cluster.names);
         let group = names.intern("example.com");
-        let plural = names.intern(&format!("{word}s"));
-        let (kind, name) = (names.intern(word), names.intern(&format!("{word}s.example.com")));
+        let plural = names.intern(&format!("{kind_name}s"));
+        let (kind, name) = (
+            names.intern(kind_name),
+            names.intern(&format!("{kind_name}s.example.com")),
+        );
         let versions = alloc::vec![ServedVersion {
             api_version: names.intern("example.com/v1"),
             served: true,
@@ -480,10 +489,12 @@ mod tests {
             create(declared, kind, Facts::None),
         ];
         for action in &actions {
-            history.apply(action).expect("a request is always possible");
+            history
+                .apply(action)
+                .expect("client requests are always accepted");
         }
         while let Some(action) = history.world().next(Schedule::Fair) {
-            history.apply(&action).expect("it is the next one");
+            history.apply(&action).expect("the scheduled action is enabled");
         }
         let world = history.world();
         assert!(world.api().objects().any(|object| object.kind == declared));
@@ -500,27 +511,27 @@ mod tests {
     }
 
     #[test]
-    fn a_kind_that_is_declared_on_the_way_is_known_at_every_step_and_served_after_its_definition() {
+    fn kind_declared_later_is_known_at_every_step_but_served_only_after_its_crd() {
         let mut cluster = Cluster {
             minor: 37,
             ..Cluster::default()
         };
         cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), 37));
         let mut history = History::new(World::new(Config::default(), cluster, 1));
-        history.apply(&sleep(1)).expect("time moves on");
+        history.apply(&sleep(1)).expect("the time is in the future");
         let (widgets, widgets_digest) = define(&mut history, "widget");
-        history.seek(1).expect("the step is there");
+        history.seek(1).expect("the position exists");
         let (gadgets, gadgets_digest) = define(&mut history, "gadget");
         assert_ne!(widgets_digest, gadgets_digest);
         for (branch, end, digest) in [(0, widgets, widgets_digest), (1, gadgets, gadgets_digest)] {
-            history.switch(BranchId(branch), 1).expect("the branch is there");
+            history.switch(BranchId(branch), 1).expect("the branch exists");
             let kinds = &history.world().cluster().kinds;
             let own = kinds.ids().filter(|&id| kinds.get(id).custom);
             assert_eq!(
                 own.map(|id| kinds.get(id).is_served()).collect::<Vec<_>>(),
                 [false, false]
             );
-            history.seek(end).expect("the steps are possible");
+            history.seek(end).expect("the steps replay");
             assert_eq!(history.world().digest(), digest);
             let kinds = &history.world().cluster().kinds;
             let own = kinds.ids().filter(|&id| kinds.get(id).custom);
@@ -532,35 +543,38 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_goes_with_those_that_left_it_and_nothing_else() {
+    fn removing_a_branch_removes_only_it_and_its_descendants() {
         let mut history = History::new(World::new(Config::default(), Cluster::default(), 1));
-        let trunk = [go(&mut history, 0, 1), go(&mut history, 1, 2)];
-        let one = [go(&mut history, 1, 3), go(&mut history, 2, 4)];
-        let twig = go(&mut history, 2, 5);
-        let other = go(&mut history, 1, 6);
-        assert_eq!((trunk, one, twig, other), ([0, 0], [1, 1], 2, 3));
+        let root = [sleep_from(&mut history, 0, 1), sleep_from(&mut history, 1, 2)];
+        let child = [sleep_from(&mut history, 1, 3), sleep_from(&mut history, 2, 4)];
+        let nested = sleep_from(&mut history, 2, 5);
+        let other = sleep_from(&mut history, 1, 6);
+        assert_eq!((root, child, nested, other), ([0, 0], [1, 1], 2, 3));
         assert_eq!(history.len_of(BranchId(2)), Some(3));
-        history.switch(BranchId(2), 3).expect("the branch is there");
-        let removed = history.remove(BranchId(1)).expect("it is not the first");
+        history.switch(BranchId(2), 3).expect("the branch exists");
+        let removed = history.remove(BranchId(1)).expect("the branch is not the root");
         assert_eq!(removed, [BranchId(1), BranchId(2)]);
-        // What was shown has gone, so the state is that before it.
+        // The current branch was removed, so the history moves to the fork point.
         assert_eq!((history.branch(), history.position()), (BranchId(0), 1));
         assert_eq!(history.branches().len(), 2);
         assert_eq!(history.len_of(BranchId(1)), Some(2));
         assert_eq!(history.len_of(BranchId(2)), None);
         history
             .switch(BranchId(1), 2)
-            .expect("the other one is still there");
+            .expect("the sibling branch remains");
         assert_eq!(history.action(1), Some(&sleep(6)));
         assert_eq!(history.world().now(), Time::from_secs(6));
-        // The present one stays the present one when its number moves down.
-        assert_eq!([go(&mut history, 1, 7), go(&mut history, 1, 8)], [2, 3]);
+        // The current branch stays current when it is renumbered.
+        assert_eq!(
+            [sleep_from(&mut history, 1, 7), sleep_from(&mut history, 1, 8)],
+            [2, 3]
+        );
         assert_eq!(history.remove(BranchId(1)), Ok(alloc::vec![BranchId(1)]));
         assert_eq!(
             (history.branch(), history.action(1)),
             (BranchId(2), Some(&sleep(8)))
         );
-        // The first one stays, and what is not there is not removed.
+        // Neither the root branch nor an unknown branch can be removed.
         assert_eq!(history.remove(BranchId(0)), Err(HistoryError::NoSuchStep));
         assert_eq!(history.remove(BranchId(9)), Err(HistoryError::NoSuchStep));
     }

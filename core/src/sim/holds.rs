@@ -1,4 +1,4 @@
-//! Starts and ends the holds of the API server.
+//! Starts and ends holds, which make the API server fail the requests for an object.
 
 use super::World;
 use crate::apiserver::{Held, Hold};
@@ -7,7 +7,7 @@ use crate::object::ObjectKey;
 use alloc::sync::Arc;
 
 impl World {
-    /// Makes `requests` about `object` fail with an internal error, until `source` is deleted if there is one.
+    /// Makes `requests` for `object` fail with an internal error. If there is a `source`, its deletion ends the hold.
     pub fn hold(&mut self, object: ObjectKey, requests: Held, source: Option<ObjectKey>) {
         let holds = Arc::make_mut(&mut self.api.holds);
         holds.entry(object).or_default().push(Hold { requests, source });
@@ -24,7 +24,7 @@ impl World {
             if holds.iter().any(|hold| hold.source == Some(source))
                 && let Some(object) = self.api.get(key).cloned()
             {
-                self.announce(
+                self.notify_controllers(
                     &WatchEvent {
                         change: Change::Modified,
                         object,

@@ -4,47 +4,44 @@ use crate::object::Duration;
 use crate::queue::QueueCounts;
 use alloc::vec::Vec;
 
-/// The figures that the controller manager's metrics endpoint shows of the simulated controllers (GC-61), and those that
-/// it does not show but its readers ask for.
+/// The controller manager's metrics for the simulated controllers (GC-61), and related values that it does not export.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Metrics {
     /// `garbagecollector_controller_resources_sync_error_total`.
     pub resources_sync_errors: u64,
-    /// The queues: the collector's three, the namespace controller's, and those of the controllers of workloads that run.
+    /// The garbage collector's three queues, the namespace queue, and the queues of the enabled workload controllers.
     pub queues: Vec<QueueMetrics>,
-    /// Nodes of the collector's graph.
+    /// The number of nodes in the garbage collector's graph.
     pub graph_nodes: u64,
-    /// Those of them that nobody has observed.
+    /// The number of those nodes whose object has not been observed.
     pub virtual_nodes: u64,
-    /// Entries of the absent-owner cache.
+    /// The number of entries in the absent-owner cache.
     pub absent_owners: u64,
-    /// Look-ups in it that found the owner.
+    /// The number of lookups that found the owner in that cache.
     pub absent_owner_hits: u64,
-    /// Look-ups in it that did not, so that the owner was asked for.
+    /// The number of lookups that did not, and so led to a request.
     pub absent_owner_misses: u64,
-    /// Resources that the collector watches.
+    /// The number of resources that the garbage collector watches.
     pub monitors: u64,
-    /// Calls that had to wait for the rate limit of the collector's client.
+    /// The number of requests that the rate limit of the garbage collector's client delayed.
     pub delayed_calls: u64,
-    /// How long they waited, all together.
+    /// The total delay of those requests.
     pub call_delay: Duration,
 }
 
-/// The generic metrics of one queue.
+/// The `workqueue_*` metrics of one queue.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct QueueMetrics {
-    /// Which queue.
     pub queue: QueueName,
     /// `workqueue_depth`: items that wait for a worker.
     pub depth: u64,
-    /// Items that are put off.
+    /// The number of items that will be added after a delay.
     pub delayed: u64,
-    /// What is counted.
     pub counts: QueueCounts,
 }
 
 impl QueueName {
-    /// `name` in the `workqueue_*` metrics.
+    /// The `name` label of the `workqueue_*` metrics.
     pub const fn metric_name(self) -> &'static str {
         match self {
             QueueName::GraphChanges => "garbage_collector_graph_changes",
@@ -60,7 +57,7 @@ impl QueueName {
 }
 
 impl World {
-    /// The metrics at present; counters begin anew with a restart of the controllers.
+    /// The current metrics. A restart of the controllers resets the counters.
     pub fn metrics(&self) -> Metrics {
         let gc = &self.controllers.gc;
         let running = crate::workloads::QUEUES
@@ -77,7 +74,7 @@ impl World {
         let (absent_owner_hits, absent_owner_misses) = gc.cache_hits_and_misses();
         let (delayed_calls, call_delay) = self.throttle.delays();
         Metrics {
-            resources_sync_errors: self.discovering.sync().errors_at(self.now),
+            resources_sync_errors: self.discovery_state.sync().errors_at(self.now),
             queues: queues.map(|queue| self.queue_metrics(queue)).collect(),
             graph_nodes: gc.graph().nodes().count() as u64,
             virtual_nodes: gc
@@ -88,7 +85,7 @@ impl World {
             absent_owners: gc.absent_owners().len() as u64,
             absent_owner_hits,
             absent_owner_misses,
-            monitors: self.discovering.monitors().len() as u64,
+            monitors: self.discovery_state.monitors().len() as u64,
             delayed_calls,
             call_delay,
         }

@@ -1,19 +1,23 @@
-//! The world: everything that happens, in steps.
+//! The simulation driver: the [`World`], its schedules and its [`History`]. Also re-exports [`crate::model`].
 
 mod apply;
-mod discovering;
+mod discovery;
+mod discovery_state;
 mod history;
 mod holds;
 mod metrics;
+mod monitors;
 mod nodes;
 mod reconcile;
 mod schedule;
 mod throttle;
-mod workload_steps;
+mod workers;
+mod workloads;
 mod world;
 
+pub use crate::compat::renamed::sim::*;
 pub use crate::model::*;
-pub use discovering::Discovering;
+pub use discovery_state::DiscoveryState;
 pub use history::{BranchId, History, HistoryError, HistoryLimits};
 pub use metrics::{Metrics, QueueMetrics};
 pub use schedule::Schedule;

@@ -1,33 +1,34 @@
+//! Connects the node controllers and kubelets to the world.
+
 use super::{Action, Config, Effects, InformerId, Rejected, World};
 use crate::model::{NodeAction, NodeFault};
-use crate::nodes::{Nodes, Surroundings, Written};
+use crate::nodes::{NodeEnvironment, NodeWrites, Nodes};
 use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
 
-/// The controllers of nodes in the world. Each of these does nothing where none is switched on.
 impl World {
-    /// The controllers of nodes and the kubelets, where they are switched on.
+    /// The node controllers and kubelets, or `None` if no node controller is enabled.
     pub fn nodes(&self) -> Option<&Nodes> {
         self.controllers.nodes.as_deref()
     }
 
     pub(super) fn node_action(&mut self, action: NodeAction, fx: &mut Effects) -> Result<(), Rejected> {
-        let written = self
-            .with_nodes(fx, |nodes, surroundings| nodes.act(action, surroundings))
+        let writes = self
+            .with_nodes(fx, |nodes, env| nodes.act(action, env))
             .flatten()
             .ok_or(Rejected::NodesIdle)?;
         if matches!(action, NodeAction::Deliver(_)) {
-            self.fruitless.clear();
+            self.futile_attempts.clear();
         }
-        self.publish_of_nodes(&written);
+        self.publish_node_writes(&writes);
         Ok(())
     }
 
     pub(super) fn node_fault(&mut self, fault: NodeFault, fx: &mut Effects) -> Result<(), Rejected> {
-        let came_up = self
-            .with_nodes(fx, |nodes, surroundings| nodes.fault(fault, surroundings))
+        let recovered = self
+            .with_nodes(fx, |nodes, env| nodes.fault(fault, env))
             .ok_or(Rejected::NodesIdle)?;
-        for node in came_up {
+        for node in recovered {
             self.controllers.agents.release(node, self.now);
         }
         Ok(())
@@ -36,12 +37,12 @@ impl World {
     fn with_nodes<T>(
         &mut self,
         fx: &mut Effects,
-        run: impl FnOnce(&mut Nodes, &mut Surroundings<'_>) -> T,
+        run: impl FnOnce(&mut Nodes, &mut NodeEnvironment<'_>) -> T,
     ) -> Option<T> {
         let nodes = self.controllers.nodes.as_mut()?;
         Some(run(
             nodes,
-            &mut Surroundings {
+            &mut NodeEnvironment {
                 api: &mut self.api,
                 cluster: &mut self.cluster,
                 informers: &mut self.informers,
@@ -51,15 +52,15 @@ impl World {
         ))
     }
 
-    /// Signs of life reach the caches of the nodes' controllers as events. To everybody else they say nothing, so their
-    /// stores get them without one.
-    fn publish_of_nodes(&mut self, written: &Written) {
-        if !written.heartbeats {
-            self.publish_events(&written.events);
+    /// Publishes the writes of a node action. Heartbeats reach only the node controllers as events; the caches of other
+    /// controllers are updated without one where possible.
+    fn publish_node_writes(&mut self, writes: &NodeWrites) {
+        if !writes.heartbeats {
+            self.publish_events(&writes.events);
             return;
         }
         let arrives = self.now + self.config.watch_latency;
-        for event in &written.events {
+        for event in &writes.events {
             self.informers.send_heartbeat(event, arrives);
         }
     }
@@ -70,12 +71,12 @@ impl World {
         }
     }
 
-    /// Whether nothing comes from the kubelet of this node, and nobody stops its pods.
+    /// Whether the node's kubelet is unresponsive, so that it sends no heartbeats and terminates no pods.
     pub fn is_silent(&self, node: Name) -> bool {
         is_silent(self.controllers.nodes.as_deref(), &self.config, node)
     }
 
-    /// The node whose kubelet would have to stop this pod, and does not answer.
+    /// Returns the pod's node if that node is down.
     pub(super) fn silent_kubelet(&self, pod: &ObjectKey) -> Option<Name> {
         self.controllers
             .nodes
@@ -83,39 +84,41 @@ impl World {
             .silent_kubelet(self.api.get(pod)?)
     }
 
-    /// Delivers what is next on its way to this informer; the caches of the nodes' controllers get everything that has
-    /// arrived.
+    /// The action that delivers to this informer: all arrived events for a node controller, and one event otherwise.
     pub(super) fn delivery(&self, informer: InformerId) -> Action {
-        if informer.watcher.is_of_nodes() {
+        if informer.watcher.is_node_controller() {
             Action::Nodes(NodeAction::Deliver(informer))
         } else {
             Action::Deliver(informer)
         }
     }
 
-    /// The alternatives to the fixed orders of the nodes' controllers: which thing comes first, and
-    /// one event alone where several have reached a cache of theirs (ND-6).
-    pub(super) fn choices_of_nodes(&self) -> Vec<Action> {
+    /// The alternatives to the node controllers' default order, including the delivery of a single event when several
+    /// have arrived (ND-6).
+    pub(super) fn node_choices(&self) -> Vec<Action> {
         let Some(nodes) = &self.controllers.nodes else {
             return Vec::new();
         };
-        let several = |id: &InformerId| {
-            let informer = self.informers.get(*id).filter(|_| id.watcher.is_of_nodes());
+        let has_several_events = |id: &InformerId| {
+            let informer = self
+                .informers
+                .get(*id)
+                .filter(|_| id.watcher.is_node_controller());
             let mut arrived = informer.into_iter().flat_map(|informer| informer.pending());
             arrived.nth(1).is_some_and(|(due, _)| due <= self.now)
         };
         let events = self
             .informers
             .ready(self.now)
-            .filter(several)
+            .filter(has_several_events)
             .map(Action::Deliver);
         let choices = nodes.choices(&self.cluster, &self.informers, self.now);
         events.chain(choices.into_iter().map(Action::Nodes)).collect()
     }
 }
 
-/// Whether nothing comes from the kubelet of this node: its kubelet says so, where kubelets are simulated, and otherwise
-/// the configuration, which is also how kubelets begin.
+/// Whether the node's kubelet is unresponsive. Uses the simulated kubelet if there is one, and otherwise
+/// [`Config::silent_nodes`].
 pub(super) fn is_silent(nodes: Option<&Nodes>, config: &Config, node: Name) -> bool {
     let kubelet = nodes
         .and_then(Nodes::kubelets)

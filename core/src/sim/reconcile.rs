@@ -16,7 +16,7 @@ impl World {
         self.controllers.reconcilers.gaps = Some(Arc::new(gaps));
     }
 
-    /// What the snapshot leaves unknown; `None` if the world did not start from a snapshot.
+    /// What the snapshot leaves unknown, or `None` if the world did not start from a snapshot.
     pub fn gaps(&self) -> Option<&Gaps> {
         self.controllers.reconcilers.gaps.as_deref()
     }
@@ -79,7 +79,7 @@ impl World {
         }
     }
 
-    /// Runs the sync that `agent` names. Returns `None` if it names none that is due.
+    /// Runs the reconciler sync that `agent` encodes. Returns `None` if it is not a sync, or is not due.
     pub(super) fn reconcile(&mut self, agent: Agent, fx: &mut Effects) -> Option<()> {
         let (controllers, mut cx) = self.split(fx);
         let (by, plan, subject) = controllers.reconcilers.take(agent, &mut cx)?;
@@ -121,7 +121,7 @@ impl World {
                 error: GroupError::Stale,
             }));
             self.cluster.discovery_failure = DiscoveryFailure::of_groups(&self.cluster.names, groups);
-            self.news();
+            self.record_change();
         }
         Some(())
     }

@@ -1,20 +1,22 @@
+//! Lists the possible actions, selects the next one, and detects quiescence.
+
 use super::{Action, DueReason, Item, QueueName, Random, WorkerId, World};
 use crate::object::Time;
 use alloc::vec::Vec;
 
-/// How the next step is chosen.
+/// A policy for selecting the next action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Schedule {
-    /// Everything that has arrived is delivered, then put into the graph, then worked on; then the clock moves.
+    /// Delivers events, updates the graph, runs workers and agents, and only then advances the clock.
     Fair,
-    /// Any step that is possible now, drawn from the world's seeded generator.
+    /// Selects a possible action at random, using the world's seed.
     Random,
-    /// The user picks each step.
+    /// Selects nothing. The caller chooses each action.
     Manual,
 }
 
 /// The order in which a fair schedule serves the queues.
-const SERVED: [QueueName; 7] = [
+const QUEUE_ORDER: [QueueName; 7] = [
     QueueName::AttemptToOrphan,
     QueueName::AttemptToDelete,
     QueueName::Namespace,
@@ -26,15 +28,17 @@ const SERVED: [QueueName; 7] = [
 
 /// After this many futile retries, a namespace queue that has not drained is assumed never to drain. Until then a run
 /// takes every step, which saved links depend on.
-const SATURATED: u64 = 256;
+const SATURATION_RETRIES: u64 = 256;
 
 /// After this many futile retries, an analysis skips to the next timer.
-const SPINNING: u64 = 4_096;
+const SKIP_AHEAD_RETRIES: u64 = 4_096;
 
 impl World {
-    /// Every step that is possible now, in a fixed order. Faults and requests of users are always possible and are not
-    /// listed. A worker may stop before each of its calls ([`Action::Take`], [`Action::Call`]) or run to its end. What the
-    /// nodes' controllers do in a fixed order may be done in others, which are listed last.
+    /// Lists the actions that are possible now, in a fixed order.
+    ///
+    /// Faults and client requests are always possible, and are not listed. A worker can run a whole sync
+    /// ([`Action::Attempt`]) or stop before each request ([`Action::Take`], [`Action::Call`]). Alternatives to the node
+    /// controllers' default order come last.
     pub fn enabled(&self) -> Vec<Action> {
         let mut actions: Vec<Action> = self
             .informers
@@ -47,9 +51,9 @@ impl World {
         if self.can_discover() {
             actions.push(Action::Discover);
         }
-        for queue in SERVED {
+        for queue in QUEUE_ORDER {
             actions.extend(
-                self.callers(queue)
+                self.workers_ready_to_call(queue)
                     .map(|worker| Action::Call { worker, answer: None }),
             );
             if let Some(worker) = self.idle_worker(queue) {
@@ -63,11 +67,11 @@ impl World {
         if self.next_due().is_some() {
             actions.push(Action::Advance);
         }
-        actions.append(&mut self.choices_of_nodes());
+        actions.append(&mut self.node_choices());
         actions
     }
 
-    /// The step that `schedule` takes next; `None` when the cluster is at rest, and always for [`Schedule::Manual`].
+    /// The action that `schedule` selects. Returns `None` if the world is quiescent, and for [`Schedule::Manual`].
     pub fn next(&self, schedule: Schedule) -> Option<Action> {
         match schedule {
             Schedule::Fair => self.next_fair(),
@@ -76,9 +80,9 @@ impl World {
         }
     }
 
-    /// The next delivery or graph change, while there is one now: the part of a start in which a collector learns what
-    /// is stored.
-    pub fn next_of_start(&self) -> Option<Action> {
+    /// The next due delivery or graph change. Applying these until none is left fills the caches and the garbage
+    /// collector's graph without running any worker.
+    pub fn next_startup_action(&self) -> Option<Action> {
         match self.informers.next() {
             Some((due, informer)) if due <= self.now => Some(self.delivery(informer)),
             _ => (self.controllers.gc.graph_changes_len() > 0).then_some(Action::Graph),
@@ -89,7 +93,7 @@ impl World {
         if let Some(action) = self.next_now() {
             return Some(action);
         }
-        (self.next_due().is_some() && !self.is_at_rest()).then_some(Action::Advance)
+        (self.next_due().is_some() && !self.is_quiescent()).then_some(Action::Advance)
     }
 
     fn next_now(&self) -> Option<Action> {
@@ -104,9 +108,9 @@ impl World {
         if self.can_discover() {
             return Some(Action::Discover);
         }
-        for queue in SERVED {
-            if !self.under_way.is_empty()
-                && let Some(worker) = self.callers(queue).next()
+        for queue in QUEUE_ORDER {
+            if !self.in_flight.is_empty()
+                && let Some(worker) = self.workers_ready_to_call(queue).next()
             {
                 return Some(Action::Call { worker, answer: None });
             }
@@ -121,26 +125,26 @@ impl World {
         self.controllers
             .all()
             .iter()
-            .find_map(|one| one.actions(self.now, 1).pop())
+            .find_map(|controller| controller.actions(self.now, 1).pop())
     }
 
     fn next_random(&self) -> Option<Action> {
         let mut actions = self.enabled();
-        if self.next_now().is_none() && self.is_at_rest() {
+        if self.next_now().is_none() && self.is_quiescent() {
             return None;
         }
-        // Drawn anew for each step, so that the choice depends on the seed and the step alone: a state that was gone
-        // back to is chosen from as it was the first time.
+        // Seed a new generator for each step, so that the choice depends only on the seed and the step number. A
+        // rewound state then makes the same choice again.
         let mut random = Random::new(
             self.seed
                 .wrapping_add(self.steps.wrapping_mul(0xd134_2543_de82_ef95)),
         );
-        // Time that passes while something could be done is the rare case, as in a real cluster.
+        // As in a real cluster, time rarely passes while work is ready: drop `Advance` seven times out of eight.
         if actions.len() > 1
             && random.below(8) > 0
-            && let Some(place) = actions.iter().position(|action| *action == Action::Advance)
+            && let Some(index) = actions.iter().position(|action| *action == Action::Advance)
         {
-            actions.remove(place);
+            actions.remove(index);
         }
         if actions.is_empty() {
             return None;
@@ -149,9 +153,9 @@ impl World {
         Some(actions.swap_remove(choice))
     }
 
-    /// The workers of the queue that have a call to make now, the first one first.
-    fn callers(&self, queue: QueueName) -> impl Iterator<Item = WorkerId> {
-        self.under_way
+    /// The workers of the queue that can send a request now, in ascending order.
+    fn workers_ready_to_call(&self, queue: QueueName) -> impl Iterator<Item = WorkerId> {
+        self.in_flight
             .range_from(&WorkerId { queue, number: 0 })
             .map(|(worker, _)| *worker)
             .take_while(move |worker| worker.queue == queue)
@@ -161,10 +165,10 @@ impl World {
                     .waits_until(*worker)
                     .is_none_or(|until| until <= self.now)
             })
-            .filter(|worker| self.wait_of(*worker).is_none_or(|until| until <= self.now))
+            .filter(|worker| self.blocked_until(*worker).is_none_or(|until| until <= self.now))
     }
 
-    /// The worker that would take the head of the queue, if there is a head and a worker is free.
+    /// The first free worker of the queue, if the queue has an item to take.
     fn idle_worker(&self, queue: QueueName) -> Option<WorkerId> {
         if !self.can_take(queue) {
             return None;
@@ -178,7 +182,7 @@ impl World {
             })
     }
 
-    /// The next thing that becomes due after now, and why.
+    /// The first deadline after now, with its reason.
     pub fn next_due_with_reason(&self) -> Option<(Time, DueReason)> {
         [
             (self.informers.next_due_after(self.now), DueReason::WatchEvent),
@@ -191,45 +195,45 @@ impl World {
             self.controllers
                 .all()
                 .iter()
-                .filter_map(|one| one.deadline(self.now)),
+                .filter_map(|controller| controller.deadline(self.now)),
         )
         .chain(self.discovery_due())
         .min()
     }
 
-    /// When the next thing becomes due after now.
+    /// The first deadline after now.
     pub fn next_due(&self) -> Option<Time> {
         self.next_due_with_reason().map(|(due, _)| due)
     }
 
     fn next_free_worker(&self) -> Option<Time> {
-        let waited_for = |worker: &WorkerId| self.can_take(worker.queue);
+        let has_queued_work = |worker: &WorkerId| self.can_take(worker.queue);
         self.busy
             .iter()
-            .filter(|(worker, until)| **until > self.now && waited_for(worker))
+            .filter(|(worker, until)| **until > self.now && has_queued_work(worker))
             .map(|(_, until)| *until)
             .min()
     }
 
-    /// Whether nothing will ever change: nothing is under way, nobody waits for a time, and everything that is still
-    /// put off was attempted in vain since the last change.
-    pub fn is_at_rest(&self) -> bool {
-        let futile = |item: &Item| self.fruitless.contains(&self.tried(item));
+    /// Whether nothing will change any more: no work is in progress, no timer is pending, and every requeued item has
+    /// been retried without effect since the last change.
+    pub fn is_quiescent(&self) -> bool {
+        let futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
         self.is_settled()
             && !self.awaits_discovery()
             && self
                 .controllers
                 .all()
                 .iter()
-                .all(|one| one.is_quiescent(self.now, &futile))
+                .all(|controller| controller.is_quiescent(self.now, &futile))
     }
 
-    /// Whether the controllers have worked off what they found at their start, or what happened last: nothing is on its
-    /// way to them and nothing waits for a worker. What they have put off, and what waits for its time, may still come.
+    /// Whether the controllers have caught up: no watch event is in transit, and no item is ready for a worker. Unlike
+    /// [`World::is_quiescent`], this ignores timers and items in back-off.
     pub fn is_settled(&self) -> bool {
         self.informers.next().is_none()
             && self.controllers.gc.graph_changes_len() == 0
-            && SERVED
+            && QUEUE_ORDER
                 .iter()
                 .all(|&queue| !self.can_take(queue) || self.is_saturated(queue))
             && !self.is_at_work()
@@ -240,31 +244,39 @@ impl World {
     fn is_saturated(&self, queue: QueueName) -> bool {
         let mut queued = self.controllers.namespaces.queue().listed();
         queue == QueueName::Namespace
-            && self.futile_retries >= SATURATED
-            && queued.all(|name| self.fruitless.contains(&super::world::Tried::Namespace(name)))
+            && self.futile_retries >= SATURATION_RETRIES
+            && queued.all(|name| {
+                self.futile_attempts
+                    .contains(&super::world::AttemptKey::Namespace(name))
+            })
     }
 
     /// The time of the next timer, if many futile retries have run and only more of them would run until then.
     pub(crate) fn idle_until(&self) -> Option<Time> {
-        if self.futile_retries < SPINNING || !self.is_settled() || self.awaits_discovery() {
+        if self.futile_retries < SKIP_AHEAD_RETRIES || !self.is_settled() || self.awaits_discovery() {
             return None;
         }
-        let futile = |item: &Item| self.fruitless.contains(&self.tried(item));
+        let futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
         let active = self
             .controllers
             .all()
             .into_iter()
-            .filter(|one| !one.is_quiescent(self.now, &futile));
-        Some(active.filter_map(|one| one.deadline(self.now)).min()?.0)
+            .filter(|controller| !controller.is_quiescent(self.now, &futile));
+        Some(
+            active
+                .filter_map(|controller| controller.deadline(self.now))
+                .min()?
+                .0,
+        )
     }
 
-    /// Whether a worker has a call to make.
+    /// Whether a worker of the garbage collector or the namespace controller has a pending request.
     fn is_at_work(&self) -> bool {
         self.controllers.gc.is_at_work() || self.controllers.namespaces.is_at_work()
     }
 
-    /// Takes steps of `schedule` until the cluster is at rest, `until` has come, or `max_steps` were taken. Returns
-    /// whether it is at rest.
+    /// Runs `schedule` without collecting effects until the world is quiescent, the clock would pass `until`, or
+    /// `max_steps` steps have run. Returns whether the world is quiescent.
     pub fn run_silently(&mut self, schedule: Schedule, until: Option<Time>, max_steps: u64) -> bool {
         for _ in 0..max_steps {
             let Some(action) = self.next(schedule) else {
@@ -279,6 +291,6 @@ impl World {
                 return false;
             }
         }
-        self.is_at_rest()
+        self.is_quiescent()
     }
 }

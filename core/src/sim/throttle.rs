@@ -3,35 +3,35 @@ use crate::object::{Duration, Time};
 use crate::queue::TokenBucket;
 use alloc::vec::Vec;
 
-/// The rate limit of the collector's client: a call for which there is no token waits for it (C-15).
+/// The client-side rate limit of the garbage collector. A request waits until it has a token (C-15).
 #[derive(Clone, Debug)]
 pub struct Throttle {
     bucket: Option<TokenBucket>,
-    /// When the next call of each worker may be sent, where that is not at once: of each queue by the worker's number. It is
-    /// asked for all workers in every step.
+    /// When each throttled worker may send its request, indexed by queue and worker number. These are vectors because
+    /// every step looks up every worker.
     waiting: [Vec<Option<Time>>; 2],
     delayed: u64,
-    waited: Duration,
+    total_delay: Duration,
 }
 
 impl Throttle {
     pub(super) fn new(config: &Config) -> Self {
         let limited = config.kube_api_qps_milli > 0;
         Throttle {
-            // The collector's own client has twice the rate, and the same burst.
+            // The garbage collector's client has twice the configured rate, and the same burst.
             bucket: limited.then(|| {
                 let per_second = f64::from(config.kube_api_qps_milli) * 2.0 / 1000.0;
                 TokenBucket::new(per_second, config.kube_api_burst.max(1))
             }),
             waiting: [Vec::new(), Vec::new()],
             delayed: 0,
-            waited: Duration::ZERO,
+            total_delay: Duration::ZERO,
         }
     }
 
-    /// Takes a token for the worker's next call.
+    /// Reserves a token for the worker's next request, and records the delay if it has to wait.
     pub(super) fn claim(&mut self, worker: WorkerId, now: Time, fx: &mut Effects) {
-        let (Some(bucket), Some(queue)) = (self.bucket.as_mut(), place(worker.queue)) else {
+        let (Some(bucket), Some(queue)) = (self.bucket.as_mut(), queue_index(worker.queue)) else {
             return;
         };
         let delay = bucket.reserve(now);
@@ -39,7 +39,7 @@ impl Throttle {
             return;
         }
         self.delayed += 1;
-        self.waited = Duration(self.waited.0.saturating_add(delay.0));
+        self.total_delay = Duration(self.total_delay.0.saturating_add(delay.0));
         let (waiting, number) = (&mut self.waiting[queue], worker.number as usize);
         if waiting.len() <= number {
             waiting.resize(number + 1, None);
@@ -52,47 +52,47 @@ impl Throttle {
         });
     }
 
-    /// The worker's call is not sent before `time` either.
-    pub(super) fn put_off(&mut self, worker: WorkerId, time: Time) {
-        if let Some(until) = self.of(worker).and_then(Option::as_mut) {
+    /// If the worker's request is throttled, delays it until at least `time`.
+    pub(super) fn delay_until(&mut self, worker: WorkerId, time: Time) {
+        if let Some(until) = self.slot_mut(worker).and_then(Option::as_mut) {
             *until = time.max(*until);
         }
     }
 
     pub(super) fn sent(&mut self, worker: WorkerId) {
-        if let Some(waiting) = self.of(worker) {
+        if let Some(waiting) = self.slot_mut(worker) {
             *waiting = None;
         }
     }
 
-    fn of(&mut self, worker: WorkerId) -> Option<&mut Option<Time>> {
-        self.waiting[place(worker.queue)?].get_mut(worker.number as usize)
+    fn slot_mut(&mut self, worker: WorkerId) -> Option<&mut Option<Time>> {
+        self.waiting[queue_index(worker.queue)?].get_mut(worker.number as usize)
     }
 
-    /// Until when the worker's next call has to wait.
+    /// When the worker may send its next request, or `None` if that request is not throttled.
     pub fn waits_until(&self, worker: WorkerId) -> Option<Time> {
-        *self.waiting[place(worker.queue)?].get(worker.number as usize)?
+        *self.waiting[queue_index(worker.queue)?].get(worker.number as usize)?
     }
 
-    /// The first time after `now` at which a call may be sent that waits.
+    /// The first time after `now` at which a throttled request may be sent.
     pub(super) fn next_after(&self, now: Time) -> Option<Time> {
         let waiting = self.waiting.iter().flatten().copied().flatten();
         waiting.filter(|until| *until > now).min()
     }
 
-    /// How long it takes from `now` until as many calls as ever can be made at once.
+    /// The time from `now` until the token bucket is full.
     pub fn fills_in(&self, now: Time) -> Duration {
         self.bucket
             .as_ref()
             .map_or(Duration::ZERO, |bucket| bucket.fills_in(now))
     }
 
-    /// How many calls had to wait, and how long they did all together.
+    /// The number of delayed requests, and their total delay.
     pub fn delays(&self) -> (u64, Duration) {
-        (self.delayed, self.waited)
+        (self.delayed, self.total_delay)
     }
 
-    /// How many calls could be sent at once at `now`; `None` without a limit.
+    /// The tokens available at `now`, or `None` if there is no rate limit.
     pub fn tokens(&self, now: Time) -> Option<f64> {
         self.bucket.as_ref().map(|bucket| bucket.tokens(now))
     }
@@ -101,8 +101,8 @@ impl Throttle {
         if let Some(bucket) = &self.bucket {
             bucket.digest(digester);
         }
-        for queue in QUEUES {
-            let waiting = place(queue).map_or(&[][..], |place| &self.waiting[place]);
+        for queue in THROTTLED_QUEUES {
+            let waiting = queue_index(queue).map_or(&[][..], |queue_index| &self.waiting[queue_index]);
             for (number, until) in waiting.iter().enumerate() {
                 if let Some(until) = until {
                     digester.number(queue as u64);
@@ -114,9 +114,9 @@ impl Throttle {
     }
 }
 
-/// The queues whose workers have a client of their own.
-const QUEUES: [QueueName; 2] = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
+/// The queues whose workers use the garbage collector's client.
+const THROTTLED_QUEUES: [QueueName; 2] = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
 
-fn place(queue: QueueName) -> Option<usize> {
-    QUEUES.iter().position(|&own| own == queue)
+fn queue_index(queue: QueueName) -> Option<usize> {
+    THROTTLED_QUEUES.iter().position(|&other| other == queue)
 }

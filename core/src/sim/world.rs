@@ -1,4 +1,4 @@
-use super::{Config, Digester, Discovering, Effects, Item, QueueName, Throttle, Watcher, WorkerId};
+use super::{Config, Digester, DiscoveryState, Effects, Item, QueueName, Throttle, Watcher, WorkerId};
 use crate::Set;
 use crate::agents::Agents;
 use crate::apiserver::ApiServer;
@@ -14,9 +14,9 @@ use crate::sorted::{SortedMap, SortedSet};
 use crate::workloads::Workloads;
 use alloc::sync::Arc;
 
-/// The simulated cluster: an API server, the controllers that are switched on, their informers, and the time.
+/// A simulated cluster: an API server, the enabled controllers, their informers and a virtual clock.
 ///
-/// It is a value: cloning it gives an independent world that goes on from the same state.
+/// A clone is an independent world that continues from the same state.
 #[derive(Clone, Debug)]
 pub struct World {
     pub(super) cluster: Cluster,
@@ -25,42 +25,42 @@ pub struct World {
     pub(super) api: ApiServer,
     pub(super) informers: Informers,
     pub(super) controllers: Manager,
-    /// What the collector knows of discovery, and what holds its workers back at its start.
-    pub(super) discovering: Discovering,
-    /// The kinds whose monitors fail.
+    pub(super) discovery_state: DiscoveryState,
+    /// The kinds whose garbage collector monitors cannot list or watch.
     pub(super) failing_monitors: SortedSet<KindId>,
-    /// The collector's client.
+    /// The rate limit of the garbage collector's client.
     pub(super) throttle: Throttle,
-    /// From which random schedules are drawn.
+    /// The seed of the random schedule.
     pub(super) seed: u64,
     pub(super) steps: u64,
-    /// Until when a worker is taken up by an attempt that was made in one step.
+    /// When each worker becomes free after an attempt that ran in a single step.
     pub(super) busy: SortedMap<WorkerId, Time>,
-    /// What was attempted since anything last changed: repeating such an attempt cannot change anything either.
-    pub(super) fruitless: Set<Tried>,
-    /// How many attempts since the last change repeated one in `fruitless`.
+    /// The attempts that had no effect since the last change. Repeating them cannot have an effect either.
+    pub(super) futile_attempts: Set<AttemptKey>,
+    /// How many attempts since the last change repeated one in `futile_attempts`.
     pub(super) futile_retries: u64,
     /// The objects whose deletion ends a hold.
     pub(super) hold_sources: Set<crate::object::ObjectKey>,
-    /// How often anything changed.
+    /// The number of calls of [`World::record_change`].
     pub(super) changes: u64,
-    /// The attempts that wait for a call to be made: about what, and how often anything had changed when they began.
-    pub(super) under_way: SortedMap<WorkerId, (Item, Tried, u64)>,
-    /// When anything was last written.
+    /// The attempts with a pending request: the item, its key, and the value of `changes` when the attempt began.
+    pub(super) in_flight: SortedMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
 }
 
-/// What an attempt was about. Node objects of one identity are the same to it, unless only one of them was observed: a
-/// node that is put off under one name and then another is a new object each time (GC-25).
+/// Identifies the subject of an attempt, to recognize a repeated one.
+///
+/// Graph nodes are compared by identity and by whether they are virtual, not by id: a node that is requeued under
+/// alternating identities gets a new id each time (GC-25).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Tried {
+pub(super) enum AttemptKey {
     Node { identity: Identity, is_virtual: bool },
     Namespace(Name),
     Key(QueueName, Name),
 }
 
 impl World {
-    /// A world with these kinds and nothing in it.
+    /// Creates a world with the kinds of `cluster` and no objects. `seed` determines the random schedule.
     pub fn new(config: Config, cluster: Cluster, seed: u64) -> Self {
         let cluster = Cluster {
             minor: config.minor,
@@ -72,7 +72,7 @@ impl World {
         let switches = config.switches();
         let mut world = World {
             controllers,
-            discovering: Discovering::new(&cluster, switches, Time::START),
+            discovery_state: DiscoveryState::new(&cluster, switches, Time::START),
             failing_monitors: config.unsynced_monitors.iter().copied().collect(),
             throttle: Throttle::new(&config),
             config: Arc::new(config),
@@ -83,11 +83,11 @@ impl World {
             seed,
             steps: 0,
             busy: SortedMap::new(),
-            fruitless: Set::default(),
+            futile_attempts: Set::default(),
             futile_retries: 0,
             hold_sources: Set::default(),
             changes: 0,
-            under_way: SortedMap::new(),
+            in_flight: SortedMap::new(),
             last_write: Time::START,
         };
         world.api.tolerations_defaulted = world.controllers.nodes.is_some();
@@ -110,8 +110,8 @@ impl World {
         world
     }
 
-    /// Puts objects into storage as they were found: uids, resourceVersions and deletionTimestamps are kept. The
-    /// controllers learn of them by their informers' initial lists.
+    /// Stores objects as they are, keeping their UIDs, resourceVersions and deletionTimestamps. The controllers receive
+    /// them in their informers' initial lists.
     pub fn load(&mut self, objects: impl IntoIterator<Item = Arc<Object>>) {
         complete(self.load_in_slices(objects, &mut Pace::default()));
     }
@@ -126,7 +126,7 @@ impl World {
                 object,
                 at: self.now,
             };
-            self.announce(&event, true);
+            self.notify_controllers(&event, true);
             if self.config.is_snapshot() {
                 // The workload controllers have already synced a snapshot, so only their caches learn of it.
                 self.informers.list_except(Watcher::Workloads, &event);
@@ -139,14 +139,14 @@ impl World {
                 self.informers.list(&event, self.now);
             }
         }
-        self.workloads_listed();
+        self.mark_workloads_synced();
         // Otherwise the first step does this, by which time every object is loaded.
         if self.informers.next().is_none() {
             self.schedule_reconcilers(&mut Effects::off());
         }
     }
 
-    /// Takes namespaces that are not stored as existing: files often come without them.
+    /// Treats namespaces that are not stored as existing, because input files often omit them.
     pub fn assume_namespaces(&mut self) {
         self.api.namespaces_assumed = true;
     }
@@ -156,7 +156,7 @@ impl World {
         let informers = self
             .controllers
             .all()
-            .map(|one| one.informers(&self.cluster, &self.config));
+            .map(|controller| controller.informers(&self.cluster, &self.config));
         for id in informers.into_iter().flatten() {
             self.start_informer(id, None);
         }
@@ -171,100 +171,100 @@ impl World {
             config: &self.config,
             now: self.now,
             fx,
-            mapper: self.discovering.mapper(),
+            mapper: self.discovery_state.mapper(),
             informers: &self.informers,
         };
         (&mut self.controllers, cx)
     }
 
     /// Calls `hook` for each controller, in order.
-    pub(super) fn each(&mut self, fx: &mut Effects, hook: impl Fn(&mut dyn Controller, &mut Context<'_>)) {
+    pub(super) fn for_each_controller(
+        &mut self,
+        fx: &mut Effects,
+        hook: impl Fn(&mut dyn Controller, &mut Context<'_>),
+    ) {
         let (controllers, mut cx) = self.split(fx);
         for controller in controllers.all_mut() {
             hook(controller, &mut cx);
         }
     }
 
-    pub(super) fn announce(&mut self, event: &WatchEvent, loaded: bool) {
-        self.each(&mut Effects::off(), |one, cx| one.on_write(event, loaded, cx));
+    pub(super) fn notify_controllers(&mut self, event: &WatchEvent, loaded: bool) {
+        self.for_each_controller(&mut Effects::off(), |controller, cx| {
+            controller.on_write(event, loaded, cx)
+        });
     }
 
-    /// Virtual time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// How many steps were taken.
+    /// The number of actions applied so far.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// When anything was last written.
+    /// The time of the last write to storage, excluding heartbeats.
     pub fn last_write(&self) -> Time {
         self.last_write
     }
 
-    /// Strings, kinds, version.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// Strings and kinds, to intern what a client is going to ask for.
+    /// Mutable access to the strings and kinds, for interning the names in a request.
     pub fn cluster_mut(&mut self) -> &mut Cluster {
         &mut self.cluster
     }
 
-    /// The configuration.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// The API server's storage.
+    /// The API server and its storage.
     pub fn api(&self) -> &ApiServer {
         &self.api
     }
 
-    /// The informers.
     pub fn informers(&self) -> &Informers {
         &self.informers
     }
 
-    /// The garbage collector.
     pub fn gc(&self) -> &GarbageCollector {
         &self.controllers.gc
     }
 
-    /// The garbage collector, for a replay that takes over an order which is free.
+    /// Mutable access to the garbage collector, for example to reorder its queues to match a recording.
     pub fn gc_mut(&mut self) -> &mut GarbageCollector {
         &mut self.controllers.gc
     }
 
-    /// The namespace controller.
     pub fn namespaces(&self) -> &NamespaceController {
         &self.controllers.namespaces
     }
 
-    /// What the collector knows of discovery.
-    pub fn discovering(&self) -> &Discovering {
-        &self.discovering
+    /// The garbage collector's discovery state.
+    pub fn discovery_state(&self) -> &DiscoveryState {
+        &self.discovery_state
     }
 
-    /// The rate limit of the collector's client.
+    /// The rate limit of the garbage collector's client.
     pub fn throttle(&self) -> &Throttle {
         &self.throttle
     }
 
-    /// The controllers of workloads.
     pub fn workloads(&self) -> &Workloads {
         &self.controllers.workloads
     }
 
-    /// Kubelets and others that wait for their time.
+    /// The timer-driven actors, such as kubelets that terminate pods.
     pub fn agents(&self) -> &Agents {
         &self.controllers.agents
     }
 
-    /// Digest of the whole state: equal states give equal digests on every machine.
+    /// A hash of the whole state. Equal states have equal digests on every platform.
     pub fn digest(&self) -> u128 {
         complete(self.digest_in_slices(&mut Pace::default()))
     }
@@ -282,7 +282,8 @@ impl World {
             .gc
             .digest_in_slices(&self.cluster, &mut digester, pace)
             .await;
-        self.discovering.digest(&self.cluster, self.now, &mut digester);
+        self.discovery_state
+            .digest(&self.cluster, self.now, &mut digester);
         self.throttle.digest(&mut digester);
         self.controllers.namespaces.digest(&self.cluster, &mut digester);
         self.controllers.agents.digest(&self.cluster, &mut digester);
@@ -305,14 +306,14 @@ impl World {
         digester.finish()
     }
 
-    /// Loses everything that the controllers know and starts them anew, with initial lists of what is stored.
+    /// Discards the state of all controllers and starts them again, with initial lists of the stored objects.
     pub(super) fn restart_controllers(&mut self, fx: &mut Effects) {
         self.informers.keep(|_| false);
-        self.each(fx, |one, cx| one.on_restart(cx));
+        self.for_each_controller(fx, |controller, cx| controller.on_restart(cx));
         self.throttle = Throttle::new(&self.config);
         self.busy.clear();
-        self.under_way.clear();
-        self.news();
+        self.in_flight.clear();
+        self.record_change();
         self.start_controllers(fx);
         for object in self.api.objects() {
             let event = WatchEvent {
@@ -324,11 +325,11 @@ impl World {
         }
     }
 
-    /// Lets go of so many objects, for whoever must not be held up by dropping a large world at once. Says whether all are
-    /// gone; the world is of no other use any more.
-    pub fn unload(&mut self, most: usize) -> bool {
-        let left = most - self.informers.unload(most);
-        left > self.api.unload(left)
+    /// Frees up to `limit` objects, so that a large world can be dropped without one long pause. Returns whether all
+    /// objects have been freed. Do not use the world for anything else after the first call.
+    pub fn unload(&mut self, limit: usize) -> bool {
+        let remaining = limit - self.informers.unload(limit);
+        remaining > self.api.unload(remaining)
     }
 
     /// A clone shares its large parts until it writes to them, and one step can write to all of them. This copies one
@@ -340,16 +341,16 @@ impl World {
             || self.controllers.workloads.unshare()
     }
 
-    /// Something changed: what was attempted in vain may come to something now.
-    pub(super) fn news(&mut self) {
+    /// Records a state change, after which previously futile attempts may have an effect.
+    pub(super) fn record_change(&mut self) {
         self.changes += 1;
-        self.fruitless.clear();
+        self.futile_attempts.clear();
         self.futile_retries = 0;
     }
 
-    pub(super) fn tried(&self, item: &Item) -> Tried {
+    pub(super) fn attempt_key(&self, item: &Item) -> AttemptKey {
         match *item {
-            Item::Node { node, identity } => Tried::Node {
+            Item::Node { node, identity } => AttemptKey::Node {
                 identity,
                 is_virtual: self
                     .controllers
@@ -358,16 +359,16 @@ impl World {
                     .get(node)
                     .is_some_and(Node::is_virtual),
             },
-            Item::GraphChange { identity, .. } => Tried::Node {
+            Item::GraphChange { identity, .. } => AttemptKey::Node {
                 identity,
                 is_virtual: false,
             },
-            Item::Namespace { name } => Tried::Namespace(name),
-            Item::Key { queue, key } => Tried::Key(queue, key),
+            Item::Namespace { name } => AttemptKey::Namespace(name),
+            Item::Key { queue, key } => AttemptKey::Key(queue, key),
         }
     }
 
-    /// Sends what was just written to the informers and agents.
+    /// Sends the API server's latest writes to the informers and agents.
     pub(super) fn publish(&mut self) {
         let log = self.api.take_log();
         self.publish_events(&log);
@@ -377,19 +378,19 @@ impl World {
         if log.is_empty() {
             return;
         }
-        self.news();
+        self.record_change();
         self.last_write = self.now;
-        let arrives = self.now + self.config.watch_latency;
+        let arrival = self.now + self.config.watch_latency;
         for event in log {
-            self.informers.send(event, arrives);
-            self.announce(event, false);
+            self.informers.send(event, arrival);
+            self.notify_controllers(event, false);
             self.retry_released(event);
         }
     }
 
-    /// Effects for one step: collected or not, as the caller wants.
-    pub(super) fn effects(&self, wanted: bool) -> Effects {
-        if wanted {
+    /// Creates the effect collector for one step.
+    pub(super) fn effects(&self, collect: bool) -> Effects {
+        if collect {
             Effects::default()
         } else {
             Effects::off()

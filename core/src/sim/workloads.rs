@@ -1,16 +1,17 @@
+//! Starts the workload controllers and applies their faults.
+
 use super::{Fault, InformerId, Watcher, World};
 use crate::agents::MADE_UP_NODE;
 use crate::object::KindId;
 use crate::versions::Switch;
 use alloc::sync::Arc;
 
-/// What the world does for the controllers of workloads.
 impl World {
     pub(super) fn prepare_workloads(&mut self) {
         if self.controllers.workloads.watched().next().is_some() {
             self.api.never_at_version_0();
         }
-        self.workloads_listed();
+        self.mark_workloads_synced();
         if self.config.pod_start.is_some() {
             for text in [MADE_UP_NODE, "Ready"] {
                 if self.cluster.names.find(text).is_none() {
@@ -20,8 +21,8 @@ impl World {
         }
     }
 
-    /// The informers' lists show everything up to the newest version (RS-30).
-    pub(super) fn workloads_listed(&mut self) {
+    /// Records that the workload informers have synced up to the latest resourceVersion (RS-30).
+    pub(super) fn mark_workloads_synced(&mut self) {
         for kind in self.controllers.workloads.watched() {
             self.controllers.workloads.saw(kind, self.api.last_version());
         }
@@ -51,7 +52,7 @@ impl World {
             | Fault::Monitor { .. }
             | Fault::Nodes(_) => {}
         }
-        self.news();
+        self.record_change();
     }
 }
 

@@ -1,0 +1,365 @@
+//! Runs the garbage collector's discovery rounds and its start gate (GC-71 to GC-73).
+
+use super::discovery_state::discovery_fingerprint;
+use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
+use crate::gc::{Deletable, Resource};
+use crate::model::{Cluster, RestMapper, Round};
+use crate::object::{DiscoveryFailure, Time};
+
+/// The deletable resources that discovery reports now, each in its first served version whose discovery succeeds.
+fn deletable_resources(cluster: &Cluster) -> Deletable {
+    let mut found = Deletable::default();
+    if let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure {
+        found.failed = groups.iter().map(|failure| failure.group_version).collect();
+    }
+    for id in cluster.kinds.ids() {
+        let kind = cluster.kinds.get(id);
+        let mut versions = kind.versions.iter();
+        let version = versions.find(|version| version.served && !found.failed.contains(&version.api_version));
+        if let Some(version) = version.filter(|_| kind.is_deletable()) {
+            found.resources.insert(Resource {
+                api_version: version.api_version,
+                resource: kind.resource,
+            });
+        }
+    }
+    found
+}
+
+impl World {
+    /// Runs the collector's first discovery round. The caller sends the initial lists of all monitors, in
+    /// storage order.
+    pub(super) fn start_monitors(&mut self, fx: &mut Effects) {
+        if !self.config.garbage_collector {
+            return;
+        }
+        self.discovery_state = DiscoveryState::new(&self.cluster, self.config.switches(), self.now);
+        self.run_discovery_round(None, &mut Effects::off());
+        let count = self.discovery_state.monitors.len() as u64;
+        fx.push(|| Effect::MonitorsStarted {
+            count,
+            rule: Rule("GC-72"),
+        });
+    }
+
+    /// Applies [`Action::Discover`](super::Action::Discover).
+    pub(super) fn discover(&mut self, fx: &mut Effects) -> Result<(), Rejected> {
+        if self.discovery_state.next_round().is_none_or(|due| due > self.now) {
+            return Err(Rejected::NothingDue);
+        }
+        if self.discovery_state.sync.waits_until().is_some() {
+            self.mark_synced_monitors();
+            let round = self.discovery_state.sync.look(self.now);
+            fx.push(|| Effect::DiscoveryRound {
+                round,
+                rule: Rule("GC-71"),
+            });
+            self.record_change();
+        } else {
+            self.run_discovery_round(Some(self.now + self.config.api_latency), fx);
+        }
+        Ok(())
+    }
+
+    /// Whether a discovery round is due.
+    pub(super) fn can_discover(&self) -> bool {
+        self.discovery_state
+            .next_round()
+            .is_some_and(|due| due <= self.now)
+            && !self.is_waiting_for_synced_monitors()
+    }
+
+    /// Whether the collector is waiting for monitors that have all synced. The next step of any kind ends such a wait.
+    fn is_waiting_for_synced_monitors(&self) -> bool {
+        self.discovery_state.sync.waits_until().is_some()
+            && self.informers.are_synced(Watcher::GarbageCollector)
+    }
+
+    /// The first discovery deadline after now: a round, or the opening of the start gate.
+    pub(super) fn discovery_due(&self) -> Option<(Time, DueReason)> {
+        let later = |due: &Time| *due > self.now;
+        let round = self.discovery_state.next_round().filter(later);
+        let round = round.filter(|_| !self.is_waiting_for_synced_monitors());
+        let gate = self.discovery_state.opens_after(self.now);
+        let gate = gate.filter(|_| !self.informers.are_synced(Watcher::GarbageCollector));
+        let gate = gate.map(|due| (due, DueReason::StartGate));
+        round
+            .map(|due| (due, DueReason::Discovery))
+            .into_iter()
+            .chain(gate)
+            .min()
+    }
+
+    fn run_discovery_round(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
+        self.mark_synced_monitors();
+        let found = deletable_resources(&self.cluster);
+        let DiscoveryState { sync, mapper, .. } = &mut self.discovery_state;
+        let round = sync.round(&self.cluster.names, &found, |_| true, self.now);
+        fx.push(|| Effect::DiscoveryRound {
+            round,
+            rule: Rule("GC-71"),
+        });
+        if !mapper.is_current(&self.cluster) {
+            *mapper = RestMapper::new(&self.cluster);
+            fx.push(|| Effect::MapperReset { rule: Rule("GC-71") });
+        }
+        self.discovery_state.last_discovery = discovery_fingerprint(&self.cluster);
+        self.discovery_state.due = None;
+        if round != Round::NothingFound && round != Round::Unchanged {
+            self.sync_monitors(lists_due, fx);
+        }
+        self.record_change();
+    }
+
+    /// Lets the collector's workers start before its monitors have synced. For tests that feed it events directly.
+    pub fn skip_start_gate(&mut self) {
+        let DiscoveryState {
+            sync, gate, monitors, ..
+        } = &mut self.discovery_state;
+        for &resource in monitors.values() {
+            sync.set_synced(resource);
+        }
+        sync.look(self.now);
+        gate.monitors_synced(self.now);
+        self.discovery_state.started = true;
+    }
+
+    /// Runs after every step. Ends completed waits, and schedules a round if discovery has changed.
+    pub(super) fn update_discovery(&mut self, fx: &mut Effects) {
+        if !self.config.garbage_collector {
+            return;
+        }
+        let is_waiting = self.discovery_state.sync.waits_until().is_some();
+        let unfinished = self.discovery_state.sync.is_unfinished();
+        if is_waiting || unfinished || !self.discovery_state.started {
+            let synced = self.informers.are_synced(Watcher::GarbageCollector);
+            // A start that does not have to wait is not reported as an effect.
+            let is_immediate_start = !self.discovery_state.started && !self.discovery_state.waited;
+            if is_waiting && synced {
+                self.mark_synced_monitors();
+                let round = self.discovery_state.sync.look(self.now);
+                self.record_change();
+                if !is_immediate_start {
+                    fx.push(|| Effect::DiscoveryRound {
+                        round,
+                        rule: Rule("GC-71"),
+                    });
+                }
+            }
+            self.update_start_gate(synced, is_immediate_start, fx);
+            if unfinished && !is_waiting && synced && self.discovery_state.due.is_none() {
+                // The monitors have synced, so the retry of the unfinished round will succeed.
+                self.discovery_state.due = Some(self.discovery_state.sync.next_due().max(self.now));
+            }
+        }
+        let differs = self.discovery_state.last_discovery.0 != self.cluster.kinds.revision()
+            || self.discovery_state.last_discovery.1 != self.cluster.discovery_failure;
+        if differs && self.discovery_state.due.is_none() && self.discovery_state.sync.waits_until().is_none()
+        {
+            self.discovery_state.due = Some(self.discovery_state.sync.round_at_or_after(self.now));
+        }
+    }
+
+    fn update_start_gate(&mut self, synced: bool, is_immediate_start: bool, fx: &mut Effects) {
+        if self.discovery_state.started {
+            return;
+        }
+        if synced {
+            self.discovery_state.gate.monitors_synced(self.now);
+        }
+        if self.discovery_state.gate.is_open(self.now) {
+            self.discovery_state.started = true;
+            if !is_immediate_start {
+                fx.push(|| Effect::WorkersStarted {
+                    all_synced: synced,
+                    rule: Rule("GC-73"),
+                });
+            }
+        } else {
+            self.discovery_state.waited = true;
+        }
+    }
+
+    /// Whether a discovery round or deadline is pending, which keeps the world from being quiescent.
+    pub(super) fn awaits_discovery(&self) -> bool {
+        self.config.garbage_collector && (self.can_discover() || self.discovery_due().is_some())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::object::{KindId, builtin_kinds};
+    use crate::sim::monitors::monitor_of;
+    use crate::sim::{Action, Config, Fault, Schedule};
+    use alloc::sync::Arc;
+
+    fn world(minor: u32) -> World {
+        let mut cluster = Cluster {
+            minor,
+            ..Cluster::default()
+        };
+        cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), minor));
+        let config = Config {
+            minor,
+            ..Config::default()
+        };
+        World::new(config, cluster, 1)
+    }
+
+    fn kind(world: &World, kind: &str) -> KindId {
+        let names = &world.cluster().names;
+        let kind = names.find(kind).expect("the kind is built in");
+        let ids = world.cluster().kinds.ids();
+        { ids }
+            .find(|&id| world.cluster().kinds.get(id).kind == kind)
+            .expect("the kind is built in")
+    }
+
+    fn set_served(world: &mut World, kind: KindId, served: bool) {
+        for version in &mut Arc::make_mut(&mut world.cluster_mut().kinds)
+            .get_mut(kind)
+            .versions
+        {
+            version.served = served;
+        }
+        // The world notices the change in its next step.
+        let now = world.now();
+        world
+            .apply_silently(&Action::Fault(Fault::Sleep(now)))
+            .expect("sleeping until now is allowed");
+    }
+
+    fn is_watched(world: &World, kind: KindId) -> bool {
+        world.informers().get(monitor_of(kind)).is_some()
+    }
+
+    #[test]
+    fn rounds_without_changes_are_skipped() {
+        let mut world = world(37);
+        assert!(
+            world.run_silently(Schedule::Fair, None, 100),
+            "the world becomes quiescent"
+        );
+        assert_eq!((world.steps(), world.now()), (0, Time::START));
+        assert_eq!(world.next_due(), None);
+    }
+
+    #[test]
+    fn next_round_stops_and_restarts_the_monitor_of_a_removed_and_restored_kind() {
+        let mut world = world(37);
+        let jobs = kind(&world, "Job");
+        assert!(is_watched(&world, jobs));
+        let sleep = Action::Fault(Fault::Sleep(Time::from_secs(95)));
+        world.apply_silently(&sleep).expect("the time is in the future");
+        set_served(&mut world, jobs, false);
+        assert!(is_watched(&world, jobs), "the monitor runs until the next round");
+        let job = world.cluster().kinds.get(jobs);
+        let names = (job.preferred(), job.kind);
+        assert_eq!(
+            world.discovery_state().mapper().served(names.0, names.1),
+            Some(jobs)
+        );
+        assert_eq!(
+            world.next_due(),
+            Some(Time::from_secs(120)),
+            "rounds are 30 s apart"
+        );
+        assert!(world.run_silently(Schedule::Fair, None, 100));
+        assert_eq!(world.now(), Time::from_secs(120));
+        assert!(!is_watched(&world, jobs));
+        assert_eq!(world.discovery_state().mapper().served(names.0, names.1), None);
+        set_served(&mut world, jobs, true);
+        assert_eq!(world.discovery_state().mapper().served(names.0, names.1), None);
+        assert!(world.run_silently(Schedule::Fair, None, 100));
+        assert_eq!(world.now(), Time::from_secs(150));
+        assert!(is_watched(&world, jobs));
+        assert_eq!(
+            world.discovery_state().mapper().served(names.0, names.1),
+            Some(jobs)
+        );
+    }
+
+    #[test]
+    fn synced_monitors_survive_a_discovery_failure_of_their_group() {
+        let mut world = world(37);
+        let (jobs, pods) = (kind(&world, "Job"), kind(&world, "Pod"));
+        let batch = world.cluster().kinds.get(jobs).preferred();
+        let failure = DiscoveryFailure::of_groups(
+            &world.cluster().names.clone(),
+            [crate::object::GroupFailure {
+                group_version: batch,
+                error: crate::object::GroupError::Stale,
+            }],
+        );
+        let fails = Action::Fault(Fault::Discovery(failure));
+        world.apply_silently(&fails).expect("faults are always accepted");
+        assert!(world.run_silently(Schedule::Fair, None, 100));
+        assert!(is_watched(&world, jobs) && is_watched(&world, pods));
+        // A restart discards the synced monitor, and the failing group gets no new one.
+        let restart = Action::Fault(Fault::RestartControllers);
+        world
+            .apply_silently(&restart)
+            .expect("faults are always accepted");
+        assert!(!is_watched(&world, jobs) && is_watched(&world, pods));
+    }
+
+    #[test]
+    fn unsynced_monitor_delays_the_workers() {
+        // Up to 1.31, the collector retries after 100 ms and waits another 30 s each time.
+        for (minor, opens, failures) in [(31, false, [1, 1, 3]), (32, true, [1; 3]), (37, true, [1; 3])] {
+            let mut world = world(minor);
+            let (jobs, now) = (kind(&world, "Job"), world.now());
+            let fails = Action::Fault(Fault::Monitor {
+                kind: jobs,
+                fails: true,
+            });
+            world.apply_silently(&fails).expect("faults are always accepted");
+            assert!(
+                world.discovery_state().workers_may_run(now),
+                "the monitor had already synced"
+            );
+            let restart = Action::Fault(Fault::RestartControllers);
+            world
+                .apply_silently(&restart)
+                .expect("faults are always accepted");
+            assert!(!world.discovery_state().workers_may_run(now));
+            assert!(
+                world.run_silently(Schedule::Fair, None, 100),
+                "the world becomes quiescent"
+            );
+            assert_eq!(world.now(), Time::from_secs(30), "1.{minor}");
+            assert_eq!(
+                world.discovery_state().workers_may_run(world.now()),
+                opens,
+                "1.{minor}"
+            );
+            let errors = [30, 60, 91]
+                .map(|seconds| world.discovery_state().sync().errors_at(Time::from_secs(seconds)));
+            assert_eq!(errors, failures, "1.{minor}");
+            let recovers = Action::Fault(Fault::Monitor {
+                kind: jobs,
+                fails: false,
+            });
+            world
+                .apply_silently(&recovers)
+                .expect("faults are always accepted");
+            assert!(world.run_silently(Schedule::Fair, None, 100));
+            assert!(world.discovery_state().workers_may_run(world.now()), "1.{minor}");
+        }
+    }
+
+    #[test]
+    fn each_round_runs_once() {
+        let mut world = world(37);
+        assert_eq!(world.apply(&Action::Discover), Err(Rejected::NothingDue));
+        let jobs = kind(&world, "Job");
+        set_served(&mut world, jobs, false);
+        let sleep = Action::Fault(Fault::Sleep(Time::from_secs(31)));
+        world.apply_silently(&sleep).expect("the time is in the future");
+        assert!(world.enabled().contains(&Action::Discover));
+        assert!(world.apply(&Action::Discover).is_ok());
+        assert!(!world.enabled().contains(&Action::Discover));
+        assert_eq!(world.apply(&Action::Discover), Err(Rejected::NothingDue));
+    }
+}

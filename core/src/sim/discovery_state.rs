@@ -1,0 +1,80 @@
+use crate::gc::{Resource, ResourceSync, SYNC_PERIOD, StartGate};
+use crate::model::{Cluster, RestMapper};
+use crate::object::{DiscoveryFailure, KindId, Time};
+use crate::sorted::SortedMap;
+use crate::versions::Switches;
+
+/// The garbage collector's discovery state: which kinds it monitors, and whether its workers may run (GC-71 to GC-73).
+#[derive(Clone, Debug)]
+pub struct DiscoveryState {
+    pub(super) sync: ResourceSync,
+    pub(super) gate: StartGate,
+    pub(super) mapper: RestMapper,
+    /// The resource that each kind's monitor watches.
+    pub(super) monitors: SortedMap<KindId, Resource>,
+    /// The revision of the kinds and the discovery failure that the last round saw.
+    pub(super) last_discovery: (u64, Option<DiscoveryFailure>),
+    /// The time of the next round, if it can find a change. Other rounds are skipped.
+    pub(super) due: Option<Time>,
+    /// Whether the workers had to wait for the monitors at startup.
+    pub(super) waited: bool,
+    /// Whether the start gate has been seen to open.
+    pub(super) started: bool,
+}
+
+impl DiscoveryState {
+    pub(super) fn new(cluster: &Cluster, switches: Switches, now: Time) -> Self {
+        DiscoveryState {
+            sync: ResourceSync::new(now, SYNC_PERIOD, switches),
+            gate: StartGate::new(now, switches, false),
+            mapper: RestMapper::new(cluster),
+            monitors: SortedMap::new(),
+            last_discovery: discovery_fingerprint(cluster),
+            due: None,
+            waited: false,
+            started: false,
+        }
+    }
+
+    pub fn mapper(&self) -> &RestMapper {
+        &self.mapper
+    }
+
+    /// The state of the periodic resync with discovery (upstream: `GarbageCollector.Sync`).
+    pub fn sync(&self) -> &ResourceSync {
+        &self.sync
+    }
+
+    /// The monitored kinds, each with the resource that its monitor watches.
+    pub fn monitors(&self) -> impl ExactSizeIterator<Item = (KindId, Resource)> {
+        self.monitors.iter().map(|(&kind, &resource)| (kind, resource))
+    }
+
+    /// Whether workers may take items.
+    pub fn workers_may_run(&self, now: Time) -> bool {
+        self.gate.is_open(now) && self.sync.workers_may_run()
+    }
+
+    /// When the next round that can find a change is due, or else when the wait for the monitors times out.
+    pub fn next_round(&self) -> Option<Time> {
+        self.due.or(self.sync.waits_until())
+    }
+
+    /// When the workers will start without synced monitors, if they are still waiting.
+    pub(super) fn opens_after(&self, now: Time) -> Option<Time> {
+        self.gate.opens_after(now)
+    }
+
+    pub(super) fn digest(&self, cluster: &Cluster, now: Time, digester: &mut super::Digester) {
+        digester.number(u64::from(self.gate.is_open(now)));
+        digester.signed(self.gate.opens_after(now).map_or(i64::MIN, |at| at.0));
+        digester.number(u64::from(self.sync.workers_may_run()));
+        digester.signed(self.next_round().map_or(i64::MIN, |at| at.0));
+        self.mapper.digest(cluster, digester);
+        digester.number(self.monitors.len() as u64);
+    }
+}
+
+pub(super) fn discovery_fingerprint(cluster: &Cluster) -> (u64, Option<DiscoveryFailure>) {
+    (cluster.kinds.revision(), cluster.discovery_failure.clone())
+}

@@ -1,0 +1,97 @@
+//! Starts, stops and breaks the garbage collector's monitors, which are its informers.
+
+use super::{Effect, Effects, InformerId, Rule, Watcher, World};
+use crate::gc::Resource;
+use crate::object::{KindId, Name, Time};
+use crate::sorted::SortedSet;
+use crate::versions::Switch;
+
+pub(super) fn monitor_of(kind: KindId) -> InformerId {
+    InformerId {
+        watcher: Watcher::GarbageCollector,
+        kind,
+    }
+}
+
+impl World {
+    /// Starts and stops informers to match the monitors that the last round selected (GC-72).
+    pub(super) fn sync_monitors(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
+        let desired: SortedSet<Resource> = self.discovery_state.sync.monitors().resources().collect();
+        for id in self.cluster.kinds.ids() {
+            let kind = self.cluster.kinds.get(id);
+            let resource = |api_version| Resource {
+                api_version,
+                resource: kind.resource,
+            };
+            let versions = kind.versions.iter().map(|version| resource(version.api_version));
+            let desired = { versions }.find(|resource| desired.contains(resource));
+            let running = self.discovery_state.monitors.get(&id).copied();
+            if running == desired {
+                continue;
+            }
+            if running.is_some() {
+                self.discovery_state.monitors.remove(&id);
+                self.informers.stop(monitor_of(id));
+                fx.push(|| Effect::MonitorStopped {
+                    kind: id,
+                    rule: Rule("GC-72"),
+                });
+            }
+            if let Some(resource) = desired {
+                self.discovery_state.monitors.insert(id, resource);
+                self.start_informer(monitor_of(id), lists_due);
+                fx.push(|| Effect::MonitorStarted {
+                    kind: id,
+                    rule: Rule("GC-72"),
+                });
+            }
+        }
+    }
+
+    /// Starts an informer whose initial list arrives at `due`. If `due` is `None`, the caller sends the list.
+    pub(super) fn start_informer(&mut self, id: InformerId, due: Option<Time>) {
+        let is_monitor = id.watcher == Watcher::GarbageCollector;
+        let broken = is_monitor && self.failing_monitors.contains(&id.kind);
+        self.informers.start(id, broken);
+        if let Some(due) = due {
+            let stored = self.api.list(&self.cluster.names, id.kind, Name::EMPTY);
+            self.informers.list_for(id, stored, self.now, due);
+        }
+    }
+
+    /// Marks the monitors that have received their initial list as synced.
+    pub(super) fn mark_synced_monitors(&mut self) {
+        for (&kind, &resource) in &self.discovery_state.monitors {
+            if self
+                .informers
+                .get(monitor_of(kind))
+                .is_some_and(|monitor| monitor.is_synced())
+            {
+                self.discovery_state.sync.set_synced(resource);
+            }
+        }
+    }
+
+    /// Makes the monitor of a kind fail or recover. A recovered monitor relists if its kind is still served.
+    pub(super) fn set_monitor(&mut self, kind: KindId, fails: bool, fx: &mut Effects) {
+        let changed = if fails {
+            self.failing_monitors.insert(kind)
+        } else {
+            self.failing_monitors.remove(&kind)
+        };
+        if !changed {
+            return;
+        }
+        let id = monitor_of(kind);
+        if fails {
+            self.informers.break_off(id);
+        } else if self.cluster.kinds.get(kind).is_served() {
+            let stored = self.api.list(&self.cluster.names, kind, Name::EMPTY);
+            let due = self.now + self.config.api_latency;
+            let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
+            self.informers.recover(id, &stored, self.now, due, deleted_first);
+        }
+        self.record_change();
+        fx.push(|| Effect::MonitorBroke { kind, fails });
+    }
+}
