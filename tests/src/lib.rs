@@ -1,9 +1,9 @@
-//! What the cross-crate tests share.
+//! Support code for the cross-crate tests: recording replay, test vectors, schema generation and benchmarks.
 
 pub mod bench;
-mod oracle_cluster;
+mod recording_cluster;
 pub mod replay;
 pub mod schema;
 pub mod vectors;
 
-pub use oracle_cluster::oracle_cluster;
+pub use recording_cluster::oracle_cluster;

@@ -1,5 +1,6 @@
-//! `replay PATH…`: replays the recordings in files and folders. One line a file; every failure with its first
-//! difference; exit 1 if there is any.
+//! `replay PATH…` replays the recordings in the given files and folders.
+//!
+//! It prints one line per file, and the first difference of each failed recording. It exits with 1 if any failed.
 
 use kubeloupe_tests::replay::{Report, recordings_in, replay_file};
 use std::path::{Path, PathBuf};
@@ -18,27 +19,27 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    let mut clean = true;
+    let mut all_passed = true;
     for file in files {
         match replay_file(&file) {
             Ok(report) => {
-                print(&file, &report);
-                clean &= report.failures.is_empty();
+                print_report(&file, &report);
+                all_passed &= report.failures.is_empty();
             }
             Err(error) => {
                 println!("{}: {error}", file.display());
-                clean = false;
+                all_passed = false;
             }
         }
     }
-    if clean {
+    if all_passed {
         ExitCode::SUCCESS
     } else {
         ExitCode::FAILURE
     }
 }
 
-fn print(file: &Path, report: &Report) {
+fn print_report(file: &Path, report: &Report) {
     let formats = if report.formats.is_empty() {
         "unknown".to_owned()
     } else {

@@ -1,6 +1,8 @@
+//! Replays recordings of client requests to an API server with no controllers running.
+
 use super::exchange::{compare_exchange, recorded_object};
-use super::namespace_order::take_over_order;
-use super::{Symbols, minor_of};
+use super::finalizer_order::apply_recorded_finalizer_order;
+use super::{SymbolTable, minor_of};
 use crate::oracle_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Response, WatchEvent};
 use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
@@ -10,18 +12,18 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Follows a recording of requests with no controller running. Returns how many there were, or the first difference.
+/// Replays an API server recording. Returns the number of requests, or the first difference.
 pub fn replay_api(recording: &Value) -> Result<usize, String> {
     let requests = recording["requests"].as_array().ok_or("no requests")?;
     let mut replay = Replay {
         cluster: oracle_cluster(minor_of(recording)?),
         api: ApiServer::default(),
-        symbols: Symbols::default(),
+        symbols: SymbolTable::default(),
         watched: BTreeMap::new(),
     };
-    let mut before = replay.make_namespaces()?;
+    let mut earlier_events = replay.create_namespaces()?;
     if recording["kind"] != "Namespace" {
-        before.clear();
+        earlier_events.clear();
     }
     for (number, request) in requests.iter().enumerate() {
         let at = |difference| {
@@ -31,7 +33,9 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
                 request["body"]
             )
         };
-        replay.request(request, std::mem::take(&mut before)).map_err(at)?;
+        replay
+            .request(request, std::mem::take(&mut earlier_events))
+            .map_err(at)?;
     }
     replay.compare_final(&recording["kind"], &recording["final"])?;
     replay.compare_watched()?;
@@ -41,14 +45,14 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
 struct Replay {
     cluster: Cluster,
     api: ApiServer,
-    symbols: Symbols,
-    /// What a watcher knows that has seen every event.
+    symbols: SymbolTable,
+    /// The objects as reconstructed from all watch events.
     watched: BTreeMap<ObjectKey, Arc<Object>>,
 }
 
 impl Replay {
-    /// The namespaces that exist from the start, with their events.
-    fn make_namespaces(&mut self) -> Result<Vec<WatchEvent>, String> {
+    /// Creates the namespaces that exist at the start of every recording. Returns their watch events.
+    fn create_namespaces(&mut self) -> Result<Vec<WatchEvent>, String> {
         for name in ["a", "b"] {
             let create = json!({
                 "verb": "create",
@@ -70,17 +74,23 @@ impl Replay {
             .handle(&mut self.cluster, Time::START, Actor::Client, &request, &mut fx))
     }
 
-    /// Makes one request; `before` are events that no request caused and that come with it.
-    fn request(&mut self, recorded: &Value, before: Vec<WatchEvent>) -> Result<(), String> {
+    /// Sends one request and compares the result. `earlier_events` were recorded with it but not caused by it.
+    fn request(&mut self, recorded: &Value, earlier_events: Vec<WatchEvent>) -> Result<(), String> {
         let request = self.symbols.request(recorded);
         let mut response = self.send(&request)?;
-        let mut events = before;
-        let first = events.len();
+        let mut events = earlier_events;
+        let first_new = events.len();
         events.extend(self.api.take_log());
         if recorded["kind"] == "Namespace" && recorded["verb"] == "delete" {
-            take_over_order(&self.cluster, &mut self.api, recorded, &mut response, &mut events);
+            apply_recorded_finalizer_order(
+                &self.cluster,
+                &mut self.api,
+                recorded,
+                &mut response,
+                &mut events,
+            );
         }
-        self.watch(&events[first..]);
+        self.watch(&events[first_new..]);
         compare_exchange(&mut self.symbols, &self.cluster, recorded, &response, &events)
     }
 
@@ -94,7 +104,7 @@ impl Replay {
         }
     }
 
-    /// The events must add up to what is stored.
+    /// Checks that the watch events reproduce the stored objects.
     fn compare_watched(&self) -> Result<(), String> {
         let stored: BTreeMap<ObjectKey, Arc<Object>> = self
             .api
@@ -104,14 +114,16 @@ impl Replay {
         if stored.len() == self.api.len() && stored == self.watched {
             Ok(())
         } else {
-            Err("the events do not add up to what is stored".to_owned())
+            Err("the watch events do not reproduce the stored objects".to_owned())
         }
     }
 
     fn compare_final(&mut self, kind: &Value, recorded: &Value) -> Result<(), String> {
-        let word = kind.as_str().ok_or("no kind")?;
-        let (kind, _) = wire::resolve(&self.cluster, None, |names, kind| names.text(kind.kind) == word)
-            .ok_or_else(|| format!("{word}: unknown kind"))?;
+        let kind_name = kind.as_str().ok_or("no kind")?;
+        let (kind, _) = wire::resolve(&self.cluster, None, |names, kind| {
+            names.text(kind.kind) == kind_name
+        })
+        .ok_or_else(|| format!("{kind_name}: unknown kind"))?;
         let stored = self.api.list(&self.cluster.names, kind, Name::EMPTY);
         let stored = stored
             .iter()
@@ -121,11 +133,11 @@ impl Replay {
     }
 }
 
-/// `final` lists the objects in no particular order.
+/// Sorts the objects of `final`, which are recorded in no particular order.
 fn sorted(recorded: &Value) -> Value {
     let mut objects: Vec<Value> = recorded.as_array().cloned().unwrap_or_default();
     let path = |object: &Value| {
-        let text = |member: &str| object["metadata"][member].as_str().unwrap_or_default().to_owned();
+        let text = |field: &str| object["metadata"][field].as_str().unwrap_or_default().to_owned();
         format!("{}/{}", text("namespace"), text("name"))
     };
     objects.sort_by_key(path);

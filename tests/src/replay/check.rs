@@ -1,11 +1,13 @@
 use super::{Report, replay_file};
 use std::path::Path;
 
-/// Replays one file under `tests/recordings` for a test: every one of its `recordings` has to come out as recorded, with
-/// so many calls (steps, operations, pairs) `compared`, so that neither can silently become fewer.
+/// Replays a file under `tests/recordings` and asserts that every recording matches.
+///
+/// `recordings` and `compared` are the expected numbers of recordings and of comparisons, so that neither can shrink
+/// unnoticed.
 ///
 /// # Panics
-/// Where anything differs, with the first difference of each recording.
+/// Panics if a count is wrong, or with the first difference of each recording that does not match.
 pub fn check_recordings(file: impl AsRef<Path>, recordings: usize, compared: usize) -> Report {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("recordings")

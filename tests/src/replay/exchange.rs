@@ -1,43 +1,43 @@
-//! One request of a recording against what the simulated API server answered.
+//! Compares the simulated response to one request, and its watch events, with the recorded ones.
 
-use super::Symbols;
+use super::SymbolTable;
 use kubeloupe_core::apiserver::{Change, Cluster, Response, WatchEvent};
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// Metadata as recordings show it: a deletionTimestamp is only set or not.
+/// Renders metadata in the format of the recordings, where a `deletionTimestamp` is `true` instead of a time.
 pub fn recorded_metadata(cluster: &Cluster, object: &Object) -> Value {
     wire::metadata(&cluster.names, &object.meta, |_| Value::Bool(true))
 }
 
-/// An object of `final`.
+/// Renders an object in the format of the recordings: its kind and metadata.
 pub fn recorded_object(cluster: &Cluster, object: &Object) -> Value {
     let kind = cluster.names.text(cluster.kinds.get(object.kind).kind);
     json!({ "kind": kind, "metadata": recorded_metadata(cluster, object) })
 }
 
-/// A watch event as recordings show it.
+/// Renders a watch event in the format of the recordings.
 pub fn recorded_event(cluster: &Cluster, event: &WatchEvent) -> Value {
     let change = match event.change {
         Change::Added => "ADDED",
         Change::Modified => "MODIFIED",
         Change::Deleted => "DELETED",
     };
-    let mut shown = recorded_object(cluster, &event.object);
-    shown["type"] = change.into();
-    shown
+    let mut rendered = recorded_object(cluster, &event.object);
+    rendered["type"] = change.into();
+    rendered
 }
 
-/// Compares an answer, and the watch events that the request caused, with the recorded ones.
+/// Compares a response, and the watch events that the request caused, with the recorded ones.
 pub fn compare_exchange(
-    symbols: &mut Symbols,
+    symbols: &mut SymbolTable,
     cluster: &Cluster,
     recorded: &Value,
     response: &Response,
     events: &[WatchEvent],
 ) -> Result<(), String> {
-    compare_refusal(recorded, response)?;
+    compare_status(recorded, response)?;
     let events: Vec<Value> = events
         .iter()
         .map(|event| recorded_event(cluster, event))
@@ -48,13 +48,13 @@ pub fn compare_exchange(
     symbols.compare("watch", recorded_events, &Value::Array(events))
 }
 
-/// Code, reason, and the reasons and fields of the causes.
-fn compare_refusal(recorded: &Value, response: &Response) -> Result<(), String> {
-    let shown = response.as_status().map_or_else(|| json!({}), wire::status);
+/// Compares the status code, the reason, and the reason and field of each cause.
+fn compare_status(recorded: &Value, response: &Response) -> Result<(), String> {
+    let rendered = response.as_status().map_or_else(|| json!({}), wire::status);
     let simulated = json!({
         "code": response.code,
-        "reason": shown.get("reason"),
-        "causes": shown.get("causes"),
+        "reason": rendered.get("reason"),
+        "causes": rendered.get("causes"),
     });
     let status = &recorded["status"];
     let causes = status["causes"].as_array().map(|causes| {
@@ -67,13 +67,16 @@ fn compare_refusal(recorded: &Value, response: &Response) -> Result<(), String> 
     if recorded == simulated {
         Ok(())
     } else {
-        Err(format!("answer\n  recorded {recorded}\n  simulated {simulated}"))
+        Err(format!(
+            "response\n  recorded {recorded}\n  simulated {simulated}"
+        ))
     }
 }
 
-/// `result` is left out when it equals the only event's metadata, and when the answer is no object.
+/// Compares the returned object. Recordings omit `result` if it equals the metadata of the only watch event, or if the
+/// response is not an object.
 fn compare_result(
-    symbols: &mut Symbols,
+    symbols: &mut SymbolTable,
     cluster: &Cluster,
     recorded: &Value,
     response: &Response,

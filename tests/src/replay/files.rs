@@ -1,3 +1,5 @@
+//! Finds, reads and replays files of recordings.
+
 use super::{FORMATS, Format, hash};
 use flate2::read::MultiGzDecoder;
 use serde_json::Value;
@@ -6,46 +8,44 @@ use std::io::{self, BufRead, BufReader, Read};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
-/// What the replay of one file came to.
+/// The result of replaying one file.
 #[derive(Default)]
 pub struct Report {
-    /// Names of the formats found.
+    /// The names of the formats detected in the file.
     pub formats: Vec<&'static str>,
-    /// Recordings replayed without a difference.
+    /// The number of recordings that matched.
     pub passed: usize,
-    /// The others, each with its first difference.
     pub failures: Vec<Failure>,
-    /// Calls (or steps, or passes) compared in those that passed.
+    /// The number of calls, steps or passes compared in the recordings that matched.
     pub compared: usize,
 }
 
-/// A recording that was not replayed as recorded.
+/// A recording that did not match.
 pub struct Failure {
-    /// `id`, or the line number.
+    /// The recording's `id`, or its line number if it has none.
     pub id: String,
-    /// The first difference.
+    /// The first difference found.
     pub difference: String,
 }
 
 impl Report {
-    /// How many recordings the file holds.
+    /// Returns the number of recordings in the file.
     pub fn recordings(&self) -> usize {
         self.passed + self.failures.len()
     }
 }
 
-/// The recordings among `paths`: files as they are, folders with everything under them that ends in `.jsonl` or
-/// `.jsonl.gz`, sorted.
+/// Replaces each folder in `paths` with the `.jsonl` and `.jsonl.gz` files below it, in sorted order.
 pub fn recordings_in(paths: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {
-            let mut inside: Vec<PathBuf> = fs::read_dir(path)?
+            let mut entries: Vec<PathBuf> = fs::read_dir(path)?
                 .map(|entry| Ok(entry?.path()))
                 .collect::<io::Result<_>>()?;
-            inside.retain(|path| path.is_dir() || is_recording(path));
-            inside.sort();
-            found.extend(recordings_in(&inside)?);
+            entries.retain(|path| path.is_dir() || is_recording(path));
+            entries.sort();
+            found.extend(recordings_in(&entries)?);
         } else {
             found.push(path.clone());
         }
@@ -61,7 +61,7 @@ fn is_recording(path: &Path) -> bool {
     name.ends_with(".jsonl") || name.ends_with(".jsonl.gz")
 }
 
-/// The recordings of one file, one a line.
+/// Reads a JSON Lines file, decompressing it if its name ends in `.gz`. Each line is one recording.
 pub fn read_recordings(path: &Path) -> io::Result<Vec<Value>> {
     let file = File::open(path)?;
     let zipped = path.extension().is_some_and(|extension| extension == "gz");
@@ -86,11 +86,11 @@ pub fn read_recordings(path: &Path) -> io::Result<Vec<Value>> {
     Ok(recordings)
 }
 
-/// Replays every recording of one file.
+/// Replays every recording in a file.
 pub fn replay_file(path: &Path) -> io::Result<Report> {
     let mut report = Report::default();
     let mut recordings = read_recordings(path)?;
-    hash::complete(&mut recordings, path)?;
+    hash::attach_stored_templates(&mut recordings, path)?;
     for (number, recording) in recordings.iter().enumerate() {
         let outcome = match FORMATS.iter().find(|format| (format.fits)(recording)) {
             None => Err(unknown_format(recording)),
@@ -117,18 +117,18 @@ pub fn replay_file(path: &Path) -> io::Result<Report> {
     Ok(report)
 }
 
-/// A panic is a difference too, so that the other recordings are still replayed.
+/// Reports a panic as a difference, so that the remaining recordings are still replayed.
 fn replay(format: &Format, recording: &Value) -> Result<usize, String> {
     catch_unwind(AssertUnwindSafe(|| (format.replay)(recording)))
         .unwrap_or_else(|_| Err("the simulation panicked (see above)".to_owned()))
 }
 
 fn unknown_format(recording: &Value) -> String {
-    let members: Vec<&str> = recording
+    let fields: Vec<&str> = recording
         .as_object()
         .into_iter()
-        .flat_map(|members| members.keys())
+        .flat_map(|fields| fields.keys())
         .map(String::as_str)
         .collect();
-    format!("unknown format, with members {}", members.join(", "))
+    format!("unknown format, with fields {}", fields.join(", "))
 }

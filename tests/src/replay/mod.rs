@@ -1,36 +1,39 @@
-//! Replays recordings of the real controllers against the simulated ones, and compares everything that they show.
+//! Replays recordings of the real controllers against the simulated ones and compares all recorded outputs.
+//!
+//! `docs/recordings.md` describes the formats. The `render_*` and `format_*` helpers in these modules convert simulated
+//! state to the notation of the recordings.
 
 mod api;
 mod check;
+mod controller_manager;
 mod exchange;
 mod files;
+mod finalizer_order;
+mod garbage_collector;
 mod hash;
 mod namespace;
-mod namespace_order;
 mod nodes;
-mod real;
-mod steps;
-mod symbols;
+mod symbol_table;
 mod workloads;
 mod workqueue;
 
 pub use api::replay_api;
 pub use check::check_recordings;
+pub use controller_manager::{Order, replay_real, replay_real_in};
 pub use exchange::{compare_exchange, recorded_event, recorded_metadata, recorded_object};
 pub use files::{Failure, Report, read_recordings, recordings_in, replay_file};
+pub use finalizer_order::apply_recorded_finalizer_order;
+pub use garbage_collector::replay_garbage_collector;
 pub use hash::{
     replay_collision, replay_encoding, replay_equality, replay_history, replay_names, replay_quantity,
     replay_revision, replay_stored, replay_template, template_of, value_of,
 };
 pub use namespace::replay_namespace;
-pub use namespace_order::take_over_order;
 pub use nodes::{
-    replay_consistency_store, replay_node_queue, replay_node_steps, replay_taint_eviction,
+    replay_consistency_store, replay_node_lifecycle, replay_node_queue, replay_taint_eviction,
     replay_token_bucket,
 };
-pub use real::{Order, replay_real, replay_real_in};
-pub use steps::replay_steps;
-pub use symbols::Symbols;
+pub use symbol_table::SymbolTable;
 pub use workloads::{
     replay_claim, replay_deployments, replay_expectations, replay_ranking, replay_replica_sets,
     replay_slow_start,
@@ -39,46 +42,46 @@ pub use workqueue::replay_workqueue;
 
 use serde_json::Value;
 
-/// One kind of recording, told by its content.
+/// A recording format, detected from the fields of a recording.
 pub struct Format {
-    /// Its name, for people.
+    /// The name shown in reports.
     pub name: &'static str,
-    /// Whether a recording is of this format.
+    /// Returns whether a recording has this format.
     pub fits: fn(&Value) -> bool,
-    /// Follows a recording; returns how many calls were compared, or the first difference.
+    /// Replays a recording. Returns the number of comparisons, or the first difference.
     pub replay: fn(&Value) -> Result<usize, String>,
 }
 
-/// Every format that can be replayed; the first that fits is taken.
+/// All supported formats. The first one that matches a recording is used.
 pub const FORMATS: &[Format] = &[
     Format {
         name: "expectations",
-        fits: workloads::fits::expectations,
+        fits: workloads::detect::expectations,
         replay: replay_expectations,
     },
     Format {
         name: "slowstart",
-        fits: workloads::fits::slow_start,
+        fits: workloads::detect::slow_start,
         replay: replay_slow_start,
     },
     Format {
         name: "pod-ranking",
-        fits: workloads::fits::ranking,
+        fits: workloads::detect::ranking,
         replay: replay_ranking,
     },
     Format {
         name: "claim",
-        fits: workloads::fits::claim,
+        fits: workloads::detect::claim,
         replay: replay_claim,
     },
     Format {
         name: "deployment-sync",
-        fits: workloads::fits::deployments,
+        fits: workloads::detect::deployments,
         replay: replay_deployments,
     },
     Format {
         name: "replicaset-sync",
-        fits: workloads::fits::replica_sets,
+        fits: workloads::detect::replica_sets,
         replay: replay_replica_sets,
     },
     Format {
@@ -94,16 +97,16 @@ pub const FORMATS: &[Format] = &[
     Format {
         name: "node steps",
         fits: |recording| recording["config"]["nodeMonitorGracePeriod"].is_number(),
-        replay: replay_node_steps,
+        replay: replay_node_lifecycle,
     },
     Format {
         name: "node queue",
-        fits: |recording| begins(recording, "queue/"),
+        fits: |recording| id_starts_with(recording, "queue/"),
         replay: replay_node_queue,
     },
     Format {
         name: "taint eviction",
-        fits: |recording| begins(recording, "taint-eviction/"),
+        fits: |recording| id_starts_with(recording, "taint-eviction/"),
         replay: replay_taint_eviction,
     },
     Format {
@@ -124,7 +127,7 @@ pub const FORMATS: &[Format] = &[
     Format {
         name: "steps",
         fits: |recording| recording["absentOwnerCacheSize"].is_u64(),
-        replay: replay_steps,
+        replay: replay_garbage_collector,
     },
     Format {
         name: "pod-template-hash",
@@ -177,22 +180,21 @@ pub const FORMATS: &[Format] = &[
     },
     Format {
         name: "workqueue",
-        fits: |recording| does(recording, "op"),
+        fits: |recording| first_action_has(recording, "op"),
         replay: replay_workqueue,
     },
 ];
 
-/// Whether the first step's `do` is a mapping with this member.
-fn does(recording: &Value, member: &str) -> bool {
-    recording["steps"][0]["do"].get(member).is_some()
+/// Returns whether the `do` of the first step is an object with this field.
+fn first_action_has(recording: &Value, field: &str) -> bool {
+    recording["steps"][0]["do"].get(field).is_some()
 }
 
-/// Whether the recording's id begins so.
-fn begins(recording: &Value, prefix: &str) -> bool {
+fn id_starts_with(recording: &Value, prefix: &str) -> bool {
     recording["id"].as_str().is_some_and(|id| id.starts_with(prefix))
 }
 
-/// The minor version in `kubernetes: 1.37.2`.
+/// Parses the minor version from a recording's `kubernetes` field, such as `1.37.2`.
 pub fn minor_of(recording: &Value) -> Result<u32, String> {
     let version = recording["kubernetes"].as_str().unwrap_or_default();
     let minor = version.split('.').nth(1).and_then(|minor| minor.parse().ok());

@@ -1,8 +1,8 @@
-//! Follows a recording of the namespace deleter, pass by pass, in which a client makes requests between the passes.
+//! Replays recordings of the namespace deleter, in which deletion passes alternate with client requests.
 
 use super::exchange::{compare_exchange, recorded_event, recorded_metadata};
-use super::namespace_order::take_over_order;
-use super::{Symbols, minor_of};
+use super::finalizer_order::apply_recorded_finalizer_order;
+use super::{SymbolTable, minor_of};
 use crate::oracle_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, Verb, WatchEvent};
 use kubeloupe_core::namespace::{NamespaceContext, NamespaceController};
@@ -22,20 +22,19 @@ const WORKER: WorkerId = WorkerId {
     number: 0,
 };
 
-/// The discovery error of every recording in which discovery fails: one of the whole, beside a complete list.
+/// The error in every recording in which discovery fails. Discovery still returns the complete resource list.
 const BROKEN_DISCOVERY: &str = "unable to retrieve the complete list of server APIs: broken.example.com/v1: the server \
                                 is currently unable to handle the request";
 
-/// Follows `recording` and compares everything that it determines. Returns how many calls were compared, or the first
-/// difference.
+/// Replays a namespace deleter recording. Returns the number of calls compared, or the first difference.
 pub fn replay_namespace(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay::new(recording)?;
     let mut compared = 0;
     for (number, step) in steps.iter().enumerate() {
         let result = match step["do"].as_str() {
-            Some("namespace") => replay.namespace(step),
-            Some("client") => replay.client(&step["request"]).map(|()| compared += 1),
+            Some("namespace") => replay.compare_initial_state(step),
+            Some("client") => replay.client_request(&step["request"]).map(|()| compared += 1),
             Some("pass") => replay.pass(step).map(|calls| compared += calls),
             _ => Err("unknown step".to_owned()),
         };
@@ -48,15 +47,14 @@ struct Replay {
     cluster: Cluster,
     api: ApiServer,
     controller: NamespaceController,
-    symbols: Symbols,
-    /// The ADDED events of the two namespaces, which come with the first request about one.
+    symbols: SymbolTable,
+    /// The ADDED events of the two initial namespaces, which are recorded with the first Namespace request.
     added: Vec<WatchEvent>,
     pods_first: bool,
     now: Time,
 }
 
-/// One call of a pass in the form of the recordings, and what its order is tied to: the resource, or nothing for calls
-/// about the namespace itself.
+/// The API calls of one pass, in the format of the recordings.
 struct Calls(Vec<Value>);
 
 impl Replay {
@@ -71,16 +69,16 @@ impl Replay {
             .ok_or("no resources")?
             .iter()
             .map(|resource| {
-                let word = resource.as_str()?;
-                let fits = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
-                    names.text(kind.resource) == word
+                let resource_name = resource.as_str()?;
+                let matches = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
+                    names.text(kind.resource) == resource_name
                 };
-                wire::resolve(&cluster, None, fits).map(|(kind, _)| kind)
+                wire::resolve(&cluster, None, matches).map(|(kind, _)| kind)
             })
             .collect();
         let config = Config {
             minor: minor_of(recording)?,
-            namespace_resources: Some(resources.ok_or("an unknown resource")?),
+            namespace_resources: Some(resources.ok_or("unknown resource")?),
             ..Config::default()
         };
         let mut api = ApiServer::default();
@@ -95,12 +93,12 @@ impl Replay {
             pods_first: config.minor >= 33,
             cluster,
             api,
-            symbols: Symbols::default(),
+            symbols: SymbolTable::default(),
             now: Time::START,
         })
     }
 
-    fn stored(&self) -> Option<&Arc<Object>> {
+    fn stored_namespace(&self) -> Option<&Arc<Object>> {
         let kind = self.cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE)?;
         let name = self.cluster.names.find("a")?;
         self.api.get(&ObjectKey {
@@ -110,17 +108,17 @@ impl Replay {
         })
     }
 
-    /// The namespace as it is at the start.
-    fn namespace(&mut self, step: &Value) -> Result<(), String> {
-        let stored = self.stored().ok_or("no namespace")?.clone();
+    /// Compares the initial state of the namespace.
+    fn compare_initial_state(&mut self, step: &Value) -> Result<(), String> {
+        let stored = self.stored_namespace().ok_or("no namespace")?.clone();
         let metadata = recorded_metadata(&self.cluster, &stored);
         self.symbols.compare("metadata", &step["metadata"], &metadata)?;
         self.symbols
-            .compare("spec", &step["spec"], &self.shown(&stored)["spec"])
+            .compare("spec", &step["spec"], &self.render_namespace(&stored)["spec"])
     }
 
-    /// A namespace as recordings show it: conditions sorted by type, without times.
-    fn shown(&self, namespace: &Object) -> Value {
+    /// Renders a namespace with its conditions sorted by type and without timestamps.
+    fn render_namespace(&self, namespace: &Object) -> Value {
         let Facts::Namespace(facts) = &namespace.facts else {
             return Value::Null;
         };
@@ -129,28 +127,32 @@ impl Replay {
             let finalizers = facts
                 .spec_finalizers
                 .iter()
-                .map(|&one| self.cluster.names.text(one));
+                .map(|&finalizer| self.cluster.names.text(finalizer));
             spec["finalizers"] = finalizers.collect();
         }
         json!({
             "metadata": recorded_metadata(&self.cluster, namespace),
             "spec": spec,
-            "status": self.status(facts.phase, &facts.conditions),
+            "status": self.render_status(facts.phase, &facts.conditions),
         })
     }
 
-    fn status(&self, phase: NamespacePhase, conditions: &[kubeloupe_core::object::ConditionFact]) -> Value {
+    fn render_status(
+        &self,
+        phase: NamespacePhase,
+        conditions: &[kubeloupe_core::object::ConditionFact],
+    ) -> Value {
         let names = &self.cluster.names;
         let by_type: BTreeMap<&str, Value> = conditions
             .iter()
-            .map(|one| {
-                let shown = json!({
-                    "type": names.text(one.kind),
-                    "status": names.text(one.status),
-                    "reason": names.text(one.reason),
-                    "message": condition::message(names, "a", one),
+            .map(|fact| {
+                let rendered = json!({
+                    "type": names.text(fact.kind),
+                    "status": names.text(fact.status),
+                    "reason": names.text(fact.reason),
+                    "message": condition::message(names, "a", fact),
                 });
-                (names.text(one.kind), shown)
+                (names.text(fact.kind), rendered)
             })
             .collect();
         let mut status = json!({ "phase": format!("{phase:?}") });
@@ -160,67 +162,78 @@ impl Replay {
         status
     }
 
-    /// A client's request.
-    fn client(&mut self, recorded: &Value) -> Result<(), String> {
+    /// Sends a client request and compares the result.
+    fn client_request(&mut self, recorded: &Value) -> Result<(), String> {
         let mut request = recorded.clone();
         if let Some(body) = recorded.get("body") {
-            request["body"] = self.symbols.concrete(body);
+            request["body"] = self.symbols.resolve(body);
         }
-        let about_namespace = recorded["kind"] == "Namespace";
+        let targets_namespace = recorded["kind"] == "Namespace";
         let mut response = send(&mut self.cluster, &mut self.api, self.now, &request)?;
         let mut events = Vec::new();
-        if about_namespace {
+        if targets_namespace {
             events.append(&mut self.added);
         }
         events.extend(self.api.take_log());
-        if about_namespace && recorded["verb"] == "delete" {
-            take_over_order(&self.cluster, &mut self.api, recorded, &mut response, &mut events);
+        if targets_namespace && recorded["verb"] == "delete" {
+            apply_recorded_finalizer_order(
+                &self.cluster,
+                &mut self.api,
+                recorded,
+                &mut response,
+                &mut events,
+            );
         }
         compare_exchange(&mut self.symbols, &self.cluster, recorded, &response, &events)
             .map_err(|difference| format!("{recorded}: {difference}"))
     }
 
-    /// One run of the deleter. Returns how many calls it made.
+    /// Runs one pass of the deleter. Returns the number of calls that it made.
     fn pass(&mut self, step: &Value) -> Result<usize, String> {
         let since = step["secondsSinceDeletion"].as_i64().ok_or("no time")?;
-        let deleted_at = self.stored().and_then(|stored| stored.meta.deletion_timestamp);
+        let deleted_at = self
+            .stored_namespace()
+            .and_then(|stored| stored.meta.deletion_timestamp);
         self.now = deleted_at.unwrap_or(self.now) + Duration::from_secs(since);
         let fails = step["discoveryFails"] == true;
         let error = Arc::make_mut(&mut self.cluster.names).intern(BROKEN_DISCOVERY);
         self.cluster.discovery_failure = fails.then_some(DiscoveryFailure::Whole(error));
         let mut fx = Effects::default();
-        self.take(&mut fx)?;
-        let (calls, events) = self.run(&mut fx);
+        self.start_worker(&mut fx)?;
+        let (calls, events) = self.serve_requests(&mut fx);
         self.compare_outcome(step, fx.as_slice())?;
         let compared = self.compare_calls(&step["calls"], &calls)?;
         self.compare_events(&step["watch"], &events)?;
-        let shown = self.stored().map_or(Value::Null, |stored| self.shown(stored));
-        self.symbols.compare("namespace", &step["namespace"], &shown)?;
+        let rendered = self
+            .stored_namespace()
+            .map_or(Value::Null, |stored| self.render_namespace(stored));
+        self.symbols.compare("namespace", &step["namespace"], &rendered)?;
         Ok(compared)
     }
 
-    /// Lets a worker take the namespace now: it was seen being deleted five seconds ago.
-    fn take(&mut self, fx: &mut Effects) -> Result<(), String> {
+    /// Makes the worker start on the namespace now. The controller delays a deleted namespace by five seconds, so the
+    /// deletion is observed five seconds in the past.
+    fn start_worker(&mut self, fx: &mut Effects) -> Result<(), String> {
         let kind = self
             .cluster
             .kinds
             .of_group(Name::EMPTY, Name::NAMESPACE)
             .ok_or("no kind")?;
         let name = self.cluster.names.find("a").ok_or("no name")?;
-        let mut seen = Object {
+        let mut observed = Object {
             kind,
             meta: Default::default(),
             facts: Facts::Namespace(Arc::new(NamespaceFacts::default())),
         };
-        seen.meta.name = name;
-        seen.meta.deletion_timestamp = Some(self.now);
+        observed.meta.name = name;
+        observed.meta.deletion_timestamp = Some(self.now);
         let mut cx = NamespaceContext {
             cluster: &self.cluster,
             now: Time(self.now.0 - Duration::from_secs(5).0),
             fx: &mut Effects::off(),
         };
         self.controller
-            .observe(Change::Modified, &Arc::new(seen), &mut cx);
+            .observe(Change::Modified, &Arc::new(observed), &mut cx);
         let mut cx = NamespaceContext {
             cluster: &self.cluster,
             now: self.now,
@@ -231,13 +244,13 @@ impl Replay {
         Ok(())
     }
 
-    /// Answers the worker's calls to the end of the pass.
-    fn run(&mut self, fx: &mut Effects) -> (Vec<Value>, Vec<Value>) {
+    /// Serves the worker's requests until the pass ends. Returns the rendered calls and watch events.
+    fn serve_requests(&mut self, fx: &mut Effects) -> (Vec<Value>, Vec<Value>) {
         let mut calls = Vec::new();
         while let Some(request) = self.controller.request(WORKER).cloned() {
             let by = Actor::NamespaceController;
             let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
-            calls.push(self.call(&request, &response));
+            calls.push(self.render_call(&request, &response));
             let mut cx = NamespaceContext {
                 cluster: &self.cluster,
                 now: self.now,
@@ -253,7 +266,7 @@ impl Replay {
         (calls, events)
     }
 
-    fn call(&self, request: &Request, response: &Response) -> Value {
+    fn render_call(&self, request: &Request, response: &Response) -> Value {
         let names = &self.cluster.names;
         let target = &request.target;
         let mut call = json!({
@@ -273,7 +286,7 @@ impl Replay {
                 set("subresource", "status".into());
                 set(
                     "body",
-                    json!({ "status": self.status(status.phase, &status.conditions) }),
+                    json!({ "status": self.render_status(status.phase, &status.conditions) }),
                 );
             }
             Verb::Finalize(_) => {
@@ -296,26 +309,25 @@ impl Replay {
         call
     }
 
-    /// Calls about the namespace itself are in order, around those about its content. Of these the calls about one
-    /// resource are in order, and pods come first where they do.
+    /// Compares the calls of a pass, ignoring the order between the resources in the namespace.
     fn compare_calls(&mut self, recorded: &Value, calls: &[Value]) -> Result<usize, String> {
         let recorded = recorded.as_array().ok_or("no calls")?;
-        let recorded = Calls(recorded.clone()).in_fixed_order(self.pods_first);
-        let calls = Calls(calls.to_vec()).in_fixed_order(self.pods_first);
+        let recorded = Calls(recorded.clone()).normalized(self.pods_first);
+        let calls = Calls(calls.to_vec()).normalized(self.pods_first);
         let count = calls.0.len();
         self.symbols
             .compare("calls", &Value::Array(recorded.0), &Value::Array(calls.0))?;
         Ok(count)
     }
 
-    /// The events of each object are in order; which object comes first is free.
+    /// Compares the watch events of each object in order, ignoring the order between objects.
     fn compare_events(&mut self, recorded: &Value, events: &[Value]) -> Result<(), String> {
         let recorded = recorded.as_array().map_or(&[][..], Vec::as_slice);
         let (recorded, events) = (by_object(recorded), by_object(events));
         self.symbols.compare("watch", &recorded, &events)
     }
 
-    /// Whether the pass is done, asks for some seconds, or failed, and why.
+    /// Compares how the pass ended (done, content remaining with an estimate, or an error) and how it was requeued.
     fn compare_outcome(&self, step: &Value, effects: &[Effect]) -> Result<(), String> {
         let names = &self.cluster.names;
         let mut simulated = json!({ "error": null, "estimateSeconds": null });
@@ -343,25 +355,25 @@ impl Replay {
         if simulated != recorded {
             return Err(format!("outcome\n  recorded {recorded}\n  simulated {simulated}"));
         }
-        let put_off = effects.iter().rev().find_map(|effect| match effect {
+        let requeue = effects.iter().rev().find_map(|effect| match effect {
             Effect::Enqueued { why, due, .. } => Some((*why, *due)),
             _ => None,
         });
-        let wanted = match (step["error"].is_null(), recorded["estimateSeconds"].as_i64()) {
+        let expected = match (step["error"].is_null(), recorded["estimateSeconds"].as_i64()) {
             (false, _) => Some(Why::Failed),
             (true, Some(_)) => Some(Why::Remaining),
             (true, None) => None,
         };
-        if put_off.map(|(why, _)| why) != wanted {
-            return Err(format!("put off: {wanted:?} recorded, {put_off:?} simulated"));
+        if requeue.map(|(why, _)| why) != expected {
+            return Err(format!("requeue: {expected:?} recorded, {requeue:?} simulated"));
         }
-        match (put_off, recorded["estimateSeconds"].as_i64()) {
+        match (requeue, recorded["estimateSeconds"].as_i64()) {
             (Some((Why::Remaining, due)), Some(estimate_s)) => {
-                let wanted = self.now + Duration::from_secs(estimate_s / 2 + 1);
-                if due == Some(wanted) {
+                let expected = self.now + Duration::from_secs(estimate_s / 2 + 1);
+                if due == Some(expected) {
                     Ok(())
                 } else {
-                    Err(format!("due {due:?} instead of {wanted}"))
+                    Err(format!("due {due:?} instead of {expected}"))
                 }
             }
             _ => Ok(()),
@@ -370,13 +382,15 @@ impl Replay {
 }
 
 impl Calls {
-    fn in_fixed_order(mut self, pods_first: bool) -> Self {
+    /// Sorts the calls for the namespace's content by resource. The calls for one resource, and those for the namespace
+    /// itself, keep their order.
+    fn normalized(mut self, pods_first: bool) -> Self {
         let resource = |call: &Value| call["resource"].as_str().unwrap_or_default().to_owned();
         let is_content = |call: &Value| call["resource"] != "namespaces";
         let first = self.0.iter().position(is_content).unwrap_or(self.0.len());
         let length = self.0[first..].iter().take_while(|call| is_content(call)).count();
         let content = &mut self.0[first..first + length];
-        // Where pods go first their calls stand at the start as recorded, so that one that does not is a difference.
+        // With ordered deletion, the leading pod calls stay in place, so a pod call made later is a difference.
         let pods = content
             .iter()
             .take_while(|call| pods_first && resource(call) == "pods")

@@ -1,17 +1,17 @@
-//! Follows a recording of the controllers' work queue (WQ-1 to WQ-4).
+//! Replays recordings of client-go's work queue (WQ-1 to WQ-4).
 
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::queue::{Added, QueueConfig, WorkQueue};
 use serde_json::Value;
 
-/// Items are short names; the index into the sorted list of those that the recording mentions stands for one.
+/// The queue under test. Its items are indexes into `items`, the sorted item names in the recording.
 struct Replay {
     items: Vec<String>,
     queue: WorkQueue<usize>,
     now: Time,
 }
 
-/// Follows `recording` and compares everything that it shows. Returns the number of steps, or the first difference.
+/// Replays a work queue recording. Returns the number of steps, or the first difference.
 pub fn replay_workqueue(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut items: Vec<String> = steps
@@ -36,29 +36,29 @@ pub fn replay_workqueue(recording: &Value) -> Result<usize, String> {
 
 impl Replay {
     fn step(&mut self, step: &Value) -> Result<(), String> {
-        let (what, out) = (&step["do"], &step["out"]);
-        let item = || self.index(&what["item"]);
-        let span = Duration(what["ns"].as_i64().unwrap_or(0));
-        let listed_before = self.queue.len();
-        match what["op"].as_str().unwrap_or_default() {
+        let (input, out) = (&step["do"], &step["out"]);
+        let item = || self.index(&input["item"]);
+        let duration = Duration(input["ns"].as_i64().unwrap_or(0));
+        let len_before = self.queue.len();
+        match input["op"].as_str().unwrap_or_default() {
             "add" => {
                 self.queue.add(item()?);
             }
             "addAfter" => {
-                self.queue.add_after(item()?, span, self.now);
+                self.queue.add_after(item()?, duration, self.now);
             }
             "addRateLimited" => {
                 let limited = self.queue.add_rate_limited(item()?, self.now);
-                same("delayNs", limited.delay.0, out["delayNs"].as_i64().unwrap_or(-1))?;
+                check_eq("delayNs", limited.delay.0, out["delayNs"].as_i64().unwrap_or(-1))?;
                 if let Added::At(due) = limited.added
                     && due > self.now + limited.delay
                 {
-                    return Err("a delayed add got later".to_owned());
+                    return Err("the item is due later than its delay allows".to_owned());
                 }
             }
             "get" => {
                 let got = self.queue.take().map(|item| self.items[item].as_str());
-                same("got", got, out["got"].as_str())?;
+                check_eq("got", got, out["got"].as_str())?;
             }
             "done" => {
                 let item = item()?;
@@ -69,37 +69,37 @@ impl Replay {
                 self.queue.forget(item);
             }
             "advance" => {
-                self.now = self.now + span;
+                self.now = self.now + duration;
                 while self.queue.add_due(self.now).is_some() {}
-                self.take_over_ties(listed_before, out)?;
+                self.apply_recorded_tie_order(len_before, out)?;
             }
             "shutDown" => self.queue.shut_down(),
             other => return Err(format!("unknown operation {other}")),
         }
         if let Some(failures) = out["requeues"].as_u64() {
-            same(
+            check_eq(
                 "requeues",
-                u64::from(self.queue.failures(self.index(&what["item"])?)),
+                u64::from(self.queue.failures(self.index(&input["item"])?)),
                 failures,
             )?;
         }
-        same("nowNs", self.now.0, out["nowNs"].as_i64().unwrap_or(-1))?;
-        same(
+        check_eq("nowNs", self.now.0, out["nowNs"].as_i64().unwrap_or(-1))?;
+        check_eq(
             "len",
             self.queue.len() as u64,
             out["len"].as_u64().unwrap_or(u64::MAX),
         )?;
-        same("list", self.names(self.queue.listed()), strings(&out["list"]))?;
+        check_eq("list", self.names(self.queue.listed()), strings(&out["list"]))?;
         let dirty = (0..self.items.len()).filter(|&item| self.queue.is_dirty(item));
-        same("dirty", self.names(dirty), strings(&out["dirty"]))?;
+        check_eq("dirty", self.names(dirty), strings(&out["dirty"]))?;
         let mut processing = self.queue.processing().to_vec();
         processing.sort_unstable();
-        same("processing", self.names(processing), strings(&out["processing"]))
+        check_eq("processing", self.names(processing), strings(&out["processing"]))
     }
 
-    /// Items that became due at the same instant may be listed in any order among themselves: takes over the recorded
-    /// one, unless anything else differs.
-    fn take_over_ties(&mut self, listed_before: usize, out: &Value) -> Result<(), String> {
+    /// Reorders items that became due at the same instant to match the recording, because their order is undefined.
+    /// Fails if the queue differs in any other way.
+    fn apply_recorded_tie_order(&mut self, len_before: usize, out: &Value) -> Result<(), String> {
         let Some(ties) = out["ties"].as_array() else {
             return Ok(());
         };
@@ -108,16 +108,16 @@ impl Replay {
             groups.push(strings(tie));
         }
         let recorded = strings(&out["list"]);
-        let ours = self.names(self.queue.listed());
+        let simulated = self.names(self.queue.listed());
         let shape = |list: &[String]| -> Vec<String> {
             let group = |item: &String| groups.iter().position(|group| group.contains(item));
-            let label = |(place, item): (usize, &String)| match group(item) {
-                Some(group) if place >= listed_before => format!("tie {group}"),
+            let label = |(index, item): (usize, &String)| match group(item) {
+                Some(group) if index >= len_before => format!("tie {group}"),
                 _ => item.clone(),
             };
             list.iter().enumerate().map(label).collect()
         };
-        same("list with ties", shape(&ours), shape(&recorded))?;
+        check_eq("list with ties", shape(&simulated), shape(&recorded))?;
         let order: Result<Vec<usize>, String> = recorded
             .iter()
             .map(|item| self.index(&Value::from(item.as_str())))
@@ -125,7 +125,7 @@ impl Replay {
         if self.queue.reorder(&order?) {
             Ok(())
         } else {
-            Err("the list holds other items".to_owned())
+            Err("the queue contains different items".to_owned())
         }
     }
 
@@ -151,10 +151,10 @@ fn strings(list: &Value) -> Vec<String> {
         .collect()
 }
 
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, ours: T, recorded: T) -> Result<(), String> {
-    if ours == recorded {
+fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
+    if simulated == recorded {
         Ok(())
     } else {
-        Err(format!("{what}: ours {ours:?}, recorded {recorded:?}"))
+        Err(format!("{label}: simulated {simulated:?}, recorded {recorded:?}"))
     }
 }

@@ -1,4 +1,4 @@
-//! Recordings of the template hash: every minor version's own code.
+//! Replays recordings of the template and revision hashes, made with the code of each Kubernetes minor version.
 
 mod encoding;
 mod equality;
@@ -6,8 +6,8 @@ mod history;
 mod names;
 mod quantities;
 mod revisions;
-mod rows;
 mod stored;
+mod template;
 mod value;
 
 pub use encoding::replay_encoding;
@@ -16,29 +16,29 @@ pub use history::replay_history;
 pub use names::replay_names;
 pub use quantities::replay_quantity;
 pub use revisions::{replay_collision, replay_revision};
-pub use rows::replay_template;
-pub(super) use stored::complete;
+pub(super) use stored::attach_stored_templates;
 pub use stored::replay_stored;
+pub use template::replay_template;
 pub use value::{template_of, value_of};
 
 use serde_json::Value;
 use std::fmt::Debug;
 
-/// The minor version of a text like `1.37.2`.
+/// Parses the minor version from a recording's `kubernetes` field, such as `1.37.2`.
 fn minor_of(recording: &Value) -> Result<u32, String> {
     let version = recording["kubernetes"].as_str().ok_or("no version")?;
     let minor = version.split('.').nth(1).and_then(|minor| minor.parse().ok());
     minor.ok_or_else(|| format!("unreadable version {version}"))
 }
 
-fn count_of(value: &Value) -> Option<i32> {
+fn as_i32(value: &Value) -> Option<i32> {
     value.as_i64().and_then(|count| i32::try_from(count).ok())
 }
 
-fn same<T: PartialEq + Debug>(what: &str, ours: T, recorded: T) -> Result<(), String> {
-    if ours == recorded {
+fn check_eq<T: PartialEq + Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
+    if simulated == recorded {
         Ok(())
     } else {
-        Err(format!("{what}: ours {ours:?}, recorded {recorded:?}"))
+        Err(format!("{label}: simulated {simulated:?}, recorded {recorded:?}"))
     }
 }

@@ -1,27 +1,29 @@
-use super::same;
+//! Replays recordings of generated names.
+
+use super::check_eq;
 use kubeloupe_core::hash::{controller_revision_name, pod_generate_name, replica_set_name, safe_encode};
 use serde_json::Value;
 
-/// Names made of a parent and a hash, and encoded texts.
+/// Compares the names derived from a parent name and a hash, or the result of `SafeEncodeString`.
 pub fn replay_names(recording: &Value) -> Result<usize, String> {
-    let text = |member: &str| recording[member].as_str().ok_or_else(|| format!("no {member}"));
+    let text = |field: &str| recording[field].as_str().ok_or_else(|| format!("no {field}"));
     if recording["op"] == "encode" {
-        same("encoded", safe_encode(text("in")?).as_str(), text("out")?)?;
+        check_eq("encoded", safe_encode(text("in")?).as_str(), text("out")?)?;
         return Ok(1);
     }
     let (parent, hash) = (text("parent")?, text("hash")?);
-    same(
+    check_eq(
         "name of the ReplicaSet",
         replica_set_name(parent, hash, true).as_str(),
         text("replicaSet")?,
     )?;
-    same(
+    check_eq(
         "name of the revision",
         controller_revision_name(parent, hash).as_str(),
         text("controllerRevision")?,
     )?;
-    same(
-        "beginning of pods' names",
+    check_eq(
+        "generateName of the pods",
         pod_generate_name(parent).as_str(),
         text("podGenerateName")?,
     )?;

@@ -1,13 +1,15 @@
-use super::same;
+//! Replays recordings of `resource.Quantity`.
+
+use super::check_eq;
 use kubeloupe_core::hash::Quantity;
 use serde_json::Value;
 
-/// One quantity: its inner state on every step of its way, its texts, its values.
+/// Compares a quantity's internal state after parsing, storing and rounding, and its string and numeric values.
 pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
     let token = recording["json"].as_str().ok_or("no token")?;
-    // The real reader cuts the quotes off and unescapes nothing.
+    // Upstream's `UnmarshalJSON` strips the quotes without unescaping the content.
     let text = match token.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
-        Some(inside) => inside,
+        Some(unquoted) => unquoted,
         None => token,
     };
     let parsed = if token == "null" {
@@ -18,37 +20,50 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
     let quantity = match (parsed, recording["ok"].as_bool()) {
         (Ok(quantity), Some(true)) => quantity,
         (Err(_), Some(false)) => return Ok(1),
-        (ours, _) => return Err(format!("ours {ours:?}, recorded {}", recording["error"])),
+        (simulated, _) => {
+            return Err(format!(
+                "simulated {simulated:?}, recorded {}",
+                recording["error"]
+            ));
+        }
     };
-    same("parsed", state(&quantity).as_str(), text_of(recording, "parsed"))?;
-    same(
+    check_eq(
+        "parsed",
+        dump_state(&quantity).as_str(),
+        string_field(recording, "parsed"),
+    )?;
+    check_eq(
         "canonical",
         quantity.canonical().as_str(),
-        text_of(recording, "canonical"),
+        string_field(recording, "canonical"),
     )?;
-    let mut asked = quantity.clone();
-    asked.keep_text();
+    let mut stringified = quantity.clone();
+    stringified.keep_text();
     let after = recording["afterString"]
         .as_str()
-        .unwrap_or(text_of(recording, "parsed"));
-    same("after its text was asked for", state(&asked).as_str(), after)?;
+        .unwrap_or(string_field(recording, "parsed"));
+    check_eq("after String()", dump_state(&stringified).as_str(), after)?;
     let stored = parse(&quantity.canonical())?;
-    same("stored", state(&stored).as_str(), text_of(recording, "stored"))?;
+    check_eq(
+        "stored",
+        dump_state(&stored).as_str(),
+        string_field(recording, "stored"),
+    )?;
     let restored = recording["restored"]
         .as_str()
-        .unwrap_or(text_of(recording, "canonical"));
-    same("restored", stored.canonical().as_str(), restored)?;
-    same(
+        .unwrap_or(string_field(recording, "canonical"));
+    check_eq("restored", stored.canonical().as_str(), restored)?;
+    check_eq(
         "value",
         quantity.value().to_string().as_str(),
-        text_of(recording, "value"),
+        string_field(recording, "value"),
     )?;
-    same(
+    check_eq(
         "value in thousandths",
         quantity.milli_value().to_string().as_str(),
-        text_of(recording, "milliValue"),
+        string_field(recording, "milliValue"),
     )?;
-    same(
+    check_eq(
         "sign",
         i64::from(quantity.sign()),
         recording["sign"].as_i64().unwrap_or(9),
@@ -57,32 +72,36 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
     let list = &recording["list"];
     let mut rounded = quantity;
     let exact = rounded.round_up_to_milli();
-    same("rounded", state(&rounded).as_str(), text_of(list, "rounded"))?;
-    same("exact", Some(exact), list["exact"].as_bool())?;
-    same(
+    check_eq(
+        "rounded",
+        dump_state(&rounded).as_str(),
+        string_field(list, "rounded"),
+    )?;
+    check_eq("exact", Some(exact), list["exact"].as_bool())?;
+    check_eq(
         "canonical in a list",
         rounded.canonical().as_str(),
-        text_of(list, "canonical"),
+        string_field(list, "canonical"),
     )?;
     let stored = parse(&rounded.canonical())?;
-    same(
+    check_eq(
         "stored in a list",
-        state(&stored).as_str(),
-        text_of(list, "stored"),
+        dump_state(&stored).as_str(),
+        string_field(list, "stored"),
     )?;
     Ok(12)
 }
 
 fn parse(text: &str) -> Result<Quantity, String> {
-    Quantity::parse(text).map_err(|error| format!("{text} is not readable again: {error:?}"))
+    Quantity::parse(text).map_err(|error| format!("{text} cannot be parsed again: {error:?}"))
 }
 
-fn state(quantity: &Quantity) -> String {
+fn dump_state(quantity: &Quantity) -> String {
     let mut text = String::new();
     quantity.dump(&mut |piece| text.push_str(piece));
     text
 }
 
-fn text_of<'v>(recording: &'v Value, member: &str) -> &'v str {
-    recording[member].as_str().unwrap_or_default()
+fn string_field<'v>(recording: &'v Value, field: &str) -> &'v str {
+    recording[field].as_str().unwrap_or_default()
 }

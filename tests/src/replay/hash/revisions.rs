@@ -1,4 +1,6 @@
-use super::{count_of, same, template_of};
+//! Replays recordings of ControllerRevision hashes and of name collisions.
+
+use super::{as_i32, check_eq, template_of};
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{
     DaemonSetCollision, DeploymentCollision, Form, Integers, NameHolder, Prepared, StatefulSetCollision,
@@ -16,14 +18,14 @@ fn prepared(recording: &Value) -> Result<Prepared, String> {
     prepare(&template, Form::Manifest, minor).map_err(|error| format!("{error:?}"))
 }
 
-fn text_of<'v>(recording: &'v Value, member: &str) -> &'v str {
-    recording[member].as_str().unwrap_or_default()
+fn string_field<'v>(recording: &'v Value, field: &str) -> &'v str {
+    recording[field].as_str().unwrap_or_default()
 }
 
-/// The data of a revision, byte for byte, with its hashes and names.
+/// Compares the `data` of a ControllerRevision byte for byte, and its hash and name for each collision count.
 pub fn replay_revision(recording: &Value) -> Result<usize, String> {
-    let recorded = text_of(recording, "data");
-    let kind = text_of(recording, "kind");
+    let recorded = string_field(recording, "data");
+    let kind = string_field(recording, "kind");
     let template = match kind {
         "raw" => None,
         _ => Some(prepared(recording)?),
@@ -34,12 +36,12 @@ pub fn replay_revision(recording: &Value) -> Result<usize, String> {
         } else {
             Integers::Exact
         };
-        same("data", revision_data(template, integers).as_str(), recorded)?;
+        check_eq("data", revision_data(template, integers).as_str(), recorded)?;
     }
-    let parent = text_of(recording, "parent");
+    let parent = string_field(recording, "parent");
     let revisions = recording["revisions"].as_array().ok_or("no revisions")?;
     for revision in revisions {
-        let count = count_of(&revision["collisionCount"]);
+        let count = as_i32(&revision["collisionCount"]);
         let (hash, name) = match (&template, kind) {
             (Some(template), "DaemonSet") => {
                 let hash = template.hash(count).encoded();
@@ -52,121 +54,130 @@ pub fn replay_revision(recording: &Value) -> Result<usize, String> {
                 (hash, name)
             }
         };
-        same(
+        check_eq(
             &format!("hash with {}", revision["collisionCount"]),
             hash.as_str(),
-            text_of(revision, "hash"),
+            string_field(revision, "hash"),
         )?;
         if let Some(recorded) = revision["name"].as_str() {
-            same("name", name.as_str(), recorded)?;
+            check_eq("name", name.as_str(), recorded)?;
         }
     }
     Ok(1 + revisions.len())
 }
 
-/// What the controllers do when the name that they computed is taken.
+/// Compares what a controller does when an object with the computed name already exists.
 pub fn replay_collision(recording: &Value) -> Result<usize, String> {
     let template = prepared(recording)?;
-    match text_of(recording, "kind") {
-        "DeploymentCollision" => deployment(recording, &template),
-        "StatefulSetCollision" => stateful_set(recording, &template),
-        "DaemonSetCollision" => daemon_set(recording, &template),
+    match string_field(recording, "kind") {
+        "DeploymentCollision" => replay_deployment(recording, &template),
+        "StatefulSetCollision" => replay_stateful_set(recording, &template),
+        "DaemonSetCollision" => replay_daemon_set(recording, &template),
         other => Err(format!("unknown kind {other}")),
     }
 }
 
-fn deployment(recording: &Value, template: &Prepared) -> Result<usize, String> {
+fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
-    // What holds a name in one step still holds it in the next.
-    let mut held: Vec<(String, NameHolder)> = Vec::new();
+    // An object that exists in one step still exists in the next.
+    let mut occupied: Vec<(String, NameHolder)> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
-        let before = count_of(&step["collisionCountBefore"]);
+        let before = as_i32(&step["collisionCountBefore"]);
         let hash = template.hash(before).encoded();
-        let name = replica_set_name(text_of(recording, "parent"), &hash, true);
-        let holder = match text_of(step, "occupied") {
-            "free" => held
+        let name = replica_set_name(string_field(recording, "parent"), &hash, true);
+        let occupant = match string_field(step, "occupied") {
+            "free" => occupied
                 .iter()
-                .find(|(held, _)| *held == name)
-                .map(|(_, holder)| *holder),
+                .find(|(occupied, _)| *occupied == name)
+                .map(|(_, occupant)| *occupant),
             "ownedSame" => Some(NameHolder::OwnAndEqual),
             "notCached" => Some(NameHolder::NotCached),
             "foreign" | "ownedOther" => Some(NameHolder::Other),
-            other => return Err(format!("unknown holder {other}")),
+            other => return Err(format!("unknown occupant {other}")),
         };
-        held.extend(holder.map(|holder| (name.clone(), holder)));
-        let (after, error, taken) = match holder.map(|holder| deployment_collision(before, holder)) {
+        occupied.extend(occupant.map(|occupant| (name.clone(), occupant)));
+        let (after, error, used_name) = match occupant.map(|occupant| deployment_collision(before, occupant))
+        {
             None | Some(DeploymentCollision::Use) => (before, None, Some(name.clone())),
             Some(DeploymentCollision::NotFound) => (before, Some("NotFound"), None),
             Some(DeploymentCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
         };
-        let place = |what: &str| format!("step {index}, {what}");
-        same(&place("hash"), hash.as_str(), text_of(step, "triedHash"))?;
-        same(&place("name"), name.as_str(), text_of(step, "triedName"))?;
-        same(&place("count"), after, count_of(&step["collisionCountAfter"]))?;
-        same(&place("error"), error, step["error"].as_str())?;
-        same(
-            &place("ReplicaSet"),
-            taken.as_deref(),
+        let label = |field: &str| format!("step {index}, {field}");
+        check_eq(&label("hash"), hash.as_str(), string_field(step, "triedHash"))?;
+        check_eq(&label("name"), name.as_str(), string_field(step, "triedName"))?;
+        check_eq(&label("count"), after, as_i32(&step["collisionCountAfter"]))?;
+        check_eq(&label("error"), error, step["error"].as_str())?;
+        check_eq(
+            &label("ReplicaSet"),
+            used_name.as_deref(),
             step["replicaSet"].as_str(),
         )?;
-        if holder.is_none() {
-            same(&place("label"), hash.as_str(), text_of(step, "templateLabelHash"))?;
+        if occupant.is_none() {
+            check_eq(
+                &label("label"),
+                hash.as_str(),
+                string_field(step, "templateLabelHash"),
+            )?;
         }
     }
     Ok(steps.len())
 }
 
-fn stateful_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
+fn replay_stateful_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
     let data = revision_data(template, Integers::Float64);
-    let parent = text_of(recording, "parent");
-    let mut count = count_of(&recording["collisionCountBefore"]).unwrap_or(0);
+    let parent = string_field(recording, "parent");
+    let mut count = as_i32(&recording["collisionCountBefore"]).unwrap_or(0);
     let name = |count| controller_revision_name(parent, &revision_hash(&data, Some(count)));
     let label = revision_hash(&data, Some(count));
-    same(
+    check_eq(
         "name before the create",
         name(count).as_str(),
-        text_of(recording, "nameBeforeCreate"),
+        string_field(recording, "nameBeforeCreate"),
     )?;
-    let mut taken = false;
+    let mut reused = false;
     let occupied = recording["occupied"].as_array().ok_or("no occupied names")?;
     for (index, occupant) in occupied.iter().enumerate() {
         let tried = name(count);
         let recorded = recording["occupiedNames"][index].as_str().unwrap_or_default();
-        same(&format!("occupied name {index}"), tried.as_str(), recorded)?;
+        check_eq(&format!("occupied name {index}"), tried.as_str(), recorded)?;
         match stateful_set_collision(count, occupant == "same") {
             StatefulSetCollision::Use => {
-                taken = true;
+                reused = true;
                 break;
             }
             StatefulSetCollision::Again(next) => count = next,
         }
     }
-    same("count", Some(count), count_of(&recording["collisionCountAfter"]))?;
-    same("result", name(count).as_str(), text_of(recording, "result"))?;
-    if !taken {
-        same("label", label.as_str(), text_of(recording, "resultHashLabel"))?;
+    check_eq("count", Some(count), as_i32(&recording["collisionCountAfter"]))?;
+    check_eq("result", name(count).as_str(), string_field(recording, "result"))?;
+    if !reused {
+        check_eq(
+            "label",
+            label.as_str(),
+            string_field(recording, "resultHashLabel"),
+        )?;
     }
     Ok(occupied.len() + 1)
 }
 
-fn daemon_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
-    let used = count_of(&recording["collisionCountCached"]);
-    let live = count_of(&recording["collisionCountLive"]);
+fn replay_daemon_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
+    let cached = as_i32(&recording["collisionCountCached"]);
+    let live = as_i32(&recording["collisionCountLive"]);
     let name = format!(
         "{}-{}",
-        text_of(recording, "parent"),
-        template.hash(used).encoded()
+        string_field(recording, "parent"),
+        template.hash(cached).encoded()
     );
-    same("name", name.as_str(), text_of(recording, "triedName"))?;
+    check_eq("name", name.as_str(), string_field(recording, "triedName"))?;
     let occupant = recording["occupied"][0].as_str();
-    let outcome = occupant.map(|occupant| daemon_set_collision(used, live, occupant == "same"));
-    let (after, error, taken) = match outcome {
+    let outcome = occupant.map(|occupant| daemon_set_collision(cached, live, occupant == "same"));
+    let (after, error, used_name) = match outcome {
         None | Some(DaemonSetCollision::Use) => (live, None, Some(name.as_str())),
         Some(DaemonSetCollision::Stale) => (live, Some("stale"), None),
         Some(DaemonSetCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
     };
-    same("count", after, count_of(&recording["collisionCountAfter"]))?;
-    same("error", error, recording["error"].as_str())?;
-    same("revision", taken, recording["result"].as_str())?;
+    check_eq("count", after, as_i32(&recording["collisionCountAfter"]))?;
+    check_eq("error", error, recording["error"].as_str())?;
+    check_eq("revision", used_name, recording["result"].as_str())?;
     Ok(1)
 }

@@ -1,4 +1,6 @@
-use super::{same, template_of, value_of};
+//! Replays recordings of stored pod templates, and looks them up for the recordings that refer to them.
+
+use super::{check_eq, template_of, value_of};
 use crate::replay::read_recordings;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, prepare};
@@ -6,7 +8,7 @@ use serde_json::Value;
 use std::io;
 use std::path::{Path, PathBuf};
 
-/// A template as it is stored: written again it is the same. The template may hold fields that only old versions have.
+/// Checks that a stored template encodes back to itself, except for fields that only older versions have.
 pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let recorded = &recording["storedTemplate"];
     let template = template_of(recorded).map_err(|error| format!("{error:?}"))?;
@@ -15,24 +17,27 @@ pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     for field in &prepared.unknown {
         remove(&mut expected, field);
     }
-    same("what is written again", prepared.encoded(), expected)?;
+    check_eq("re-encoded template", prepared.encoded(), expected)?;
     Ok(1)
 }
 
 fn remove(value: &mut kubeloupe_core::hash::Value, field: &str) {
     use kubeloupe_core::hash::Value;
-    let (step, rest) = match field.split_once('.') {
-        Some((step, rest)) => (step, Some(rest)),
+    let (segment, rest) = match field.split_once('.') {
+        Some((segment, rest)) => (segment, Some(rest)),
         None => (field, None),
     };
-    let (name, index) = match step.strip_suffix(']').and_then(|step| step.split_once('[')) {
+    let (name, index) = match segment
+        .strip_suffix(']')
+        .and_then(|segment| segment.split_once('['))
+    {
         Some((name, index)) => (name, index.parse::<usize>().ok()),
-        None => (step, None),
+        None => (segment, None),
     };
-    let Value::Map(members) = value else { return };
-    match (rest, index, members.get_mut(name)) {
+    let Value::Map(fields) = value else { return };
+    match (rest, index, fields.get_mut(name)) {
         (None, ..) => {
-            members.remove(name);
+            fields.remove(name);
         }
         (Some(rest), Some(index), Some(Value::List(elements))) => {
             if let Some(element) = elements.get_mut(index) {
@@ -44,16 +49,17 @@ fn remove(value: &mut kubeloupe_core::hash::Value, field: &str) {
     }
 }
 
-/// Gives recordings that name a stored template by its id the template itself, from the file beside theirs, or from the
-/// project's copy.
-pub(in crate::replay) fn complete(recordings: &mut [Value], path: &Path) -> io::Result<()> {
-    let lacks =
+/// Adds `storedTemplate` to each hash recording that lacks it.
+///
+/// Templates are looked up by `id` in the `stored-templates` file next to `path`, then in the repository's copy.
+pub(in crate::replay) fn attach_stored_templates(recordings: &mut [Value], path: &Path) -> io::Result<()> {
+    let lacks_template =
         |recording: &Value| recording["hashes"].is_array() && recording.get("storedTemplate").is_none();
-    if !recordings.iter().any(lacks) {
+    if !recordings.iter().any(lacks_template) {
         return Ok(());
     }
-    let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("recordings/hash");
-    let folders = [path.parent().unwrap_or(Path::new(".")).to_owned(), own];
+    let bundled = Path::new(env!("CARGO_MANIFEST_DIR")).join("recordings/hash");
+    let folders = [path.parent().unwrap_or(Path::new(".")).to_owned(), bundled];
     let mut stored = Vec::new();
     for folder in folders {
         let files = ["stored-templates.jsonl", "stored-templates.jsonl.gz"].map(|name| folder.join(name));
@@ -62,7 +68,10 @@ pub(in crate::replay) fn complete(recordings: &mut [Value], path: &Path) -> io::
             stored.extend(read_recordings(&file)?);
         }
     }
-    for recording in recordings.iter_mut().filter(|recording| lacks(recording)) {
+    for recording in recordings
+        .iter_mut()
+        .filter(|recording| lacks_template(recording))
+    {
         if let Some(row) = stored.iter().find(|row| row["id"] == recording["id"]) {
             recording["storedTemplate"] = row["storedTemplate"].clone();
         }

@@ -1,7 +1,9 @@
+//! Converts JSON to the input types of the hash module.
+
 use kubeloupe_core::hash::{HashError, Template, Value};
 use kubeloupe_formats::template::go_float;
 
-/// The core's form of a JSON value.
+/// Converts a JSON value to a [`Value`].
 pub fn value_of(value: &serde_json::Value) -> Value {
     match value {
         serde_json::Value::Null => Value::Null,
@@ -13,16 +15,16 @@ pub fn value_of(value: &serde_json::Value) -> Value {
         },
         serde_json::Value::String(text) => Value::text(text),
         serde_json::Value::Array(elements) => Value::List(elements.iter().map(value_of).collect()),
-        serde_json::Value::Object(members) => {
-            let members = members
+        serde_json::Value::Object(fields) => {
+            let fields = fields
                 .iter()
                 .map(|(name, value)| (name.as_str().into(), value_of(value)));
-            Value::from(members.collect::<Vec<_>>())
+            Value::from(fields.collect::<Vec<_>>())
         }
     }
 }
 
-/// The template that a recording shows.
+/// Converts a recorded pod template to a [`Template`].
 pub fn template_of(value: &serde_json::Value) -> Result<Template, HashError> {
     Template::new(value_of(value))
 }

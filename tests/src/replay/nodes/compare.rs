@@ -1,51 +1,55 @@
-//! What the replays of the nodes' recordings share: times, floats, and comparing.
+//! Time conversions and comparisons that the node replays share.
 
 use kubeloupe_core::nodes::Limiter;
 use kubeloupe_core::object::Time;
 use serde_json::{Value, json};
 
-/// How far two token counts may be apart, relatively.
-const TOKENS_APART: f64 = 1e-12;
+/// The relative tolerance for comparing token counts.
+const TOKEN_TOLERANCE: f64 = 1e-12;
 
-/// A time in microseconds, with nanoseconds as a fraction.
-pub(super) fn micros(value: &Value) -> Result<Time, String> {
+/// Parses a time in microseconds, which may have a fraction of up to three digits.
+pub(super) fn parse_micros(value: &Value) -> Result<Time, String> {
     let text = value.to_string();
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
-    let whole: i64 = whole.parse().map_err(|_| format!("{value} is no time"))?;
+    let whole: i64 = whole
+        .parse()
+        .map_err(|_| format!("{value} is not a valid time"))?;
     let nanos: i64 = format!("{fraction:0<3}")
         .parse()
-        .map_err(|_| format!("{value} is no time"))?;
+        .map_err(|_| format!("{value} is not a valid time"))?;
     Ok(Time(whole * 1000 + if whole < 0 { -nanos } else { nanos }))
 }
 
-/// A time as recordings write it, in microseconds.
-pub(super) fn shown(time: Time) -> Value {
+/// Renders a time in microseconds.
+pub(super) fn render_time(time: Time) -> Value {
     match time.0 % 1000 {
         0 => json!(time.0 / 1000),
         nanos => serde_json::from_str(&format!("{}.{:03}", time.0 / 1000, nanos)).unwrap_or_default(),
     }
 }
 
-pub(super) fn shown_or_null(time: Option<Time>) -> Value {
-    time.map_or(Value::Null, shown)
+pub(super) fn render_optional_time(time: Option<Time>) -> Value {
+    time.map_or(Value::Null, render_time)
 }
 
-pub(super) fn text<'v>(value: &'v Value, what: &str) -> Result<&'v str, String> {
+pub(super) fn text<'v>(value: &'v Value, label: &str) -> Result<&'v str, String> {
     value
         .as_str()
-        .ok_or_else(|| format!("{what} is no text: {value}"))
+        .ok_or_else(|| format!("{label} is not a string: {value}"))
 }
 
-pub(super) fn same(what: &str, ours: &Value, recorded: &Value) -> Result<(), String> {
-    if ours == recorded {
+pub(super) fn check_eq(label: &str, simulated: &Value, recorded: &Value) -> Result<(), String> {
+    if simulated == recorded {
         Ok(())
     } else {
-        Err(format!("{what}:\n  ours     {ours}\n  recorded {recorded}"))
+        Err(format!(
+            "{label}:\n  simulated {simulated}\n  recorded  {recorded}"
+        ))
     }
 }
 
-/// Compares a limiter with `{kind, qps, tokens, last}`; `time` reads the recorded instant.
-pub(super) fn same_limiter(
+/// Compares a limiter with a recorded `{kind, qps, tokens, last}`. `time` parses `last`.
+pub(super) fn check_limiter(
     limiter: &Limiter,
     recorded: &Value,
     time: impl Fn(&Value) -> Result<Time, String>,
@@ -55,31 +59,31 @@ pub(super) fn same_limiter(
         Limiter::Never => "never",
         Limiter::Always => "always",
     };
-    same("limiter", &json!(kind), &recorded["kind"])?;
+    check_eq("limiter", &json!(kind), &recorded["kind"])?;
     let qps = recorded["qps"].as_f64().unwrap_or(f64::NAN) as f32;
     if limiter.qps().to_bits() != qps.to_bits() && limiter.qps() != qps {
-        return Err(format!("qps: ours {}, recorded {qps}", limiter.qps()));
+        return Err(format!("qps: simulated {}, recorded {qps}", limiter.qps()));
     }
     if let Limiter::Bucket { bucket, .. } = limiter {
         let (tokens, last) = bucket.last_taken();
-        same_tokens(tokens, &recorded["tokens"])?;
+        check_tokens(tokens, &recorded["tokens"])?;
         let recorded_last = match &recorded["last"] {
             Value::Null => None,
             last => Some(time(last)?),
         };
         if last != recorded_last {
-            return Err(format!("last: ours {last:?}, recorded {recorded_last:?}"));
+            return Err(format!("last: simulated {last:?}, recorded {recorded_last:?}"));
         }
     }
     Ok(())
 }
 
-pub(super) fn same_tokens(ours: f64, recorded: &Value) -> Result<(), String> {
+pub(super) fn check_tokens(simulated: f64, recorded: &Value) -> Result<(), String> {
     let recorded = recorded.as_f64().ok_or("no tokens recorded")?;
-    let apart = (ours - recorded).abs();
-    if apart <= TOKENS_APART * recorded.abs().max(ours.abs()) {
+    let difference = (simulated - recorded).abs();
+    if difference <= TOKEN_TOLERANCE * recorded.abs().max(simulated.abs()) {
         Ok(())
     } else {
-        Err(format!("tokens: ours {ours}, recorded {recorded}"))
+        Err(format!("tokens: simulated {simulated}, recorded {recorded}"))
     }
 }

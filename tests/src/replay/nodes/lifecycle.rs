@@ -1,8 +1,10 @@
-//! Follows a recording of the node lifecycle controller, pass by pass.
+//! Replays recordings of the node lifecycle controller.
+//!
+//! A recording interleaves inputs with *runs*: monitor passes, taint ticks, and node or pod work items.
 
-use super::api::Model;
-use super::compare::{micros, same, shown};
+use super::compare::{check_eq, parse_micros, render_time};
 use super::lifecycle_outputs::Expected;
+use super::model_cluster::ModelCluster;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{NodeFlags, NodeLifecycle, NodeSwitches, Rate, SkipReason, ZoneOrder};
 use kubeloupe_core::object::{Duration, Name, Object, Time};
@@ -11,23 +13,23 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 pub(super) struct Replay<'r> {
-    pub(super) model: Model,
+    pub(super) model: ModelCluster,
     pub(super) controller: NodeLifecycle,
     pub(super) config: Config,
-    /// Runs that are still to come.
+    /// The recorded runs that have not been compared yet.
     runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
     pub(super) expected: Expected,
     pub(super) frozen: Frozen,
     pub(super) lease_events: VecDeque<(Change, Arc<Object>)>,
-    /// The lease cache was emptied and gets a list when it is thawed.
+    /// The lease cache was cleared, and is relisted at its next sync.
     pub(super) leases_relist: bool,
-    /// Version of the last lease event there was.
+    /// The resourceVersion of the latest lease event.
     pub(super) last_lease: String,
     pub(super) last_sync_empty: bool,
     pass: usize,
     compared: usize,
-    /// Only what `expect` says is compared.
-    sparse: bool,
+    /// Set for test vectors, in which only the `expect` steps are compared.
+    expect_steps_only: bool,
 }
 
 pub(super) struct Config {
@@ -41,6 +43,7 @@ pub(super) struct Config {
     pub(super) calls: String,
 }
 
+/// The caches that currently receive no updates.
 #[derive(Default)]
 pub(super) struct Frozen {
     pub(super) nodes: bool,
@@ -48,22 +51,22 @@ pub(super) struct Frozen {
     pub(super) pods: bool,
 }
 
-/// What is to be done when.
+/// An entry of the schedule. Entries with the same time run in the order of the variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Due {
-    /// Inputs of one instant: from and to in the list of steps.
+enum Scheduled {
+    /// The start and end index of the input steps that share one time.
     Inputs(usize, usize),
     Tick,
     Pass,
 }
 
-/// Follows `recording` and compares everything that it shows. Returns the number of runs, or the first difference.
-pub fn replay_node_steps(recording: &Value) -> Result<usize, String> {
+/// Replays a node lifecycle recording. Returns the number of runs compared, or the first difference.
+pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let config = Config::read(&recording["config"])?;
     let runs: Vec<&Value> = steps.iter().filter(|step| step["run"].is_string()).collect();
     let mut replay = Replay {
-        model: Model::new(),
+        model: ModelCluster::new(),
         controller: config.controller(),
         expected: Expected::default(),
         config,
@@ -75,12 +78,12 @@ pub fn replay_node_steps(recording: &Value) -> Result<usize, String> {
         last_sync_empty: false,
         pass: 0,
         compared: 0,
-        sparse: steps.iter().any(|step| step["in"] == "expect"),
+        expect_steps_only: steps.iter().any(|step| step["in"] == "expect"),
     };
-    for (at, due) in schedule(recording, steps)? {
+    for (at, entry) in schedule(recording, steps)? {
         replay.model.now = replay.model.now.max(at);
-        match due {
-            Due::Inputs(from, to) => {
+        match entry {
+            Scheduled::Inputs(from, to) => {
                 for input in &steps[from..to] {
                     if input["in"].is_string() {
                         replay
@@ -90,28 +93,28 @@ pub fn replay_node_steps(recording: &Value) -> Result<usize, String> {
                 }
                 replay.settle()?;
             }
-            Due::Tick => {
+            Scheduled::Tick => {
                 let before = replay.model.api.last_version();
                 replay.tick()?;
                 if replay.model.api.last_version() != before {
                     replay.settle()?;
                 }
             }
-            Due::Pass => replay.pass()?,
+            Scheduled::Pass => replay.pass()?,
         }
         if replay.controller.crash().is_some() {
             break;
         }
     }
     match replay.runs.next() {
-        Some(run) => Err(format!("not run: {run}")),
+        Some(run) => Err(format!("recorded but not simulated: {run}")),
         None => Ok(replay.compared),
     }
 }
 
-/// Inputs, ticks and passes in their order.
-fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, Due)>, String> {
-    let until = micros(&recording["until"])?;
+/// Returns the inputs, taint ticks and monitor passes in chronological order.
+fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, Scheduled)>, String> {
+    let until = parse_micros(&recording["until"])?;
     let mut schedule = Vec::new();
     let mut from = 0;
     while from < steps.len() {
@@ -122,17 +125,17 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, Due)>, Stri
             while to < steps.len() && same_instant(&steps[to]) {
                 to += 1;
             }
-            schedule.push((micros(at)?, Due::Inputs(from, to)));
+            schedule.push((parse_micros(at)?, Scheduled::Inputs(from, to)));
         }
         from = to;
     }
     let times = |list: &str, first: &str, every: &str| -> Result<Vec<Time>, String> {
         if let Some(times) = recording[list].as_array() {
-            return times.iter().map(micros).collect();
+            return times.iter().map(parse_micros).collect();
         }
         let (first, every) = (
-            micros(&recording["config"][first])?,
-            micros(&recording["config"][every])?,
+            parse_micros(&recording["config"][first])?,
+            parse_micros(&recording["config"][every])?,
         );
         if every <= Time::START {
             return Ok(Vec::new());
@@ -141,9 +144,9 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, Due)>, Stri
         Ok(times.take_while(|time| *time <= until).collect())
     };
     let ticks = times("tickTimes", "tickFirst", "tickEvery")?;
-    schedule.extend(ticks.into_iter().map(|time| (time, Due::Tick)));
+    schedule.extend(ticks.into_iter().map(|time| (time, Scheduled::Tick)));
     let passes = times("passTimes", "passFirst", "passEvery")?;
-    schedule.extend(passes.into_iter().map(|time| (time, Due::Pass)));
+    schedule.extend(passes.into_iter().map(|time| (time, Scheduled::Pass)));
     schedule.sort();
     Ok(schedule)
 }
@@ -151,8 +154,8 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, Due)>, Stri
 impl Config {
     fn read(config: &Value) -> Result<Self, String> {
         let period =
-            |member: &str| -> Result<Duration, String> { Ok(micros(&config[member])? - Time::START) };
-        let rate = |member: &str| Rate::new(config[member].as_f64().unwrap_or(f64::NAN) as f32);
+            |field: &str| -> Result<Duration, String> { Ok(parse_micros(&config[field])? - Time::START) };
+        let rate = |field: &str| Rate::new(config[field].as_f64().unwrap_or(f64::NAN) as f32);
         let threshold = config["largeClusterSizeThreshold"]
             .as_i64()
             .ok_or("no threshold")?;
@@ -165,7 +168,8 @@ impl Config {
                 startup_grace_period: period("nodeStartupGracePeriod")?,
                 eviction_rate: rate("nodeEvictionRate"),
                 secondary_eviction_rate: rate("secondaryNodeEvictionRate"),
-                large_cluster_size_threshold: i32::try_from(threshold).map_err(|_| "no i32")?,
+                large_cluster_size_threshold: i32::try_from(threshold)
+                    .map_err(|_| "the threshold does not fit in an i32")?,
                 unhealthy_zone_threshold: rate("unhealthyZoneThreshold"),
             },
             switches: NodeSwitches {
@@ -192,7 +196,7 @@ impl Config {
 }
 
 impl Replay<'_> {
-    /// Brings the caches up to date and works on what changed, until nothing changes.
+    /// Syncs the caches and processes the work queues until both queues are empty.
     fn settle(&mut self) -> Result<(), String> {
         loop {
             self.sync();
@@ -202,10 +206,10 @@ impl Replay<'_> {
                 return Ok(());
             }
             for _ in 0..nodes {
-                self.node_run()?;
+                self.process_node()?;
             }
             for _ in 0..pods {
-                self.pod_run()?;
+                self.process_pod()?;
             }
         }
     }
@@ -225,20 +229,20 @@ impl Replay<'_> {
         }
     }
 
-    fn node_run(&mut self) -> Result<(), String> {
+    fn process_node(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let Some((node, fine)) = self.model.run(|cx| self.controller.work_on_next_node(cx)) else {
+        let Some((node, succeeded)) = self.model.run(|cx| self.controller.work_on_next_node(cx)) else {
             return Ok(());
         };
         let mut run = json!({ "run": "node", "node": self.model.cluster.names.text(node) });
-        if !fine {
+        if !succeeded {
             run["error"] = json!(true);
         }
-        let shown = !self.model.calls.is_empty() || !fine;
-        self.finish(run, start, shown)
+        let recorded = !self.model.calls.is_empty() || !succeeded;
+        self.compare_run(run, start, recorded)
     }
 
-    fn pod_run(&mut self) -> Result<(), String> {
+    fn process_pod(&mut self) -> Result<(), String> {
         let start = self.model.now;
         let Some(pod) = self.model.run(|cx| self.controller.work_on_next_pod(cx)) else {
             return Ok(());
@@ -250,18 +254,18 @@ impl Replay<'_> {
         if failures > 0 {
             run["requeues"] = json!(failures);
         }
-        self.finish(run, start, true)
+        self.compare_run(run, start, true)
     }
 
     fn tick(&mut self) -> Result<(), String> {
         let start = self.model.now;
         self.model.run(|cx| self.controller.taint_tick(cx));
-        // Only ticks with an effect are recorded; whether this one had any shows in the comparison.
+        // Only ticks with an effect are recorded. The comparison fails if an unrecorded tick had one.
         let recorded = self
             .runs
             .peek()
-            .is_some_and(|run| run["run"] == "tick" && run["t"] == shown(start));
-        self.finish(json!({ "run": "tick" }), start, recorded)
+            .is_some_and(|run| run["run"] == "tick" && run["t"] == render_time(start));
+        self.compare_run(json!({ "run": "tick" }), start, recorded)
     }
 
     fn pass(&mut self) -> Result<(), String> {
@@ -298,19 +302,19 @@ impl Replay<'_> {
         let skipped = self.controller.skipped();
         if !skipped.is_empty() {
             let names = &self.model.cluster.names;
-            let shown = skipped.iter().map(|&(node, why)| {
-                let why = match why {
+            let rendered = skipped.iter().map(|&(node, reason)| {
+                let reason = match reason {
                     SkipReason::Stale => "stale",
                     SkipReason::Lookup => "lookup",
                     SkipReason::RetriesExhausted => "retriesExhausted",
                     SkipReason::Other => "other",
                 };
-                format!("{} {why}", names.text(node))
+                format!("{} {reason}", names.text(node))
             });
-            run["skipped"] = json!(shown.collect::<Vec<_>>());
+            run["skipped"] = json!(rendered.collect::<Vec<_>>());
         }
-        run["end"] = shown(self.model.now);
-        self.finish(run, start, true)?;
+        run["end"] = render_time(self.model.now);
+        self.compare_run(run, start, true)?;
         if self.crashed() { Ok(()) } else { self.settle() }
     }
 
@@ -318,7 +322,7 @@ impl Replay<'_> {
         self.controller.crash().is_some()
     }
 
-    /// The order of the node list, where it is not that of the names.
+    /// Returns the order in which the pass lists the nodes, or `None` for name order.
     fn order(&mut self) -> Option<Vec<Name>> {
         match self.config.order.as_str() {
             "reverse" => Some(self.controller.listed().iter().rev().copied().collect()),
@@ -337,12 +341,13 @@ impl Replay<'_> {
         }
     }
 
-    /// Compares a run that began at `start` with the next one recorded, or with none where it is not `recorded`.
-    fn finish(&mut self, mut run: Value, start: Time, recorded: bool) -> Result<(), String> {
-        if self.sparse {
+    /// Compares a run that began at `start` with the next recorded run. If `recorded` is false, the run must
+    /// have had no visible effect.
+    fn compare_run(&mut self, mut run: Value, start: Time, recorded: bool) -> Result<(), String> {
+        if self.expect_steps_only {
             return Ok(());
         }
-        run["t"] = shown(start);
+        run["t"] = render_time(start);
         let context = format!("{} at {start}", run["run"]);
         let recorded = if recorded {
             self.compared += 1;
@@ -350,15 +355,15 @@ impl Replay<'_> {
         } else {
             &Value::Null
         };
-        let differs = |difference: String| format!("{context}: {difference}");
-        for member in [
+        let with_context = |difference: String| format!("{context}: {difference}");
+        for field in [
             "run", "t", "end", "node", "pod", "error", "requeues", "skipped", "panic",
         ] {
             if recorded.is_null() {
                 break;
             }
-            same(member, &run[member], &recorded[member]).map_err(differs)?;
+            check_eq(field, &run[field], &recorded[field]).map_err(with_context)?;
         }
-        self.outputs(recorded).map_err(differs)
+        self.compare_outputs(recorded).map_err(with_context)
     }
 }

@@ -1,8 +1,8 @@
-//! Inputs of the node lifecycle controller's recordings.
+//! Applies the input steps of the node lifecycle recordings.
 
-use super::api::parse_taint;
-use super::compare::{micros, text};
+use super::compare::{parse_micros, text};
 use super::lifecycle::Replay;
+use super::model_cluster::parse_taint;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{
     ConditionStatus, Facts, LeaseFacts, List, Name, NodeCondition, NodeFacts, ObjectKey, PodCondition,
@@ -43,7 +43,7 @@ impl Replay<'_> {
                     .map(|taint| match taint {
                         Value::Array(row) => (
                             row[0].as_str().unwrap_or_default().to_owned(),
-                            micros(&row[1]).ok(),
+                            parse_micros(&row[1]).ok(),
                         ),
                         taint => (taint.as_str().unwrap_or_default().to_owned(), None),
                     })
@@ -83,7 +83,7 @@ impl Replay<'_> {
                     let name = self.model.name(name);
                     let key = self.model.lease_key(name);
                     self.model.remove(key);
-                    self.lease_log();
+                    self.collect_lease_events();
                 }
             }
             "pod-add" => self.add_pod(input)?,
@@ -92,7 +92,7 @@ impl Replay<'_> {
                 self.change_pod(input, |facts| facts.node = node)?;
             }
             "pod-ready" => {
-                let ready = self.ready(&input["ready"]);
+                let ready = self.ready_condition(&input["ready"]);
                 self.change_pod(input, |facts| {
                     Arc::make_mut(facts.detail.get_or_insert_default()).conditions = ready;
                 })?;
@@ -135,7 +135,7 @@ impl Replay<'_> {
                 list.push((node, times));
             }
             "restart" => self.restart(),
-            "expect" => self.expectations(input)?,
+            "expect" => self.check_expect_step(input)?,
             other => return Err(format!("unknown input {other}")),
         }
         self.model.caches.last_sync_reads_empty = self.last_sync_empty;
@@ -155,7 +155,7 @@ impl Replay<'_> {
         self.leases_relist = true;
     }
 
-    /// Moves `count` lease events into the cache.
+    /// Applies up to `count` pending lease events to the cache.
     pub(super) fn sync_leases(&mut self, count: usize) {
         if std::mem::take(&mut self.leases_relist) {
             let leases = self.model.stored(self.model.kinds.lease);
@@ -192,7 +192,7 @@ impl Replay<'_> {
             lease.facts = Facts::Lease(LeaseFacts {
                 renew_time: renew(renewed),
             });
-            // A lease gets a new version even where nothing changes that is kept.
+            // Force a new resourceVersion even if no simulated field changed.
             lease.meta.generation += 1;
         });
         let Some(lease) = self.model.api.get(&key).cloned() else {
@@ -202,8 +202,8 @@ impl Replay<'_> {
         self.lease_events.push_back((Change::Modified, lease));
     }
 
-    /// Takes over lease events that the API server itself logged.
-    fn lease_log(&mut self) {
+    /// Moves the lease events from the API server's watch log to the pending events.
+    fn collect_lease_events(&mut self) {
         for event in self.model.api.take_log() {
             if event.object.kind == self.model.kinds.lease {
                 self.last_lease = event.object.meta.resource_version.to_string();
@@ -222,7 +222,7 @@ impl Replay<'_> {
         let uid = node["uid"]
             .as_str()
             .map_or_else(|| format!("uid-{name}"), str::to_owned);
-        let (uid, created) = (self.model.name(&uid), micros(&node["created"])?);
+        let (uid, created) = (self.model.name(&uid), parse_micros(&node["created"])?);
         let labels = self.labels(&node["labels"]);
         let mut facts = NodeFacts {
             unschedulable: node["unschedulable"] == true,
@@ -230,8 +230,8 @@ impl Replay<'_> {
         };
         if let Some(std) = node["std"].as_array() {
             let status = ConditionStatus::of_text(std[0].as_str().unwrap_or_default());
-            let at = micros(&std[1])?;
-            facts.conditions = self.standard(status, at, |_, _| at);
+            let at = parse_micros(&std[1])?;
+            facts.conditions = self.kubelet_conditions(status, at, |_, _| at);
         } else if node["cond"].is_array() {
             facts.conditions = self.conditions(&node["cond"])?;
         }
@@ -242,7 +242,7 @@ impl Replay<'_> {
             .map(|taint| match taint {
                 Value::Array(row) => (
                     row[0].as_str().unwrap_or_default().to_owned(),
-                    micros(&row[1]).ok(),
+                    parse_micros(&row[1]).ok(),
                 ),
                 taint => (taint.as_str().unwrap_or_default().to_owned(), None),
             })
@@ -259,8 +259,9 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// The four conditions that kubelets post; `transition` says since when, from type and status.
-    fn standard(
+    /// Returns the four conditions that a kubelet reports. `transition` gives the `lastTransitionTime` for a type and
+    /// status.
+    fn kubelet_conditions(
         &mut self,
         ready: ConditionStatus,
         at: Time,
@@ -301,11 +302,11 @@ impl Replay<'_> {
             Facts::Node(facts) => facts.conditions.clone(),
             _ => List::EMPTY,
         };
-        let since = |kind: Name, status: ConditionStatus| {
+        let last_transition = |kind: Name, status: ConditionStatus| {
             let old = old.iter().find(|old| old.kind == kind && old.status == status);
             old.and_then(|old| old.last_transition).unwrap_or(now)
         };
-        let conditions = self.standard(ready, now, since);
+        let conditions = self.kubelet_conditions(ready, now, last_transition);
         self.change_node(name, |facts| facts.conditions = conditions);
     }
 
@@ -316,8 +317,8 @@ impl Replay<'_> {
                 kind: self.model.name(text(&row[0], "type")?),
                 status: ConditionStatus::of_text(text(&row[1], "status")?),
                 reason: self.model.name(text(&row[2], "reason")?),
-                last_heartbeat: Some(micros(&row[3])?.as_stored()),
-                last_transition: Some(micros(&row[4])?.as_stored()),
+                last_heartbeat: Some(parse_micros(&row[3])?.as_stored()),
+                last_transition: Some(parse_micros(&row[4])?.as_stored()),
             });
         }
         Ok(conditions.into())
@@ -363,7 +364,7 @@ impl Replay<'_> {
             phase: PodPhase::Running,
             termination_grace_period_s: 30,
             detail: Some(Arc::new(PodDetail {
-                conditions: self.ready(&input["ready"]),
+                conditions: self.ready_condition(&input["ready"]),
                 ..PodDetail::default()
             })),
         };
@@ -371,7 +372,7 @@ impl Replay<'_> {
         Ok(())
     }
 
-    fn ready(&mut self, status: &Value) -> List<PodCondition> {
+    fn ready_condition(&mut self, status: &Value) -> List<PodCondition> {
         let condition = status.as_str().map(|status| PodCondition {
             kind: Name::READY,
             status: ConditionStatus::of_text(status),

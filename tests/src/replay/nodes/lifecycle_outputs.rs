@@ -1,9 +1,10 @@
-//! Outputs of the node lifecycle controller's recordings: each member shows what changed since the last record that had
-//! it, so the whole expected state is kept and compared after every run.
+//! Compares the outputs of the node lifecycle recordings.
+//!
+//! A run records only what changed, so the complete expected state is accumulated and compared after every run.
 
-use super::api::{Model, show_taint};
-use super::compare::{same, same_limiter, shown, shown_or_null};
+use super::compare::{check_eq, check_limiter, render_optional_time, render_time};
 use super::lifecycle::Replay;
+use super::model_cluster::{ModelCluster, format_taint};
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason};
@@ -12,7 +13,7 @@ use std::collections::BTreeMap;
 
 type Json = Map<String, Value>;
 
-/// What was recorded last of everything.
+/// The latest recorded value of each output.
 #[derive(Default)]
 pub(super) struct Expected {
     zones: Json,
@@ -21,20 +22,21 @@ pub(super) struct Expected {
     health: Json,
     retry: Value,
     store: Value,
-    /// There was a restart: what was recorded before it may be missing.
+    /// The controller has restarted, so it may lack entries that were recorded earlier.
     restarted: bool,
-    /// There was no pass since the restart.
+    /// No monitor pass has run since the restart.
     awaits_pass: bool,
-    /// The nodes as they are stored, after the last input or run.
+    /// The stored nodes after the latest input or run.
     nodes: BTreeMap<String, Value>,
 }
 
 impl Expected {
-    pub(super) fn inputs_changed(&mut self, model: &Model) {
+    pub(super) fn inputs_changed(&mut self, model: &ModelCluster) {
         self.nodes = stored_nodes(model);
     }
 
-    /// A new controller has nothing until its first pass; what that pass finds as it was is not recorded again.
+    /// Notes a restart. The new controller has no state until its first pass, and that pass records only the
+    /// values that differ from those before the restart.
     pub(super) fn restarted(&mut self) {
         self.restarted = true;
         self.awaits_pass = true;
@@ -42,13 +44,13 @@ impl Expected {
 }
 
 impl Replay<'_> {
-    /// Compares everything that shows with what is recorded of this run.
-    pub(super) fn outputs(&mut self, recorded: &Value) -> Result<(), String> {
+    /// Compares all outputs with the recorded run.
+    pub(super) fn compare_outputs(&mut self, recorded: &Value) -> Result<(), String> {
         let silent = self.model.calls.is_empty() && recorded.is_null();
         self.compare_calls(recorded)?;
         self.compare_events(recorded)?;
         if silent {
-            // Nothing was asked, so only the queues can have changed.
+            // Without API calls, only the queues can have changed.
             return if self.expected.awaits_pass {
                 Ok(())
             } else {
@@ -59,25 +61,25 @@ impl Replay<'_> {
         let changed = changes(&self.expected.nodes, &nodes);
         self.expected.nodes = nodes;
         let none = json!({});
-        let of = |member: &str| recorded.get(member).unwrap_or(&none).clone();
-        same("changed", &Value::Object(changed), &of("changed"))?;
-        for member in ["zones", "queues", "metrics", "health"] {
-            let kept = match member {
+        let recorded_field = |field: &str| recorded.get(field).unwrap_or(&none).clone();
+        check_eq("changed", &Value::Object(changed), &recorded_field("changed"))?;
+        for field in ["zones", "queues", "metrics", "health"] {
+            let latest = match field {
                 "zones" => &mut self.expected.zones,
                 "queues" => &mut self.expected.queues,
                 "metrics" => &mut self.expected.metrics,
                 _ => &mut self.expected.health,
             };
-            if let Value::Object(entries) = of(member) {
-                kept.extend(entries);
+            if let Value::Object(entries) = recorded_field(field) {
+                latest.extend(entries);
             }
         }
-        for (member, kept) in [
+        for (field, latest) in [
             ("retry", &mut self.expected.retry),
             ("store", &mut self.expected.store),
         ] {
-            if let Some(value) = recorded.get(member) {
-                *kept = value.clone();
+            if let Some(value) = recorded.get(field) {
+                *latest = value.clone();
             }
         }
         if recorded["run"] == "pass" {
@@ -88,7 +90,7 @@ impl Replay<'_> {
         }
         self.compare_zones()?;
         self.compare_metrics()?;
-        self.compare_rest()
+        self.compare_controller_state()
     }
 
     fn compare_calls(&mut self, recorded: &Value) -> Result<(), String> {
@@ -96,17 +98,17 @@ impl Replay<'_> {
         if self.config.calls == "counts" {
             let mut counts: BTreeMap<String, u64> = BTreeMap::new();
             for call in &calls {
-                let word = |member: &str| call[member].as_str().unwrap_or_default();
-                let mut key = format!("{} {}", word("verb"), word("res"));
-                if !word("sub").is_empty() {
-                    key = format!("{key}/{}", word("sub"));
+                let string_field = |field: &str| call[field].as_str().unwrap_or_default();
+                let mut key = format!("{} {}", string_field("verb"), string_field("res"));
+                if !string_field("sub").is_empty() {
+                    key = format!("{key}/{}", string_field("sub"));
                 }
                 if let Some(code) = call["code"].as_u64() {
                     key = format!("{key} {code}");
                 }
                 *counts.entry(key).or_default() += 1;
             }
-            return same(
+            return check_eq(
                 "apiCount",
                 &json!(counts),
                 recorded.get("apiCount").unwrap_or(&json!({})),
@@ -117,7 +119,7 @@ impl Replay<'_> {
                 call.as_object_mut().map(|call| call.remove("body"));
             }
         }
-        same(
+        check_eq(
             "api",
             &Value::from(calls),
             recorded.get("api").unwrap_or(&json!([])),
@@ -153,31 +155,31 @@ impl Replay<'_> {
         if self.config.calls == "counts" {
             let mut counts: BTreeMap<String, u64> = BTreeMap::new();
             for event in &events {
-                let word = |member: &str| event[member].as_str().unwrap_or_default();
+                let string_field = |field: &str| event[field].as_str().unwrap_or_default();
                 *counts
-                    .entry(format!("{} {}", word("kind"), word("reason")))
+                    .entry(format!("{} {}", string_field("kind"), string_field("reason")))
                     .or_default() += 1;
             }
-            return same(
+            return check_eq(
                 "eventCount",
                 &json!(counts),
                 recorded.get("eventCount").unwrap_or(&json!({})),
             );
         }
-        let mut theirs: Vec<Value> = recorded["events"].as_array().cloned().unwrap_or_default();
-        for event in &mut theirs {
-            // The words of the messages are free.
+        let mut recorded_events: Vec<Value> = recorded["events"].as_array().cloned().unwrap_or_default();
+        for event in &mut recorded_events {
+            // The wording of Event messages is not compared.
             event.as_object_mut().map(|event| event.remove("message"));
         }
         let by_text = |event: &Value| event.to_string();
         events.sort_by_key(by_text);
-        theirs.sort_by_key(by_text);
-        same("events", &Value::from(events), &Value::from(theirs))
+        recorded_events.sort_by_key(by_text);
+        check_eq("events", &Value::from(events), &Value::from(recorded_events))
     }
 
     fn compare_zones(&self) -> Result<(), String> {
         let names = &self.model.cluster.names;
-        let mut shown_keys = Vec::new();
+        let mut compared_keys = Vec::new();
         for zone in self.controller.zones() {
             let key = zone.key.text(names);
             if zone.state.is_none() && zone.queue.is_none() {
@@ -188,35 +190,44 @@ impl Replay<'_> {
             let state = zone
                 .state
                 .map_or(Value::Null, |state| json!(ZoneState::text(state)));
-            same(&format!("state of {key:?}"), &state, &recorded["state"])?;
+            check_eq(&format!("state of {key:?}"), &state, &recorded["state"])?;
             if let Some(queue) = &zone.queue {
-                let limiter = same_limiter(queue.limiter(), &recorded["limiter"], super::compare::micros);
+                let limiter = check_limiter(
+                    queue.limiter(),
+                    &recorded["limiter"],
+                    super::compare::parse_micros,
+                );
                 limiter.map_err(|difference| format!("limiter of {key:?}: {difference}"))?;
                 let heap: Vec<Value> = queue
                     .queue()
                     .heap()
                     .iter()
                     .map(|entry| {
-                        let mut row = vec![json!(names.text(entry.value)), shown(entry.process_at)];
+                        let mut row = vec![json!(names.text(entry.value)), render_time(entry.process_at)];
                         if entry.added_at != entry.process_at {
-                            row.push(shown(entry.added_at));
+                            row.push(render_time(entry.added_at));
                         }
                         Value::from(row)
                     })
                     .collect();
-                let mut alone: Vec<&str> = queue.queue().set_only().map(|name| names.text(name)).collect();
-                alone.sort_unstable();
-                let ours = json!({ "heap": heap, "setOnly": alone });
+                let mut set_only: Vec<&str> = queue.queue().set_only().map(|name| names.text(name)).collect();
+                set_only.sort_unstable();
+                let simulated = json!({ "heap": heap, "setOnly": set_only });
                 let none = json!({ "heap": [], "setOnly": [] });
-                same(
+                check_eq(
                     &format!("queue of {key:?}"),
-                    &ours,
+                    &simulated,
                     self.expected.queues.get(&key).unwrap_or(&none),
                 )?;
             }
-            shown_keys.push(key);
+            compared_keys.push(key);
         }
-        match self.expected.zones.keys().find(|key| !shown_keys.contains(key)) {
+        match self
+            .expected
+            .zones
+            .keys()
+            .find(|key| !compared_keys.contains(key))
+        {
             Some(key) if !self.expected.restarted => Err(format!("zone {key:?} is missing")),
             _ => Ok(()),
         }
@@ -229,22 +240,22 @@ impl Replay<'_> {
             let metrics = &zone.metrics;
             let none = json!([0, 0, 0, 0]);
             let recorded = self.expected.metrics.get(&key).unwrap_or(&none);
-            let whole = [
+            let integer_metrics = [
                 (0, u64::from(metrics.size)),
                 (2, u64::from(metrics.unhealthy)),
                 (3, metrics.evictions),
             ];
-            for (place, ours) in whole {
-                if recorded[place].as_f64() != Some(ours as f64) {
+            for (index, simulated) in integer_metrics {
+                if recorded[index].as_f64() != Some(simulated as f64) {
                     return Err(format!(
-                        "metrics of {key:?}: ours {metrics:?}, recorded {recorded}"
+                        "metrics of {key:?}: simulated {metrics:?}, recorded {recorded}"
                     ));
                 }
             }
             let health = recorded[1].as_f64().unwrap_or(f64::NAN);
             if (metrics.health() - health).abs() > 1e-9 {
                 return Err(format!(
-                    "health of {key:?}: ours {}, recorded {health}",
+                    "health of {key:?}: simulated {}, recorded {health}",
                     metrics.health()
                 ));
             }
@@ -252,7 +263,7 @@ impl Replay<'_> {
         Ok(())
     }
 
-    fn compare_rest(&self) -> Result<(), String> {
+    fn compare_controller_state(&self) -> Result<(), String> {
         let names = &self.model.cluster.names;
         let mut retry: Vec<&str> = self
             .controller
@@ -265,65 +276,65 @@ impl Replay<'_> {
         } else {
             self.expected.retry.clone()
         };
-        same("retry", &json!(retry), &recorded)?;
+        check_eq("retry", &json!(retry), &recorded)?;
         let store = self.controller.consistency().records().next();
         let store = store.map_or(Value::Null, |(_, _, _, version)| json!(version));
-        same("store", &store, &self.expected.store)?;
+        check_eq("store", &store, &self.expected.store)?;
         if !self.config.health_recorded {
             return Ok(());
         }
         let entries = self.controller.health_entries().map(|(name, health)| {
-            let shown = health.map_or(Value::Null, |health| {
+            let rendered = health.map_or(Value::Null, |health| {
                 json!([
-                    shown(health.probe),
-                    shown(health.ready_transition),
+                    render_time(health.probe),
+                    render_time(health.ready_transition),
                     health.lease.map(|lease| lease.resource_version.to_string()),
                     health.ready.map(|ready| ready.status.text()),
                 ])
             });
-            (names.text(name).to_owned(), shown)
+            (names.text(name).to_owned(), rendered)
         });
-        let ours: Json = entries.collect();
+        let simulated: Json = entries.collect();
         let mut recorded = self.expected.health.clone();
         if self.expected.restarted {
-            recorded.retain(|name, _| ours.contains_key(name));
+            recorded.retain(|name, _| simulated.contains_key(name));
         }
-        same("health", &Value::Object(ours), &Value::Object(recorded))
+        check_eq("health", &Value::Object(simulated), &Value::Object(recorded))
     }
 }
 
-/// Conditions, taints and labels of the stored nodes.
-pub(super) fn stored_nodes(model: &Model) -> BTreeMap<String, Value> {
+/// Renders the conditions, taints and labels of the stored nodes.
+pub(super) fn stored_nodes(model: &ModelCluster) -> BTreeMap<String, Value> {
     let names = &model.cluster.names;
     let nodes = model.api.of_kind(model.kinds.node);
     nodes
-        .map(|node| (names.text(node.meta.name).to_owned(), show_node(model, node)))
+        .map(|node| (names.text(node.meta.name).to_owned(), render_node(model, node)))
         .collect()
 }
 
-fn show_node(model: &Model, node: &Object) -> Value {
+fn render_node(model: &ModelCluster, node: &Object) -> Value {
     let names = &model.cluster.names;
     let text = |name: Name| names.text(name).to_owned();
-    let time = |time: Option<Time>| shown_or_null(time);
+    let time = |time: Option<Time>| render_optional_time(time);
     let Facts::Node(facts) = &node.facts else {
         return json!({});
     };
     let conditions: Vec<Value> = facts
         .conditions
         .iter()
-        .map(|one| {
+        .map(|condition| {
             json!([
-                text(one.kind),
-                one.status.text(),
-                text(one.reason),
-                time(one.last_heartbeat),
-                time(one.last_transition)
+                text(condition.kind),
+                condition.status.text(),
+                text(condition.reason),
+                time(condition.last_heartbeat),
+                time(condition.last_transition)
             ])
         })
         .collect();
     let taints = facts.taints.iter();
     let taints: Vec<Value> = taints
-        .map(|taint| json!([show_taint(names, taint), time(taint.time_added)]))
+        .map(|taint| json!([format_taint(names, taint), time(taint.time_added)]))
         .collect();
     let labels = node.meta.labels.iter();
     let labels: Json = labels
@@ -332,19 +343,19 @@ fn show_node(model: &Model, node: &Object) -> Value {
     json!({ "cond": conditions, "taints": taints, "labels": labels, "uid": text(node.meta.uid) })
 }
 
-/// The members of nodes that changed.
+/// Returns the changed fields of each node.
 fn changes(before: &BTreeMap<String, Value>, after: &BTreeMap<String, Value>) -> Json {
     let mut changed = Json::new();
     for (name, new) in after {
         let old = before.get(name);
-        let mut members = Json::new();
-        for member in ["cond", "taints", "labels"] {
-            if old.is_none_or(|old| old[member] != new[member]) {
-                members.insert(member.to_owned(), new[member].clone());
+        let mut fields = Json::new();
+        for field in ["cond", "taints", "labels"] {
+            if old.is_none_or(|old| old[field] != new[field]) {
+                fields.insert(field.to_owned(), new[field].clone());
             }
         }
-        if !members.is_empty() {
-            changed.insert(name.clone(), Value::Object(members));
+        if !fields.is_empty() {
+            changed.insert(name.clone(), Value::Object(fields));
         }
     }
     changed

@@ -1,19 +1,19 @@
-//! Replays recordings of the controllers of nodes: their queues and limiters, taint eviction, and whole runs of the
-//! node lifecycle controller.
+//! Replays recordings of the node lifecycle controller, its queues and rate limiters, and taint eviction.
 
-mod api;
+mod client;
 mod compare;
-mod expectations;
+mod consistency_store;
 mod lifecycle;
+mod lifecycle_assertions;
 mod lifecycle_inputs;
 mod lifecycle_outputs;
+mod model_cluster;
 mod queue;
-mod store;
 mod taint_eviction;
 mod token_bucket;
 
-pub use lifecycle::replay_node_steps;
+pub use consistency_store::replay_consistency_store;
+pub use lifecycle::replay_node_lifecycle;
 pub use queue::replay_node_queue;
-pub use store::replay_consistency_store;
 pub use taint_eviction::replay_taint_eviction;
 pub use token_bucket::replay_token_bucket;

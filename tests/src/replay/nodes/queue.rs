@@ -1,6 +1,6 @@
-//! Follows a recording of the rate-limited queue, or of the queue inside it (RQ-1 to RQ-6).
+//! Replays recordings of `RateLimitedTimedQueue` and `UniqueQueue` (RQ-1 to RQ-6).
 
-use super::compare::{same, same_limiter, text};
+use super::compare::{check_eq, check_limiter, text};
 use kubeloupe_core::nodes::{Limiter, QueueEntry, RateLimitedQueue, Turn, UniqueQueue};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use serde_json::{Value, json};
@@ -9,11 +9,11 @@ struct Replay {
     names: Names,
     queue: RateLimitedQueue,
     now: Time,
-    /// By how much each read of the clock by the queue moves it.
-    per_read: Duration,
+    /// How far the clock advances each time the queue reads it.
+    clock_step_per_read: Duration,
 }
 
-/// Follows `recording` and compares everything that it shows. Returns the number of steps, or the first difference.
+/// Replays a node queue recording. Returns the number of steps, or the first difference.
 pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     if recording["group"] == "unique" {
@@ -28,13 +28,13 @@ pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
     let mut replay = Replay {
         names: Names::default(),
         queue: RateLimitedQueue::new(limiter),
-        // The spec's own vector starts a millisecond late.
+        // Test vector V30 starts at one millisecond.
         now: Time(if recording["id"] == "queue/v30" {
             1_000_000
         } else {
             0
         }),
-        per_read: Duration(recording["clockStepPerRead"].as_i64().ok_or("no clock step")?),
+        clock_step_per_read: Duration(recording["clockStepPerRead"].as_i64().ok_or("no clock step")?),
     };
     for (number, step) in steps.iter().enumerate() {
         replay
@@ -51,12 +51,12 @@ impl Replay {
             "add" => {
                 let value = self.name(&step["value"])?;
                 let added = self.add(value);
-                same("result", &json!(added), &step["result"])?;
+                check_eq("result", &json!(added), &step["result"])?;
             }
             "remove" => {
                 let value = self.name(&step["value"])?;
                 let removed = self.queue.remove(value);
-                same("result", &json!(removed), &step["result"])?;
+                check_eq("result", &json!(removed), &step["result"])?;
             }
             "clear" => self.queue.clear(),
             "swapLimiter" => {
@@ -65,7 +65,7 @@ impl Replay {
                 let reads = step["reads"].as_f64().ok_or("no reads")? as f32;
                 if reads != self.queue.limiter().qps() {
                     return Err(format!(
-                        "reads: ours {}, recorded {reads}",
+                        "reads: simulated {}, recorded {reads}",
                         self.queue.limiter().qps()
                     ));
                 }
@@ -73,20 +73,21 @@ impl Replay {
             "try" => self.try_all(step)?,
             other => return Err(format!("unknown operation {other}")),
         }
-        same("clock", &json!(self.now.0), &step["clock"])?;
-        same_limiter(self.queue.limiter(), &step["limiter"], |last| {
+        check_eq("clock", &json!(self.now.0), &step["clock"])?;
+        check_limiter(self.queue.limiter(), &step["limiter"], |last| {
             last.as_i64().map(Time).ok_or_else(|| "no time".to_owned())
         })?;
-        same_queue(&self.names, self.queue.queue(), step)
+        check_queue(&self.names, self.queue.queue(), step)
     }
 
     fn add(&mut self, value: Name) -> bool {
         let added = self.queue.add(value, self.now);
-        self.now = self.now + self.per_read;
+        self.now = self.now + self.clock_step_per_read;
         added
     }
 
-    /// Try, in recordings of many ticks from the one that served something.
+    /// Replays one call of `Try`. Recordings of many ticks omit the idle ones and give the time of each other
+    /// in `tick`.
     fn try_all(&mut self, step: &Value) -> Result<(), String> {
         if let Some(tick) = step["tick"].as_i64() {
             self.now = Time(tick);
@@ -96,26 +97,26 @@ impl Replay {
             let now = self.now;
             let turn = self.queue.turn(now);
             if matches!(turn, Turn::NotDue | Turn::Due(_)) {
-                self.now = self.now + self.per_read;
+                self.now = self.now + self.clock_step_per_read;
             }
             let Turn::Due(entry) = turn else { break };
             let Some(call) = calls.next() else {
-                return Err(format!("a call too many, with {}", self.names.text(entry.value)));
+                return Err(format!("unrecorded call for {}", self.names.text(entry.value)));
             };
-            same("value", &json!(self.names.text(entry.value)), &call["value"])?;
-            same("at", &json!(self.now.0), &call["at"])?;
-            for act in call["do"].as_array().into_iter().flatten() {
-                match text(&act[0], "do")? {
+            check_eq("value", &json!(self.names.text(entry.value)), &call["value"])?;
+            check_eq("at", &json!(self.now.0), &call["at"])?;
+            for action in call["do"].as_array().into_iter().flatten() {
+                match text(&action[0], "do")? {
                     "remove" => {
-                        let value = self.name(&act[1])?;
+                        let value = self.name(&action[1])?;
                         self.queue.remove(value);
                     }
                     "add" => {
-                        let value = self.name(&act[1])?;
+                        let value = self.name(&action[1])?;
                         self.add(value);
                     }
-                    "advance" => self.now = self.now + Duration(act[1].as_i64().ok_or("no ns")?),
-                    other => return Err(format!("unknown act {other}")),
+                    "advance" => self.now = self.now + Duration(action[1].as_i64().ok_or("no ns")?),
+                    other => return Err(format!("unknown action {other}")),
                 }
             }
             if call["ok"] == true {
@@ -127,7 +128,7 @@ impl Replay {
         }
         match calls.next() {
             None => Ok(()),
-            Some(call) => Err(format!("a call too few, with {}", call["value"])),
+            Some(call) => Err(format!("missing call for {}", call["value"])),
         }
     }
 
@@ -146,7 +147,7 @@ fn replay_unique(steps: &[Value]) -> Result<usize, String> {
             added_at: Time(step["addedAt"].as_i64().unwrap_or(0)),
             process_at: Time(step["processAt"].as_i64().unwrap_or(0)),
         };
-        let shown = |got: Option<QueueEntry>| match got {
+        let rendered = |got: Option<QueueEntry>| match got {
             None => json!({ "addedAt": 0, "processAt": 0, "result": false, "value": "" }),
             Some(entry) => json!({
                 "addedAt": entry.added_at.0,
@@ -155,39 +156,39 @@ fn replay_unique(steps: &[Value]) -> Result<usize, String> {
                 "value": names.text(entry.value),
             }),
         };
-        let (member, result) = match text(&step["op"], "op")? {
+        let (field, result) = match text(&step["op"], "op")? {
             "add" => ("result", json!(queue.add(entry))),
             "replace" => ("result", json!(queue.replace(entry))),
             "remove" => ("result", json!(queue.remove(value))),
             "removeFromQueue" => ("result", json!(queue.remove_from_queue(value))),
-            "get" => ("got", shown(queue.get())),
-            "head" => ("got", shown(queue.head())),
+            "get" => ("got", rendered(queue.get())),
+            "head" => ("got", rendered(queue.head())),
             "clear" => {
                 queue.clear();
                 ("result", Value::Null)
             }
             other => return Err(format!("unknown operation {other}")),
         };
-        let compared = if member == "got" && result["result"] == false {
-            same("result", &json!(false), &step["got"]["result"])
+        let compared = if field == "got" && result["result"] == false {
+            check_eq("result", &json!(false), &step["got"]["result"])
         } else {
-            same(member, &result, &step[member])
+            check_eq(field, &result, &step[field])
         };
         compared
-            .and_then(|()| same_queue(&names, &queue, step))
+            .and_then(|()| check_queue(&names, &queue, step))
             .map_err(|difference| format!("step {number}, {}: {difference}", step["op"]))?;
     }
     Ok(steps.len())
 }
 
-fn same_queue(names: &Names, queue: &UniqueQueue, step: &Value) -> Result<(), String> {
+fn check_queue(names: &Names, queue: &UniqueQueue, step: &Value) -> Result<(), String> {
     let heap: Vec<Value> = queue
         .heap()
         .iter()
         .map(|entry| json!([names.text(entry.value), entry.process_at.0, entry.added_at.0]))
         .collect();
-    same("heap", &Value::from(heap), &step["heap"])?;
-    let mut alone: Vec<&str> = queue.set_only().map(|value| names.text(value)).collect();
-    alone.sort_unstable();
-    same("setOnly", &json!(alone), &step["setOnly"])
+    check_eq("heap", &Value::from(heap), &step["heap"])?;
+    let mut set_only: Vec<&str> = queue.set_only().map(|value| names.text(value)).collect();
+    set_only.sort_unstable();
+    check_eq("setOnly", &json!(set_only), &step["setOnly"])
 }

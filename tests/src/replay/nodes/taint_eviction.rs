@@ -1,7 +1,7 @@
-//! Follows a recording of the taint eviction controller.
+//! Replays recordings of the taint eviction controller.
 
-use super::api::{Model, parse_taint, show_taint};
-use super::compare::{micros, same, shown, shown_or_null, text};
+use super::compare::{check_eq, parse_micros, render_optional_time, render_time, text};
+use super::model_cluster::{ModelCluster, format_taint, parse_taint};
 use kubeloupe_core::nodes::{NodeSwitches, PodId, TaintEviction, min_toleration_time};
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Name, NodeFacts, PodCondition, PodDetail, PodFacts, PodPhase, Taint, Time,
@@ -11,32 +11,32 @@ use kubeloupe_core::sim::{Effect, EventReason};
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
 
-/// What the controller itself writes into the condition.
-const MESSAGE: &str = "Taint manager: deleting due to NoExecute taint";
+/// The message that the controller writes to the `DisruptionTarget` condition.
+const DISRUPTION_MESSAGE: &str = "Taint manager: deleting due to NoExecute taint";
 
-/// The recording of which one input came late.
-const LATE_INPUT: &str = "taint-eviction/change/same-instant";
+/// The one recording in which an input reached the caches late.
+const LATE_INPUT_RECORDING: &str = "taint-eviction/change/same-instant";
 
 struct Replay<'r> {
-    model: Model,
+    model: ModelCluster,
     controller: TaintEviction,
-    /// Runs that are still to come.
+    /// The recorded runs that have not been compared yet.
     runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
     timers: Value,
     tainted: Value,
     pods_first: bool,
     deletions_last: bool,
-    items_held: bool,
-    deletions_held: bool,
+    items_paused: bool,
+    deletions_paused: bool,
     pods_frozen: bool,
     compared: usize,
 }
 
-/// Follows `recording` and compares everything that it shows. Returns the number of runs, or the first difference.
+/// Replays a taint eviction recording. Returns the number of runs compared, or the first difference.
 pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
     if let Some(shards) = recording["shards"].as_object() {
         for (node, shard) in shards {
-            same(node, &json!(TaintEviction::worker_of(node)), shard)?;
+            check_eq(node, &json!(TaintEviction::worker_of(node)), shard)?;
         }
         return Ok(shards.len());
     }
@@ -46,31 +46,32 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let runs: Vec<&Value> = steps.iter().filter(|step| step["run"].is_string()).collect();
     let mut replay = Replay {
-        model: Model::new(),
+        model: ModelCluster::new(),
         controller: TaintEviction::new(NodeSwitches::of_minor(37)),
         runs: runs.into_iter().peekable(),
         timers: json!({}),
         tainted: json!({}),
         pods_first: recording["order"] == "podsFirst",
         deletions_last: recording["deletions"] == "afterAll",
-        items_held: false,
-        deletions_held: false,
+        items_paused: false,
+        deletions_paused: false,
         pods_frozen: false,
         compared: 0,
     };
-    let until = micros(&recording["until"])?;
-    for group in steps.chunk_by(|one, next| {
-        one["run"].is_string() == next["run"].is_string() && (one["run"].is_string() || one["t"] == next["t"])
+    let until = parse_micros(&recording["until"])?;
+    for group in steps.chunk_by(|step, next| {
+        step["run"].is_string() == next["run"].is_string()
+            && (step["run"].is_string() || step["t"] == next["t"])
     }) {
         if group[0]["run"].is_string() {
             continue;
         }
-        let at = micros(&group[0]["t"])?;
+        let at = parse_micros(&group[0]["t"])?;
         replay.fire_until(at, false)?;
         replay.model.now = replay.model.now.max(at);
         for (number, input) in group.iter().enumerate() {
-            if number + 1 == group.len() && recording["id"] == LATE_INPUT {
-                // There the last input reached the caches only after the pod's item.
+            if number + 1 == group.len() && recording["id"] == LATE_INPUT_RECORDING {
+                // In this recording, the last input reached the caches after the pod was processed.
                 replay.settle()?;
             }
             replay
@@ -81,16 +82,16 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
     }
     replay.fire_until(until, true)?;
     if let Some(run) = replay.runs.next() {
-        return Err(format!("not run: {run}"));
+        return Err(format!("recorded but not simulated: {run}"));
     }
     let pods = replay.model.stored(replay.model.kinds.pod);
-    let mut left: Vec<String> = pods.iter().map(|pod| replay.pod_text(PodId::of(pod))).collect();
-    left.sort();
-    same("podsLeft", &json!(left), &recording["podsLeft"])?;
+    let mut remaining: Vec<String> = pods.iter().map(|pod| replay.format_pod(PodId::of(pod))).collect();
+    remaining.sort();
+    check_eq("podsLeft", &json!(remaining), &recording["podsLeft"])?;
     Ok(replay.compared)
 }
 
-/// Cases of `tolerationSeconds` with the nanoseconds that come out; -1 stands for ever.
+/// Compares `getMinTolerationTime` for lists of `tolerationSeconds`. Results are in nanoseconds; -1 means forever.
 fn replay_min_times(cases: &Value) -> Result<usize, String> {
     let cases: Vec<(Value, Value)> = match cases {
         Value::Object(cases) => cases
@@ -99,7 +100,7 @@ fn replay_min_times(cases: &Value) -> Result<usize, String> {
             .collect(),
         cases => {
             let parts = |case: &Value| match case {
-                Value::Object(members) => members.values().cloned().collect(),
+                Value::Object(fields) => fields.values().cloned().collect(),
                 case => case.as_array().cloned().unwrap_or_default(),
             };
             let cases = cases.as_array().into_iter().flatten().map(parts);
@@ -120,7 +121,7 @@ fn replay_min_times(cases: &Value) -> Result<usize, String> {
             .map(Value::as_i64)
             .collect();
         let time = min_toleration_time(&list).0;
-        same(&seconds.to_string(), &json!(time), recorded)?;
+        check_eq(&seconds.to_string(), &json!(time), recorded)?;
     }
     Ok(cases.len())
 }
@@ -134,8 +135,8 @@ impl Replay<'_> {
             self.model.now = self.model.now.max(due);
             let start = self.model.now;
             let fired = self.model.run(|cx| self.controller.fire_next(cx));
-            if let Some((_, spent)) = fired {
-                self.model.now = start + spent;
+            if let Some((_, elapsed)) = fired {
+                self.model.now = start + elapsed;
             }
             self.compare(json!({ "run": "timer" }), start)?;
             self.settle()?;
@@ -143,11 +144,11 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Brings the caches up to date and works on all items, until nothing changes.
+    /// Syncs the caches and processes the work queues until both queues are empty.
     fn settle(&mut self) -> Result<(), String> {
         loop {
             self.sync();
-            if self.items_held {
+            if self.items_paused {
                 return Ok(());
             }
             self.controller.sort_items(&self.model.cluster.names);
@@ -166,37 +167,39 @@ impl Replay<'_> {
             for is_node in parts {
                 for _ in 0..if is_node { nodes } else { pods } {
                     if is_node {
-                        self.node_item()?;
+                        self.process_node()?;
                     } else {
-                        self.pod_item()?;
+                        self.process_pod()?;
                     }
                 }
             }
-            if self.deletions_last && !self.deletions_held {
-                self.deletions()?;
+            if self.deletions_last && !self.deletions_paused {
+                self.run_deletions()?;
             }
         }
     }
 
-    fn node_item(&mut self) -> Result<(), String> {
+    fn process_node(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let worked = self.model.run(|cx| self.controller.work_on_next_node(cx));
-        let Some(node) = worked else { return Ok(()) };
+        let processed = self.model.run(|cx| self.controller.work_on_next_node(cx));
+        let Some(node) = processed else { return Ok(()) };
         let run = json!({ "run": "node", "node": self.model.cluster.names.text(node) });
         self.after_item(run, start)
     }
 
-    fn pod_item(&mut self) -> Result<(), String> {
+    fn process_pod(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let worked = self.model.run(|cx| self.controller.work_on_next_pod(cx));
-        let Some((pod, node)) = worked else { return Ok(()) };
+        let processed = self.model.run(|cx| self.controller.work_on_next_pod(cx));
+        let Some((pod, node)) = processed else {
+            return Ok(());
+        };
         let node = self.model.cluster.names.text(node);
-        let run = json!({ "run": "pod", "pod": self.pod_text(pod), "node": node });
+        let run = json!({ "run": "pod", "pod": self.format_pod(pod), "node": node });
         self.after_item(run, start)
     }
 
     fn after_item(&mut self, run: Value, start: Time) -> Result<(), String> {
-        if !self.deletions_last && !self.deletions_held {
+        if !self.deletions_last && !self.deletions_paused {
             self.run_started();
         }
         self.compare(run, start)
@@ -204,15 +207,15 @@ impl Replay<'_> {
 
     fn run_started(&mut self) -> usize {
         let mut count = 0;
-        while let Some((_, spent)) = self.model.run(|cx| self.controller.run_started(cx)) {
-            self.model.now = self.model.now + spent;
+        while let Some((_, elapsed)) = self.model.run(|cx| self.controller.run_started(cx)) {
+            self.model.now = self.model.now + elapsed;
             count += 1;
         }
         count
     }
 
-    /// A run of nothing but started deletions.
-    fn deletions(&mut self) -> Result<(), String> {
+    /// Runs the started deletions, and compares them as a run of their own.
+    fn run_deletions(&mut self) -> Result<(), String> {
         let start = self.model.now;
         let count = self.run_started();
         if count == 0 {
@@ -238,7 +241,7 @@ impl Replay<'_> {
                 let name = text(&input["node"], "node")?;
                 let added = match &input["timeAdded"] {
                     Value::Null => None,
-                    time => Some(micros(time)?),
+                    time => Some(parse_micros(time)?),
                 };
                 let taints: Vec<Taint> = input["taints"]
                     .as_array()
@@ -296,12 +299,12 @@ impl Replay<'_> {
                 self.model.caches.pods.clear();
             }
             "fail" => self.model.fail(input)?,
-            "hold-items" => self.items_held = input["value"] == true,
+            "hold-items" => self.items_paused = input["value"] == true,
             "freeze-pods" => self.pods_frozen = input["value"] == true,
             "hold-deletions" => {
-                self.deletions_held = input["value"] == true;
-                if !self.deletions_held {
-                    self.deletions()?;
+                self.deletions_paused = input["value"] == true;
+                if !self.deletions_paused {
+                    self.run_deletions()?;
                 }
             }
             other => return Err(format!("unknown input {other}")),
@@ -311,17 +314,17 @@ impl Replay<'_> {
 
     fn pod_add(&mut self, input: &Value) -> Result<(), String> {
         let pod = self.model.pod(text(&input["pod"], "pod")?);
-        let own = self.model.cluster.names.text(pod.name).to_owned();
-        let uid = self.model.name(&format!("uid-{own}"));
+        let pod_name = self.model.cluster.names.text(pod.name).to_owned();
+        let uid = self.model.name(&format!("uid-{pod_name}"));
         let tolerations = self.tolerations(&input["tolerations"])?;
         let mut conditions = Vec::new();
         if let Some(status) = input["disruptionTarget"]
             .as_str()
             .filter(|status| !status.is_empty())
         {
-            // A condition that holds is the controller's own, unless the recording says otherwise.
-            let usual = if status == "True" {
-                ("DeletionByTaintManager", MESSAGE)
+            // By default, a true condition has the reason and message that the controller writes.
+            let defaults = if status == "True" {
+                ("DeletionByTaintManager", DISRUPTION_MESSAGE)
             } else {
                 ("", "")
             };
@@ -330,10 +333,10 @@ impl Replay<'_> {
                 status: ConditionStatus::of_text(status),
                 reason: self
                     .model
-                    .name(input["disruptionReason"].as_str().unwrap_or(usual.0)),
+                    .name(input["disruptionReason"].as_str().unwrap_or(defaults.0)),
                 message: self
                     .model
-                    .name(input["disruptionMessage"].as_str().unwrap_or(usual.1)),
+                    .name(input["disruptionMessage"].as_str().unwrap_or(defaults.1)),
                 last_transition: Some(self.model.now.as_stored()),
                 observed_generation: 0,
             });
@@ -368,7 +371,7 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Changes a member that no controller here reads.
+    /// Updates an object in a field that the controller does not read.
     fn touch(&mut self, key: kubeloupe_core::object::ObjectKey) {
         let now = self.model.now;
         self.model
@@ -378,7 +381,7 @@ impl Replay<'_> {
     fn tolerations(&mut self, list: &Value) -> Result<Vec<Toleration>, String> {
         let mut tolerations = Vec::new();
         for entry in list.as_array().into_iter().flatten() {
-            let mut name = |member: &str| self.model.name(entry[member].as_str().unwrap_or_default());
+            let mut name = |field: &str| self.model.name(entry[field].as_str().unwrap_or_default());
             tolerations.push(Toleration {
                 key: name("key"),
                 value: name("value"),
@@ -400,11 +403,11 @@ impl Replay<'_> {
         Ok(self.model.pod_key(pod))
     }
 
-    /// Compares a run that began at `start` with the next one recorded.
+    /// Compares a run that began at `start` with the next recorded run.
     fn compare(&mut self, mut run: Value, start: Time) -> Result<(), String> {
-        run["t"] = shown(start);
+        run["t"] = render_time(start);
         if self.model.now != start {
-            run["end"] = shown(self.model.now);
+            run["end"] = render_time(self.model.now);
         }
         let calls = std::mem::take(&mut self.model.calls);
         if !calls.is_empty() {
@@ -414,7 +417,7 @@ impl Replay<'_> {
         if !events.is_empty() {
             run["events"] = Value::from(events);
         }
-        let (timers, tainted) = (self.show_timers(), self.show_tainted());
+        let (timers, tainted) = (self.render_timers(), self.render_tainted());
         if timers != self.timers {
             run["timers"] = timers.clone();
             self.timers = timers;
@@ -425,7 +428,7 @@ impl Replay<'_> {
         }
         let recorded = self.runs.next().unwrap_or(&Value::Null);
         self.compared += 1;
-        same(&format!("run {}", self.compared), &run, recorded)
+        check_eq(&format!("run {}", self.compared), &run, recorded)
     }
 
     fn events(&mut self) -> Vec<Value> {
@@ -434,7 +437,7 @@ impl Replay<'_> {
             let Effect::EventRecorded(record) = effect else {
                 continue;
             };
-            let pod = self.pod_text(PodId {
+            let pod = self.format_pod(PodId {
                 namespace: record.regarding.namespace,
                 name: record.regarding.name,
             });
@@ -453,30 +456,30 @@ impl Replay<'_> {
         events
     }
 
-    fn show_timers(&self) -> Value {
+    fn render_timers(&self) -> Value {
         let timers = self.controller.timers().map(|timer| {
-            let shown = match timer.waiting {
-                Some((created, fires)) => json!([shown(created), shown(fires)]),
+            let rendered = match timer.waiting {
+                Some((created, fires)) => json!([render_time(created), render_time(fires)]),
                 None => json!("running"),
             };
-            (self.pod_text(timer.pod), shown)
+            (self.format_pod(timer.pod), rendered)
         });
         Value::Object(timers.collect::<Map<_, _>>())
     }
 
-    fn show_tainted(&self) -> Value {
+    fn render_tainted(&self) -> Value {
         let names = &self.model.cluster.names;
         let tainted = self.controller.tainted().map(|(node, taints)| {
             let taints: Vec<Value> = taints
                 .iter()
-                .map(|taint| json!([show_taint(names, taint), shown_or_null(taint.time_added)]))
+                .map(|taint| json!([format_taint(names, taint), render_optional_time(taint.time_added)]))
                 .collect();
             (names.text(node).to_owned(), Value::from(taints))
         });
         Value::Object(tainted.collect::<Map<_, _>>())
     }
 
-    fn pod_text(&self, pod: PodId) -> String {
+    fn format_pod(&self, pod: PodId) -> String {
         let names = &self.model.cluster.names;
         format!("{}/{}", names.text(pod.namespace), names.text(pod.name))
     }

@@ -1,9 +1,9 @@
-//! The Deployment controller: handlers, syncs, its worker (DP-1 to DP-17, HS-5 to HS-10).
+//! Replays recordings of the Deployment controller's event handlers, syncs and worker (DP-1 to DP-17, HS-5 to HS-10).
 
-use super::book::{Book, EPOCH};
+use super::codec::{Codec, EPOCH};
 use super::memory_api::MemoryApi;
-use super::replica_set::{compare_reported, counted, sorted};
-use super::{op, same, strings};
+use super::normalize::{compare_reported, merge_duplicates, sorted};
+use super::{check_eq, op, strings};
 use kubeloupe_core::object::{Duration, Facts, KindId, Object, ReplicaSetFacts, Time};
 use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_core::workloads::Payload;
@@ -15,7 +15,7 @@ use kubeloupe_formats::text::sync_error;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-/// Follows a recording of the Deployment controller. Returns how many calls there were, or the first difference.
+/// Replays a Deployment controller recording. Returns the number of calls, or the first difference.
 pub fn replay_deployments(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut simulation = Simulation::new(recording)?;
@@ -28,24 +28,24 @@ pub fn replay_deployments(recording: &Value) -> Result<usize, String> {
 }
 
 struct Simulation {
-    book: Book,
+    codec: Codec,
     api: MemoryApi,
     cache: WorkloadCache,
     controller: DeploymentController,
-    /// Namespace and name of the Deployment.
+    /// The Deployment's `namespace/name`.
     key: String,
     now: Time,
-    told: Vec<Told>,
+    emitted: Vec<Told>,
 }
 
 impl Simulation {
     fn new(recording: &Value) -> Result<Simulation, String> {
-        let book = Book::new(recording);
+        let codec = Codec::new(recording);
         let gate = |name: &str| recording["gates"][name] != false;
         let config = DeploymentConfig {
-            deployments: book.deployments,
-            replica_sets: book.replica_sets,
-            pods: book.pods,
+            deployments: codec.deployments,
+            replica_sets: codec.replica_sets,
+            pods: codec.pods,
             cut_names: true,
             terminating_replicas: gate("DeploymentReplicaSetTerminatingReplicas"),
             pod_deletion_enqueues: true,
@@ -56,8 +56,8 @@ impl Simulation {
             controller: DeploymentController::new(config, QueueConfig::CONTROLLER),
             key: String::new(),
             now: Time::START,
-            told: Vec::new(),
-            book,
+            emitted: Vec::new(),
+            codec,
         };
         let cache = &recording["cache"];
         let meta = &cache["deployment"]["metadata"];
@@ -68,18 +68,18 @@ impl Simulation {
             meta["name"].as_str().unwrap_or("web")
         );
         let (pods, sets, deployments) = (
-            simulation.book.pods,
-            simulation.book.replica_sets,
-            simulation.book.deployments,
+            simulation.codec.pods,
+            simulation.codec.replica_sets,
+            simulation.codec.deployments,
         );
-        let one: Value = cache.get("deployment").cloned().into_iter().collect();
+        let deployment: Value = cache.get("deployment").cloned().into_iter().collect();
         for (list, kind) in [
             (&cache["pods"], pods),
             (&cache["replicasets"], sets),
-            (&one, deployments),
+            (&deployment, deployments),
         ] {
             for recorded in list.as_array().into_iter().flatten() {
-                let object = simulation.book.object(kind, recorded)?;
+                let object = simulation.codec.object(kind, recorded)?;
                 simulation.store(object.clone());
                 if recording["live"].is_null() {
                     simulation.api.put(object);
@@ -87,7 +87,7 @@ impl Simulation {
             }
         }
         for recorded in cache["otherDeployments"].as_array().into_iter().flatten() {
-            let object = simulation.book.object(deployments, recorded)?;
+            let object = simulation.codec.object(deployments, recorded)?;
             simulation.store(object);
         }
         for recorded in recording["live"].as_array().into_iter().flatten() {
@@ -98,16 +98,16 @@ impl Simulation {
                 (_, true) => sets,
                 _ => pods,
             };
-            let object = simulation.book.object(kind, recorded)?;
+            let object = simulation.codec.object(kind, recorded)?;
             simulation.api.put(object);
         }
         Ok(simulation)
     }
 
     fn store(&mut self, object: Arc<Object>) {
-        let store = if object.kind == self.book.pods {
+        let store = if object.kind == self.codec.pods {
             &mut self.cache.pods
-        } else if object.kind == self.book.replica_sets {
+        } else if object.kind == self.codec.replica_sets {
             &mut self.cache.replica_sets
         } else {
             &mut self.cache.deployments
@@ -117,9 +117,9 @@ impl Simulation {
 
     fn remove(&mut self, object: &Object) {
         let meta = &object.meta;
-        let store = if object.kind == self.book.pods {
+        let store = if object.kind == self.codec.pods {
             &mut self.cache.pods
-        } else if object.kind == self.book.replica_sets {
+        } else if object.kind == self.codec.replica_sets {
             &mut self.cache.replica_sets
         } else {
             &mut self.cache.deployments
@@ -127,88 +127,90 @@ impl Simulation {
         store.remove(meta.namespace, meta.name, meta.resource_version);
     }
 
-    fn run(&mut self, told: Vec<Told>) -> Option<SyncError> {
-        let mut told = told;
+    fn run(&mut self, emitted: Vec<Told>) -> Option<SyncError> {
+        let mut emitted = emitted;
         loop {
-            for thing in told {
-                match thing {
-                    Told::Did(_, Deed::Ends(end)) => return end,
-                    other => self.told.push(other),
+            for event in emitted {
+                match event {
+                    Told::Did(_, Deed::Ends(sync_result)) => return sync_result,
+                    other => self.emitted.push(other),
                 }
             }
             let request = self
                 .controller
                 .request(0)
                 .cloned()
-                .expect("a sync that goes on makes calls");
-            let response = self.api.handle(&mut self.book, self.now, &request, |_| None);
-            told = self
+                .expect("an unfinished sync has a pending request");
+            let response = self.api.handle(&mut self.codec, self.now, &request, |_| None);
+            emitted = self
                 .controller
-                .respond(&mut self.book.cluster, 0, response, self.now);
+                .respond(&mut self.codec.cluster, 0, response, self.now);
         }
     }
 
     fn step(&mut self, step: &Value) -> Result<usize, String> {
-        let (what, out) = (&step["in"], &step["out"]);
-        self.told.clear();
+        let (input, out) = (&step["in"], &step["out"]);
+        self.emitted.clear();
         self.api.calls.clear();
-        let key = what["key"].as_str().unwrap_or(&self.key).to_owned();
-        let mut end = None;
+        let key = input["key"].as_str().unwrap_or(&self.key).to_owned();
+        let mut sync_result = None;
         let mut idle = false;
-        match op(what) {
+        match op(input) {
             "sync" => {
-                let key = self.book.intern(&key);
-                let told = self
+                let key = self.codec.intern(&key);
+                let emitted = self
                     .controller
-                    .start(&mut self.book.cluster, &self.cache, 0, key, self.now);
-                end = self.run(told);
+                    .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
+                sync_result = self.run(emitted);
                 self.controller.abandon(0);
             }
             "enqueue" => {
-                let key = self.book.intern(&key);
+                let key = self.codec.intern(&key);
                 self.controller.queue_mut().add(key);
-                self.told.push(Told::Added(key));
+                self.emitted.push(Told::Added(key));
             }
             "work" => match self
                 .controller
-                .take(&mut self.book.cluster, &self.cache, 0, self.now)
+                .take(&mut self.codec.cluster, &self.cache, 0, self.now)
             {
                 None => idle = true,
-                Some((key, told)) => {
-                    let error = self.run(told);
+                Some((key, emitted)) => {
+                    let error = self.run(emitted);
                     let settled = self.controller.settle(0, key, error, self.now);
-                    self.told.extend(settled);
+                    self.emitted.extend(settled);
                 }
             },
             "advance" => {
-                self.now = self.now + Duration(what["ns"].as_i64().unwrap_or(0));
+                self.now = self.now + Duration(input["ns"].as_i64().unwrap_or(0));
                 while self.controller.queue_mut().add_due(self.now).is_some() {}
             }
-            "rsStatus" => return self.set_status(&what["set"]).map(|()| 0),
+            "rsStatus" => return self.set_status(&input["set"]).map(|()| 0),
             "cacheFromApi" => {
                 self.cache_from_api();
                 return Ok(0);
             }
-            event => self.event(event, what)?,
+            event => self.handle_event(event, input)?,
         }
-        self.compare(step, end, idle)?;
+        self.compare(step, sync_result, idle)?;
         Ok(out["calls"].as_array().map_or(0, Vec::len))
     }
 
-    /// ReplicaSet controller and kubelets, in one.
+    /// Sets the status of ReplicaSets, in place of the ReplicaSet controller and the kubelets.
     fn set_status(&mut self, set: &Value) -> Result<(), String> {
         for (name, status) in set.as_object().into_iter().flatten() {
-            let name = self.book.intern(name);
-            let kind = self.book.replica_sets;
+            let name = self.codec.intern(name);
+            let kind = self.codec.replica_sets;
             let found = self
                 .api
                 .objects
                 .values()
                 .find(|object| object.kind == kind && object.meta.name == name);
-            let mut object = Object::clone(found.ok_or("a status of an unknown ReplicaSet")?);
-            let read = self.book.object(kind, &json!({ "spec": {}, "status": status }))?;
+            let mut object = Object::clone(found.ok_or("status for an unknown ReplicaSet")?);
+            let read = self
+                .codec
+                .object(kind, &json!({ "spec": {}, "status": status }))?;
             let (Facts::ReplicaSet(known), Facts::ReplicaSet(read)) = (&object.facts, &read.facts) else {
-                return Err("no ReplicaSet".to_owned());
+                return Err("not a ReplicaSet".to_owned());
             };
             object.facts = Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
                 status: read.status.clone(),
@@ -221,10 +223,10 @@ impl Simulation {
     }
 
     fn cache_from_api(&mut self) {
-        // Deployments that are only in the cache stay there.
-        let own: Vec<Arc<Object>> = self.cache.deployments.iter().cloned().collect();
+        // Keep the Deployments that exist only in the cache.
+        let cached: Vec<Arc<Object>> = self.cache.deployments.iter().cloned().collect();
         self.cache = WorkloadCache::default();
-        for other in own {
+        for other in cached {
             if !self.api.objects.contains_key(&other.key()) {
                 self.store(other);
             }
@@ -234,23 +236,23 @@ impl Simulation {
         }
     }
 
-    fn event(&mut self, event: &str, what: &Value) -> Result<(), String> {
-        let (kind, member, old_member) = match event {
-            "deletePod" => (self.book.pods, "pod", ""),
-            "addRS" | "updateRS" | "deleteRS" => (self.book.replica_sets, "rs", "oldRS"),
-            _ => (self.book.deployments, "deployment", "oldDeployment"),
+    fn handle_event(&mut self, event: &str, input: &Value) -> Result<(), String> {
+        let (kind, field, old_field) = match event {
+            "deletePod" => (self.codec.pods, "pod", ""),
+            "addRS" | "updateRS" | "deleteRS" => (self.codec.replica_sets, "rs", "oldRS"),
+            _ => (self.codec.deployments, "deployment", "oldDeployment"),
         };
-        let object = self.object(kind, &what[member])?;
-        let old = self.object(kind, &what[old_member])?;
-        let payload = match (what["wrap"].as_str(), object) {
+        let object = self.object(kind, &input[field])?;
+        let old = self.object(kind, &input[old_field])?;
+        let payload = match (input["wrap"].as_str(), object) {
             (Some("tombstone"), Some(object)) => Payload::Tombstone(object),
             (Some("tombstone of another kind"), _) => Payload::ForeignTombstone,
             (Some(_), _) => Payload::Foreign,
             (None, Some(object)) => Payload::Object(object),
             (None, None) => return Err("no object".to_owned()),
         };
-        if what["cacheUnchanged"] != true
-            && let Some(object) = self.object(kind, &what[member])?
+        if input["cacheUnchanged"] != true
+            && let Some(object) = self.object(kind, &input[field])?
         {
             if event.starts_with("delete") {
                 self.remove(&object);
@@ -258,8 +260,8 @@ impl Simulation {
                 self.store(object);
             }
         }
-        let (cluster, cache, controller) = (&mut self.book.cluster, &self.cache, &mut self.controller);
-        let told = match (event, &payload, old) {
+        let (cluster, cache, controller) = (&mut self.codec.cluster, &self.cache, &mut self.controller);
+        let emitted = match (event, &payload, old) {
             ("addDeployment", Payload::Object(deployment), _)
             | ("updateDeployment", Payload::Object(deployment), Some(_)) => {
                 controller.deployment_changed(cluster, deployment)
@@ -273,7 +275,7 @@ impl Simulation {
             ("deletePod", payload, _) => controller.pod_deleted(cluster, cache, payload),
             (other, ..) => return Err(format!("unknown operation {other}")),
         };
-        self.told.extend(told);
+        self.emitted.extend(emitted);
         Ok(())
     }
 
@@ -281,37 +283,37 @@ impl Simulation {
         if recorded.is_null() {
             return Ok(None);
         }
-        self.book.object(kind, recorded).map(Some)
+        self.codec.object(kind, recorded).map(Some)
     }
 
     fn error_text(&self, error: &SyncError) -> String {
-        sync_error(&self.book.cluster, EPOCH, error)
+        sync_error(&self.codec.cluster, EPOCH, error)
     }
 
-    fn compare(&mut self, step: &Value, end: Option<SyncError>, idle: bool) -> Result<(), String> {
+    fn compare(&mut self, step: &Value, sync_result: Option<SyncError>, idle: bool) -> Result<(), String> {
         let out = &step["out"];
         let none = json!([]);
         let calls: Value = std::mem::take(&mut self.api.calls).into();
-        same("calls", &calls, out.get("calls").unwrap_or(&none))?;
-        same(
+        check_eq("calls", &calls, out.get("calls").unwrap_or(&none))?;
+        check_eq(
             "queueLen",
             &self.controller.queue().len().into(),
             &out["queueLen"],
         )?;
-        same("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
+        check_eq("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
         let mut operations = Vec::new();
         let mut events = Vec::new();
         let mut reported = Vec::new();
         if op(&step["in"]) == "work" && !idle {
-            let key = self.told.iter().rev().find_map(|told| match told {
+            let key = self.emitted.iter().rev().find_map(|event| match event {
                 Told::Forgot(key) | Told::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
-            operations.push(json!({ "op": "get", "key": key.map(|key| self.book.text(key)) }));
+            operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
-        for told in &self.told {
-            let text = |key| self.book.text(key);
-            match told {
+        for event in &self.emitted {
+            let text = |key| self.codec.text(key);
+            match event {
                 Told::Added(key) => operations.push(json!({ "op": "add", "key": text(*key) })),
                 Told::Did(key, Deed::EnqueuesAfter(delay)) => {
                     operations.push(json!({ "op": "addAfter", "key": text(*key), "ns": delay.0 }));
@@ -328,57 +330,63 @@ impl Simulation {
                     operations.push(json!({ "op": "done", "key": text(*key) }));
                 }
                 Told::Reported(error) => reported.push(self.error_text(error)),
-                Told::Did(_, Deed::Records(event)) => events.push(self.event_json(event)),
+                Told::Did(_, Deed::Records(event)) => events.push(self.render_event(event)),
                 Told::Failed(..) | Told::Did(..) => {}
             }
         }
-        same("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;
-        same(
+        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;
+        check_eq(
             "events",
-            &counted(events),
+            &merge_duplicates(events),
             &sorted(out.get("events").unwrap_or(&none)),
         )?;
         compare_reported(&reported, &strings(out.get("reported").unwrap_or(&none)))?;
         if matches!(op(&step["in"]), "sync" | "enqueue" | "work") {
-            same(
+            check_eq(
                 "liveCollisionCount",
-                &self.live_collisions(),
+                &self.live_collision_count(),
                 out.get("liveCollisionCount").unwrap_or(&Value::Null),
             )?;
         }
         if op(&step["in"]) == "sync" {
-            return self.compare_end(&out["error"], end);
+            return self.compare_sync_error(&out["error"], sync_result);
         }
         Ok(())
     }
 
-    fn compare_end(&self, recorded: &Value, end: Option<SyncError>) -> Result<(), String> {
+    fn compare_sync_error(&self, recorded: &Value, sync_result: Option<SyncError>) -> Result<(), String> {
         if recorded["aggregate"].is_array() {
-            let Some(SyncError::Claim(errors)) = &end else {
-                return Err(format!("error: ours {end:?}, recorded {recorded}"));
+            let Some(SyncError::Claim(errors)) = &sync_result else {
+                return Err(format!("error: simulated {sync_result:?}, recorded {recorded}"));
             };
-            let mut texts: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
-            texts.sort();
-            return same("error", &texts.into(), &sorted(&recorded["aggregate"]));
+            let mut messages: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
+            messages.sort();
+            return check_eq("error", &messages.into(), &sorted(&recorded["aggregate"]));
         }
-        let ours = end.as_ref().map(|error| self.error_text(error));
-        same("error", &ours.into(), recorded)
+        let simulated = sync_result.as_ref().map(|error| self.error_text(error));
+        check_eq("error", &simulated.into(), recorded)
     }
 
-    fn live_collisions(&self) -> Value {
+    fn live_collision_count(&self) -> Value {
         let (namespace, name) = self.key.split_once('/').unwrap_or_default();
-        let is_it = |object: &&Arc<Object>| {
-            object.kind == self.book.deployments
-                && self.book.text(object.meta.name) == name
-                && self.book.text(object.meta.namespace) == namespace
+        let has_key = |object: &&Arc<Object>| {
+            object.kind == self.codec.deployments
+                && self.codec.text(object.meta.name) == name
+                && self.codec.text(object.meta.namespace) == namespace
         };
-        match self.api.objects.values().find(is_it).map(|object| &object.facts) {
+        match self
+            .api
+            .objects
+            .values()
+            .find(has_key)
+            .map(|object| &object.facts)
+        {
             Some(Facts::Deployment(facts)) => facts.status.collision_count.into(),
             _ => Value::Null,
         }
     }
 
-    fn event_json(&self, event: &DeploymentEvent) -> Value {
+    fn render_event(&self, event: &DeploymentEvent) -> Value {
         let name = self.key.split_once('/').map_or("", |(_, name)| name);
         let (kind, reason, message) = match event {
             DeploymentEvent::Scaled { set, from, to } => (
@@ -387,7 +395,7 @@ impl Simulation {
                 format!(
                     "Scaled {} replica set {} from {from} to {to}",
                     if from < to { "up" } else { "down" },
-                    self.book.text(*set)
+                    self.codec.text(*set)
                 ),
             ),
             DeploymentEvent::CreateFailed(set, error) => (
@@ -395,7 +403,7 @@ impl Simulation {
                 "ReplicaSetCreateError",
                 format!(
                     "Failed to create new replica set \"{}\": {}",
-                    self.book.text(*set),
+                    self.codec.text(*set),
                     self.error_text(error)
                 ),
             ),

@@ -1,12 +1,11 @@
-//! The expectations store (EX-1 to EX-12).
+//! Replays recordings of `ControllerExpectations` and `UIDTrackingControllerExpectations` (EX-1 to EX-12).
 
-use super::{op, same, strings};
+use super::{check_eq, op, strings};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use kubeloupe_core::workloads::{Expectations, PodKey, TrackingExpectations};
 use serde_json::{Map, Value, json};
 
-/// Follows a recording of the expectations store, with or without the tracking wrapper. Returns how many operations
-/// there were, or the first difference.
+/// Replays an expectations recording. Returns the number of operations, or the first difference.
 pub fn replay_expectations(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay {
@@ -40,9 +39,9 @@ struct Replay {
 
 impl Replay {
     fn step(&mut self, step: &Value) -> Result<(), String> {
-        let what = &step["do"];
-        let number = |member: &str| what[member].as_i64().unwrap_or(0);
-        let key = self.names.intern(what["key"].as_str().unwrap_or_default());
+        let input = &step["do"];
+        let number = |field: &str| input[field].as_i64().unwrap_or(0);
+        let key = self.names.intern(input["key"].as_str().unwrap_or_default());
         let mut pod = |text: &str| {
             let (namespace, name) = text.split_once('/').unwrap_or(("", text));
             PodKey {
@@ -53,14 +52,14 @@ impl Replay {
         let now = self.now;
         let plain = match &mut self.store {
             Store::Plain(plain) => plain,
-            Store::Tracking(tracking) => match op(what) {
+            Store::Tracking(tracking) => match op(input) {
                 "expectDeletions" => {
-                    let pods: Vec<PodKey> = strings(&what["keys"]).iter().map(|key| pod(key)).collect();
+                    let pods: Vec<PodKey> = strings(&input["keys"]).iter().map(|key| pod(key)).collect();
                     tracking.expect_deletions(key, pods, now);
                     return self.compare(step);
                 }
                 "deletionObserved" => {
-                    tracking.deletion_observed(key, pod(what["pod"].as_str().unwrap_or_default()));
+                    tracking.deletion_observed(key, pod(input["pod"].as_str().unwrap_or_default()));
                     return self.compare(step);
                 }
                 "delete" => {
@@ -70,7 +69,7 @@ impl Replay {
                 _ => tracking.counters_mut(),
             },
         };
-        match op(what) {
+        match op(input) {
             "expectCreations" => plain.expect_creations(key, number("n"), now),
             "expectDeletions" => plain.expect_deletions(key, number("n"), now),
             "set" => plain.set(key, number("add"), number("del"), now),
@@ -85,18 +84,18 @@ impl Replay {
         self.compare(step)
     }
 
-    /// The state of the step's key, after `advance` that of all keys.
+    /// Compares the state of the step's key, or of all keys after `advance`.
     fn compare(&mut self, step: &Value) -> Result<(), String> {
-        let shown = if op(&step["do"]) == "advance" {
+        let keys = if op(&step["do"]) == "advance" {
             self.keys.clone()
         } else {
             vec![step["do"]["key"].as_str().unwrap_or_default().to_owned()]
         };
-        let states: Map<String, Value> = shown
+        let states: Map<String, Value> = keys
             .into_iter()
             .map(|key| (key.clone(), self.state(&key)))
             .collect();
-        same("after", &Value::Object(states), &step["after"])
+        check_eq("after", &Value::Object(states), &step["after"])
     }
 
     fn state(&mut self, key: &str) -> Value {
@@ -116,12 +115,12 @@ impl Replay {
     }
 }
 
-/// Keys of pods, sorted by their texts.
+/// Renders pod keys as a sorted list of `namespace/name`.
 pub(super) fn pod_keys(names: &Names, keys: impl Iterator<Item = PodKey>) -> Value {
     let text = |name: Name| names.text(name);
-    let mut texts: Vec<String> = keys
+    let mut items: Vec<String> = keys
         .map(|key| format!("{}/{}", text(key.namespace), text(key.name)))
         .collect();
-    texts.sort();
-    texts.into()
+    items.sort();
+    items.into()
 }

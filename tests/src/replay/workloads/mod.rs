@@ -1,12 +1,15 @@
-//! Recordings of the workload controllers (ids `oracle/workloads`): expectations, slow start, ranking, claiming, syncs.
+//! Replays recordings of the workload controllers: expectations, slow start, pod ranking, claiming and syncs.
 
-mod book;
 mod claim;
+mod codec;
 mod deployment;
 mod expectations;
+mod faults;
 mod memory_api;
+mod normalize;
 mod ranking;
 mod replica_set;
+mod request_bodies;
 mod slow_start;
 
 pub use claim::replay_claim;
@@ -18,28 +21,25 @@ pub use slow_start::replay_slow_start;
 
 use serde_json::Value;
 
-/// The first difference between two values, which are to be equal.
-fn same(what: &str, ours: &Value, recorded: &Value) -> Result<(), String> {
-    if ours == recorded {
+fn check_eq(label: &str, simulated: &Value, recorded: &Value) -> Result<(), String> {
+    if simulated == recorded {
         Ok(())
     } else {
-        Err(format!("{what}: ours {ours}, recorded {recorded}"))
+        Err(format!("{label}: simulated {simulated}, recorded {recorded}"))
     }
 }
 
-/// A member's texts.
 fn strings(list: &Value) -> Vec<String> {
-    let texts = list.as_array().into_iter().flatten().filter_map(Value::as_str);
-    texts.map(str::to_owned).collect()
+    let items = list.as_array().into_iter().flatten().filter_map(Value::as_str);
+    items.map(str::to_owned).collect()
 }
 
-/// An operation of a step.
 fn op(step: &Value) -> &str {
     step["op"].as_str().unwrap_or_default()
 }
 
-/// Which formats there are, told by their content.
-pub(super) mod fits {
+/// Predicates that detect the format of a recording.
+pub(super) mod detect {
     use super::{Value, op};
 
     pub(crate) fn expectations(recording: &Value) -> bool {

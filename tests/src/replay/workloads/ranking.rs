@@ -1,18 +1,18 @@
-//! The order in which pods are deleted (section 2.4, RS-20 to RS-22).
+//! Replays recordings of the order in which a ReplicaSet deletes pods (RS-20 to RS-22).
 
-use super::book::Book;
-use super::same;
+use super::check_eq;
+use super::codec::Codec;
 use kubeloupe_core::object::{Facts, Object, Time};
 use kubeloupe_core::workloads::{RankedPod, Ranking, ranks, sort};
 use serde_json::Value;
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-/// Compares every pair, the ranks where they were computed, and the order. Returns how many pairs there were.
+/// Compares the computed ranks, the ordering of every pair of pods, and the sorted order. Returns the number of pairs.
 pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
-    let mut book = Book::new(recording);
-    let pods = read(&mut book, recording, "pods")?;
-    let related = read(&mut book, recording, "related")?;
+    let mut codec = Codec::new(recording);
+    let pods = read(&mut codec, recording, "pods")?;
+    let related = read(&mut codec, recording, "related")?;
     let given: Vec<u32> = recording["ranks"]
         .as_array()
         .into_iter()
@@ -21,11 +21,11 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
         .collect();
     if recording["ranksGiven"] != true {
         let computed = ranks(&pods, pods.iter().chain(&related));
-        same("ranks", &Value::from(computed), &recording["ranks"])?;
+        check_eq("ranks", &Value::from(computed), &recording["ranks"])?;
     }
-    let ready = book.intern("Ready");
+    let ready = codec.intern("Ready");
     let ranking = Ranking {
-        names: &book.cluster.names,
+        names: &codec.cluster.names,
         now: recording["reference"].is_string().then_some(Time::START),
         deletion_cost: recording["gates"]["PodDeletionCost"] != false,
         sidecar_restarts: true,
@@ -43,42 +43,42 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
     };
     let row = |left: &RankedPod| ranked.iter().map(|right| mark(left, right)).collect::<String>();
     let pairs: Vec<String> = ranked.iter().map(row).collect();
-    same("pairs", &Value::from(pairs), &recording["pairs"])?;
+    check_eq("pairs", &Value::from(pairs), &recording["pairs"])?;
     let compared = ranked.len() * ranked.len();
     if let Some(groups) = recording["order"].as_array() {
         sort(&ranking, &mut ranked);
         let mut order = ranked
             .iter()
-            .map(|ranked| book.text(ranked.pod.meta.name).to_owned());
+            .map(|ranked| codec.text(ranked.pod.meta.name).to_owned());
         for group in groups {
             let mut group = super::strings(group);
-            let mut ours: Vec<String> = order.by_ref().take(group.len()).collect();
+            let mut simulated: Vec<String> = order.by_ref().take(group.len()).collect();
             group.sort();
-            ours.sort();
-            same("order", &Value::from(ours), &Value::from(group))?;
+            simulated.sort();
+            check_eq("order", &Value::from(simulated), &Value::from(group))?;
         }
     }
     Ok(compared)
 }
 
-fn read(book: &mut Book, recording: &Value, list: &str) -> Result<Vec<Arc<Object>>, String> {
-    let kind = book.pods;
+fn read(codec: &mut Codec, recording: &Value, list: &str) -> Result<Vec<Arc<Object>>, String> {
+    let kind = codec.pods;
     let mut pods = Vec::new();
     for (number, recorded) in recording[list].as_array().into_iter().flatten().enumerate() {
-        let mut pod = Object::clone(&*book.object(kind, recorded)?);
+        let mut pod = Object::clone(&*codec.object(kind, recorded)?);
         if list == "pods" {
-            exact_ages(book, &mut pod, &recording["ages"][number]);
+            set_exact_ages(codec, &mut pod, &recording["ages"][number]);
         }
         pods.push(Arc::new(pod));
     }
     Ok(pods)
 }
 
-/// Ages are given in nanoseconds beside the pods, whose times have seconds.
-fn exact_ages(book: &mut Book, pod: &mut Object, ages: &Value) {
-    let time = |member: &str| ages[member].as_i64().map(|age| Time(-age));
+/// Sets a pod's times from the recorded ages in nanoseconds, because its own timestamps have only whole seconds.
+fn set_exact_ages(codec: &mut Codec, pod: &mut Object, ages: &Value) {
+    let time = |field: &str| ages[field].as_i64().map(|age| Time(-age));
     pod.meta.creation_timestamp = time("createdNs");
-    let ready = book.intern("Ready");
+    let ready = codec.intern("Ready");
     if let Facts::Pod(facts) = &mut pod.facts
         && let Some(detail) = &mut facts.detail
     {

@@ -1,54 +1,55 @@
-//! The ReplicaSet controller: handlers, syncs, its worker (RS-1 to RS-32).
+//! Replays recordings of the ReplicaSet controller's event handlers, syncs and worker (RS-1 to RS-32).
 
-use super::book::{Book, EPOCH};
+use super::codec::{Codec, EPOCH};
 use super::expectations::pod_keys;
 use super::memory_api::MemoryApi;
-use super::{op, same, strings};
+use super::normalize::{compare_reported, merge_duplicates, normalize_calls, sorted, sorted_strings};
+use super::{check_eq, op, strings};
 use kubeloupe_core::object::{Duration, KindId, Object, Time};
 use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_core::workloads::replica_set::{Deed, PodEvent, ReplicaSetConfig, ReplicaSetController, Told};
 use kubeloupe_core::workloads::{Payload, PodKey, SyncError, WorkloadCache};
 use kubeloupe_formats::text::sync_error;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use std::sync::Arc;
 
-/// Follows a recording of the ReplicaSet controller. Returns how many calls there were, or the first difference.
+/// Replays a ReplicaSet controller recording. Returns the number of calls, or the first difference.
 pub fn replay_replica_sets(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut simulation = Simulation::new(recording)?;
     let mut calls = 0;
     for (number, step) in steps.iter().enumerate() {
-        let at = |difference| format!("step {number}, {}: {difference}", short(&step["in"]));
+        let at = |difference| format!("step {number}, {}: {difference}", abbreviated(&step["in"]));
         calls += simulation.step(step).map_err(at)?;
     }
     Ok(calls)
 }
 
-fn short(step: &Value) -> String {
+fn abbreviated(step: &Value) -> String {
     let text = step.to_string();
     text.chars().take(160).collect()
 }
 
-/// The controller with its caches and the API behind it.
+/// The controller under test, with its caches and the in-memory API.
 pub(super) struct Simulation {
-    book: Book,
+    codec: Codec,
     pub(super) api: MemoryApi,
     cache: WorkloadCache,
     controller: ReplicaSetController,
     now: Time,
-    told: Vec<Told>,
-    /// Sizes of the batches of creations.
+    emitted: Vec<Told>,
+    /// The size of each slow-start batch of pod creations.
     pub(super) batches: Vec<u32>,
 }
 
 impl Simulation {
     pub(super) fn new(recording: &Value) -> Result<Simulation, String> {
-        let mut book = Book::new(recording);
+        let mut codec = Codec::new(recording);
         let gate = |name: &str| recording["gates"][name] != false;
         let config = ReplicaSetConfig {
-            pods: book.pods,
-            replica_sets: book.replica_sets,
-            ready: book.intern("Ready"),
+            pods: codec.pods,
+            replica_sets: codec.replica_sets,
+            ready: codec.intern("Ready"),
             burst: recording["burst"]
                 .as_u64()
                 .and_then(|burst| burst.try_into().ok())
@@ -67,14 +68,14 @@ impl Simulation {
             cache: WorkloadCache::default(),
             controller: ReplicaSetController::new(config, QueueConfig::CONTROLLER),
             now: Time::START,
-            told: Vec::new(),
+            emitted: Vec::new(),
             batches: Vec::new(),
-            book,
+            codec,
         };
-        let (pods, sets) = (simulation.book.pods, simulation.book.replica_sets);
+        let (pods, sets) = (simulation.codec.pods, simulation.codec.replica_sets);
         for (list, kind) in [("pods", pods), ("replicasets", sets)] {
             for recorded in recording["cache"][list].as_array().into_iter().flatten() {
-                let object = simulation.book.object(kind, recorded)?;
+                let object = simulation.codec.object(kind, recorded)?;
                 simulation.store(object);
             }
         }
@@ -85,7 +86,7 @@ impl Simulation {
                 } else {
                     pods
                 };
-                let object = simulation.book.object(kind, recorded)?;
+                let object = simulation.codec.object(kind, recorded)?;
                 simulation.api.put(object);
             }
         } else {
@@ -104,7 +105,7 @@ impl Simulation {
     }
 
     fn store(&mut self, object: Arc<Object>) {
-        if object.kind == self.book.pods {
+        if object.kind == self.codec.pods {
             self.cache.pods.insert(object);
         } else {
             self.cache.replica_sets.insert(object);
@@ -113,7 +114,7 @@ impl Simulation {
 
     fn remove(&mut self, object: &Object) {
         let meta = &object.meta;
-        let store = if object.kind == self.book.pods {
+        let store = if object.kind == self.codec.pods {
             &mut self.cache.pods
         } else {
             &mut self.cache.replica_sets
@@ -121,87 +122,87 @@ impl Simulation {
         store.remove(meta.namespace, meta.name, meta.resource_version);
     }
 
-    /// Runs a sync to its end, without the queue. Returns its error.
+    /// Runs one sync to completion, bypassing the queue. Returns its error message, if any.
     pub(super) fn sync(&mut self, key: &str) -> Option<String> {
-        let key = self.book.intern(key);
-        let told = self
+        let key = self.codec.intern(key);
+        let emitted = self
             .controller
-            .start(&mut self.book.cluster, &self.cache, 0, key, self.now);
-        let end = self.run(told);
+            .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
+        let sync_result = self.run(emitted);
         self.controller.abandon(0);
-        end.map(|error| self.error_text(&error))
+        sync_result.map(|error| self.error_text(&error))
     }
 
-    /// Answers calls until the sync ends.
-    fn run(&mut self, told: Vec<Told>) -> Option<SyncError> {
-        let mut told = told;
+    /// Serves the controller's requests until the sync ends.
+    fn run(&mut self, emitted: Vec<Told>) -> Option<SyncError> {
+        let mut emitted = emitted;
         loop {
-            for thing in told {
-                match thing {
-                    Told::Did(_, Deed::Ends(end)) => return end,
+            for event in emitted {
+                match event {
+                    Told::Did(_, Deed::Ends(sync_result)) => return sync_result,
                     Told::Did(_, Deed::StartsBatch { size, .. }) => self.batches.push(size),
-                    other => self.told.push(other),
+                    other => self.emitted.push(other),
                 }
             }
             let request = self
                 .controller
                 .request(0)
                 .cloned()
-                .expect("a sync that goes on makes calls");
+                .expect("an unfinished sync has a pending request");
             let sets: Vec<Arc<Object>> = self.cache.replica_sets.iter().cloned().collect();
             let owner = |pod: &Object| {
                 let uid = pod.meta.owner_references.first()?.uid;
                 sets.iter().find(|set| set.meta.uid == uid).cloned()
             };
-            let response = self.api.handle(&mut self.book, self.now, &request, owner);
-            told = self
+            let response = self.api.handle(&mut self.codec, self.now, &request, owner);
+            emitted = self
                 .controller
-                .respond(&mut self.book.cluster, 0, response, self.now);
+                .respond(&mut self.codec.cluster, 0, response, self.now);
         }
     }
 
     fn step(&mut self, step: &Value) -> Result<usize, String> {
-        let (what, out) = (&step["in"], &step["out"]);
-        self.told.clear();
+        let (input, out) = (&step["in"], &step["out"]);
+        self.emitted.clear();
         self.api.calls.clear();
         let before = self.expectations();
-        let mut end: Option<SyncError> = None;
+        let mut sync_result: Option<SyncError> = None;
         let mut idle = false;
-        match op(what) {
+        match op(input) {
             "sync" => {
-                let key = self.book.intern(what["key"].as_str().unwrap_or_default());
-                let told = self
+                let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
+                let emitted = self
                     .controller
-                    .start(&mut self.book.cluster, &self.cache, 0, key, self.now);
-                end = self.run(told);
+                    .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
+                sync_result = self.run(emitted);
                 self.controller.abandon(0);
             }
             "work" => match self
                 .controller
-                .take(&mut self.book.cluster, &self.cache, 0, self.now)
+                .take(&mut self.codec.cluster, &self.cache, 0, self.now)
             {
                 None => idle = true,
-                Some((key, told)) => {
-                    end = self.run(told);
-                    let settled = self.controller.settle(0, key, end.clone(), self.now);
-                    self.told.extend(settled);
+                Some((key, emitted)) => {
+                    sync_result = self.run(emitted);
+                    let settled = self.controller.settle(0, key, sync_result.clone(), self.now);
+                    self.emitted.extend(settled);
                 }
             },
             "advance" => {
-                self.now = self.now + Duration(what["ns"].as_i64().unwrap_or(0));
+                self.now = self.now + Duration(input["ns"].as_i64().unwrap_or(0));
                 while self.controller.queue_mut().add_due(self.now).is_some() {}
             }
             "expectCreations" => {
-                let key = self.book.intern(what["key"].as_str().unwrap_or_default());
-                let number = what["n"].as_i64().unwrap_or(0);
+                let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
+                let number = input["n"].as_i64().unwrap_or(0);
                 self.controller
                     .expectations_mut()
                     .counters_mut()
                     .expect_creations(key, number, self.now);
             }
             "expectDeletions" => {
-                let key = self.book.intern(what["key"].as_str().unwrap_or_default());
-                let keys: Vec<PodKey> = strings(&what["keys"])
+                let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
+                let keys: Vec<PodKey> = strings(&input["keys"])
                     .iter()
                     .map(|text| self.pod_key(text))
                     .collect();
@@ -210,23 +211,23 @@ impl Simulation {
                     .expect_deletions(key, keys, self.now);
             }
             "bookmark" => {
-                let version = self.book.version(&what["rv"]);
-                match what["store"].as_str() {
+                let version = self.codec.version(&input["rv"]);
+                match input["store"].as_str() {
                     Some("pods") => self.cache.pods.saw(version),
                     _ => self.cache.replica_sets.saw(version),
                 }
             }
             "liveDeleteRS" => {
-                let web = self.book.intern("web");
-                let sets = self.book.replica_sets;
+                let web = self.codec.intern("web");
+                let sets = self.codec.replica_sets;
                 self.api
                     .objects
                     .retain(|key, _| key.kind != sets || key.name != web);
             }
             "cacheFromApi" => self.cache_from_api(),
-            event => self.event(event, what)?,
+            event => self.handle_event(event, input)?,
         }
-        self.compare(step, &before, end, idle)?;
+        self.compare(step, &before, sync_result, idle)?;
         Ok(out["calls"].as_array().map_or(0, Vec::len))
     }
 
@@ -240,15 +241,15 @@ impl Simulation {
         self.cache.replica_sets.saw(self.api.version);
     }
 
-    fn event(&mut self, event: &str, what: &Value) -> Result<(), String> {
-        let (kind, member, old_member) = if event.ends_with("Pod") {
-            (self.book.pods, "pod", "oldPod")
+    fn handle_event(&mut self, event: &str, input: &Value) -> Result<(), String> {
+        let (kind, field, old_field) = if event.ends_with("Pod") {
+            (self.codec.pods, "pod", "oldPod")
         } else {
-            (self.book.replica_sets, "rs", "oldRS")
+            (self.codec.replica_sets, "rs", "oldRS")
         };
-        let object = self.object(kind, &what[member])?;
-        let old = self.object(kind, &what[old_member])?;
-        let payload = match (what["wrap"].as_str(), object) {
+        let object = self.object(kind, &input[field])?;
+        let old = self.object(kind, &input[old_field])?;
+        let payload = match (input["wrap"].as_str(), object) {
             (Some("tombstone"), Some(object)) => Payload::Tombstone(object),
             (Some("tombstone of another kind"), _) => Payload::ForeignTombstone,
             (Some(_), _) => Payload::Foreign,
@@ -256,8 +257,8 @@ impl Simulation {
             (None, None) => return Err("no object".to_owned()),
         };
         let is_deletion = event.starts_with("delete");
-        if what["cacheUnchanged"] != true
-            && let Some(object) = self.object(kind, &what[member])?
+        if input["cacheUnchanged"] != true
+            && let Some(object) = self.object(kind, &input[field])?
         {
             if is_deletion {
                 self.remove(&object);
@@ -265,9 +266,9 @@ impl Simulation {
                 self.store(object);
             }
         }
-        let (cluster, cache) = (&mut self.book.cluster, &self.cache);
+        let (cluster, cache) = (&mut self.codec.cluster, &self.cache);
         let controller = &mut self.controller;
-        let told = match (event, &payload, old) {
+        let emitted = match (event, &payload, old) {
             ("addPod", Payload::Object(pod), _) => controller.pod_added(cluster, cache, pod),
             ("updatePod", Payload::Object(pod), Some(old)) => {
                 controller.pod_updated(cluster, cache, &old, pod, self.now)
@@ -278,7 +279,7 @@ impl Simulation {
             ("deleteRS", payload, _) => controller.set_deleted(cluster, payload),
             (other, ..) => return Err(format!("unknown operation {other}")),
         };
-        self.told.extend(told);
+        self.emitted.extend(emitted);
         Ok(())
     }
 
@@ -286,24 +287,24 @@ impl Simulation {
         if recorded.is_null() {
             return Ok(None);
         }
-        self.book.object(kind, recorded).map(Some)
+        self.codec.object(kind, recorded).map(Some)
     }
 
     fn pod_key(&mut self, text: &str) -> PodKey {
         let (namespace, name) = text.split_once('/').unwrap_or(("", text));
         PodKey {
-            namespace: self.book.intern(namespace),
-            name: self.book.intern(name),
+            namespace: self.codec.intern(namespace),
+            name: self.codec.intern(name),
         }
     }
 
     fn error_text(&self, error: &SyncError) -> String {
-        sync_error(&self.book.cluster, EPOCH, error)
+        sync_error(&self.codec.cluster, EPOCH, error)
     }
 
-    /// Counters of a key; `null` without a record.
+    /// Renders the expectation counters of a key, or `null` if it has none.
     pub(super) fn counters(&mut self, key: &str) -> Value {
-        let key = self.book.intern(key);
+        let key = self.codec.intern(key);
         let record = self.controller.expectations().counters().get(key);
         record.map_or(
             Value::Null,
@@ -314,16 +315,16 @@ impl Simulation {
     fn expectations(&self) -> Value {
         let store = self.controller.expectations();
         let records = store.counters().records().map(|(key, record)| {
-            let mut shown = json!({
+            let mut rendered = json!({
                 "add": record.add,
                 "del": record.del,
                 "ageNs": (self.now - record.set_at).0,
                 "satisfied": store.counters().verdict(key, self.now).is_satisfied(),
             });
             if let Some(tracked) = store.tracked(key) {
-                shown["keys"] = pod_keys(&self.book.cluster.names, tracked.iter().copied());
+                rendered["keys"] = pod_keys(&self.codec.cluster.names, tracked.iter().copied());
             }
-            (self.book.text(key).to_owned(), shown)
+            (self.codec.text(key).to_owned(), rendered)
         });
         Value::Object(records.collect())
     }
@@ -332,51 +333,51 @@ impl Simulation {
         &mut self,
         step: &Value,
         before: &Value,
-        end: Option<SyncError>,
+        sync_result: Option<SyncError>,
         idle: bool,
     ) -> Result<(), String> {
         let out = &step["out"];
         let none = json!([]);
-        let calls = grouped(std::mem::take(&mut self.api.calls));
-        same("calls", &calls, out.get("calls").unwrap_or(&none))?;
-        same("expectations", &self.expectations(), &out["expectations"])?;
+        let calls = normalize_calls(std::mem::take(&mut self.api.calls));
+        check_eq("calls", &calls, out.get("calls").unwrap_or(&none))?;
+        check_eq("expectations", &self.expectations(), &out["expectations"])?;
         if let Some(recorded) = out.get("expectationsBefore") {
-            same("expectationsBefore", before, recorded)?;
+            check_eq("expectationsBefore", before, recorded)?;
         }
-        same(
+        check_eq(
             "queueLen",
             &self.controller.queue().len().into(),
             &out["queueLen"],
         )?;
-        same("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
+        check_eq("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
         let mut operations = Vec::new();
         let mut events: Vec<Value> = Vec::new();
         let mut reported = Vec::new();
         if op(&step["in"]) == "work" && !idle {
-            let key = self.told.iter().rev().find_map(|told| match told {
+            let key = self.emitted.iter().rev().find_map(|event| match event {
                 Told::Forgot(key) | Told::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
-            operations.push(json!({ "op": "get", "key": key.map(|key| self.book.text(key)) }));
+            operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
-        for told in &self.told {
-            match told {
-                Told::Added(key) => operations.push(json!({ "op": "add", "key": self.book.text(*key) })),
+        for event in &self.emitted {
+            match event {
+                Told::Added(key) => operations.push(json!({ "op": "add", "key": self.codec.text(*key) })),
                 Told::AddedAfter(key, delay) | Told::Did(key, Deed::EnqueuesAfter(delay)) => {
                     let mut operation =
-                        json!({ "op": "addAfter", "key": self.book.text(*key), "ns": delay.0 });
+                        json!({ "op": "addAfter", "key": self.codec.text(*key), "ns": delay.0 });
                     if delay.0 == 0 {
                         operation.as_object_mut().expect("an object").remove("ns");
                     }
                     operations.push(operation);
                 }
                 Told::AddedRateLimited { key, .. } => {
-                    operations.push(json!({ "op": "addRateLimited", "key": self.book.text(*key) }));
-                    operations.push(json!({ "op": "done", "key": self.book.text(*key) }));
+                    operations.push(json!({ "op": "addRateLimited", "key": self.codec.text(*key) }));
+                    operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
                 Told::Forgot(key) => {
-                    operations.push(json!({ "op": "forget", "key": self.book.text(*key) }));
-                    operations.push(json!({ "op": "done", "key": self.book.text(*key) }));
+                    operations.push(json!({ "op": "forget", "key": self.codec.text(*key) }));
+                    operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
                 Told::Did(_, Deed::Reports(error)) | Told::Reported(error) => {
                     reported.push(self.error_text(error));
@@ -387,59 +388,63 @@ impl Simulation {
                     } else {
                         self.error_text(error)
                     };
-                    reported.push(format!("sync \"{}\" failed with {error}", self.book.text(*key)));
+                    reported.push(format!("sync \"{}\" failed with {error}", self.codec.text(*key)));
                 }
-                Told::Did(_, Deed::Records(event)) => events.push(self.event_json(event)),
+                Told::Did(_, Deed::Records(event)) => events.push(self.render_event(event)),
                 _ => {}
             }
         }
-        same("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;
-        same(
+        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;
+        check_eq(
             "events",
-            &counted(events),
+            &merge_duplicates(events),
             &sorted(out.get("events").unwrap_or(&none)),
         )?;
         compare_reported(&reported, &strings(out.get("reported").unwrap_or(&none)))?;
-        self.compare_end(step, end)
+        self.compare_sync_error(step, sync_result)
     }
 
-    fn compare_end(&self, step: &Value, end: Option<SyncError>) -> Result<(), String> {
+    fn compare_sync_error(&self, step: &Value, sync_result: Option<SyncError>) -> Result<(), String> {
         let out = &step["out"];
-        let ours = end.as_ref().map(|error| self.error_text(error));
+        let simulated = sync_result.as_ref().map(|error| self.error_text(error));
         if let Some(any) = out["errorAnyOf"].as_array() {
-            let hit = ours
+            let is_listed = simulated
                 .as_ref()
-                .is_some_and(|ours| any.iter().any(|text| text == ours));
-            return if hit {
+                .is_some_and(|simulated| any.iter().any(|text| text == simulated));
+            return if is_listed {
                 Ok(())
             } else {
-                Err(format!("error {ours:?} is none of {any:?}"))
+                Err(format!("error {simulated:?} is not one of {any:?}"))
             };
         }
         if op(&step["in"]) != "sync" {
             return Ok(());
         }
         if let Some(list) = out["error"]["aggregate"].as_array() {
-            let Some(SyncError::Claim(errors)) = &end else {
-                return Err(format!("error: ours {ours:?}, recorded {list:?}"));
+            let Some(SyncError::Claim(errors)) = &sync_result else {
+                return Err(format!("error: simulated {simulated:?}, recorded {list:?}"));
             };
-            let texts: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
-            return same(
+            let messages: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
+            return check_eq(
                 "error",
-                &counted_texts(texts),
+                &sorted_strings(messages),
                 &sorted(&out["error"]["aggregate"]),
             );
         }
-        same("error", &ours.into(), out.get("error").unwrap_or(&Value::Null))
+        check_eq(
+            "error",
+            &simulated.into(),
+            out.get("error").unwrap_or(&Value::Null),
+        )
     }
 
-    fn event_json(&self, event: &PodEvent) -> Value {
+    fn render_event(&self, event: &PodEvent) -> Value {
         let (kind, reason, message) = match event {
             PodEvent::Created(_) => ("Normal", "SuccessfulCreate", "Created pod: <name>".to_owned()),
             PodEvent::Deleted(name) => (
                 "Normal",
                 "SuccessfulDelete",
-                format!("Deleted pod: {}", self.book.text(*name)),
+                format!("Deleted pod: {}", self.codec.text(*name)),
             ),
             PodEvent::CreateFailed(error) => (
                 "Warning",
@@ -454,106 +459,4 @@ impl Simulation {
         };
         json!({ "type": kind, "reason": reason, "message": message })
     }
-}
-
-/// Texts that the real code writes with addresses or whole objects are compared by how they begin.
-pub(super) fn compare_reported(ours: &[String], recorded: &[String]) -> Result<(), String> {
-    const CUT: [&str; 4] = [
-        "ReplicaSet has no controller",
-        "couldn't get object from tombstone",
-        "tombstone contained object that is not a",
-        "user error!",
-    ];
-    let cut = |texts: &[String]| -> Vec<String> {
-        let mut cut: Vec<String> = texts
-            .iter()
-            .map(|text| match CUT.iter().find(|begin| text.starts_with(**begin)) {
-                Some(&"tombstone contained object that is not a") => {
-                    text.split(" cache.").next().unwrap_or(text).to_owned()
-                }
-                Some(&"user error!") | None => text.chars().take(160).collect(),
-                Some(begin) => (*begin).to_owned(),
-            })
-            .collect();
-        cut.sort();
-        cut
-    };
-    same("reported", &cut(ours).into(), &cut(recorded).into())
-}
-
-/// Equal things counted in `times`, sorted.
-pub(super) fn counted(list: Vec<Value>) -> Value {
-    let mut counts: Map<String, Value> = Map::new();
-    for thing in list {
-        let entry = counts
-            .entry(thing.to_string())
-            .or_insert_with(|| json!({ "thing": thing, "times": 0 }));
-        entry["times"] = (entry["times"].as_u64().unwrap_or(0) + 1).into();
-    }
-    let things = counts.into_iter().map(|(_, entry)| {
-        let mut thing = entry["thing"].clone();
-        if entry["times"] != 1 {
-            thing["times"] = entry["times"].clone();
-        }
-        thing
-    });
-    sorted(&things.collect())
-}
-
-fn counted_texts(mut texts: Vec<String>) -> Value {
-    texts.sort();
-    texts.into()
-}
-
-/// A list sorted by its texts.
-pub(super) fn sorted(list: &Value) -> Value {
-    let mut elements = list.as_array().cloned().unwrap_or_default();
-    elements.sort_by_key(Value::to_string);
-    elements.into()
-}
-
-/// Calls as the recordings show them: creations of pods that are equal are counted, deletions sorted, claims in the
-/// order GETs, then patches by name.
-fn grouped(calls: Vec<Value>) -> Value {
-    let mut shown: Vec<Value> = Vec::new();
-    let mut deletions: Vec<Value> = Vec::new();
-    let flush = |deletions: &mut Vec<Value>, shown: &mut Vec<Value>| {
-        deletions.sort_by_key(|call| call["name"].as_str().unwrap_or_default().to_owned());
-        shown.append(deletions);
-    };
-    let is_claim = |call: &Value| call["verb"] == "patch" || call["verb"] == "get";
-    let claims = calls.iter().take_while(|call| is_claim(call)).count();
-    let mut calls = calls;
-    let rest = calls.split_off(claims);
-    calls.sort_by_key(|call| {
-        let is_patch = call["verb"] == "patch";
-        (is_patch, call["name"].as_str().unwrap_or_default().to_owned())
-    });
-    for mut call in calls.into_iter().chain(rest) {
-        if call["verb"] == "delete" {
-            deletions.push(call);
-            continue;
-        }
-        flush(&mut deletions, &mut shown);
-        if call["verb"] == "create" && call["resource"] == "pods" {
-            let alike = |last: &Value| {
-                ["verb", "resource", "code", "error", "body"]
-                    .iter()
-                    .all(|member| last[member] == call[member])
-            };
-            if let Some(last) = shown.last_mut()
-                && alike(last)
-            {
-                last["times"] = (last["times"].as_u64().unwrap_or(0) + 1).into();
-                if let Some(version) = call.get("lastResourceVersion") {
-                    last["lastResourceVersion"] = version.clone();
-                }
-                continue;
-            }
-            call["times"] = 1.into();
-        }
-        shown.push(call);
-    }
-    flush(&mut deletions, &mut shown);
-    shown.into()
 }

@@ -1,22 +1,22 @@
-//! Slow start (RS-18), by itself and under manageReplicas (RS-15).
+//! Replays recordings of `slowStartBatch` (RS-18), called directly or through `manageReplicas` (RS-15).
 
-use super::memory_api::Fault;
+use super::check_eq;
+use super::faults::Fault;
 use super::replica_set::Simulation;
-use super::same;
 use kubeloupe_core::workloads::SlowStart;
 use serde_json::{Value, json};
 
-/// Follows a recording of slow start. Returns how many calls there were, or the first difference.
+/// Replays a slow start recording. Returns the number of calls, or the first difference.
 pub fn replay_slow_start(recording: &Value) -> Result<usize, String> {
     if recording["fn"] == "slowStart" {
-        alone(recording)
+        replay_direct_call(recording)
     } else {
-        managed(recording)
+        replay_manage_replicas(recording)
     }
 }
 
-fn number(recording: &Value, member: &str) -> u32 {
-    recording[member]
+fn number(recording: &Value, field: &str) -> u32 {
+    recording[field]
         .as_u64()
         .and_then(|number| number.try_into().ok())
         .unwrap_or(0)
@@ -31,7 +31,7 @@ fn fails(fault: &Value, call: u64) -> bool {
     listed || fault["failFrom"].as_u64().is_some_and(|from| call >= from)
 }
 
-fn alone(recording: &Value) -> Result<usize, String> {
+fn replay_direct_call(recording: &Value) -> Result<usize, String> {
     let fault = &recording["fault"];
     let mut batches = SlowStart::new(number(recording, "count"), number(recording, "initial"));
     let (mut sizes, mut calls, mut failed) = (Vec::new(), 0_u64, false);
@@ -46,18 +46,18 @@ fn alone(recording: &Value) -> Result<usize, String> {
         failed |= failures > 0;
         batches.batch_done(failures);
     }
-    let ours = json!({
+    let simulated = json!({
         "batches": sizes, "calls": calls, "failed": failed, "successes": batches.successes(),
     });
     let recorded = json!({
         "batches": recording["batches"], "calls": recording["calls"], "failed": recording["failed"],
         "successes": recording["successes"],
     });
-    same("slow start", &ours, &recorded)?;
+    check_eq("slow start", &simulated, &recorded)?;
     Ok(usize::try_from(calls).unwrap_or(usize::MAX))
 }
 
-fn managed(recording: &Value) -> Result<usize, String> {
+fn replay_manage_replicas(recording: &Value) -> Result<usize, String> {
     let set = json!({
         "metadata": { "name": "web", "namespace": "ns", "uid": "uid-web", "resourceVersion": "10", "generation": 1 },
         "spec": {
@@ -81,22 +81,22 @@ fn managed(recording: &Value) -> Result<usize, String> {
     if !listed.is_empty() {
         faults.push(Fault::listed("create", "pods", error, listed));
     }
-    let described = json!({ "cache": { "replicasets": [set] }, "burst": 500 });
-    let mut simulation = Simulation::new(&described)?;
+    let setup = json!({ "cache": { "replicasets": [set] }, "burst": 500 });
+    let mut simulation = Simulation::new(&setup)?;
     simulation.api.faults = faults;
-    let end = simulation.sync("ns/web");
-    let ours = json!({
+    let sync_error = simulation.sync("ns/web");
+    let simulated = json!({
         "batches": simulation.batches,
         "calls": simulation.api.count("create", "pods"),
-        "failed": end.is_some(),
-        "error": end,
+        "failed": sync_error.is_some(),
+        "error": sync_error,
         "expectations": simulation.counters("ns/web"),
     });
     let recorded = json!({
         "batches": recording["batches"], "calls": recording["calls"], "failed": recording["failed"],
         "error": recording["error"], "expectations": recording["expectations"],
     });
-    same("manageReplicas", &ours, &recorded)?;
+    check_eq("manageReplicas", &simulated, &recorded)?;
     Ok(recording["calls"]
         .as_u64()
         .and_then(|calls| calls.try_into().ok())

@@ -1,6 +1,7 @@
-//! Vectors in the form of a recording's inputs, with what is expected at some instants instead of everything that shows.
+//! Checks the `expect` steps of test vectors, which use the input format of the node lifecycle recordings but assert
+//! only selected outputs at selected times.
 
-use super::compare::same;
+use super::compare::check_eq;
 use super::lifecycle::Replay;
 use super::lifecycle_outputs::stored_nodes;
 use kubeloupe_core::nodes::{Limiter, ZoneState};
@@ -9,48 +10,54 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
 impl Replay<'_> {
-    /// Compares the members that an `expect` has. Calls and Events are those since the last one.
-    pub(super) fn expectations(&mut self, expect: &Value) -> Result<(), String> {
-        let calls = counted(std::mem::take(&mut self.model.calls).iter().map(|call| {
-            let word = |member: &str| call[member].as_str().unwrap_or_default();
-            let subresource = if word("sub").is_empty() { "" } else { "/" };
-            format!("{} {}{subresource}{}", word("verb"), word("res"), word("sub"))
+    /// Compares the fields of an `expect` step. Calls and Events are counted from the previous `expect`.
+    pub(super) fn check_expect_step(&mut self, expect: &Value) -> Result<(), String> {
+        let calls = count_occurrences(std::mem::take(&mut self.model.calls).iter().map(|call| {
+            let string_field = |field: &str| call[field].as_str().unwrap_or_default();
+            let subresource = if string_field("sub").is_empty() { "" } else { "/" };
+            format!(
+                "{} {}{subresource}{}",
+                string_field("verb"),
+                string_field("res"),
+                string_field("sub")
+            )
         }));
-        let events = counted(
+        let events = count_occurrences(
             self.model
                 .fx
                 .take()
                 .into_iter()
                 .filter_map(|effect| match effect {
-                    Effect::EventRecorded(record) => Some(event_word(record.reason).to_owned()),
+                    Effect::EventRecorded(record) => Some(event_reason_name(record.reason).to_owned()),
                     _ => None,
                 }),
         );
-        for (member, expected) in expect.as_object().into_iter().flatten() {
-            let ours = match member.as_str() {
+        for (field, expected) in expect.as_object().into_iter().flatten() {
+            let simulated = match field.as_str() {
                 "in" | "t" => continue,
                 "calls" => {
-                    let wanted = expected.as_object().into_iter().flatten();
-                    let ours = wanted.map(|(call, _)| (call.clone(), json!(calls.get(call).unwrap_or(&0))));
-                    Value::Object(ours.collect())
+                    let expected_calls = expected.as_object().into_iter().flatten();
+                    let simulated =
+                        expected_calls.map(|(call, _)| (call.clone(), json!(calls.get(call).unwrap_or(&0))));
+                    Value::Object(simulated.collect())
                 }
                 "events" => json!(events),
-                "ready" | "taints" | "conditions" => self.of_nodes(member, expected),
-                _ => self.of_zones(member),
+                "ready" | "taints" | "conditions" => self.node_values(field, expected),
+                _ => self.zone_values(field),
             };
-            same(member, &ours, expected)?;
+            check_eq(field, &simulated, expected)?;
         }
         Ok(())
     }
 
-    /// What is asked of the nodes that are named.
-    fn of_nodes(&self, member: &str, named: &Value) -> Value {
+    /// Returns the value of `field` for each node in `named`.
+    fn node_values(&self, field: &str, named: &Value) -> Value {
         let nodes = stored_nodes(&self.model);
-        let mut ours = Map::new();
+        let mut simulated = Map::new();
         for (name, _) in named.as_object().into_iter().flatten() {
             let node = nodes.get(name).cloned().unwrap_or_default();
             let conditions = node["cond"].as_array().cloned().unwrap_or_default();
-            let value = match member {
+            let value = match field {
                 "conditions" => node["cond"].clone(),
                 "ready" => {
                     let ready = conditions.iter().find(|condition| condition[0] == "Ready");
@@ -63,18 +70,18 @@ impl Replay<'_> {
                     .map(|taint| taint[0].clone())
                     .collect(),
             };
-            ours.insert(name.clone(), value);
+            simulated.insert(name.clone(), value);
         }
-        Value::Object(ours)
+        Value::Object(simulated)
     }
 
-    /// What is asked of all zones, by their keys without the NUL.
-    fn of_zones(&self, member: &str) -> Value {
+    /// Returns the value of `field` for each zone, keyed by the zone key without its NUL character.
+    fn zone_values(&self, field: &str) -> Value {
         let names = &self.model.cluster.names;
-        let mut ours = Map::new();
+        let mut simulated = Map::new();
         for zone in self.controller.zones() {
             let queue = zone.queue.as_ref();
-            let value = match member {
+            let value = match field {
                 "zones" => zone
                     .state
                     .map_or(Value::Null, |state| json!(ZoneState::text(state))),
@@ -92,23 +99,23 @@ impl Replay<'_> {
                         .map(|entry| json!(names.text(entry.value)))
                         .collect()
                 }),
-                other => json!(format!("{other} is nothing to expect")),
+                other => json!(format!("unknown expect field {other}")),
             };
-            ours.insert(zone.key.text(names).replace('\0', ""), value);
+            simulated.insert(zone.key.text(names).replace('\0', ""), value);
         }
-        Value::Object(ours)
+        Value::Object(simulated)
     }
 }
 
-fn counted(words: impl Iterator<Item = String>) -> BTreeMap<String, u64> {
+fn count_occurrences(keys: impl Iterator<Item = String>) -> BTreeMap<String, u64> {
     let mut counts = BTreeMap::new();
-    for word in words {
-        *counts.entry(word).or_default() += 1;
+    for string_field in keys {
+        *counts.entry(string_field).or_default() += 1;
     }
     counts
 }
 
-fn event_word(reason: EventReason) -> &'static str {
+fn event_reason_name(reason: EventReason) -> &'static str {
     match reason {
         EventReason::RegisteredNode => "RegisteredNode",
         EventReason::RemovingNode => "RemovingNode",

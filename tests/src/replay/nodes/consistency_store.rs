@@ -1,11 +1,11 @@
-//! Follows a recording of the consistency store (CB-3, CB-4).
+//! Replays recordings of the consistency store (CB-3, CB-4).
 
-use super::compare::{same, text};
+use super::compare::{check_eq, text};
 use kubeloupe_core::nodes::{ConsistencyStore, Owner};
 use kubeloupe_core::object::{Name, Names};
 use serde_json::{Map, Value, json};
 
-/// Follows `recording` and compares everything that it shows. Returns the number of steps, or the first difference.
+/// Replays a consistency store recording. Returns the number of steps, or the first difference.
 pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
     let mut names = Names::default();
     let mut store = ConsistencyStore::default();
@@ -15,15 +15,15 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
     }
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     for (number, step) in steps.iter().enumerate() {
-        let mut name = |member: &str| names.intern(step[member].as_str().unwrap_or_default());
+        let mut name = |field: &str| names.intern(step[field].as_str().unwrap_or_default());
         let (uid, resource) = (name("uid"), name("resource"));
-        let (namespace, own) = step["owner"]
+        let (namespace, owner_name) = step["owner"]
             .as_str()
             .and_then(|owner| owner.split_once('/'))
             .unwrap_or_default();
         let owner = Owner {
             namespace: names.intern(namespace),
-            name: names.intern(own),
+            name: names.intern(owner_name),
         };
         let version = step["rv"].as_str().unwrap_or_default();
         let mut ready = Value::Null;
@@ -31,35 +31,35 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
             "wroteAt" => store.wrote_at(owner, uid, resource, version),
             "clear" => store.clear(owner, uid),
             "ensureReady" => {
-                let seen = |resource: Name| {
+                let synced_version = |resource: Name| {
                     let found = last_sync.iter().find(|(known, _)| *known == resource);
                     found.map(|(_, version)| version.clone())
                 };
-                ready = json!(store.ensure_ready(owner, seen));
+                ready = json!(store.ensure_ready(owner, synced_version));
             }
             "lastSync" => {
-                for (known, seen) in &mut last_sync {
+                for (known, synced_version) in &mut last_sync {
                     if resource == Name::EMPTY || *known == resource {
-                        *seen = version.to_owned();
+                        *synced_version = version.to_owned();
                     }
                 }
             }
             other => return Err(format!("unknown operation {other}")),
         }
-        let differs = |difference: String| format!("step {number}, {}: {difference}", step["op"]);
-        same("ready", &ready, &step["ready"]).map_err(differs)?;
-        let shown = |owner: Owner| format!("{}/{}", names.text(owner.namespace), names.text(owner.name));
+        let with_context = |difference: String| format!("step {number}, {}: {difference}", step["op"]);
+        check_eq("ready", &ready, &step["ready"]).map_err(with_context)?;
+        let rendered = |owner: Owner| format!("{}/{}", names.text(owner.namespace), names.text(owner.name));
         let mut records = Map::new();
         for (owner, _, resource, version) in store.records() {
-            let versions = records.entry(shown(owner)).or_insert_with(|| json!({}));
+            let versions = records.entry(rendered(owner)).or_insert_with(|| json!({}));
             versions[names.text(resource)] = json!(version);
         }
         let uids: Map<String, Value> = store
             .owners()
-            .map(|(owner, uid)| (shown(owner), json!(names.text(uid))))
+            .map(|(owner, uid)| (rendered(owner), json!(names.text(uid))))
             .collect();
-        same("records", &Value::Object(records), &step["records"]).map_err(differs)?;
-        same("uids", &Value::Object(uids), &step["uids"]).map_err(differs)?;
+        check_eq("records", &Value::Object(records), &step["records"]).map_err(with_context)?;
+        check_eq("uids", &Value::Object(uids), &step["uids"]).map_err(with_context)?;
     }
     Ok(steps.len())
 }

@@ -1,7 +1,9 @@
-//! Follows a recording of the whole controller manager running freely: after each of a client's steps, the same objects
-//! must be left, and where two real runs agreed, the same writes made.
+//! Replays recordings of a freely running kube-controller-manager.
+//!
+//! After each step of client requests, the same objects must remain. The controllers' writes are compared too if two
+//! real runs agreed on them.
 
-use super::{Symbols, minor_of, recorded_object};
+use super::{SymbolTable, minor_of, recorded_object};
 use crate::oracle_cluster;
 use kubeloupe_core::apiserver::{PatchForm, Verb};
 use kubeloupe_core::object::{Duration, Name, Time};
@@ -9,36 +11,37 @@ use kubeloupe_core::sim::{Action, Call, Config, Effect, Effects, Fault, Random, 
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// For how long the recorder waited for a further write.
-const QUIET: Duration = Duration::from_millis(1200);
-/// How many orders of events are tried beside the serial one: some recordings need two attempts interleaved.
-const OTHER_ORDERS: u64 = 400;
+/// How long the recorder waited for another write before it ended a step.
+const QUIET_PERIOD: Duration = Duration::from_millis(1200);
+/// How many random orders are tried after the serial one. Some recordings match only if two attempts interleave.
+const MAX_RANDOM_ORDERS: u64 = 400;
 const MAX_STEPS: u32 = 100_000;
-/// The namespaces that exist from the start.
+/// The namespaces that exist at the start of every recording.
 const NAMESPACES: [&str; 2] = ["a", "b"];
 
-/// In which order things happen that may happen in any.
+/// The order in which concurrent actions run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Order {
-    /// Each kind of work is done to its end before the next: deliveries, graph changes, orphaning, deletions.
+    /// Finishes each kind of work before the next: event deliveries, graph changes, orphaning, deletions.
     Serial,
-    /// Drawn from a generator with this seed; the clock only moves when nothing else can be done.
-    Drawn(u64),
+    /// Picks actions at random with this seed. The clock advances only when no other action is enabled.
+    Random(u64),
 }
 
-/// Follows `recording` under the first order that leads to what is recorded, the serial one first. Returns how many
-/// objects and writes were compared, or the first difference under the serial order.
+/// Replays `recording` in the serial order and then in random orders, until one matches.
+///
+/// Returns the number of objects and writes compared, or the first difference in the serial order.
 pub fn replay_real(recording: &Value) -> Result<usize, String> {
     let serial = replay_real_in(recording, Order::Serial);
     if serial.is_ok() {
         return serial;
     }
-    (1..=OTHER_ORDERS)
-        .find_map(|seed| replay_real_in(recording, Order::Drawn(seed)).ok())
+    (1..=MAX_RANDOM_ORDERS)
+        .find_map(|seed| replay_real_in(recording, Order::Random(seed)).ok())
         .map_or(serial, Ok)
 }
 
-/// Follows `recording` under one order.
+/// Replays `recording` in one order.
 pub fn replay_real_in(recording: &Value, order: Order) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay::new(recording, order)?;
@@ -52,7 +55,7 @@ pub fn replay_real_in(recording: &Value, order: Order) -> Result<usize, String> 
 
 struct Replay {
     world: World,
-    symbols: Symbols,
+    symbols: SymbolTable,
     random: Option<Random>,
     compare_writes: bool,
     compared: usize,
@@ -71,11 +74,11 @@ impl Replay {
         };
         let random = match order {
             Order::Serial => None,
-            Order::Drawn(seed) => Some(Random::new(seed)),
+            Order::Random(seed) => Some(Random::new(seed)),
         };
         let mut replay = Replay {
             world: World::new(config, oracle_cluster(minor), 1),
-            symbols: Symbols::default(),
+            symbols: SymbolTable::default(),
             random,
             compare_writes: recording["writesAgreeInTwoRuns"] == true,
             compared: 0,
@@ -88,18 +91,21 @@ impl Replay {
         Ok(replay)
     }
 
-    /// Makes one step; `rest` are the steps from this one on.
+    /// Replays one step. `rest` starts with this step and includes all later ones.
     fn step(&mut self, step: &Value, rest: &[Value]) -> Result<(), String> {
         let requests = step["requests"].as_array().map_or(&[][..], Vec::as_slice);
         for (number, request) in requests.iter().enumerate() {
-            let answer = self.request(request)?;
-            if let Some(uid) = answer.created
+            let result = self.request(request)?;
+            if let Some(uid) = result.created
                 && let Some(symbol) = symbol_of_created(request, number, rest)
             {
-                self.symbols.meet_uid(&symbol, &uid)?;
+                self.symbols.bind_uid(&symbol, &uid)?;
             }
-            if request["code"] != answer.code {
-                return Err(format!("request {number} {request}: answered {}", answer.code));
+            if request["code"] != result.code {
+                return Err(format!(
+                    "request {number} {request}: got status code {}",
+                    result.code
+                ));
             }
         }
         let writes = self.run_until_quiet()?;
@@ -110,10 +116,10 @@ impl Replay {
         Ok(())
     }
 
-    fn request(&mut self, recorded: &Value) -> Result<Answer, String> {
-        let concrete = self.symbols.request(recorded);
+    fn request(&mut self, recorded: &Value) -> Result<RequestResult, String> {
+        let resolved = self.symbols.request(recorded);
         let request =
-            wire::read_request(self.world.cluster_mut(), &concrete).map_err(|error| error.to_string())?;
+            wire::read_request(self.world.cluster_mut(), &resolved).map_err(|error| error.to_string())?;
         let calls = self.apply(&Action::Client(Box::new(request)))?;
         let [call] = calls.as_slice() else {
             return Err(format!("{} calls for one request", calls.len()));
@@ -122,13 +128,13 @@ impl Replay {
             (Verb::Create(_), Some(object)) => Some(self.text(object.meta.uid)),
             _ => None,
         };
-        Ok(Answer {
+        Ok(RequestResult {
             code: call.response.code,
             created,
         })
     }
 
-    /// Applies one action and returns the calls that were made.
+    /// Applies one action and returns its API calls.
     fn apply(&mut self, action: &Action) -> Result<Vec<Call>, String> {
         let mut fx = Effects::default();
         self.world
@@ -141,21 +147,21 @@ impl Replay {
         Ok(calls.collect())
     }
 
-    /// Lets the controllers work until nothing was written for as long as the recorder waited. Returns their writes.
+    /// Runs the controllers until there has been no write for [`QUIET_PERIOD`]. Returns their writes.
     fn run_until_quiet(&mut self) -> Result<Vec<Value>, String> {
         let since = self.world.now();
         let mut writes = Vec::new();
         for _ in 0..MAX_STEPS {
-            let quiet = self.world.last_write().max(since) + QUIET;
+            let quiet = self.world.last_write().max(since) + QUIET_PERIOD;
             let next = self
-                .next()
+                .next_action()
                 .filter(|action| *action != Action::Advance || self.due_by(quiet));
             let Some(action) = next else {
                 self.apply(&Action::Fault(Fault::Sleep(quiet)))?;
                 return Ok(writes);
             };
             let calls = self.apply(&action)?;
-            writes.extend(calls.iter().filter_map(|call| self.write(call)));
+            writes.extend(calls.iter().filter_map(|call| self.render_write(call)));
         }
         Err(format!("not quiet after {MAX_STEPS} steps"))
     }
@@ -164,7 +170,7 @@ impl Replay {
         self.world.next_due().is_some_and(|due| due <= time)
     }
 
-    fn next(&mut self) -> Option<Action> {
+    fn next_action(&mut self) -> Option<Action> {
         let Some(random) = &mut self.random else {
             return self.world.next(Schedule::Fair);
         };
@@ -175,15 +181,15 @@ impl Replay {
         (!enabled.is_empty()).then(|| enabled.swap_remove(random.below(enabled.len())))
     }
 
-    /// A writing call as recordings show it, or `None` for one that only reads.
-    fn write(&self, call: &Call) -> Option<Value> {
+    /// Renders a write call, or returns `None` for a read.
+    fn render_write(&self, call: &Call) -> Option<Value> {
         let cluster = self.world.cluster();
         let verb = &call.request.verb;
         if matches!(verb, Verb::Get | Verb::List) {
             return None;
         }
         let target = &call.request.target;
-        let mut shown = json!({ "verb": wire::verb(verb), "code": call.response.code });
+        let mut rendered = json!({ "verb": wire::verb(verb), "code": call.response.code });
         let resource = cluster.kinds.get(target.kind).resource;
         for (key, name) in [
             ("resource", resource),
@@ -191,15 +197,15 @@ impl Replay {
             ("name", target.name),
         ] {
             if name != Name::EMPTY {
-                shown[key] = self.text(name).into();
+                rendered[key] = self.text(name).into();
             }
         }
-        let refused = matches!(verb, Verb::Patch(patch) if patch.form == PatchForm::Strategic)
+        let unsupported_patch_type = matches!(verb, Verb::Patch(patch) if patch.form == PatchForm::Strategic)
             && call.response.code == 415;
-        if !refused && let Some(body) = wire::body(&cluster.names, verb) {
-            shown["body"] = body;
+        if !unsupported_patch_type && let Some(body) = wire::body(&cluster.names, verb) {
+            rendered["body"] = body;
         }
-        Some(shown)
+        Some(rendered)
     }
 
     fn compare_objects(&mut self, recorded: &Value) -> Result<(), String> {
@@ -219,13 +225,13 @@ impl Replay {
     fn compare_writes(&mut self, recorded: &Value, simulated: &[Value]) -> Result<(), String> {
         let recorded = recorded.as_array().map_or(&[][..], Vec::as_slice);
         self.compared += recorded.len();
-        let listed = |writes: Vec<Value>| {
+        let sorted_lines = |writes: Vec<Value>| {
             let mut lines: Vec<String> = writes.iter().map(Value::to_string).collect();
             lines.sort();
             lines
         };
-        let simulated = listed(simulated.iter().map(|write| self.symbolic(write)).collect());
-        let recorded = listed(recorded.iter().map(|write| self.symbolic(write)).collect());
+        let simulated = sorted_lines(simulated.iter().map(|write| self.normalize(write)).collect());
+        let recorded = sorted_lines(recorded.iter().map(|write| self.normalize(write)).collect());
         if recorded == simulated {
             return Ok(());
         }
@@ -234,23 +240,23 @@ impl Replay {
         ))
     }
 
-    /// A write with the recording's symbols for uids, and nothing about versions but that there is one.
-    fn symbolic(&self, write: &Value) -> Value {
+    /// Replaces the UIDs in a write with the recording's symbols, and each `resourceVersion` with `true`.
+    fn normalize(&self, write: &Value) -> Value {
         match write {
-            Value::Array(items) => items.iter().map(|item| self.symbolic(item)).collect(),
-            Value::Object(members) => {
-                let member = |(key, value): (&String, &Value)| {
+            Value::Array(items) => items.iter().map(|item| self.normalize(item)).collect(),
+            Value::Object(fields) => {
+                let field = |(key, value): (&String, &Value)| {
                     let value = match (key.as_str(), value) {
                         ("resourceVersion", _) => Value::Bool(true),
                         ("uid", Value::String(uid)) => self
                             .symbols
                             .symbol_of_uid(uid)
                             .map_or_else(|| value.clone(), Value::from),
-                        _ => self.symbolic(value),
+                        _ => self.normalize(value),
                     };
                     (key.clone(), value)
                 };
-                Value::Object(members.iter().map(member).collect())
+                Value::Object(fields.iter().map(field).collect())
             }
             _ => write.clone(),
         }
@@ -261,13 +267,13 @@ impl Replay {
     }
 }
 
-struct Answer {
+struct RequestResult {
     code: u16,
-    /// uid of the object created.
+    /// The UID of the created object.
     created: Option<String>,
 }
 
-/// Objects by kind, namespace and name, without their versions.
+/// Sorts objects by kind, namespace and name, and removes their `resourceVersion`.
 fn sorted(mut objects: Vec<Value>) -> Value {
     for object in &mut objects {
         if let Some(metadata) = object["metadata"].as_object_mut() {
@@ -284,55 +290,58 @@ fn sorted(mut objects: Vec<Value>) -> Value {
     objects.into()
 }
 
-/// The symbol of the object that `request`, number `number` of the first step, created: requests show no answer, so it
-/// is looked for among the objects left, then among the writes about it, then in references to it.
+/// Finds the UID symbol of the object created by `request`, which is at index `number` in the first of `steps`.
+///
+/// Responses are not recorded, so this searches the remaining objects, then the writes to the object, then the owner
+/// references to it.
 fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<String> {
     let metadata = &request["body"]["metadata"];
     let (name, namespace) = (&metadata["name"], &metadata["namespace"]);
-    let list = |step: &Value, member: &str| step[member].as_array().cloned().unwrap_or_default();
+    let list = |step: &Value, field: &str| step[field].as_array().cloned().unwrap_or_default();
     let step = steps.first()?;
     let later = list(step, "requests").split_off(number + 1);
-    let made_again = later.iter().any(|other| {
+    let recreated = later.iter().any(|other| {
         other["verb"] == "create"
             && other["kind"] == request["kind"]
             && other["body"]["metadata"]["name"] == *name
             && other["body"]["metadata"]["namespace"] == *namespace
     });
-    let left = list(step, "objects").into_iter().find_map(|object| {
+    let remaining_uid = list(step, "objects").into_iter().find_map(|object| {
         let metadata = &object["metadata"];
-        let same = object["kind"] == request["kind"]
+        let is_same_object = object["kind"] == request["kind"]
             && metadata["name"] == *name
             && metadata["namespace"] == *namespace;
-        same.then(|| metadata["uid"].clone())
+        is_same_object.then(|| metadata["uid"].clone())
     });
-    if !made_again && left.is_some() {
-        return left?.as_str().map(str::to_owned);
+    if !recreated && remaining_uid.is_some() {
+        return remaining_uid?.as_str().map(str::to_owned);
     }
     let resource = format!("{}s", request["kind"].as_str()?.to_lowercase());
-    let written = list(step, "writes").into_iter().find_map(|write| {
-        let same =
+    let from_writes = list(step, "writes").into_iter().find_map(|write| {
+        let is_same_object =
             write["resource"] == resource && write["name"] == *name && write["namespace"] == *namespace;
         let body = &write["body"];
         let uid = [&body["preconditions"]["uid"], &body["metadata"]["uid"]]
             .into_iter()
             .find(|uid| uid.is_string());
-        uid.filter(|uid| same && Some(*uid) != left.as_ref()).cloned()
+        uid.filter(|uid| is_same_object && Some(*uid) != remaining_uid.as_ref())
+            .cloned()
     });
-    let referred = || {
+    let from_references = || {
         let others = steps[1..].iter().flat_map(|step| list(step, "requests"));
         later.iter().cloned().chain(others).find_map(|other| {
             let references = other["body"]["metadata"]["ownerReferences"].as_array().cloned()?;
-            let to_it = |reference: &Value| {
+            let refers_to_created = |reference: &Value| {
                 reference["kind"] == request["kind"]
                     && reference["name"] == *name
                     && reference["apiVersion"] == request["body"]["apiVersion"]
-                    && Some(&reference["uid"]) != left.as_ref()
+                    && Some(&reference["uid"]) != remaining_uid.as_ref()
             };
             references
                 .iter()
-                .find(|reference| to_it(reference))
+                .find(|reference| refers_to_created(reference))
                 .map(|reference| reference["uid"].clone())
         })
     };
-    written.or_else(referred)?.as_str().map(str::to_owned)
+    from_writes.or_else(from_references)?.as_str().map(str::to_owned)
 }

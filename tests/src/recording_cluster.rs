@@ -1,10 +1,10 @@
-//! The cluster in which the recordings were made, as far as the API server and the REST mapper know it.
+//! The resource kinds of the cluster in which the recordings were made.
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DefaultPolicy, Kind, KnownFrom, Names, Scope, ServedVersion, builtin_kinds};
 use std::sync::Arc;
 
-/// The built-in kinds that the recorded collector watched.
+/// The group and kind of each built-in resource that the recorded garbage collector monitored.
 const MONITORED: [(&str, &str); 7] = [
     ("", "ConfigMap"),
     ("", "Secret"),
@@ -15,14 +15,16 @@ const MONITORED: [(&str, &str); 7] = [
     ("rbac.authorization.k8s.io", "ClusterRole"),
 ];
 
-/// The custom kinds, both of them watched.
+/// The kind, resource and scope of each custom resource. Both are monitored.
 const CUSTOM: [(&str, &str, Scope); 2] = [
     ("Widget", "widgets", Scope::Namespaced),
     ("ClusterWidget", "clusterwidgets", Scope::Cluster),
 ];
 
-/// The kinds in the garbage collector recordings: nine monitored ones, and every other built-in kind of `1.minor` mapped without being
-/// monitored. `nope.example.com/v1 Ghost` and `extensions/v1beta1` are unknown.
+/// Returns the cluster of the garbage collector recordings for Kubernetes `1.minor`.
+///
+/// Nine kinds are monitored. The REST mapper knows all other built-in kinds, but they have no monitor.
+/// `nope.example.com/v1 Ghost` and `extensions/v1beta1` are unknown.
 pub fn oracle_cluster(minor: u32) -> Cluster {
     let mut names = Names::default();
     let mut kinds = builtin_kinds(&mut names, minor);

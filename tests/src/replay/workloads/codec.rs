@@ -1,3 +1,5 @@
+//! Converts between the JSON objects of the workload recordings and the simulation's objects.
+
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::Form;
 use kubeloupe_core::object::{
@@ -11,31 +13,31 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The start of every recording.
+/// The time at which every recording starts.
 pub(super) const EPOCH: Epoch = Epoch { unix_s: 946_684_800 };
 
-/// Versions that no server gives out stand for texts that are no plain numbers.
-const ODD_VERSION: u64 = 1 << 63;
+/// The first of the resource versions that represent non-numeric strings. No API server reaches it.
+const FIRST_NON_NUMERIC_VERSION: u64 = 1 << 63;
 
-/// The cluster of one recording, and what of its objects the simulation does not keep.
-pub(super) struct Book {
+/// Converts the objects of one recording. It owns the cluster, and the data that simulated objects do not retain.
+pub(super) struct Codec {
     pub(super) cluster: Cluster,
     pub(super) pods: KindId,
     pub(super) replica_sets: KindId,
     pub(super) deployments: KindId,
-    /// Templates by the digest that stands for them.
+    /// The recorded pod templates, keyed by content digest.
     templates: BTreeMap<u128, Value>,
-    odd_versions: Vec<String>,
+    non_numeric_versions: Vec<String>,
 }
 
-impl Book {
-    pub(super) fn new(recording: &Value) -> Book {
+impl Codec {
+    pub(super) fn new(recording: &Value) -> Codec {
         let mut cluster = Cluster {
             minor: 37,
             ..Cluster::default()
         };
         let names = Arc::make_mut(&mut cluster.names);
-        // Where an order is free the recordings take that of the names, and the simulation that of interning.
+        // The recordings break ties by name and the simulation by interning order, so intern the names in sorted order.
         let mut sorted = BTreeSet::new();
         collect_names(recording, &mut sorted);
         for name in sorted {
@@ -49,20 +51,20 @@ impl Book {
                 .and_then(|(group, kind)| cluster.kinds.of_group(group, kind));
             found.expect("a built-in kind")
         };
-        Book {
+        Codec {
             pods: find("", "Pod"),
             replica_sets: find("apps", "ReplicaSet"),
             deployments: find("apps", "Deployment"),
             cluster,
             templates: BTreeMap::new(),
-            odd_versions: Vec::new(),
+            non_numeric_versions: Vec::new(),
         }
     }
 
     pub(super) fn kind(&self, resource: &str) -> KindId {
         let ids = self.cluster.kinds.ids();
-        let of = |id: &KindId| self.text(self.cluster.kinds.get(*id).resource) == resource;
-        ids.into_iter().find(of).expect("a built-in resource")
+        let has_resource = |id: &KindId| self.text(self.cluster.kinds.get(*id).resource) == resource;
+        ids.into_iter().find(has_resource).expect("a built-in resource")
     }
 
     pub(super) fn intern(&mut self, text: &str) -> Name {
@@ -73,21 +75,21 @@ impl Book {
         self.cluster.names.text(name)
     }
 
-    /// A recorded object with its facts.
+    /// Parses a recorded object.
     pub(super) fn object(&mut self, kind: KindId, recorded: &Value) -> Result<Arc<Object>, String> {
         let meta = self.meta(&recorded["metadata"])?;
         if let Some(template) = recorded["spec"].get("template") {
-            let mut template_alone = template.clone();
-            if let Some(labels) = template_alone["metadata"]["labels"].as_object_mut() {
+            let mut without_hash_label = template.clone();
+            if let Some(labels) = without_hash_label["metadata"]["labels"].as_object_mut() {
                 labels.remove("pod-template-hash");
             }
-            let content = hashed(&template_alone).content;
+            let content = hash_recorded_template(&without_hash_label).content;
             self.templates.entry(content).or_insert_with(|| template.clone());
         }
         let mut reader = WorkloadReader {
             names: Arc::make_mut(&mut self.cluster.names),
             epoch: EPOCH,
-            template: |template: &Value| Some(hashed(template)),
+            template: |template: &Value| Some(hash_recorded_template(template)),
             keep_annotation: |_| true,
         };
         let facts = if kind == self.pods {
@@ -107,8 +109,8 @@ impl Book {
         let time = |text: &Value| match text.as_str() {
             None => Ok(None),
             Some(text) => match Epoch::parse(text) {
-                Some(moment) => Ok(Some(Time::from_secs(moment.unix_s - EPOCH.unix_s))),
-                None => Err(format!("no time: {text}")),
+                Some(parsed) => Ok(Some(Time::from_secs(parsed.unix_s - EPOCH.unix_s))),
+                None => Err(format!("invalid timestamp: {text}")),
             },
         };
         let (creation_timestamp, deletion_timestamp) = (
@@ -128,11 +130,11 @@ impl Book {
             .iter()
             .map(|name| self.intern(name))
             .collect();
-        let member = |name: &str| meta[name].as_str().unwrap_or_default().to_owned();
+        let field = |name: &str| meta[name].as_str().unwrap_or_default().to_owned();
         Ok(ObjectMeta {
-            name: self.intern(&member("name")),
-            namespace: self.intern(&member("namespace")),
-            uid: self.intern(&member("uid")),
+            name: self.intern(&field("name")),
+            namespace: self.intern(&field("namespace")),
+            uid: self.intern(&field("uid")),
             resource_version: self.version(&meta["resourceVersion"]),
             generation: meta["generation"].as_i64().unwrap_or(0),
             creation_timestamp,
@@ -145,8 +147,8 @@ impl Book {
     }
 
     fn reference(&mut self, reference: &Value) -> OwnerReference {
-        let mut name = |member: &str| {
-            let text = reference[member].as_str().unwrap_or_default();
+        let mut name = |field: &str| {
+            let text = reference[field].as_str().unwrap_or_default();
             Arc::make_mut(&mut self.cluster.names).intern(text)
         };
         OwnerReference {
@@ -159,48 +161,50 @@ impl Book {
         }
     }
 
-    /// A version: a plain number, however long, or a mark for any other text.
+    /// Parses a resourceVersion. Numbers too large for `u64` share one value, and each other string gets its own.
     pub(super) fn version(&mut self, recorded: &Value) -> u64 {
         let text = recorded.as_str().unwrap_or_default();
         if text.is_empty() {
             return 0;
         }
-        let plain = text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0');
-        if plain {
-            return text.parse().unwrap_or(ODD_VERSION - 1);
+        let is_numeric = text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0');
+        if is_numeric {
+            return text.parse().unwrap_or(FIRST_NON_NUMERIC_VERSION - 1);
         }
-        let known = self.odd_versions.iter().position(|odd| odd == text);
+        let known = self.non_numeric_versions.iter().position(|other| other == text);
         let index = known.unwrap_or_else(|| {
-            self.odd_versions.push(text.to_owned());
-            self.odd_versions.len() - 1
+            self.non_numeric_versions.push(text.to_owned());
+            self.non_numeric_versions.len() - 1
         });
-        ODD_VERSION + index as u64
+        FIRST_NON_NUMERIC_VERSION + index as u64
     }
 
-    /// The text of a version.
-    pub(super) fn version_text(&self, version: u64) -> String {
-        match version.checked_sub(ODD_VERSION) {
-            Some(index) => self.odd_versions[usize::try_from(index).expect("small")].clone(),
+    /// Formats a value returned by [`Self::version`].
+    pub(super) fn format_version(&self, version: u64) -> String {
+        match version.checked_sub(FIRST_NON_NUMERIC_VERSION) {
+            Some(index) => {
+                self.non_numeric_versions[usize::try_from(index).expect("the index fits in a usize")].clone()
+            }
             None => version.to_string(),
         }
     }
 
-    /// A template as the API shows it.
+    /// Renders a pod template as the API returns it.
     pub(super) fn template(&self, template: &PodTemplate) -> Value {
-        let mut shown = self
+        let mut rendered = self
             .templates
             .get(&template.content)
             .cloned()
             .unwrap_or_else(|| json!({}));
         if !template.labels.is_empty() {
-            shown["metadata"]["labels"] = self.pairs(&template.labels);
-        } else if let Some(meta) = shown.get_mut("metadata").and_then(Value::as_object_mut) {
+            rendered["metadata"]["labels"] = self.string_map(&template.labels);
+        } else if let Some(meta) = rendered.get_mut("metadata").and_then(Value::as_object_mut) {
             meta.remove("labels");
         }
-        shown
+        rendered
     }
 
-    pub(super) fn pairs(&self, pairs: &[(Name, Name)]) -> Value {
+    pub(super) fn string_map(&self, pairs: &[(Name, Name)]) -> Value {
         let pairs = pairs
             .iter()
             .map(|&(key, value)| (self.text(key).to_owned(), Value::from(self.text(value))));
@@ -210,19 +214,19 @@ impl Book {
 
 fn collect_names<'r>(value: &'r Value, into: &mut BTreeSet<&'r str>) {
     match value {
-        Value::Object(members) => {
-            if let Some(name) = members.get("name").and_then(Value::as_str) {
+        Value::Object(fields) => {
+            if let Some(name) = fields.get("name").and_then(Value::as_str) {
                 into.insert(name);
             }
-            members.values().for_each(|member| collect_names(member, into));
+            fields.values().for_each(|field| collect_names(field, into));
         }
         Value::Array(elements) => elements.iter().for_each(|element| collect_names(element, into)),
         _ => {}
     }
 }
 
-/// What is kept of a recorded template. Some were made up, and no API server would read them: their texts stand for them.
-fn hashed(template: &Value) -> Hashed {
+/// Hashes a recorded template. Some are synthetic and cannot be decoded, so their JSON text is digested instead.
+fn hash_recorded_template(template: &Value) -> Hashed {
     hash_template(template, 37, Some(Form::Stored)).unwrap_or_else(|| {
         let text = template.to_string();
         let content = text.bytes().fold(0_u128, |sum, byte| {

@@ -1,12 +1,12 @@
-//! The one order that the server itself leaves to chance: that of a namespace's finalizers after its DELETE.
+//! Handles the API server's only nondeterministic order: that of a namespace's finalizers after it is deleted.
 
 use kubeloupe_core::apiserver::{ApiServer, Body, Cluster, Response, WatchEvent};
 use kubeloupe_core::object::{List, Name, Object};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Takes the recorded order over into the answer, the events, and what is stored.
-pub fn take_over_order(
+/// Reorders the finalizers in the response, the watch events and the stored object to match the recording.
+pub fn apply_recorded_finalizer_order(
     cluster: &Cluster,
     api: &mut ApiServer,
     recorded: &Value,
@@ -15,29 +15,29 @@ pub fn take_over_order(
 ) {
     let recorded_events = recorded["watch"].as_array().map_or(&[][..], Vec::as_slice);
     for (recorded, event) in recorded_events.iter().zip(events.iter_mut()) {
-        if let Some(ordered) = ordered(cluster, &recorded["metadata"], &event.object) {
+        if let Some(reordered) = reordered(cluster, &recorded["metadata"], &event.object) {
             if api
-                .get(&ordered.key())
+                .get(&reordered.key())
                 .is_some_and(|stored| *stored == event.object)
             {
-                api.insert(ordered.clone());
+                api.insert(reordered.clone());
             }
-            event.object = ordered;
+            event.object = reordered;
         }
     }
-    // The result is left out where it is the only event's.
+    // Recordings omit `result` if it equals the metadata of the only event.
     let result = recorded
         .get("result")
         .or(recorded_events.last().map(|event| &event["metadata"]));
     if let (Some(result), Body::Object(object)) = (result, &mut response.body)
-        && let Some(ordered) = ordered(cluster, result, object)
+        && let Some(reordered) = reordered(cluster, result, object)
     {
-        *object = ordered;
+        *object = reordered;
     }
 }
 
-/// The object with the recorded order, if it has the recorded finalizers in another one.
-fn ordered(cluster: &Cluster, metadata: &Value, object: &Object) -> Option<Arc<Object>> {
+/// Returns a copy of `object` with the recorded finalizer order, or `None` unless the finalizers differ only in order.
+fn reordered(cluster: &Cluster, metadata: &Value, object: &Object) -> Option<Arc<Object>> {
     let recorded = metadata["finalizers"].as_array()?.iter();
     let recorded: Vec<Name> = recorded
         .map(|finalizer| cluster.names.find(finalizer.as_str()?))
@@ -47,8 +47,8 @@ fn ordered(cluster: &Cluster, metadata: &Value, object: &Object) -> Option<Arc<O
         list.sort();
         list
     };
-    let same = sorted(&recorded) == sorted(&object.meta.finalizers);
-    (same && recorded[..] != object.meta.finalizers[..]).then(|| {
+    let same_finalizers = sorted(&recorded) == sorted(&object.meta.finalizers);
+    (same_finalizers && recorded[..] != object.meta.finalizers[..]).then(|| {
         let mut object = object.clone();
         object.meta.finalizers = List::from(recorded);
         Arc::new(object)

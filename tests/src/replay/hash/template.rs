@@ -1,8 +1,10 @@
-use super::{count_of, minor_of, same, template_of, value_of};
+//! Replays recordings of `ComputeHash`, each for one pod template in one Kubernetes version.
+
+use super::{as_i32, check_eq, minor_of, template_of, value_of};
 use kubeloupe_core::hash::{Form, HashError, Prepared, form_of, prepare};
 use serde_json::Value;
 
-/// One template in one version: what is stored of it, its dump, and its hashes. Returns how many things were compared.
+/// Compares a template's stored form, dump and hashes. Returns the number of comparisons, or the first difference.
 pub fn replay_template(recording: &Value) -> Result<usize, String> {
     let minor = minor_of(recording)?;
     let mut compared = 0;
@@ -10,42 +12,42 @@ pub fn replay_template(recording: &Value) -> Result<usize, String> {
         let template = template_of(raw).map_err(|error| format!("{error:?}"))?;
         let prepared = prepare(&template, Form::Manifest, minor);
         if recording["decodes"] == false {
-            return refused(prepared, recording);
+            return compare_decode_error(prepared, recording);
         }
-        let prepared = prepared.map_err(|error| format!("refused: {error:?}"))?;
+        let prepared = prepared.map_err(|error| format!("decoding failed: {error:?}"))?;
         let mut unknown = prepared.unknown.clone();
         unknown.sort();
-        let mut recorded = texts(&recording["unknownFields"]);
+        let mut recorded = strings(&recording["unknownFields"]);
         recorded.sort();
-        let below_template =
+        let relative_to_template =
             |field: &String| field.strip_prefix("spec.template.").unwrap_or(field).to_owned();
-        same(
+        check_eq(
             "unknown fields",
             unknown,
-            recorded.iter().map(below_template).collect(),
+            recorded.iter().map(relative_to_template).collect(),
         )?;
-        same(
+        check_eq(
             "stored template",
             prepared.encoded(),
             value_of(&recording["storedTemplate"]),
         )?;
-        compared += 2 + compare(&prepared, recording)?;
+        compared += 2 + compare_hashes(&prepared, recording)?;
     }
     if recording["environmentDependent"] == true && recording.get("rawTemplate").is_some() {
-        // JSON does not tell a zero time behind a pointer from none (SP-12).
+        // JSON cannot distinguish a pointer to the zero time from a nil pointer (SP-12).
         return Ok(compared);
     }
-    // What is stored hashes to the same, without anything done to it.
+    // The stored template must give the same hashes without being defaulted again.
     let stored = template_of(&recording["storedTemplate"]).map_err(|error| format!("stored: {error:?}"))?;
     let prepared = prepare(&stored, Form::Stored, minor).map_err(|error| format!("stored: {error:?}"))?;
-    compared += compare(&prepared, recording).map_err(|difference| format!("stored: {difference}"))?;
+    compared += compare_hashes(&prepared, recording).map_err(|difference| format!("stored: {difference}"))?;
     if recording.get("rawTemplate").is_some() {
-        same("form of what is stored", form_of(&stored), Form::Stored)?;
+        check_eq("form of the stored template", form_of(&stored), Form::Stored)?;
     }
     Ok(compared)
 }
 
-fn refused(prepared: Result<Prepared, HashError>, recording: &Value) -> Result<usize, String> {
+fn compare_decode_error(prepared: Result<Prepared, HashError>, recording: &Value) -> Result<usize, String> {
     let field = match prepared {
         Err(
             HashError::WrongType { field, .. }
@@ -54,22 +56,27 @@ fn refused(prepared: Result<Prepared, HashError>, recording: &Value) -> Result<u
             | HashError::Time { field, .. }
             | HashError::Unsupported(field),
         ) => field,
-        other => return Err(format!("refused as {}, ours {other:?}", recording["decodeError"])),
+        other => {
+            return Err(format!(
+                "recorded error {}, simulated {other:?}",
+                recording["decodeError"]
+            ));
+        }
     };
     let error = recording["decodeError"].as_str().unwrap_or_default();
-    // Errors of the types that read themselves do not say where they were met.
+    // Errors from types with their own `UnmarshalJSON` do not name the field.
     let last = field.rsplit(['.', '[']).next().unwrap_or_default();
     if error.contains("Go struct field")
         && last.parse::<u32>().is_err()
         && !last.ends_with(']')
         && !error.contains(last)
     {
-        return Err(format!("the error {error} is not about {field}"));
+        return Err(format!("the error {error} does not mention {field}"));
     }
     Ok(1)
 }
 
-fn compare(prepared: &Prepared, recording: &Value) -> Result<usize, String> {
+fn compare_hashes(prepared: &Prepared, recording: &Value) -> Result<usize, String> {
     let dump = prepared.dump();
     if let Some(recorded) = recording["dump"].as_str()
         && dump != recorded
@@ -77,27 +84,27 @@ fn compare(prepared: &Prepared, recording: &Value) -> Result<usize, String> {
         let at = dump
             .bytes()
             .zip(recorded.bytes())
-            .take_while(|(ours, theirs)| ours == theirs)
+            .take_while(|(simulated, recorded)| simulated == recorded)
             .count();
         let around = |text: &str| {
             let from = text.floor_char_boundary(at.saturating_sub(60));
             text[from..text.floor_char_boundary(at + 60)].to_owned()
         };
         return Err(format!(
-            "dump from byte {at}: ours …{}…, recorded …{}…",
+            "dump from byte {at}: simulated …{}…, recorded …{}…",
             around(&dump),
             around(recorded)
         ));
     }
-    same(
+    check_eq(
         "bytes of the dump",
         dump.len() as u64,
         recording["dumpLength"].as_u64().unwrap_or(0),
     )?;
     let hashes = recording["hashes"].as_array().ok_or("no hashes")?;
     for row in hashes {
-        let hash = prepared.hash(count_of(&row["collisionCount"]));
-        same(
+        let hash = prepared.hash(as_i32(&row["collisionCount"]));
+        check_eq(
             &format!("hash with count {}", row["collisionCount"]),
             hash.encoded().as_str(),
             row["hash"].as_str().unwrap_or_default(),
@@ -106,7 +113,7 @@ fn compare(prepared: &Prepared, recording: &Value) -> Result<usize, String> {
     Ok(1 + hashes.len())
 }
 
-fn texts(list: &Value) -> Vec<String> {
-    let texts = list.as_array().into_iter().flatten().filter_map(Value::as_str);
-    texts.map(str::to_owned).collect()
+fn strings(list: &Value) -> Vec<String> {
+    let strings = list.as_array().into_iter().flatten().filter_map(Value::as_str);
+    strings.map(str::to_owned).collect()
 }

@@ -1,0 +1,218 @@
+//! Compares the garbage collector's calls, queues, graph and caches with a recorded step.
+
+use super::{Replay, StepEffects, check_eq, path_of, strings, text};
+use crate::replay::{recorded_event, recorded_object};
+use kubeloupe_core::apiserver::WatchEvent;
+use kubeloupe_core::gc::{GraphChangeKind, NodeId};
+use kubeloupe_core::sim::{Call, QueueName};
+use serde_json::{Map, Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+impl Replay {
+    pub(super) fn compare_calls(
+        &mut self,
+        queue: QueueName,
+        recorded: &[Value],
+        calls: &[Call],
+    ) -> Result<(), String> {
+        let mut recorded = recorded.to_vec();
+        let mut calls: Vec<Value> = calls.iter().map(|call| self.render_call(call)).collect();
+        if queue == QueueName::AttemptToOrphan {
+            for calls in [&mut recorded, &mut calls] {
+                let patches = calls.len() - count_finalizer_calls(calls);
+                calls[..patches].sort_by_key(path_of);
+            }
+        }
+        self.symbols
+            .compare("calls", &Value::Array(recorded), &Value::Array(calls))
+    }
+
+    /// Compares the watch events of each kind in order. The order between kinds is not recorded.
+    pub(super) fn compare_watch(&mut self, step: &Value, events: &[WatchEvent]) -> Result<(), String> {
+        let rendered = events
+            .iter()
+            .map(|event| recorded_event(self.world.cluster(), event));
+        let mut rendered: Vec<Value> = rendered.collect();
+        let mut recorded = step["watch"].as_array().cloned().unwrap_or_default();
+        for list in [&mut rendered, &mut recorded] {
+            list.sort_by_key(|event| text(&event["kind"]).to_owned());
+        }
+        self.symbols
+            .compare("watch", &Value::Array(recorded), &Value::Array(rendered))
+    }
+
+    pub(super) fn compare_queues(&mut self, step: &Value, effects: &StepEffects) -> Result<(), String> {
+        let changes = self.world.gc().graph_changes().map(|change| {
+            let kind = match change.kind() {
+                GraphChangeKind::Add => "add",
+                GraphChangeKind::Update => "update",
+                GraphChangeKind::Delete => "delete",
+                GraphChangeKind::VirtualDelete => "virtual delete",
+            };
+            format!(
+                "{kind} {}",
+                self.uid_symbol(change.identity(self.world.cluster()).uid)
+            )
+        });
+        check_eq("graphChanges", changes.collect(), strings(&step["graphChanges"]))?;
+        for (queue, listed, delayed) in [
+            (QueueName::AttemptToDelete, "attemptToDelete", "delayedDelete"),
+            (QueueName::AttemptToOrphan, "attemptToOrphan", "delayedOrphan"),
+        ] {
+            self.apply_recorded_queue_order(queue, &strings(&step[listed]), &effects.unordered_groups)?;
+            check_eq(listed, self.queued_items(queue), strings(&step[listed]))?;
+            let simulated = self.render_delayed(queue);
+            let mut recorded = step[delayed].as_array().cloned().unwrap_or_default();
+            // Items are recorded in the order in which they were requeued, which breaks ties between equal due times.
+            recorded.sort_by_key(|item| item["dueMs"].as_i64());
+            check_eq(delayed, simulated, recorded)?;
+        }
+        Ok(())
+    }
+
+    /// Reorders the queue to match the recording, and fails if it differs in any other way. Dependents that are
+    /// enqueued together come from a Go map, so their order is arbitrary.
+    fn apply_recorded_queue_order(
+        &mut self,
+        queue: QueueName,
+        recorded: &[String],
+        unordered_groups: &[BTreeSet<NodeId>],
+    ) -> Result<(), String> {
+        let Some(simulated) = self.world.gc().queue(queue) else {
+            return Ok(());
+        };
+        let simulated: Vec<NodeId> = simulated.listed().collect();
+        let group = |node: &NodeId| unordered_groups.iter().position(|group| group.contains(node));
+        let mut remaining: Vec<NodeId> = simulated.clone();
+        let mut order = Vec::new();
+        for (index, name) in recorded.iter().enumerate() {
+            let expected = simulated.get(index).and_then(group);
+            let found = remaining
+                .iter()
+                .position(|node| self.format_node(*node) == *name && group(node) == expected);
+            let Some(found) = found else {
+                return check_eq("list", self.queued_items(queue), recorded.to_vec());
+            };
+            order.push(remaining.remove(found));
+        }
+        if order != simulated && !self.world.gc_mut().reorder(queue, &order) {
+            return check_eq("list", self.queued_items(queue), recorded.to_vec());
+        }
+        Ok(())
+    }
+
+    /// Compares the changes to the graph. A step records only the changed nodes, with `null` for a removed one.
+    pub(super) fn compare_graph(&mut self, step: &Value) -> Result<(), String> {
+        let graph = self.world.gc().graph();
+        if let Some(violation) = self.world.gc().check().first() {
+            return Err(format!("graph invariant violated: {violation:?}"));
+        }
+        let names = &self.world.cluster().names;
+        let mut now = BTreeMap::new();
+        for (id, node) in graph.nodes() {
+            let mut rendered = json!({ "id": node.identity().describe(names) });
+            let flags = [
+                (node.is_virtual(), 'V'),
+                (node.is_being_deleted(), 'B'),
+                (node.is_deleting_dependents(), 'F'),
+            ];
+            let flags: String = flags
+                .iter()
+                .filter(|(is_set, _)| *is_set)
+                .map(|(_, letter)| letter)
+                .collect();
+            if !flags.is_empty() {
+                rendered["flags"] = flags.into();
+            }
+            let owners = node.owners().iter().map(|reference| {
+                let uid = self.uid_symbol(reference.uid);
+                if reference.blocks() {
+                    format!("{uid}*")
+                } else {
+                    uid
+                }
+            });
+            let owners: Vec<String> = owners.collect();
+            if !owners.is_empty() {
+                rendered["owners"] = owners.into();
+            }
+            let mut dependents: Vec<String> =
+                graph.dependents(id).map(|node| self.format_node(node)).collect();
+            dependents.sort();
+            if !dependents.is_empty() {
+                rendered["dependents"] = dependents.into();
+            }
+            now.insert(self.uid_symbol(node.identity().uid), rendered);
+        }
+        let mut changed = Map::new();
+        for (uid, rendered) in &now {
+            if self.graph.get(uid) != Some(rendered) {
+                changed.insert(uid.clone(), rendered.clone());
+            }
+        }
+        for uid in self.graph.keys().filter(|uid| !now.contains_key(*uid)) {
+            changed.insert(uid.clone(), Value::Null);
+        }
+        let mut recorded = step["graph"].as_object().cloned().unwrap_or_default();
+        for node in recorded.values_mut() {
+            if let Some(dependents) = node.get_mut("dependents").and_then(Value::as_array_mut) {
+                dependents.sort_by_key(Value::to_string);
+            }
+        }
+        self.graph = now;
+        check_eq("graph", Value::Object(changed), Value::Object(recorded))
+    }
+
+    pub(super) fn compare_absent_owners(&mut self, step: &Value) -> Result<(), String> {
+        let names = &self.world.cluster().names;
+        let owners = self.world.gc().absent_owners().owners();
+        let now: Vec<String> = owners
+            .map(|owner| format!("{}#{}", owner.describe(names), self.uid_symbol(owner.uid)))
+            .collect();
+        let changed = (now != self.absent_owners).then(|| now.clone());
+        self.absent_owners = now;
+        let recorded = step.get("absentOwnerCache").map(strings);
+        check_eq("absentOwnerCache", changed, recorded)
+    }
+
+    pub(super) fn compare_end(&mut self, recording: &Value) -> Result<(), String> {
+        let gc = self.world.gc();
+        let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
+        let quiet = gc.graph_changes_len() == 0
+            && gc.delayed_items().next().is_none()
+            && queues.iter().all(|queue| !gc.can_take(*queue));
+        // The recorded flag can be set although the last step shows a queued item; see docs/recordings.md.
+        let last = recording["steps"].as_array().and_then(|steps| steps.last());
+        let queued = last.is_some_and(|step| {
+            ["attemptToDelete", "attemptToOrphan"]
+                .iter()
+                .any(|queue| step.get(queue).is_some())
+        });
+        let recorded = recording["quiet"].as_bool().map(|flag| flag && !queued);
+        check_eq("quiet", Some(quiet), recorded)?;
+        let cluster = self.world.cluster();
+        let sorted = |mut list: Vec<Value>| {
+            list.sort_by_key(|object| {
+                let metadata = &object["metadata"];
+                [&object["kind"], &metadata["namespace"], &metadata["name"]]
+                    .map(|field| text(field).to_owned())
+            });
+            Value::Array(list)
+        };
+        let stored = self
+            .world
+            .api()
+            .objects()
+            .map(|object| recorded_object(cluster, object));
+        let stored = stored.filter(|object| object["kind"] != "Namespace").collect();
+        let recorded = recording["final"].as_array().cloned().unwrap_or_default();
+        self.symbols.compare("final", &sorted(recorded), &sorted(stored))
+    }
+}
+
+/// Counts the trailing calls that remove the finalizer from the owner.
+fn count_finalizer_calls(calls: &[Value]) -> usize {
+    let is_removal =
+        |call: &&Value| call["verb"] == "get" || call["body"]["metadata"].get("finalizers").is_some();
+    calls.iter().rev().take_while(is_removal).count()
+}

@@ -1,0 +1,357 @@
+//! Replays recordings of the garbage collector, advanced one step at a time against a real API server.
+
+mod compare;
+mod render;
+
+use super::{SymbolTable, compare_exchange, recorded_event};
+use crate::oracle_cluster;
+use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
+use kubeloupe_core::gc::{Identity, NodeId};
+use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::{
+    Action, Call, Config, Effect, EventRecord, InformerId, Injected, Item, QueueName, Watcher, Why, WorkerId,
+    World,
+};
+use kubeloupe_core::versions::{Overrides, Switch};
+use kubeloupe_formats::wire;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Replays `recording` with the garbage collector as the only controller, and one worker per queue.
+///
+/// Returns the number of steps, or the first difference.
+pub fn replay_garbage_collector(recording: &Value) -> Result<usize, String> {
+    let steps = recording["steps"].as_array().ok_or("no steps")?;
+    let mut replay = Replay::new(recording)?;
+    for (number, step) in steps.iter().enumerate() {
+        replay
+            .step(step)
+            .map_err(|difference| format!("step {number}, {} {}: {difference}", step["do"], step["item"]))?;
+    }
+    replay.compare_end(recording)?;
+    Ok(steps.len())
+}
+
+struct Replay {
+    world: World,
+    symbols: SymbolTable,
+    /// The rendered graph after the previous step, keyed by UID symbol.
+    graph: BTreeMap<String, Value>,
+    absent_owners: Vec<String>,
+}
+
+/// The effects of one step, grouped by type.
+#[derive(Default)]
+struct StepEffects {
+    calls: Vec<Call>,
+    watch: Vec<WatchEvent>,
+    events: Vec<EventRecord>,
+    /// Groups of items that were enqueued together, in an order that upstream does not define.
+    unordered_groups: Vec<BTreeSet<NodeId>>,
+    outcome: Option<&'static str>,
+}
+
+impl Replay {
+    fn new(recording: &Value) -> Result<Self, String> {
+        let minor = super::minor_of(recording)?;
+        let server = match recording.get("serverKubernetes") {
+            Some(version) => super::minor_of(&json!({ "kubernetes": version }))?,
+            None => minor,
+        };
+        // The recorder holds back watch events and releases one per `deliver` step, so an informer never processes
+        // more than one at a time, however many are pending.
+        let mut overrides = Overrides::default();
+        overrides.set(Switch::InformerStrictOrder, true);
+        overrides.set(Switch::InformerBatches, false);
+        let config = Config {
+            minor,
+            overrides,
+            namespace_controller: false,
+            kubelet: false,
+            concurrent_gc_syncs: 1,
+            absent_owner_cache_size: recording["absentOwnerCacheSize"].as_u64().unwrap_or(500) as u32,
+            overall_rate_limit: false,
+            kube_api_qps_milli: 0,
+            watch_latency: Duration::ZERO,
+            api_latency: Duration::ZERO,
+            ..Config::default()
+        };
+        let mut world = World::new(config, oracle_cluster(server), 1);
+        world.cluster_mut().minor = server;
+        let mut replay = Replay {
+            world,
+            symbols: SymbolTable::default(),
+            graph: BTreeMap::new(),
+            absent_owners: Vec::new(),
+        };
+        for name in ["a", "b"] {
+            let metadata = json!({ "name": name });
+            let body = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": metadata });
+            replay.send(&json!({ "verb": "create", "kind": "Namespace", "body": body }))?;
+        }
+        Ok(replay)
+    }
+
+    fn step(&mut self, step: &Value) -> Result<(), String> {
+        let effects = match text(&step["do"]) {
+            "client" => self.client_request(&step["request"])?,
+            "deliver" => self.deliver(step)?,
+            "drop" => self.drop_next(step)?,
+            "graph" => self.apply(&Action::Graph)?,
+            "attemptToDelete" => self.attempt(QueueName::AttemptToDelete, step)?,
+            "attemptToOrphan" => self.attempt(QueueName::AttemptToOrphan, step)?,
+            "advance" => {
+                let effects = self.apply(&Action::Advance)?;
+                check_eq("time", milliseconds(self.world.now().0), step["toMs"].clone())?;
+                effects
+            }
+            other => return Err(format!("unknown step {other}")),
+        };
+        self.compare_queues(step, &effects)?;
+        self.compare_graph(step)?;
+        self.compare_absent_owners(step)?;
+        let mut events: Vec<Value> = effects
+            .events
+            .iter()
+            .map(|event| self.render_event(event))
+            .collect();
+        let mut recorded = step["events"].as_array().cloned().unwrap_or_default();
+        for list in [&mut events, &mut recorded] {
+            list.sort_by_key(Value::to_string);
+        }
+        check_eq("events", events, recorded)
+    }
+
+    fn apply(&mut self, action: &Action) -> Result<StepEffects, String> {
+        let step = self
+            .world
+            .apply(action)
+            .map_err(|rejected| format!("rejected: {rejected:?}"))?;
+        let mut effects = StepEffects::default();
+        let at = self.world.now();
+        let mut group = None;
+        for effect in step.effects {
+            let mut in_group = None;
+            match effect {
+                Effect::Call(call) => effects.calls.push(*call),
+                Effect::Written { change, after, .. } => {
+                    effects.watch.push(WatchEvent {
+                        change,
+                        object: after,
+                        at,
+                    });
+                }
+                Effect::EventRecorded(event) => effects.events.push(event),
+                Effect::Forgotten { .. } => effects.outcome = Some("forget"),
+                Effect::Enqueued {
+                    failures: Some(_), ..
+                } => effects.outcome = Some("requeue"),
+                Effect::Enqueued {
+                    item: Item::Node { node, .. },
+                    why: why @ (Why::OwnerRemoved | Why::OwnerWaits),
+                    rule,
+                    ..
+                } => {
+                    if group != Some((why, rule)) {
+                        effects.unordered_groups.push(BTreeSet::new());
+                    }
+                    if let Some(last) = effects.unordered_groups.last_mut() {
+                        last.insert(node);
+                    }
+                    in_group = Some((why, rule));
+                }
+                _ => {}
+            }
+            group = in_group;
+        }
+        Ok(effects)
+    }
+
+    fn send(&mut self, recorded: &Value) -> Result<StepEffects, String> {
+        let mut request_fields = recorded.clone();
+        if let Some(fields) = request_fields.as_object_mut() {
+            // Drop the response fields, whose symbols are not bound yet.
+            fields.retain(|field, _| !["watch", "result", "status"].contains(&field.as_str()));
+        }
+        let resolved = self.symbols.resolve(&request_fields);
+        let request =
+            wire::read_request(self.world.cluster_mut(), &resolved).map_err(|error| error.to_string())?;
+        self.apply(&Action::Client(Box::new(request)))
+    }
+
+    fn client_request(&mut self, recorded: &Value) -> Result<StepEffects, String> {
+        let mut effects = self.send(recorded)?;
+        let call = effects.calls.pop().ok_or("no call")?;
+        let watch = std::mem::take(&mut effects.watch);
+        compare_exchange(
+            &mut self.symbols,
+            self.world.cluster(),
+            recorded,
+            &call.response,
+            &watch,
+        )?;
+        Ok(effects)
+    }
+
+    fn deliver(&mut self, step: &Value) -> Result<StepEffects, String> {
+        let (informer, event) = self.next_event(&step["kind"])?;
+        let event = event.map(|event| {
+            let object = self.format_object(&event.object);
+            json!({ "object": object, "type": recorded_event(self.world.cluster(), event)["type"] })
+        });
+        check_eq("event", event.unwrap_or_default(), step["event"].clone())?;
+        self.apply(&Action::Deliver(informer))
+    }
+
+    /// Drops the next watch event. Recordings contain only the type of a dropped event.
+    fn drop_next(&mut self, step: &Value) -> Result<StepEffects, String> {
+        let (informer, event) = self.next_event(&step["kind"])?;
+        let change = event.map(|event| recorded_event(self.world.cluster(), event)["type"].clone());
+        check_eq("event", change.unwrap_or_default(), step["event"].clone())?;
+        self.apply(&Action::Drop(informer))
+    }
+
+    /// Returns the collector's informer for a kind, and its next pending event.
+    fn next_event(&self, kind: &Value) -> Result<(InformerId, Option<&WatchEvent>), String> {
+        let kind_name = text(kind);
+        let cluster = self.world.cluster();
+        let (kind, _) = wire::resolve(cluster, None, |names, kind| names.text(kind.kind) == kind_name)
+            .ok_or_else(|| format!("unknown kind {kind_name}"))?;
+        let informer = InformerId {
+            watcher: Watcher::GarbageCollector,
+            kind,
+        };
+        let next = self
+            .world
+            .informers()
+            .get(informer)
+            .and_then(|informer| informer.pending().next());
+        Ok((informer, next.map(|(_, event)| event)))
+    }
+
+    /// Runs one `attemptToDelete` or `attemptToOrphan`, call by call, with the recorded interrupts and injected faults.
+    /// Dependents are orphaned in the recorded order.
+    fn attempt(&mut self, queue: QueueName, step: &Value) -> Result<StepEffects, String> {
+        let worker = WorkerId { queue, number: 0 };
+        let head = self.world.gc().head(queue);
+        let head = head.map_or(Value::Null, |item| self.format_item(&item).into());
+        check_eq("item", head, step["item"].clone())?;
+        let mut effects = self.apply(&Action::Take(worker))?;
+        if queue == QueueName::AttemptToOrphan {
+            self.apply_recorded_patch_order(worker, step)?;
+        }
+        let recorded = step["calls"].as_array().map_or(&[][..], Vec::as_slice);
+        let interrupts = step["interrupts"].as_array().map_or(&[][..], Vec::as_slice);
+        let mut calls = Vec::new();
+        while let Some(request) = self.world.gc().request(worker).cloned() {
+            for interrupt in interrupts
+                .iter()
+                .filter(|interrupt| interrupt["beforeCall"] == calls.len())
+            {
+                self.client_request(&interrupt["request"])?;
+            }
+            let answer = self.injected_fault(&request, calls.len(), queue, recorded);
+            let mut call_effects = self.apply(&Action::Call { worker, answer })?;
+            calls.append(&mut call_effects.calls);
+            effects.watch.append(&mut call_effects.watch);
+            effects.events.append(&mut call_effects.events);
+            effects
+                .unordered_groups
+                .append(&mut call_effects.unordered_groups);
+            effects.outcome = call_effects.outcome.or(effects.outcome);
+        }
+        self.compare_calls(queue, recorded, &calls)?;
+        self.compare_watch(step, &effects.watch)?;
+        check_eq("outcome", effects.outcome, step["outcome"].as_str())?;
+        Ok(effects)
+    }
+
+    /// Returns the fault that the recorder injected into this call, if any. The patches of an `attemptToOrphan` are
+    /// recorded in name order, so they are matched by path instead of by position.
+    fn injected_fault(
+        &self,
+        request: &Request,
+        number: usize,
+        queue: QueueName,
+        recorded: &[Value],
+    ) -> Option<Injected> {
+        let recorded = match queue {
+            QueueName::AttemptToOrphan => {
+                let simulated = self.request_path(request);
+                recorded
+                    .iter()
+                    .find(|call| path_of(call) == simulated && call["injected"] == true)
+            }
+            _ => recorded.get(number),
+        }?;
+        let reason = match text(&recorded["reason"]) {
+            _ if recorded["injected"] != true => return None,
+            "Conflict" => Reason::Conflict,
+            "NotFound" => Reason::NotFound,
+            "Timeout" => Reason::Timeout,
+            _ => Reason::InternalError,
+        };
+        Some(Injected { reason })
+    }
+
+    /// Reorders the dependents to orphan. Upstream patches them in parallel; `watch` shows their order within
+    /// each kind.
+    fn apply_recorded_patch_order(&mut self, worker: WorkerId, step: &Value) -> Result<(), String> {
+        let cluster = self.world.cluster().clone();
+        let names = &cluster.names;
+        let watch = step["watch"].as_array().map_or(&[][..], Vec::as_slice);
+        let position = |dependent: &Identity| {
+            watch.iter().position(|event| {
+                let metadata = &event["metadata"];
+                text(&event["kind"]) == names.text(dependent.kind)
+                    && text(&metadata["namespace"]) == names.text(dependent.namespace)
+                    && text(&metadata["name"]) == names.text(dependent.name)
+            })
+        };
+        let mapper = self.world.discovering().mapper().clone();
+        let mut order = self.world.gc().orphaning(worker).to_vec();
+        if order.is_empty() {
+            return Ok(());
+        }
+        order.sort_by_key(|dependent| position(dependent).unwrap_or(usize::MAX));
+        if self.world.gc_mut().reorder_orphaning(worker, &order, &mapper) {
+            Ok(())
+        } else {
+            Err("the dependents could not be ordered".to_owned())
+        }
+    }
+}
+
+fn path_of(call: &Value) -> [String; 4] {
+    ["apiVersion", "resource", "namespace", "name"].map(|field| text(&call[field]).to_owned())
+}
+
+fn milliseconds(nanoseconds: i64) -> Value {
+    if nanoseconds % 1_000_000 == 0 {
+        Value::from(nanoseconds / 1_000_000)
+    } else {
+        Value::from(nanoseconds as f64 / 1e6)
+    }
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn strings(list: &Value) -> Vec<String> {
+    list.as_array()
+        .into_iter()
+        .flatten()
+        .map(|item| text(item).to_owned())
+        .collect()
+}
+
+fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
+    if simulated == recorded {
+        Ok(())
+    } else {
+        Err(format!(
+            "{label}\n  recorded {recorded:?}\n  simulated {simulated:?}"
+        ))
+    }
+}

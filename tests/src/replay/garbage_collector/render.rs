@@ -1,0 +1,142 @@
+//! Renders the garbage collector's calls, queue items and Events in the format of the recordings.
+
+use super::{Replay, milliseconds};
+use kubeloupe_core::apiserver::{Body, PatchForm, Request, Response, Verb};
+use kubeloupe_core::gc::NodeId;
+use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::sim::{Call, EventReason, EventRecord, Item, QueueName};
+use kubeloupe_formats::wire;
+use serde_json::{Map, Value, json};
+
+impl Replay {
+    pub(super) fn render_call(&self, call: &Call) -> Value {
+        let names = &self.world.cluster().names;
+        let target = call.request.target;
+        let kind = self.world.cluster().kinds.get(target.kind);
+        let mut rendered = Map::new();
+        let mut set = |key: &str, value: Value| drop(rendered.insert(key.to_owned(), value));
+        set("verb", wire::verb(&call.request.verb).into());
+        set("apiVersion", names.text(target.api_version).into());
+        set("resource", names.text(kind.resource).into());
+        if target.namespace != Name::EMPTY {
+            set("namespace", names.text(target.namespace).into());
+        }
+        set("name", names.text(target.name).into());
+        if let Some(body) = wire::body(names, &call.request.verb) {
+            set("body", body);
+        }
+        if let Verb::Patch(patch) = &call.request.verb {
+            set(
+                "patchType",
+                match patch.form {
+                    PatchForm::Merge => "merge".into(),
+                    PatchForm::Strategic => "strategic".into(),
+                },
+            );
+        }
+        set("code", call.response.code.into());
+        if let Some(reason) = failure_reason(&call.response) {
+            set("reason", reason.into());
+        }
+        if call.injected {
+            set("injected", true.into());
+        }
+        if let (Verb::Get, Body::Object(object)) = (&call.request.verb, &call.response.body) {
+            set("uid", names.text(object.meta.uid).into());
+            set("resourceVersion", object.meta.resource_version.to_string().into());
+        }
+        Value::Object(rendered)
+    }
+
+    pub(super) fn request_path(&self, request: &Request) -> [String; 4] {
+        let cluster = self.world.cluster();
+        let target = request.target;
+        let resource = cluster.kinds.get(target.kind).resource;
+        [target.api_version, resource, target.namespace, target.name]
+            .map(|name| cluster.names.text(name).to_owned())
+    }
+
+    pub(super) fn queued_items(&self, queue: QueueName) -> Vec<String> {
+        let queue = self.world.gc().queue(queue);
+        queue
+            .into_iter()
+            .flat_map(|queue| queue.listed())
+            .map(|node| self.format_node(node))
+            .collect()
+    }
+
+    pub(super) fn render_delayed(&self, queue: QueueName) -> Vec<Value> {
+        let queue = self.world.gc().queue(queue);
+        let rendered = queue
+            .into_iter()
+            .flat_map(|queue| queue.delayed())
+            .map(|delayed| {
+                json!({
+                    "item": self.format_node(delayed.item),
+                    "dueMs": milliseconds(delayed.due.0),
+                    "failures": delayed.failures,
+                })
+            });
+        rendered.collect()
+    }
+
+    pub(super) fn render_event(&self, event: &EventRecord) -> Value {
+        let names = &self.world.cluster().names;
+        let regarding = event.regarding;
+        let EventReason::OwnerRefInvalidNamespace { owner } = event.reason else {
+            return json!("not a garbage collector Event");
+        };
+        let (api_version, kind) = (names.text(owner.api_version), names.text(owner.kind));
+        let (namespace, name) = (names.text(owner.namespace), names.text(owner.name));
+        let identity = format!(
+            "[{api_version}/{kind}, namespace: {namespace}, name: {name}, uid: {}]",
+            self.uid_symbol(owner.uid)
+        );
+        json!({
+            "type": "Warning",
+            "reason": "OwnerRefInvalidNamespace",
+            "message": format!("ownerRef {identity} does not exist in namespace {namespace:?}"),
+            "regarding": format!(
+                "{} {}/{}#{}",
+                names.text(regarding.kind),
+                names.text(regarding.namespace),
+                names.text(regarding.name),
+                self.uid_symbol(regarding.uid),
+            ),
+        })
+    }
+
+    /// Formats an object as `Kind namespace/name#uid`.
+    pub(super) fn format_object(&self, object: &Object) -> String {
+        let cluster = self.world.cluster();
+        let names = &cluster.names;
+        let meta = &object.meta;
+        let kind = names.text(cluster.kinds.get(object.kind).kind);
+        let slash = if meta.namespace == Name::EMPTY { "" } else { "/" };
+        let (namespace, name) = (names.text(meta.namespace), names.text(meta.name));
+        format!("{kind} {namespace}{slash}{name}#{}", self.uid_symbol(meta.uid))
+    }
+
+    pub(super) fn format_item(&self, item: &Item) -> String {
+        match item {
+            Item::Node { node, .. } => self.format_node(*node),
+            other => format!("{other:?}"),
+        }
+    }
+
+    /// Formats a node as its UID symbol, followed by `!` if the graph no longer contains it.
+    pub(super) fn format_node(&self, node: NodeId) -> String {
+        let graph = self.world.gc().graph();
+        let mark = if graph.contains(node) { "" } else { "!" };
+        format!("{}{mark}", self.uid_symbol(graph[node].identity().uid))
+    }
+
+    pub(super) fn uid_symbol(&self, uid: Name) -> String {
+        let text = self.world.cluster().names.text(uid);
+        self.symbols.symbol_of_uid(text).unwrap_or(text).to_owned()
+    }
+}
+
+fn failure_reason(response: &Response) -> Option<&'static str> {
+    response.reason().map(wire::reason)
+}

@@ -1,0 +1,315 @@
+//! A reimplementation of the in-memory API that the revision history was recorded against.
+
+use super::{Replay, sortable_time, text};
+use crate::replay::hash::as_i32;
+use kubeloupe_core::workloads::history::{Answer, HistoryCall, LiveParent, Refusal, Revision};
+use serde_json::{Value, json};
+
+impl Replay {
+    fn next_version(&mut self) -> String {
+        self.version += 1;
+        self.version.to_string()
+    }
+
+    /// Serves a call as the recorder's in-memory API does, and appends it to the call log.
+    pub(super) fn serve(&mut self, call: &HistoryCall) -> Answer {
+        let sets = format!("{}s", self.kind.to_lowercase());
+        let set_name = text(&self.set["metadata"]["name"]);
+        let (verb, resource, subresource, name) = match call {
+            HistoryCall::GetParent => ("get", sets.as_str(), None, &set_name),
+            HistoryCall::WriteCount(_) | HistoryCall::WriteStatus { .. } => {
+                ("update", sets.as_str(), Some("status"), &set_name)
+            }
+            HistoryCall::Adopt { name, .. } | HistoryCall::Release { name, .. } => {
+                ("patch", "controllerrevisions", None, name)
+            }
+            HistoryCall::Create(revision) => ("create", "controllerrevisions", None, &revision.name),
+            HistoryCall::Get(name) => ("get", "controllerrevisions", None, name),
+            HistoryCall::Update(revision) => ("update", "controllerrevisions", None, &revision.name),
+            HistoryCall::Delete(name) => ("delete", "controllerrevisions", None, name),
+            HistoryCall::LabelPod { name, .. } => ("patch", "pods", None, name),
+        };
+        let mut logged = json!({ "verb": verb, "resource": resource, "name": name });
+        if let Some(subresource) = subresource {
+            logged["subresource"] = subresource.into();
+        }
+        match call {
+            HistoryCall::Adopt { uid, .. } => {
+                let (kind, set_uid) = (&self.kind, text(&self.set["metadata"]["uid"]));
+                logged["patch"] = format!(
+                    r#"{{"metadata":{{"ownerReferences":[{{"apiVersion":"apps/v1","kind":"{kind}","name":"{set_name}","uid":"{set_uid}","controller":true,"blockOwnerDeletion":true}}],"uid":"{uid}"}}}}"#
+                )
+                .into();
+                logged["patchType"] = "strategic".into();
+            }
+            HistoryCall::Release { uid, .. } => {
+                let set_uid = text(&self.set["metadata"]["uid"]);
+                logged["patch"] = format!(
+                    r#"{{"metadata":{{"uid":"{uid}","ownerReferences":[{{"$patch":"delete","uid":"{set_uid}"}}]}}}}"#
+                )
+                .into();
+                logged["patchType"] = "strategic".into();
+            }
+            HistoryCall::LabelPod { hash, .. } => {
+                logged["patch"] =
+                    format!(r#"{{"metadata":{{"labels":{{"controller-revision-hash":"{hash}"}}}}}}"#).into();
+                logged["patchType"] = "merge".into();
+            }
+            HistoryCall::Create(revision) => logged["body"] = self.created_body(revision),
+            HistoryCall::Update(revision) => logged["body"] = self.updated_body(revision),
+            HistoryCall::WriteCount(count) => {
+                let mut status = self.live_set["status"].clone();
+                status["collisionCount"] = (*count).into();
+                let meta = &self.live_set["metadata"];
+                let meta = json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
+                logged["body"] = json!({ "metadata": meta, "status": status });
+            }
+            _ => {}
+        }
+        let fault = self.injected_fault(verb, resource, subresource, name);
+        let outcome = match fault {
+            Some(error) => Err(error),
+            None => self.apply(call, &logged),
+        };
+        let response = match outcome {
+            Ok((code, result, response)) => {
+                logged["code"] = code.into();
+                if let Some(result) = result {
+                    logged["result"] = result;
+                }
+                response
+            }
+            Err(error) => {
+                let (code, message, failure) = failure(&error, resource, name);
+                logged["code"] = code.into();
+                logged["error"] = message.into();
+                Answer::Refused(failure)
+            }
+        };
+        self.calls.push(logged);
+        response
+    }
+
+    fn injected_fault(
+        &mut self,
+        verb: &str,
+        resource: &str,
+        subresource: Option<&str>,
+        name: &str,
+    ) -> Option<String> {
+        for (fault, count) in &mut self.faults {
+            let matches = fault["verb"] == verb
+                && fault["resource"] == resource
+                && fault["subresource"].as_str() == subresource
+                && fault["name"].as_str().is_none_or(|expected| expected == name);
+            if !matches {
+                continue;
+            }
+            *count += 1;
+            let from = fault["from"].as_u64().unwrap_or(1);
+            let to = fault["to"].as_u64().unwrap_or(u64::MAX);
+            if (from..=to).contains(count) {
+                return fault["error"].as_str().map(str::to_owned);
+            }
+        }
+        None
+    }
+
+    /// Applies a call to the live objects. Returns the status code, the recorded `result` and the response.
+    fn apply(&mut self, call: &HistoryCall, logged: &Value) -> Result<(u16, Option<Value>, Answer), String> {
+        let index = |live: &[Value], name: &str| {
+            live.iter()
+                .position(|revision| revision["metadata"]["name"] == name)
+                .ok_or_else(|| "NotFound".to_owned())
+        };
+        let read = |meta: &Value| json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
+        match call {
+            HistoryCall::GetParent => {
+                let meta = &self.live_set["metadata"];
+                let live = LiveParent {
+                    uid: text(&meta["uid"]),
+                    deleted_s: sortable_time(&meta["deletionTimestamp"]),
+                    collision_count: as_i32(&self.live_set["status"]["collisionCount"]),
+                };
+                Ok((200, Some(read(meta)), Answer::Parent(live)))
+            }
+            HistoryCall::WriteCount(count) => {
+                let version = self.next_version();
+                self.live_set["status"]["collisionCount"] = (*count).into();
+                self.live_set["metadata"]["resourceVersion"] = version.clone().into();
+                Ok((200, Some(json!({ "resourceVersion": version })), Answer::Done))
+            }
+            HistoryCall::Get(name) => {
+                let index = index(&self.live, name)?;
+                let revision = &self.live[index];
+                let response = Answer::Revision(self.parse_revision(revision));
+                Ok((200, Some(read(&revision["metadata"])), response))
+            }
+            HistoryCall::Create(revision) => {
+                if index(&self.live, &revision.name).is_ok() {
+                    return Err("AlreadyExists".to_owned());
+                }
+                let version = self.next_version();
+                self.created += 1;
+                let mut object = logged["body"].clone();
+                let uid = format!("new-{:04}", self.created);
+                object["metadata"]["uid"] = uid.clone().into();
+                object["metadata"]["resourceVersion"] = version.clone().into();
+                object["metadata"]["namespace"] = "ns".into();
+                object["metadata"]["creationTimestamp"] = "2000-01-01T00:00:00Z".into();
+                let response = Answer::Revision(self.parse_revision(&object));
+                self.live.push(object);
+                Ok((
+                    201,
+                    Some(json!({ "resourceVersion": version, "uid": uid })),
+                    response,
+                ))
+            }
+            HistoryCall::Update(revision) => {
+                let index = index(&self.live, &revision.name)?;
+                let mut object = logged["body"].clone();
+                if object["metadata"]["resourceVersion"] != self.live[index]["metadata"]["resourceVersion"] {
+                    return Err("Conflict".to_owned());
+                }
+                let version = self.next_version();
+                object["metadata"]["resourceVersion"] = version.clone().into();
+                let response = Answer::Revision(self.parse_revision(&object));
+                self.live[index] = object;
+                Ok((200, Some(json!({ "resourceVersion": version })), response))
+            }
+            HistoryCall::Adopt { name, uid } | HistoryCall::Release { name, uid } => {
+                let index = index(&self.live, name)?;
+                if self.live[index]["metadata"]["uid"] != *uid {
+                    return Err("Invalid".to_owned());
+                }
+                let version = self.next_version();
+                let patch: Value = serde_json::from_str(logged["patch"].as_str().unwrap_or_default())
+                    .map_err(|error| error.to_string())?;
+                let meta = &mut self.live[index]["metadata"];
+                if matches!(call, HistoryCall::Adopt { .. }) {
+                    meta["ownerReferences"] = patch["metadata"]["ownerReferences"].clone();
+                } else if let Some(meta) = meta.as_object_mut() {
+                    meta.remove("ownerReferences");
+                }
+                meta["resourceVersion"] = version.clone().into();
+                Ok((200, Some(json!({ "resourceVersion": version })), Answer::Done))
+            }
+            HistoryCall::Delete(name) => {
+                let index = index(&self.live, name)?;
+                self.live.remove(index);
+                Ok((200, None, Answer::Done))
+            }
+            HistoryCall::WriteStatus {
+                current,
+                update,
+                count,
+            } => {
+                self.write_stateful_set_status(*count, (current, update));
+                Ok((200, None, Answer::Done))
+            }
+            HistoryCall::LabelPod { name, hash } => {
+                let version = self.next_version();
+                let pod = self.pods.iter_mut().find(|pod| pod["metadata"]["name"] == *name);
+                if let Some(pod) = pod {
+                    pod["metadata"]["labels"]["controller-revision-hash"] = hash.clone().into();
+                    pod["metadata"]["resourceVersion"] = version.clone().into();
+                }
+                Ok((200, Some(json!({ "resourceVersion": version })), Answer::Done))
+            }
+        }
+    }
+
+    fn created_body(&self, revision: &Revision) -> Value {
+        let mut meta = json!({ "name": revision.name, "ownerReferences": [{
+            "apiVersion": "apps/v1", "blockOwnerDeletion": true, "controller": true,
+            "kind": self.kind, "name": self.set["metadata"]["name"], "uid": self.set["metadata"]["uid"] }] });
+        if self.kind == "DaemonSet" {
+            meta["namespace"] = "ns".into();
+        }
+        if !revision.labels.is_empty() {
+            meta["labels"] = json!(revision.labels);
+        }
+        if !revision.annotations.is_empty() {
+            meta["annotations"] = json!(revision.annotations);
+        }
+        json!({ "metadata": meta, "raw": &*revision.data, "revision": revision.number })
+    }
+
+    /// Returns the body of an update: the latest known object with the controller's changes.
+    fn updated_body(&self, revision: &Revision) -> Value {
+        // The response to an earlier update is newer than the cache.
+        let has_name = |object: &&Value| object["metadata"]["name"] == revision.name.as_str();
+        let was_updated = self.calls.iter().any(|call| {
+            call["verb"] == "update" && call["name"] == revision.name.as_str() && call["code"] == 200
+        });
+        let objects = if was_updated { &self.live } else { &self.cached };
+        let mut body = objects.iter().find(has_name).cloned().unwrap_or_default();
+        body["metadata"]["labels"] = json!(revision.labels);
+        body["revision"] = revision.number.into();
+        body
+    }
+
+    pub(super) fn write_stateful_set_status(&mut self, count: i32, (current, update): (&str, &str)) {
+        let mut status = self.set["status"].clone();
+        status["collisionCount"] = count.into();
+        status["currentRevision"] = current.into();
+        status["updateRevision"] = update.into();
+        status["observedGeneration"] = self.set["metadata"]["generation"].clone();
+        if status == self.set["status"] {
+            return;
+        }
+        let version = self.next_version();
+        let meta = &self.set["metadata"];
+        self.calls.push(json!({
+            "verb": "update", "resource": "statefulsets", "subresource": "status", "name": meta["name"], "code": 200,
+            "body": { "metadata": { "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] }, "status": status },
+            "result": { "resourceVersion": version },
+        }));
+    }
+}
+
+fn failure(error: &str, resource: &str, name: &str) -> (u16, String, Refusal) {
+    let qualified = if resource == "pods" {
+        resource.to_owned()
+    } else {
+        format!("{resource}.apps")
+    };
+    let rendered = if resource == "pods" { "any" } else { name };
+    match error {
+        "NotFound" => (
+            404,
+            format!("{qualified} \"{name}\" not found"),
+            Refusal::NotFound,
+        ),
+        "AlreadyExists" => (
+            409,
+            format!("{qualified} \"{name}\" already exists"),
+            Refusal::AlreadyExists,
+        ),
+        "Conflict" => (
+            409,
+            format!(
+                "Operation cannot be fulfilled on {qualified} \"{rendered}\": the object has been modified"
+            ),
+            Refusal::Conflict,
+        ),
+        "Invalid" => (
+            422,
+            format!("{qualified} \"{name}\" is invalid"),
+            Refusal::Invalid,
+        ),
+        "Forbidden" => (
+            403,
+            format!("{qualified} \"{name}\" is forbidden: exceeded quota"),
+            Refusal::Other,
+        ),
+        "NamespaceTerminating" => (
+            403,
+            format!(
+                "{qualified} \"{name}\" is forbidden: unable to create new content in namespace ns because it is being terminated"
+            ),
+            Refusal::Other,
+        ),
+        _ => (500, "Internal error occurred: boom".to_owned(), Refusal::Other),
+    }
+}

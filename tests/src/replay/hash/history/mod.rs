@@ -1,0 +1,325 @@
+//! Replays recordings of the ControllerRevision history of StatefulSets and DaemonSets, call by call.
+
+mod memory_api;
+mod objects;
+
+use super::{as_i32, check_eq};
+use kubeloupe_core::workloads::history::{
+    Calls, CannotAdopt, HistoryError, Parent, Revision, adopt_orphans, choose, clean_up, construct, list,
+    next_status, truncate,
+};
+use serde_json::{Value, json};
+
+/// Replays a revision history recording. Returns the number of calls, or the first difference.
+pub fn replay_history(recording: &Value) -> Result<usize, String> {
+    let rounds = recording["out"].as_array().ok_or("no rounds")?;
+    let mut replay = Replay::new(recording);
+    let mut calls = 0;
+    for (number, round) in rounds.iter().enumerate() {
+        let at = |difference| format!("round {number}: {difference}");
+        calls += replay.round(recording, round).map_err(at)?;
+        replay.refresh();
+    }
+    Ok(calls)
+}
+
+/// The recorder's in-memory API, the controller's caches, and the calls made so far.
+struct Replay {
+    kind: String,
+    set: Value,
+    cached: Vec<Value>,
+    live: Vec<Value>,
+    live_set: Value,
+    pods: Vec<Value>,
+    faults: Vec<(Value, u64)>,
+    calls: Vec<Value>,
+    version: u64,
+    created: u64,
+}
+
+fn array_or_empty(value: &Value) -> Vec<Value> {
+    value.as_array().cloned().unwrap_or_default()
+}
+
+impl Replay {
+    fn new(recording: &Value) -> Replay {
+        let cached = array_or_empty(&recording["revisions"]);
+        let live = match recording.get("liveRevisions") {
+            Some(live) => array_or_empty(live),
+            None => cached.clone(),
+        };
+        Replay {
+            kind: recording["controller"].as_str().unwrap_or_default().to_owned(),
+            set: recording["set"].clone(),
+            cached,
+            live,
+            live_set: recording.get("liveSet").unwrap_or(&recording["set"]).clone(),
+            pods: array_or_empty(&recording["pods"]),
+            faults: array_or_empty(&recording["faults"])
+                .into_iter()
+                .map(|fault| (fault, 0))
+                .collect(),
+            calls: Vec::new(),
+            version: 1000,
+            created: 0,
+        }
+    }
+
+    /// Refreshes the caches from the API between rounds. A cached StatefulSet is not refreshed.
+    fn refresh(&mut self) {
+        self.cached = self.live.clone();
+        if self.kind == "DaemonSet" {
+            self.set = self.live_set.clone();
+        }
+        self.calls.clear();
+    }
+
+    fn round(&mut self, recording: &Value, round: &Value) -> Result<usize, String> {
+        let template = self.template()?;
+        let parent = self.parent(&template);
+        check_eq(
+            "data of the set",
+            &*parent.data,
+            recording["rawOfSet"].as_str().unwrap_or_default(),
+        )?;
+        if self.kind == "StatefulSet" {
+            self.sync_stateful_set(recording, round, &parent)
+        } else {
+            if self.calls.is_empty() && recording["set"] == self.set {
+                check_eq(
+                    "hash",
+                    parent.template_hash.as_str(),
+                    recording["hashOfSet"].as_str().unwrap_or_default(),
+                )?;
+            }
+            self.sync_daemon_set(round, &parent)
+        }
+    }
+
+    fn sync_stateful_set(
+        &mut self,
+        recording: &Value,
+        round: &Value,
+        parent: &Parent,
+    ) -> Result<usize, String> {
+        let listed = list(parent, &self.revisions());
+        let semantic_comparison = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
+        let pods = self.labelled_pods();
+        let full_sync = recording.get("through").is_some();
+        let chosen = self.run(|calls| {
+            if full_sync {
+                adopt_orphans(parent, &listed, calls)?;
+            }
+            choose(parent, &listed, semantic_comparison, calls)
+        });
+        let error = chosen.as_ref().err().map(|error| self.error_text(error));
+        let chosen = chosen.ok();
+        if full_sync {
+            if let Some(chosen) = &chosen {
+                self.write_stateful_set_status(chosen.collision_count, next_status(chosen));
+            }
+        } else {
+            let named = |revision: &Revision| json!({ "name": revision.name, "revision": revision.number });
+            let field = |name: &str| round.get(name).cloned().unwrap_or(Value::Null);
+            let current = chosen
+                .as_ref()
+                .map_or(Value::Null, |chosen| named(&chosen.current));
+            let update = chosen
+                .as_ref()
+                .map_or(Value::Null, |chosen| named(&chosen.update));
+            check_eq("current", current, field("current"))?;
+            check_eq("update", update, field("update"))?;
+            if let Some(chosen) = &chosen {
+                check_eq(
+                    "count",
+                    Some(chosen.collision_count),
+                    as_i32(&round["collisionCount"]),
+                )?;
+            }
+        }
+        let mut truncate_error = None;
+        // A sync that fails to adopt or choose revisions returns before it truncates the history.
+        if !full_sync || chosen.is_some() {
+            let outcome = self.run(|calls| truncate(parent, &listed, chosen.as_ref(), &pods, calls));
+            truncate_error = outcome.err().map(|error| self.error_text(&error));
+        }
+        check_eq("error", error.as_deref(), round["error"].as_str())?;
+        check_eq(
+            "truncateError",
+            truncate_error.as_deref(),
+            round["truncateError"].as_str(),
+        )?;
+        compare_calls(&self.calls, &round["calls"], None)
+    }
+
+    fn sync_daemon_set(&mut self, round: &Value, parent: &Parent) -> Result<usize, String> {
+        let cached = self.revisions();
+        let pods = self.labelled_pods();
+        let history = self.run(|calls| construct(parent, &cached, &pods, calls));
+        self.compare_error(history.as_ref().err(), &round["error"])?;
+        let compared = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
+        let live_count = self.live_set["status"].get("collisionCount").cloned();
+        check_eq("live count", live_count.as_ref(), round.get("liveCollisionCount"))?;
+        let Ok(history) = history else {
+            check_eq("current", &Value::Null, &round["current"])?;
+            return Ok(compared);
+        };
+        let current = json!({ "name": history.current.name, "revision": history.current.number });
+        check_eq("current", &current, &round["current"])?;
+        let hash = history.current.labels.get("controller-revision-hash");
+        check_eq(
+            "hash label",
+            hash.map(String::as_str),
+            round["currentHashLabel"].as_str(),
+        )?;
+        let mut old: Vec<&str> = history
+            .old
+            .iter()
+            .map(|revision| revision.name.as_str())
+            .collect();
+        old.sort_unstable();
+        check_eq("old", json!(old), round["old"].clone())?;
+        self.calls.clear();
+        let outcome = self.run(|calls| clean_up(parent, &history.old, &pods, calls));
+        let error = outcome.err().map(|error| self.error_text(&error));
+        check_eq("cleanupError", error.as_deref(), round["cleanupError"].as_str())?;
+        Ok(compared + compare_calls(&self.calls, &round["cleanupCalls"], None)?)
+    }
+
+    /// Runs one phase of a sync to completion, serving its API calls.
+    fn run<T>(
+        &mut self,
+        phase: impl Fn(&mut Calls<'_>) -> Result<T, HistoryError>,
+    ) -> Result<T, HistoryError> {
+        // Errors refer to calls by their index within the phase, so mark the calls of earlier phases.
+        self.calls
+            .iter_mut()
+            .for_each(|call| call["earlierPhase"] = true.into());
+        let mut responses = Vec::new();
+        loop {
+            let mut calls = Calls::new(&responses);
+            let outcome = phase(&mut calls);
+            match calls.wanted() {
+                Some(call) => responses.push(self.serve(&call)),
+                None => return outcome,
+            }
+        }
+    }
+
+    /// Compares an error with a recorded message, or with a recorded aggregate in any order.
+    fn compare_error(&self, error: Option<&HistoryError>, recorded: &Value) -> Result<(), String> {
+        let Some(aggregate) = recorded["aggregate"].as_array() else {
+            let text = error.map(|error| self.error_text(error));
+            return check_eq("error", text.as_deref(), recorded.as_str());
+        };
+        let Some(HistoryError::Claim(errors)) = error else {
+            return Err(format!("error: simulated {error:?}, recorded {recorded}"));
+        };
+        // `CannotAdopt` holds the cause, but not the revision that upstream's message names.
+        let without_revision = |message: &str| match message.split_once("): ") {
+            Some((prefix, cause)) if prefix.starts_with("can't adopt ControllerRevision ") => {
+                format!("can't adopt ControllerRevisions: {cause}")
+            }
+            _ => message.to_owned(),
+        };
+        let mut simulated: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
+        let mut recorded: Vec<String> = aggregate
+            .iter()
+            .filter_map(Value::as_str)
+            .map(without_revision)
+            .collect();
+        simulated.sort();
+        recorded.sort();
+        check_eq("errors", &simulated, &recorded)
+    }
+
+    fn error_text(&self, error: &HistoryError) -> String {
+        let call_error = |number: usize| {
+            let mut phase = self
+                .calls
+                .iter()
+                .filter(|call| call.get("earlierPhase").is_none());
+            phase.nth(number).map_or(String::new(), |call| {
+                call["error"].as_str().unwrap_or_default().to_owned()
+            })
+        };
+        let (kind, meta) = (&self.kind, &self.set["metadata"]);
+        let name = meta["name"].as_str().unwrap_or_default();
+        match error {
+            HistoryError::Pending => "pending".to_owned(),
+            HistoryError::Refused { call, .. } => call_error(*call),
+            HistoryError::NameMissing => "resource name may not be empty".to_owned(),
+            HistoryError::Claim(errors) => errors
+                .iter()
+                .map(|error| self.error_text(error))
+                .collect::<Vec<_>>()
+                .join(", "),
+            HistoryError::StaleCount => format!(
+                "found a stale collision count (<address>, expected <address>) of DaemonSet \"{name}\" while processing; will retry until it is updated"
+            ),
+            HistoryError::CannotAdopt(cause) => {
+                let cause = match cause {
+                    CannotAdopt::JustDeleted(_) => {
+                        let at = self.live_set["metadata"]["deletionTimestamp"]
+                            .as_str()
+                            .unwrap_or_default();
+                        let at = at.replace('T', " ").replace('Z', " +0000 UTC");
+                        format!("ns/{name} has just been deleted at {at}")
+                    }
+                    CannotAdopt::Gone { got, wanted } => format!(
+                        "can't recheck DeletionTimestamp: original {kind} ns/{name} is gone: got uid {got}, wanted {wanted}"
+                    ),
+                    CannotAdopt::Get(call) => {
+                        format!("can't recheck DeletionTimestamp: {}", call_error(*call))
+                    }
+                };
+                format!("can't adopt ControllerRevisions: {cause}")
+            }
+        }
+    }
+}
+
+/// Compares calls in order. Consecutive deletes or patches of `unordered_resource` are sorted by name first.
+fn compare_calls(
+    simulated: &[Value],
+    recorded: &Value,
+    unordered_resource: Option<&str>,
+) -> Result<usize, String> {
+    let mut simulated: Vec<Value> = simulated.to_vec();
+    for call in &mut simulated {
+        if let Some(call) = call.as_object_mut() {
+            call.remove("earlierPhase");
+        }
+    }
+    let recorded = array_or_empty(recorded);
+    if let Some(resource) = unordered_resource {
+        let verbs: Vec<Value> = simulated.iter().map(|call| call["verb"].clone()).collect();
+        let mut from = 0;
+        while from < simulated.len() {
+            let run = verbs[from..]
+                .iter()
+                .take_while(|verb| **verb == verbs[from])
+                .count();
+            if simulated[from]["resource"] == resource && (verbs[from] == "delete" || verbs[from] == "patch")
+            {
+                simulated[from..from + run].sort_by_key(|call| text(&call["name"]));
+            }
+            from += run;
+        }
+    }
+    for (number, (simulated, recorded)) in simulated.iter().zip(&recorded).enumerate() {
+        check_eq(&format!("call {number}"), simulated, recorded)?;
+    }
+    check_eq("calls", simulated.len(), recorded.len())?;
+    Ok(simulated.len())
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap_or_default().to_owned()
+}
+
+/// Converts a timestamp to a number that preserves its order, which is all that the history code uses.
+fn sortable_time(value: &Value) -> Option<i64> {
+    let digits: String = value.as_str()?.chars().filter(char::is_ascii_digit).collect();
+    digits.parse().ok()
+}

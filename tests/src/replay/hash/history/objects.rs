@@ -1,0 +1,121 @@
+//! Converts the recorded sets, ControllerRevisions and pods to the input types of the history code.
+
+use super::{Replay, array_or_empty, sortable_time, text};
+use crate::replay::hash::{as_i32, template_of};
+use kubeloupe_core::hash::schema::NEWEST_MINOR;
+use kubeloupe_core::hash::{Form, Integers, Prepared, Template, prepare, revision_data};
+use kubeloupe_core::versions::Switches;
+use kubeloupe_core::workloads::history::{Controller, LabelledPod, Parent, Revision};
+use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+impl Replay {
+    /// Prepares the set's template, restoring the empty `securityContext` that the recordings omit.
+    pub(super) fn template(&self) -> Result<Prepared, String> {
+        let mut template = self.set["spec"]["template"].clone();
+        let spec = &mut template["spec"];
+        if spec.get("securityContext").is_none() {
+            spec["securityContext"] = json!({});
+        }
+        let template = template_of(&template).map_err(|error| format!("{error:?}"))?;
+        prepare(&template, Form::Stored, NEWEST_MINOR).map_err(|error| format!("{error:?}"))
+    }
+
+    fn integers(&self) -> Integers {
+        if self.kind == "StatefulSet" {
+            Integers::Float64
+        } else {
+            Integers::Exact
+        }
+    }
+
+    pub(super) fn parent(&self, template: &Prepared) -> Parent {
+        let (meta, spec, status) = (&self.set["metadata"], &self.set["spec"], &self.set["status"]);
+        let count = as_i32(&status["collisionCount"]);
+        Parent {
+            reference: Controller {
+                kind: self.kind.clone(),
+                name: text(&meta["name"]),
+                uid: text(&meta["uid"]),
+            },
+            selector: string_map(&spec["selector"]["matchLabels"]),
+            annotations: string_map(&meta["annotations"]),
+            template_labels: string_map(&spec["template"]["metadata"]["labels"]),
+            data: revision_data(template, self.integers()).into(),
+            template_hash: template.hash(count).encoded(),
+            collision_count: count,
+            current_revision: text(&status["currentRevision"]),
+            history_limit: as_i32(&spec["revisionHistoryLimit"]).unwrap_or(10),
+            is_deleting: meta.get("deletionTimestamp").is_some(),
+            switches: Switches::of_minor(NEWEST_MINOR),
+        }
+    }
+
+    pub(super) fn revisions(&self) -> Vec<Revision> {
+        self.cached
+            .iter()
+            .map(|revision| self.parse_revision(revision))
+            .collect()
+    }
+
+    pub(super) fn parse_revision(&self, recorded: &Value) -> Revision {
+        let meta = &recorded["metadata"];
+        let owners = array_or_empty(&meta["ownerReferences"]);
+        let controller = owners.iter().find(|owner| owner["controller"] == true);
+        let data: Arc<str> = recorded["raw"].as_str().unwrap_or_default().into();
+        Revision {
+            name: text(&meta["name"]),
+            uid: text(&meta["uid"]),
+            labels: string_map(&meta["labels"]),
+            annotations: string_map(&meta["annotations"]),
+            controller: controller.map(|owner| Controller {
+                kind: text(&owner["kind"]),
+                name: text(&owner["name"]),
+                uid: text(&owner["uid"]),
+            }),
+            created_s: sortable_time(&meta["creationTimestamp"]),
+            is_deleting: meta.get("deletionTimestamp").is_some(),
+            rebuilt: self.rebuilt(&data),
+            data,
+            number: recorded["revision"].as_i64().unwrap_or(0),
+        }
+    }
+
+    /// Decodes and defaults the template in a revision's `data`, and encodes it again (HS-24). Returns `None` if `data`
+    /// is not a patch that replaces the template.
+    fn rebuilt(&self, data: &str) -> Option<Arc<str>> {
+        let patch: Value = serde_json::from_str(data).ok()?;
+        let mut template = patch["spec"]["template"].as_object()?.clone();
+        if template.remove("$patch")? != "replace" {
+            return None;
+        }
+        let template: Template = template_of(&Value::Object(template)).ok()?;
+        let prepared = prepare(&template, Form::Manifest, NEWEST_MINOR).ok()?;
+        Some(revision_data(&prepared, self.integers()).into())
+    }
+
+    /// Returns the pods that the set owns and selects.
+    pub(super) fn labelled_pods(&self) -> Vec<LabelledPod> {
+        let selector = string_map(&self.set["spec"]["selector"]["matchLabels"]);
+        let uid = &self.set["metadata"]["uid"];
+        let is_owned = |pod: &&Value| {
+            let labels = string_map(&pod["metadata"]["labels"]);
+            let owners = array_or_empty(&pod["metadata"]["ownerReferences"]);
+            owners.iter().any(|owner| owner["uid"] == *uid)
+                && selector.iter().all(|(key, value)| labels.get(key) == Some(value))
+        };
+        let pods = self.pods.iter().filter(is_owned);
+        pods.map(|pod| LabelledPod {
+            name: text(&pod["metadata"]["name"]),
+            hash: string_map(&pod["metadata"]["labels"]).remove("controller-revision-hash"),
+            has_target: !text(&pod["spec"]["nodeName"]).is_empty(),
+        })
+        .collect()
+    }
+}
+
+fn string_map(value: &Value) -> BTreeMap<String, String> {
+    let fields = value.as_object().into_iter().flat_map(Map::iter);
+    fields.map(|(key, value)| (key.clone(), text(value))).collect()
+}

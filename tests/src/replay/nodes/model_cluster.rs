@@ -1,0 +1,306 @@
+//! The model cluster of the node recordings: a simulated API server, and informer caches that the replay updates
+//! explicitly.
+
+use super::client::{Client, Fault};
+use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, DeleteOptions, Request, Target, Verb};
+use kubeloupe_core::nodes::{NodeContext, NodeKinds, NodeStores, PodId};
+use kubeloupe_core::object::{
+    Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta, Taint, Time, builtin_kinds,
+};
+use kubeloupe_core::sim::{Actor, Effects};
+use serde_json::Value;
+use std::sync::Arc;
+
+/// The cluster, and the caches of the one controller under test.
+pub(super) struct ModelCluster {
+    pub(super) cluster: Cluster,
+    pub(super) kinds: NodeKinds,
+    pub(super) api: ApiServer,
+    pub(super) caches: Caches,
+    pub(super) faults: Vec<Fault>,
+    pub(super) calls: Vec<Value>,
+    pub(super) now: Time,
+    pub(super) fx: Effects,
+}
+
+/// The informer caches.
+#[derive(Default)]
+pub(super) struct Caches {
+    pub(super) nodes: Map<Name, Arc<Object>>,
+    pub(super) leases: Map<Name, Arc<Object>>,
+    pub(super) pods: Map<PodId, Arc<Object>>,
+    pub(super) last_sync: String,
+    /// Makes the lease informer's last synced resourceVersion read as empty.
+    pub(super) last_sync_reads_empty: bool,
+    /// Injected failures of the node lister and the pod lister: the node name and the remaining count.
+    pub(super) node_reads: Vec<(Name, u64)>,
+    pub(super) pod_lists: Vec<(Name, u64)>,
+}
+
+impl ModelCluster {
+    pub(super) fn new() -> Self {
+        let mut names = Names::default();
+        let kinds = builtin_kinds(&mut names, 37);
+        let cluster = Cluster {
+            names: Arc::new(names),
+            kinds: Arc::new(kinds),
+            minor: 37,
+            ..Cluster::default()
+        };
+        let mut api = ApiServer::default();
+        api.namespaces_assumed = true;
+        ModelCluster {
+            kinds: NodeKinds::of(&cluster).expect("nodes, leases and pods are built in"),
+            cluster,
+            api,
+            caches: Caches::default(),
+            faults: Vec::new(),
+            calls: Vec::new(),
+            now: Time::START,
+            fx: Effects::default(),
+        }
+    }
+
+    /// Calls `run` with the context that a controller needs.
+    pub(super) fn run<T>(&mut self, run: impl FnOnce(&mut NodeContext<'_>) -> T) -> T {
+        let cluster = self.cluster.clone();
+        let mut client = Client {
+            cluster: &mut self.cluster,
+            api: &mut self.api,
+            faults: &mut self.faults,
+            calls: &mut self.calls,
+            now: self.now,
+        };
+        run(&mut NodeContext {
+            cluster: &cluster,
+            kinds: self.kinds,
+            now: self.now,
+            stores: &mut self.caches,
+            client: &mut client,
+            fx: &mut self.fx,
+        })
+    }
+
+    pub(super) fn name(&mut self, text: &str) -> Name {
+        match self.cluster.names.find(text) {
+            Some(name) => name,
+            None => Arc::make_mut(&mut self.cluster.names).intern(text),
+        }
+    }
+
+    pub(super) fn key(&self, kind: KindId, namespace: Name, name: Name) -> ObjectKey {
+        ObjectKey {
+            kind,
+            namespace,
+            name,
+        }
+    }
+
+    pub(super) fn node_key(&self, name: Name) -> ObjectKey {
+        self.key(self.kinds.node, Name::EMPTY, name)
+    }
+
+    pub(super) fn lease_key(&self, name: Name) -> ObjectKey {
+        self.key(self.kinds.lease, Name::NODE_LEASE_NAMESPACE, name)
+    }
+
+    pub(super) fn pod(&mut self, text: &str) -> PodId {
+        let (namespace, name) = text.split_once('/').unwrap_or(("default", text));
+        PodId {
+            namespace: self.name(namespace),
+            name: self.name(name),
+        }
+    }
+
+    pub(super) fn pod_key(&self, pod: PodId) -> ObjectKey {
+        self.key(self.kinds.pod, pod.namespace, pod.name)
+    }
+
+    /// Creates or changes an object as another client would. The resourceVersion advances only if the object changes.
+    pub(super) fn put(&mut self, key: ObjectKey, uid: Name, created: Time, change: impl FnOnce(&mut Object)) {
+        let mut object = match self.api.get(&key) {
+            Some(stored) => Object::clone(stored),
+            // Only a creation passes a UID. Changing a missing object does nothing.
+            None if uid == Name::EMPTY => return,
+            None => Object {
+                kind: key.kind,
+                meta: ObjectMeta {
+                    name: key.name,
+                    namespace: key.namespace,
+                    uid,
+                    creation_timestamp: Some(created.as_stored()),
+                    ..ObjectMeta::default()
+                },
+                facts: Facts::None,
+            },
+        };
+        let before = object.clone();
+        change(&mut object);
+        if object == before && object.meta.resource_version > 0 {
+            return;
+        }
+        object.meta.resource_version = self.api.last_version() + 1;
+        self.api.insert(Arc::new(object));
+    }
+
+    /// Deletes an object as another client would.
+    pub(super) fn remove(&mut self, key: ObjectKey) {
+        // The recorded API model uses one resourceVersion per deletion. An API server uses two for a pod,
+        // unless its grace period is already over.
+        if let Some(stored) = self.api.get(&key).filter(|_| key.kind == self.kinds.pod) {
+            let mut pod = Object::clone(stored);
+            pod.meta.deletion_timestamp = Some(self.now.as_stored());
+            pod.meta.deletion_grace_period_s = Some(0);
+            self.api.insert(Arc::new(pod));
+        }
+        let options = DeleteOptions {
+            grace_period_s: Some(0),
+            ..DeleteOptions::default()
+        };
+        let request = Request {
+            target: Target::object(key, self.cluster.kinds.get(key.kind).preferred()),
+            verb: Verb::Delete(options),
+        };
+        let mut no_effects = Effects::off();
+        self.api.handle(
+            &mut self.cluster,
+            self.now,
+            Actor::Client,
+            &request,
+            &mut no_effects,
+        );
+    }
+
+    /// Returns the stored objects of a kind, sorted by name.
+    pub(super) fn stored(&self, kind: KindId) -> Vec<Arc<Object>> {
+        self.api.list(&self.cluster.names, kind, Name::EMPTY)
+    }
+
+    /// Updates the node cache, and calls `handler` with each change, the old object and the new one.
+    ///
+    /// A replacement with a different UID is reported as a deletion and a creation. Returns whether anything changed.
+    pub(super) fn sync_nodes(
+        &mut self,
+        mut handler: impl FnMut(&Cluster, Change, Option<&Object>, &Object),
+    ) -> bool {
+        let stored = self.stored(self.kinds.node);
+        let keyed = stored
+            .into_iter()
+            .map(|object| (object.meta.name, object))
+            .collect();
+        sync(&mut self.caches.nodes, keyed, &self.cluster, &mut handler)
+    }
+
+    /// Like [`Self::sync_nodes`], for the pod cache.
+    pub(super) fn sync_pods(
+        &mut self,
+        mut handler: impl FnMut(&Cluster, Change, Option<&Object>, &Object),
+    ) -> bool {
+        let stored = self.stored(self.kinds.pod);
+        let keyed = stored
+            .into_iter()
+            .map(|object| (PodId::of(&object), object))
+            .collect();
+        sync(&mut self.caches.pods, keyed, &self.cluster, &mut handler)
+    }
+}
+
+fn sync<K: Copy + Ord + std::hash::Hash>(
+    cache: &mut Map<K, Arc<Object>>,
+    stored: Vec<(K, Arc<Object>)>,
+    cluster: &Cluster,
+    handler: &mut impl FnMut(&Cluster, Change, Option<&Object>, &Object),
+) -> bool {
+    let mut changed = false;
+    let mut deleted: Vec<K> = cache.keys().copied().collect();
+    deleted.retain(|key| stored.iter().all(|(other, _)| other != key));
+    deleted.sort_unstable();
+    for key in deleted {
+        if let Some(old) = cache.remove(&key) {
+            handler(cluster, Change::Deleted, Some(&old), &old);
+            changed = true;
+        }
+    }
+    for (key, new) in stored {
+        let mut old = cache.insert(key, new.clone());
+        if old.as_ref().is_some_and(|old| *old == new) {
+            continue;
+        }
+        changed = true;
+        if let Some(other) = old.take_if(|old| old.meta.uid != new.meta.uid) {
+            handler(cluster, Change::Deleted, Some(&other), &other);
+        }
+        let change = if old.is_some() {
+            Change::Modified
+        } else {
+            Change::Added
+        };
+        handler(cluster, change, old.as_deref(), &new);
+    }
+    changed
+}
+
+impl NodeStores for Caches {
+    fn node(&self, name: Name) -> Option<&Arc<Object>> {
+        self.nodes.get(&name)
+    }
+
+    fn lease(&self, name: Name) -> Option<&Arc<Object>> {
+        self.leases.get(&name)
+    }
+
+    fn pod(&self, namespace: Name, name: Name) -> Option<&Arc<Object>> {
+        self.pods.get(&PodId { namespace, name })
+    }
+
+    fn lease_last_sync(&self) -> String {
+        if self.last_sync_reads_empty {
+            return String::new();
+        }
+        self.last_sync.clone()
+    }
+
+    fn node_read_fails(&mut self, name: Name) -> bool {
+        consume_failure(&mut self.node_reads, name)
+    }
+
+    fn pod_list_fails(&mut self, node: Name) -> bool {
+        consume_failure(&mut self.pod_lists, node)
+    }
+}
+
+fn consume_failure(faults: &mut Vec<(Name, u64)>, name: Name) -> bool {
+    let Some(index) = faults.iter().position(|&(other, _)| other == name) else {
+        return false;
+    };
+    faults[index].1 -= 1;
+    if faults[index].1 == 0 {
+        faults.remove(index);
+    }
+    true
+}
+
+/// Parses a taint written as `key[=value]:Effect`.
+pub(super) fn parse_taint(model: &mut ModelCluster, text: &str, time_added: Option<Time>) -> Taint {
+    let (pair, effect) = text.rsplit_once(':').unwrap_or((text, ""));
+    let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+    Taint {
+        key: model.name(key),
+        value: model.name(value),
+        effect: model.name(effect),
+        time_added,
+    }
+}
+
+pub(super) fn format_taint(names: &Names, taint: &Taint) -> String {
+    let (key, value, effect) = (
+        names.text(taint.key),
+        names.text(taint.value),
+        names.text(taint.effect),
+    );
+    match value {
+        "" => format!("{key}:{effect}"),
+        value => format!("{key}={value}:{effect}"),
+    }
+}

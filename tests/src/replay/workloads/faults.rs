@@ -1,0 +1,149 @@
+//! Injected API failures, and the error responses of the in-memory API.
+
+use super::codec::Codec;
+use kubeloupe_core::apiserver::{Cause, CauseReason, Field, Reason, Response, Status};
+use kubeloupe_core::object::{KindId, Name};
+use serde_json::Value;
+
+/// An entry of a recording's `faults`. It fails the matching calls numbered `from` to `to`, counting from 1.
+pub(super) struct Fault {
+    verb: String,
+    resource: String,
+    subresource: Option<String>,
+    name: Option<String>,
+    from: u64,
+    to: Option<u64>,
+    pub(super) error: String,
+    calls: u64,
+    /// If not empty, only the calls with these numbers fail.
+    listed: Vec<u64>,
+}
+
+impl Fault {
+    pub(super) fn new(verb: &str, resource: &str, error: &str, from: u64, to: Option<u64>) -> Fault {
+        Fault {
+            verb: verb.to_owned(),
+            resource: resource.to_owned(),
+            subresource: None,
+            name: None,
+            from,
+            to,
+            error: error.to_owned(),
+            calls: 0,
+            listed: Vec::new(),
+        }
+    }
+
+    /// Returns a rule that fails the calls with these numbers.
+    pub(super) fn listed(verb: &str, resource: &str, error: &str, listed: Vec<u64>) -> Fault {
+        Fault {
+            listed,
+            ..Fault::new(verb, resource, error, 1, None)
+        }
+    }
+
+    pub(super) fn read(recorded: &Value) -> Fault {
+        let text = |field: &str| recorded[field].as_str().map(str::to_owned);
+        Fault {
+            subresource: text("subresource"),
+            name: text("name"),
+            ..Fault::new(
+                recorded["verb"].as_str().unwrap_or_default(),
+                recorded["resource"].as_str().unwrap_or_default(),
+                recorded["error"].as_str().unwrap_or_default(),
+                recorded["from"].as_u64().unwrap_or(1),
+                recorded["to"].as_u64(),
+            )
+        }
+    }
+
+    pub(super) fn fires(
+        &mut self,
+        verb: &str,
+        resource: &str,
+        subresource: Option<&str>,
+        name: &str,
+    ) -> bool {
+        let matches = self.verb == verb
+            && self.resource == resource
+            && self.subresource.as_deref() == subresource
+            && self.name.as_deref().is_none_or(|expected| expected == name);
+        if !matches {
+            return false;
+        }
+        self.calls += 1;
+        (self.listed.is_empty() || self.listed.contains(&self.calls))
+            && self.calls >= self.from
+            && self.to.is_none_or(|to| self.calls <= to)
+    }
+}
+
+/// Returns the error response for a fault, with the message that the recorder used.
+pub(super) fn fault_error(codec: &mut Codec, error: &str, kind: KindId, name: Name) -> Response {
+    let kind_info = codec.cluster.kinds.get(kind);
+    let resource = match codec.text(kind_info.group) {
+        "" => codec.text(kind_info.resource).to_owned(),
+        group => format!("{}.{group}", codec.text(kind_info.resource)),
+    };
+    let object_name = codec.text(name).to_owned();
+    // Pod calls run concurrently, so the recorder gives all of them the same message.
+    let rendered = if resource == "pods" { "any" } else { &object_name };
+    let mut causes = Vec::new();
+    let (reason, text) = match error {
+        "NotFound" => (
+            Some(Reason::NotFound),
+            format!("{resource} {object_name:?} not found"),
+        ),
+        "AlreadyExists" => (
+            Some(Reason::AlreadyExists),
+            format!("{resource} {object_name:?} already exists"),
+        ),
+        "Conflict" => (
+            Some(Reason::Conflict),
+            format!("Operation cannot be fulfilled on {resource} {rendered:?}: the object has been modified"),
+        ),
+        "Invalid" => (
+            Some(Reason::Invalid),
+            format!("{resource} {rendered:?} is invalid"),
+        ),
+        "Forbidden" => (
+            Some(Reason::Forbidden),
+            format!("{resource} {rendered:?} is forbidden: exceeded quota"),
+        ),
+        "InternalError" => (
+            Some(Reason::InternalError),
+            "Internal error occurred: boom".to_owned(),
+        ),
+        "Timeout" => (Some(Reason::Timeout), "Timeout: timed out".to_owned()),
+        "TooManyRequests" => (Some(Reason::TooManyRequests), "slow down".to_owned()),
+        "NamespaceTerminating" => {
+            causes.push(Cause {
+                reason: CauseReason::NamespaceTerminating,
+                field: Field::Namespace,
+            });
+            let object = if object_name.is_empty() {
+                resource
+            } else {
+                format!("{resource} {object_name:?}")
+            };
+            (
+                Some(Reason::Forbidden),
+                format!(
+                    "{object} is forbidden: unable to create new content in namespace ns because it is being terminated"
+                ),
+            )
+        }
+        other => (None, other.to_owned()),
+    };
+    let status = Status {
+        code: reason.map_or(0, Reason::code),
+        reason,
+        causes,
+        message: codec.intern(&text),
+        ..Status::default()
+    };
+    Response {
+        code: status.code,
+        body: kubeloupe_core::apiserver::Body::Status(Box::new(status)),
+    }
+}

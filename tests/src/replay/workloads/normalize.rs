@@ -1,0 +1,113 @@
+//! Normalizes calls, Events and logged errors for comparison, because their order or exact text varies between runs.
+
+use super::check_eq;
+use serde_json::{Map, Value, json};
+
+/// Compares logged errors in any order. Upstream prints pointers or whole objects in some, so only prefixes are
+/// compared.
+pub(super) fn compare_reported(simulated: &[String], recorded: &[String]) -> Result<(), String> {
+    const PREFIXES: [&str; 4] = [
+        "ReplicaSet has no controller",
+        "couldn't get object from tombstone",
+        "tombstone contained object that is not a",
+        "user error!",
+    ];
+    let truncate = |messages: &[String]| -> Vec<String> {
+        let mut truncated: Vec<String> = messages
+            .iter()
+            .map(
+                |text| match PREFIXES.iter().find(|prefix| text.starts_with(**prefix)) {
+                    Some(&"tombstone contained object that is not a") => {
+                        text.split(" cache.").next().unwrap_or(text).to_owned()
+                    }
+                    Some(&"user error!") | None => text.chars().take(160).collect(),
+                    Some(prefix) => (*prefix).to_owned(),
+                },
+            )
+            .collect();
+        truncated.sort();
+        truncated
+    };
+    check_eq(
+        "reported",
+        &truncate(simulated).into(),
+        &truncate(recorded).into(),
+    )
+}
+
+/// Merges equal values into one with a `times` field, and sorts the result.
+pub(super) fn merge_duplicates(list: Vec<Value>) -> Value {
+    let mut counts: Map<String, Value> = Map::new();
+    for value in list {
+        let entry = counts
+            .entry(value.to_string())
+            .or_insert_with(|| json!({ "value": value, "times": 0 }));
+        entry["times"] = (entry["times"].as_u64().unwrap_or(0) + 1).into();
+    }
+    let merged = counts.into_iter().map(|(_, entry)| {
+        let mut value = entry["value"].clone();
+        if entry["times"] != 1 {
+            value["times"] = entry["times"].clone();
+        }
+        value
+    });
+    sorted(&merged.collect())
+}
+
+pub(super) fn sorted_strings(mut messages: Vec<String>) -> Value {
+    messages.sort();
+    messages.into()
+}
+
+/// Sorts a JSON array by the serialized form of its elements.
+pub(super) fn sorted(list: &Value) -> Value {
+    let mut elements = list.as_array().cloned().unwrap_or_default();
+    elements.sort_by_key(Value::to_string);
+    elements.into()
+}
+
+/// Puts calls in the form of the recordings: the claim calls as GETs and then patches by name, deletions by name, and
+/// equal pod creations merged.
+pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
+    let mut rendered: Vec<Value> = Vec::new();
+    let mut deletions: Vec<Value> = Vec::new();
+    let flush = |deletions: &mut Vec<Value>, rendered: &mut Vec<Value>| {
+        deletions.sort_by_key(|call| call["name"].as_str().unwrap_or_default().to_owned());
+        rendered.append(deletions);
+    };
+    let is_claim = |call: &Value| call["verb"] == "patch" || call["verb"] == "get";
+    let claims = calls.iter().take_while(|call| is_claim(call)).count();
+    let mut calls = calls;
+    let rest = calls.split_off(claims);
+    calls.sort_by_key(|call| {
+        let is_patch = call["verb"] == "patch";
+        (is_patch, call["name"].as_str().unwrap_or_default().to_owned())
+    });
+    for mut call in calls.into_iter().chain(rest) {
+        if call["verb"] == "delete" {
+            deletions.push(call);
+            continue;
+        }
+        flush(&mut deletions, &mut rendered);
+        if call["verb"] == "create" && call["resource"] == "pods" {
+            let is_same_call = |last: &Value| {
+                ["verb", "resource", "code", "error", "body"]
+                    .iter()
+                    .all(|field| last[field] == call[field])
+            };
+            if let Some(last) = rendered.last_mut()
+                && is_same_call(last)
+            {
+                last["times"] = (last["times"].as_u64().unwrap_or(0) + 1).into();
+                if let Some(version) = call.get("lastResourceVersion") {
+                    last["lastResourceVersion"] = version.clone();
+                }
+                continue;
+            }
+            call["times"] = 1.into();
+        }
+        rendered.push(call);
+    }
+    flush(&mut deletions, &mut rendered);
+    rendered.into()
+}

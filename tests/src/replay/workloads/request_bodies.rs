@@ -1,0 +1,228 @@
+//! Renders the bodies of API requests in the format of the workload recordings.
+
+use super::codec::{Codec, EPOCH};
+use kubeloupe_core::apiserver::{OwnerDirective, OwnerPatch, Patch};
+use kubeloupe_core::object::{Facts, List, Name, Object, ReplicaSetFacts};
+use kubeloupe_formats::wire;
+use serde_json::{Map, Value, json};
+use std::sync::Arc;
+
+pub(super) fn created_body(
+    codec: &Codec,
+    object: &Object,
+    generate_name: Name,
+    controller_of: impl Fn(&Object) -> Option<Arc<Object>>,
+) -> Value {
+    let mut meta = Map::new();
+    let mut set = |key: &str, value: Value| drop(meta.insert(key.to_owned(), value));
+    if generate_name != Name::EMPTY {
+        set("generateName", codec.text(generate_name).into());
+    }
+    if object.meta.name != Name::EMPTY {
+        set("name", codec.text(object.meta.name).into());
+        set("namespace", codec.text(object.meta.namespace).into());
+    }
+    if !object.meta.labels.is_empty() {
+        set("labels", codec.string_map(&object.meta.labels));
+    }
+    if !object.meta.finalizers.is_empty() {
+        set("finalizers", names(codec, &object.meta.finalizers));
+    }
+    if !object.meta.owner_references.is_empty() {
+        let references = object.meta.owner_references.iter();
+        let rendered = references.map(|reference| wire::owner_reference(&codec.cluster.names, reference));
+        set("ownerReferences", rendered.collect());
+    }
+    let mut body = json!({});
+    match &object.facts {
+        Facts::ReplicaSet(facts) => {
+            if !facts.annotations.is_empty() {
+                set("annotations", codec.string_map(&facts.annotations));
+            }
+            body["spec"] = replica_set_spec(codec, facts, true);
+        }
+        _ => {
+            let controller = controller_of(object);
+            if let Some(Facts::ReplicaSet(facts)) = controller.as_deref().map(|set| &set.facts) {
+                let template = codec.template(&facts.spec.template);
+                if let Some(annotations) = template["metadata"].get("annotations") {
+                    set("annotations", annotations.clone());
+                }
+                body["spec"] = template["spec"].clone();
+            }
+        }
+    }
+    body["metadata"] = Value::Object(meta);
+    body
+}
+
+fn names(codec: &Codec, list: &[Name]) -> Value {
+    list.iter().map(|&name| Value::from(codec.text(name))).collect()
+}
+
+/// Renders the UID, resourceVersion and annotations in the body of an update.
+fn body_meta(codec: &Codec, object: &Object, annotations: &List<(Name, Name)>) -> Value {
+    let mut meta = json!({ "uid": codec.text(object.meta.uid) });
+    if object.meta.resource_version != 0 {
+        meta["resourceVersion"] = codec.format_version(object.meta.resource_version).into();
+    }
+    if !annotations.is_empty() {
+        meta["annotations"] = codec.string_map(annotations);
+    }
+    meta
+}
+
+fn replica_set_spec(codec: &Codec, facts: &ReplicaSetFacts, with_template: bool) -> Value {
+    let mut spec = json!({ "replicas": facts.spec.replicas });
+    if facts.spec.min_ready_seconds != 0 {
+        spec["minReadySeconds"] = facts.spec.min_ready_seconds.into();
+    }
+    if with_template {
+        if let Some(selector) = &facts.spec.selector {
+            spec["selector"] = wire::selector(&codec.cluster.names, selector);
+        }
+        spec["template"] = codec.template(&facts.spec.template);
+    }
+    spec
+}
+
+pub(super) fn updated_body(codec: &Codec, object: &Object) -> Value {
+    let (annotations, spec) = match &object.facts {
+        Facts::ReplicaSet(facts) => (&facts.annotations, replica_set_spec(codec, facts, false)),
+        Facts::Deployment(facts) => {
+            let mut spec = json!({
+                "replicas": facts.spec.replicas,
+                "template": codec.template(&facts.spec.template),
+            });
+            if facts.spec.min_ready_seconds != 0 {
+                spec["minReadySeconds"] = facts.spec.min_ready_seconds.into();
+            }
+            (&facts.annotations, spec)
+        }
+        _ => (&List::EMPTY, Value::Null),
+    };
+    let mut meta = body_meta(codec, object, annotations);
+    if !object.meta.labels.is_empty() {
+        meta["labels"] = codec.string_map(&object.meta.labels);
+    }
+    if !object.meta.owner_references.is_empty() {
+        let references = object.meta.owner_references.iter();
+        meta["ownerReferences"] = references
+            .map(|reference| wire::owner_reference(&codec.cluster.names, reference))
+            .collect();
+    }
+    json!({ "metadata": meta, "spec": spec })
+}
+
+pub(super) fn status_body(codec: &Codec, object: &Object) -> Value {
+    let mut status = Map::new();
+    let mut set = |key: &str, value: i64| {
+        if value != 0 {
+            status.insert(key.to_owned(), value.into());
+        }
+    };
+    let (annotations, conditions) = match &object.facts {
+        Facts::ReplicaSet(facts) => {
+            let rendered = &facts.status;
+            set("fullyLabeledReplicas", rendered.fully_labeled_replicas.into());
+            set("readyReplicas", rendered.ready_replicas.into());
+            set("availableReplicas", rendered.available_replicas.into());
+            set("observedGeneration", rendered.observed_generation);
+            status.insert("replicas".to_owned(), rendered.replicas.into());
+            if let Some(terminating) = rendered.terminating_replicas {
+                status.insert("terminatingReplicas".to_owned(), terminating.into());
+            }
+            (&facts.annotations, &rendered.conditions)
+        }
+        Facts::Deployment(facts) => {
+            let rendered = &facts.status;
+            set("replicas", rendered.replicas.into());
+            set("updatedReplicas", rendered.updated_replicas.into());
+            set("readyReplicas", rendered.ready_replicas.into());
+            set("availableReplicas", rendered.available_replicas.into());
+            set("unavailableReplicas", rendered.unavailable_replicas.into());
+            set("observedGeneration", rendered.observed_generation);
+            for (key, value) in [
+                ("terminatingReplicas", rendered.terminating_replicas),
+                ("collisionCount", rendered.collision_count),
+            ] {
+                if let Some(value) = value {
+                    status.insert(key.to_owned(), value.into());
+                }
+            }
+            (&facts.annotations, &rendered.conditions)
+        }
+        _ => return Value::Null,
+    };
+    if !conditions.is_empty() {
+        status.insert(
+            "conditions".to_owned(),
+            wire::conditions(&codec.cluster, EPOCH, conditions),
+        );
+    }
+    json!({ "metadata": body_meta(codec, object, annotations), "status": status })
+}
+
+/// Formats an owner reference patch byte for byte as the real controllers send it.
+pub(super) fn format_patch(codec: &Codec, patch: &Patch) -> String {
+    let text = |name: Name| go_json_string(codec.text(name));
+    let uid = patch.uid.map_or(String::new(), text);
+    let list = |finalizers: &[Name]| {
+        let quoted: Vec<String> = finalizers.iter().map(|&finalizer| text(finalizer)).collect();
+        format!("[{}]", quoted.join(","))
+    };
+    match &patch.owner_references {
+        Some(OwnerPatch::Merge(directives)) if matches!(directives[..], [OwnerDirective::Set(_)]) => {
+            let OwnerDirective::Set(reference) = directives[0] else {
+                unreachable!()
+            };
+            let mut fields = vec![format!(
+                "\"ownerReferences\":[{{\"apiVersion\":{},\"kind\":{},\"name\":{},\"uid\":{},\"controller\":true,\"blockOwnerDeletion\":true}}]",
+                text(reference.api_version),
+                text(reference.kind),
+                text(reference.name),
+                text(reference.uid)
+            )];
+            fields.push(format!("\"uid\":{uid}"));
+            if let Some(finalizers) = &patch.finalizers {
+                fields.push(format!("\"finalizers\":{}", list(finalizers)));
+            }
+            format!("{{\"metadata\":{{{}}}}}", fields.join(","))
+        }
+        references => {
+            let owners = match references {
+                Some(OwnerPatch::Merge(directives)) => {
+                    let deletions: Vec<String> = directives
+                        .iter()
+                        .filter_map(|directive| match directive {
+                            OwnerDirective::Delete(owner) => {
+                                Some(format!("{{\"$patch\":\"delete\",\"uid\":{}}}", text(*owner)))
+                            }
+                            OwnerDirective::Set(_) => None,
+                        })
+                        .collect();
+                    format!("[{}]", deletions.join(","))
+                }
+                _ => "null".to_owned(),
+            };
+            let finalizers = if patch.removed_finalizers.is_empty() {
+                String::new()
+            } else {
+                format!(
+                    ",\"$deleteFromPrimitiveList/finalizers\":{}",
+                    list(&patch.removed_finalizers)
+                )
+            };
+            format!("{{\"metadata\":{{\"uid\":{uid},\"ownerReferences\":{owners}{finalizers}}}}}")
+        }
+    }
+}
+
+/// Quotes a string as Go's `encoding/json` does, which also escapes `<`, `>` and `&`.
+fn go_json_string(text: &str) -> String {
+    let quoted = Value::from(text).to_string();
+    quoted
+        .replace('<', "\\u003c")
+        .replace('>', "\\u003e")
+        .replace('&', "\\u0026")
+}
