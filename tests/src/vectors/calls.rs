@@ -1,25 +1,26 @@
-//! How vectors write a controller's call: `GET v1 pods ns1/p`, then in brackets what it carries, then the code of a refusal.
+//! Formats API calls in the notation of the vectors: `GET v1 pods ns1/p`, then any options or patch content in
+//! parentheses, then the status code if the call failed.
 
-use super::notation::Table;
+use super::notation::ObjectTable;
 use kubeloupe_core::apiserver::{
     Cluster, DeleteOptions, OwnerDirective, OwnerPatch, Patch, PatchForm, Policy, Verb,
 };
 use kubeloupe_core::object::{Name, OwnerReference};
 use kubeloupe_core::sim::Call;
 
-pub(super) fn show(table: &Table, cluster: &Cluster, call: &Call) -> String {
+pub(super) fn format_call(table: &ObjectTable, cluster: &Cluster, call: &Call) -> String {
     let target = &call.request.target;
     let names = &cluster.names;
-    let (verb, carries) = match &call.request.verb {
+    let (verb, details) = match &call.request.verb {
         Verb::Get => ("GET", Vec::new()),
         Verb::List => ("LIST", Vec::new()),
         Verb::Create(_) => ("CREATE", Vec::new()),
-        Verb::Patch(patch) => ("PATCH", show_patch(table, cluster, patch)),
+        Verb::Patch(patch) => ("PATCH", format_patch(table, cluster, patch)),
         Verb::Update(_) => ("UPDATE", Vec::new()),
         Verb::UpdateStatus(_) | Verb::UpdateNamespaceStatus(_) => ("STATUS", Vec::new()),
         Verb::Finalize(_) => ("FINALIZE", Vec::new()),
-        Verb::Delete(options) => ("DELETE", show_options(cluster, options)),
-        Verb::DeleteCollection(options) => ("DELETECOLLECTION", show_options(cluster, options)),
+        Verb::Delete(options) => ("DELETE", format_options(cluster, options)),
+        Verb::DeleteCollection(options) => ("DELETECOLLECTION", format_options(cluster, options)),
     };
     let resource = names.text(cluster.kinds.get(target.kind).resource);
     let mut text = format!("{verb} {} {resource}", names.text(target.api_version));
@@ -29,8 +30,8 @@ pub(super) fn show(table: &Table, cluster: &Cluster, call: &Call) -> String {
         (namespace, "") => text.push_str(&format!(" {namespace}")),
         (namespace, name) => text.push_str(&format!(" {namespace}/{name}")),
     }
-    if !carries.is_empty() {
-        text.push_str(&format!(" ({})", carries.join(", ")));
+    if !details.is_empty() {
+        text.push_str(&format!(" ({})", details.join(", ")));
     }
     if !call.response.is_success() {
         text.push_str(&format!(" {}", call.response.code));
@@ -38,63 +39,63 @@ pub(super) fn show(table: &Table, cluster: &Cluster, call: &Call) -> String {
     text
 }
 
-fn show_options(cluster: &Cluster, options: &DeleteOptions) -> Vec<String> {
-    let mut carries: Vec<String> = Vec::new();
+fn format_options(cluster: &Cluster, options: &DeleteOptions) -> Vec<String> {
+    let mut details: Vec<String> = Vec::new();
     if let Some(policy) = options.policy {
-        carries.push(match policy {
+        details.push(match policy {
             Policy::Foreground => "Foreground".to_owned(),
             Policy::Background => "Background".to_owned(),
             Policy::Orphan => "Orphan".to_owned(),
-            Policy::Unknown(word) => cluster.names.text(word).to_owned(),
+            Policy::Unknown(policy) => cluster.names.text(policy).to_owned(),
         });
     }
     if options.uid.is_some() {
-        carries.push("uid".to_owned());
+        details.push("uid".to_owned());
     }
     if options.resource_version.is_some() {
-        carries.push("resourceVersion".to_owned());
+        details.push("resourceVersion".to_owned());
     }
     if let Some(grace) = options.grace_period_s {
-        carries.push(format!("grace {grace}"));
+        details.push(format!("grace {grace}"));
     }
-    carries
+    details
 }
 
-fn show_patch(table: &Table, cluster: &Cluster, patch: &Patch) -> Vec<String> {
+fn format_patch(table: &ObjectTable, cluster: &Cluster, patch: &Patch) -> Vec<String> {
     let names = &cluster.names;
     let form = match patch.form {
         PatchForm::Merge => "merge",
         PatchForm::Strategic => "strategic",
     };
-    let mut carries = vec![form.to_owned()];
+    let mut details = vec![form.to_owned()];
     if patch.uid.is_some() {
-        carries.push("uid".to_owned());
+        details.push("uid".to_owned());
     }
     if patch.resource_version.is_some() {
-        carries.push("resourceVersion".to_owned());
+        details.push("resourceVersion".to_owned());
     }
     if let Some(finalizers) = &patch.finalizers {
         let finalizers: Vec<&str> = finalizers
             .iter()
             .map(|&finalizer: &Name| names.text(finalizer))
             .collect();
-        carries.push(format!("finalizers [{}]", finalizers.join(", ")));
+        details.push(format!("finalizers [{}]", finalizers.join(", ")));
     }
-    let show = |reference: &OwnerReference| table.show_reference(cluster, reference);
+    let format_owner = |reference: &OwnerReference| table.format_reference(cluster, reference);
     match &patch.owner_references {
         None => {}
         Some(OwnerPatch::Replace(list)) => {
-            let list: Vec<String> = list.iter().map(show).collect();
-            carries.push(format!("owners [{}]", list.join(", ")));
+            let list: Vec<String> = list.iter().map(format_owner).collect();
+            details.push(format!("owners [{}]", list.join(", ")));
         }
         Some(OwnerPatch::Merge(directives)) => {
             for directive in directives {
-                carries.push(match directive {
+                details.push(match directive {
                     OwnerDirective::Delete(uid) => format!("remove {}", names.text(*uid)),
-                    OwnerDirective::Set(reference) => format!("set {}", show(reference)),
+                    OwnerDirective::Set(reference) => format!("set {}", format_owner(reference)),
                 });
             }
         }
     }
-    carries
+    details
 }

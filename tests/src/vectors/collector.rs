@@ -1,27 +1,35 @@
-//! Bench for the garbage collector, the API server and the namespace controller: a whole world.
+//! Runs vectors for the garbage collector, the API server and the namespace controller in a complete [`World`].
 //!
-//! Members of a vector: `objects` (see [`notation`](super::notation)), `api` (what is stored at the start), `kinds`, `minor`, `config`
-//! (members as of [`Config`], and `rateLimitedAtOnce`: rate-limited adds go to the tail of the queue at once, as the queue does that the
-//! Go tests put in its place).
+//! A vector has these fields besides `steps`:
 //!
-//! | step | what |
+//! - `objects`, `kinds`: see [`notation`](super::notation).
+//! - `api`: the objects stored at the start.
+//! - `minor`: the Kubernetes minor version.
+//! - `config`: fields of [`Config`], and `rateLimitedAtOnce`, which appends rate-limited items to the queue
+//!   immediately, like the fake queue in upstream's tests.
+//!
+//! Queues are named `D` (attemptToDelete), `O` (attemptToOrphan), `N` (namespaces) and `G` (graphChanges).
+//!
+//! | Step | Action |
 //! |---|---|
-//! | `add`, `update`, `del` | an informer's event, put on graphChanges and processed; the object need not be what is stored |
-//! | `observe` | the same for `{"add": …}`, put on graphChanges only |
-//! | `run` | `D` or `O`: one worker takes the head of that queue, to its end; `G`: the graph builder takes one change |
-//! | `take`, `call`, `finish` | the same in pieces: take the head and stop before the first call; make the next call `of` that queue's worker, several `times`, or get `answer` in place of the server's; go on to the end |
-//! | `request` | a client's request (see [`requests`](super::requests)) |
-//! | `deliver`, `drop` | the next watch event of a kind reaches, or misses, its informer |
-//! | `deliverAll` | every event on its way is delivered and put into the graph; with a list of kinds, only theirs |
-//! | `advance` | the clock moves to the next due thing |
-//! | `sleep` | the clock moves by a span, nothing else happens |
-//! | `settle` | everything takes its course until the cluster is at rest; with a span, until that much time has passed |
-//! | `restart` | the controllers start anew |
-//! | `repeat` | `{"times": n, "steps": […]}` |
-//! | `assert` | see [`expect`](super::expect) |
+//! | `add`, `update`, `del` | Enqueues and processes an informer event. The object may differ from the stored one. |
+//! | `observe` | Enqueues the event `{"add": …}` without processing it. |
+//! | `run` | Processes the first item of a queue to completion. |
+//! | `take` | Takes the first item of a queue, and stops before the first API call. |
+//! | `call` | Makes the next call of the worker `of` a queue, `times` times. `answer` injects an error response. |
+//! | `finish` | Makes the worker's remaining calls. |
+//! | `request` | Sends a client request; see [`requests`](super::requests). |
+//! | `deliver`, `drop` | Delivers or drops the next watch event of a kind. |
+//! | `deliverAll` | Delivers and processes all pending events, or only those of the listed kinds. |
+//! | `advance` | Advances the clock to the next timer. |
+//! | `sleep` | Advances the clock by a duration without running anything. |
+//! | `settle` | Runs until the cluster is idle, or for the given duration. |
+//! | `restart` | Restarts the controllers. |
+//! | `repeat` | Repeats steps: `{"times": n, "steps": […]}`. |
+//! | `assert` | Checks the state; see [`expect`](super::expect). |
 
-use super::notation::{Table, cluster};
-use super::{calls, each_step, expect, requests, span, texts, view};
+use super::notation::{ObjectTable, cluster};
+use super::{calls, each_step, expect, parse_duration_ns, requests, strings, view};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, Cluster, Reason, Response};
 use kubeloupe_core::object::{Duration, KindId, Object, ObjectKey};
@@ -31,25 +39,25 @@ use kubeloupe_core::sim::{
 use serde_json::Value;
 use std::sync::Arc;
 
-/// A world under test, with what happened in it since the last assertion.
-pub(super) struct Bench {
-    pub(super) table: Table,
+/// The world under test, with the calls, watch events and Events since the last assertion.
+pub(super) struct Harness {
+    pub(super) table: ObjectTable,
     pub(super) world: World,
     pub(super) calls: Vec<String>,
     pub(super) watch: Vec<String>,
     pub(super) events: Vec<String>,
-    pub(super) answer: Option<Response>,
-    /// What the informers played by hand hold.
+    pub(super) last_response: Option<Response>,
+    /// The latest objects from `add` and `update` steps, which take the place of the informer caches.
     observed: Map<ObjectKey, Arc<Object>>,
-    at_once: bool,
+    rate_limited_at_once: bool,
 }
 
 pub(super) fn run(vector: &Value) -> Result<(), String> {
-    let mut bench = Bench::new(vector)?;
-    each_step(vector, |verb, about| bench.step(verb, about))
+    let mut harness = Harness::new(vector)?;
+    each_step(vector, |verb, args| harness.step(verb, args))
 }
 
-fn config(about: &Value, cluster: &Cluster) -> Result<Config, String> {
+fn config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
     let mut config = Config {
         minor: cluster.minor,
         kubelet: false,
@@ -62,9 +70,9 @@ fn config(about: &Value, cluster: &Cluster) -> Result<Config, String> {
         api_latency: Duration::ZERO,
         ..Config::default()
     };
-    for (member, value) in about.as_object().into_iter().flatten() {
-        let flag = || value.as_bool().ok_or(format!("{member} has to be true or false"));
-        match member.as_str() {
+    for (field, value) in args.as_object().into_iter().flatten() {
+        let flag = || value.as_bool().ok_or(format!("{field} must be true or false"));
+        match field.as_str() {
             "kubelet" => config.kubelet = flag()?,
             "namespaceController" => config.namespace_controller = flag()?,
             "garbageCollector" => config.garbage_collector = flag()?,
@@ -72,22 +80,24 @@ fn config(about: &Value, cluster: &Cluster) -> Result<Config, String> {
             "namespaceTotalsMissing" => config.namespace_totals_missing = flag()?,
             "absentOwnerCacheSize" => {
                 let size = value.as_u64().and_then(|size| u32::try_from(size).ok());
-                config.absent_owner_cache_size = size.ok_or("a size is a number")?;
+                config.absent_owner_cache_size = size.ok_or("absentOwnerCacheSize must be a number")?;
             }
             "unsyncedMonitors" => {
-                for text in texts(value)? {
+                for text in strings(value)? {
                     config.unsynced_monitors.push(kind(cluster, &text)?);
                 }
             }
             "rateLimitedAtOnce" => {}
-            other => return Err(format!("unknown member {other} of config")),
+            other => return Err(format!("unknown config field {other}")),
         }
     }
     Ok(config)
 }
 
 fn kind(cluster: &Cluster, text: &str) -> Result<KindId, String> {
-    let (api_version, kind) = text.split_once(' ').ok_or(format!("{text} is no kind"))?;
+    let (api_version, kind) = text
+        .split_once(' ')
+        .ok_or(format!("{text} is not a valid kind"))?;
     let name = |text: &str| cluster.names.find(text).ok_or(format!("{text} is unknown"));
     cluster
         .kinds
@@ -100,19 +110,19 @@ fn queue(name: &Value) -> Result<QueueName, String> {
         Some("D") => Ok(QueueName::AttemptToDelete),
         Some("O") => Ok(QueueName::AttemptToOrphan),
         Some("N") => Ok(QueueName::Namespace),
-        _ => Err(format!("{name} is no queue with workers")),
+        _ => Err(format!("{name} is not a queue with workers")),
     }
 }
 
-impl Bench {
+impl Harness {
     fn new(vector: &Value) -> Result<Self, String> {
         let minor = vector["minor"].as_u64().unwrap_or(37);
         let minor = u32::try_from(minor).map_err(|error| error.to_string())?;
         let mut cluster = cluster(vector, minor)?;
-        let table = Table::read(vector, &mut cluster)?;
+        let table = ObjectTable::read(vector, &mut cluster)?;
         let mut stored = Vec::new();
-        for about in vector["api"].as_array().into_iter().flatten() {
-            let (_, mut object) = table.object(&mut cluster, about)?;
+        for args in vector["api"].as_array().into_iter().flatten() {
+            let (_, mut object) = table.object(&mut cluster, args)?;
             if object.meta.resource_version == 0 {
                 object.meta.resource_version = 1 + stored.len() as u64;
             }
@@ -121,92 +131,95 @@ impl Bench {
         let mut world = World::new(config(&vector["config"], &cluster)?, cluster, 1);
         world.load(stored);
         if world.config().unsynced_monitors.is_empty() {
-            // The informers are played by hand.
+            // The steps supply the informer events, so do not wait for the caches to sync.
             world.skip_start_gate();
         }
-        Ok(Bench {
+        Ok(Harness {
             table,
             world,
             calls: Vec::new(),
             watch: Vec::new(),
             events: Vec::new(),
-            answer: None,
+            last_response: None,
             observed: Map::default(),
-            at_once: vector["config"]["rateLimitedAtOnce"] == Value::Bool(true),
+            rate_limited_at_once: vector["config"]["rateLimitedAtOnce"] == Value::Bool(true),
         })
     }
 
-    fn step(&mut self, verb: &str, about: &Value) -> Result<(), String> {
+    fn step(&mut self, verb: &str, args: &Value) -> Result<(), String> {
         match verb {
-            "add" => self.observe(Change::Added, about, true)?,
-            "update" => self.observe(Change::Modified, about, true)?,
-            "del" => self.observe(Change::Deleted, about, true)?,
-            "observe" => self.observe(Change::Added, &about["add"], false)?,
-            "run" if about == "G" => self.apply(Action::Graph)?,
+            "add" => self.observe(Change::Added, args, true)?,
+            "update" => self.observe(Change::Modified, args, true)?,
+            "del" => self.observe(Change::Deleted, args, true)?,
+            "observe" => self.observe(Change::Added, &args["add"], false)?,
+            "run" if args == "G" => self.apply(Action::Graph)?,
             "run" => self.apply(Action::Attempt(WorkerId {
-                queue: queue(about)?,
+                queue: queue(args)?,
                 number: 0,
             }))?,
             "take" => self.apply(Action::Take(WorkerId {
-                queue: queue(about)?,
+                queue: queue(args)?,
                 number: 0,
             }))?,
             "call" => {
-                let answer = match about["answer"].as_str() {
+                let answer = match args["answer"].as_str() {
                     None => None,
                     Some("Conflict") => Some(Injected {
                         reason: Reason::Conflict,
                     }),
                     Some(other) => return Err(format!("unknown answer {other}")),
                 };
-                for _ in 0..about["times"].as_u64().unwrap_or(1) {
-                    self.call(&about["of"], answer)?;
+                for _ in 0..args["times"].as_u64().unwrap_or(1) {
+                    self.call(&args["of"], answer)?;
                 }
             }
-            "finish" => while self.call(about, None).is_ok() {},
+            "finish" => while self.call(args, None).is_ok() {},
             "request" => {
-                let request = requests::read(&self.table, self.world.cluster_mut(), about)?;
+                let request = requests::read(&self.table, self.world.cluster_mut(), args)?;
                 self.apply(Action::Client(Box::new(request)))?;
-                let created = self.answer.as_ref().and_then(|answer| answer.as_object());
-                if let (Some(name), Some(created)) = (about["create"].as_str(), created) {
+                let created = self
+                    .last_response
+                    .as_ref()
+                    .and_then(|response| response.as_object());
+                if let (Some(name), Some(created)) = (args["create"].as_str(), created) {
                     self.table.rebind(name, created.meta.uid);
                 }
             }
-            "deliver" => self.apply(Action::Deliver(self.informer(about)?))?,
-            "drop" => self.apply(Action::Drop(self.informer(about)?))?,
-            "deliverAll" => self.deliver_all(about)?,
+            "deliver" => self.apply(Action::Deliver(self.informer(args)?))?,
+            "drop" => self.apply(Action::Drop(self.informer(args)?))?,
+            "deliverAll" => self.deliver_all(args)?,
             "advance" => self.apply(Action::Advance)?,
             "sleep" => {
-                let until = self.world.now() + Duration(span(about)?);
+                let until = self.world.now() + Duration(parse_duration_ns(args)?);
                 self.apply(Action::Fault(Fault::Sleep(until)))?;
             }
-            "settle" => self.settle(about)?,
+            "settle" => self.settle(args)?,
             "restart" => self.apply(Action::Fault(Fault::RestartControllers))?,
             "repeat" => {
-                for _ in 0..about["times"].as_u64().ok_or("how many times?")? {
-                    each_step(about, |verb, about| self.step(verb, about))?;
+                for _ in 0..args["times"].as_u64().ok_or("repeat needs times")? {
+                    each_step(args, |verb, args| self.step(verb, args))?;
                 }
             }
             "assert" => {
-                expect::check(self, about)?;
+                expect::check(self, args)?;
                 self.calls.clear();
                 self.watch.clear();
                 self.events.clear();
             }
             other => return Err(format!("unknown step {other}")),
         }
-        while self.at_once && self.world.gc().next_due().is_some() {
+        while self.rate_limited_at_once && self.world.gc().next_due().is_some() {
             self.apply(Action::Advance)?;
         }
-        let broken = self.world.gc().check();
-        if broken.is_empty() {
+        let violations = self.world.gc().check();
+        if violations.is_empty() {
             Ok(())
         } else {
-            Err(format!("GC-4 is broken: {broken:?}"))
+            Err(format!("GC-4 is violated: {violations:?}"))
         }
     }
 
-    /// Takes one step of the world and keeps what vectors look at.
+    /// Applies an action and collects the effects that vectors can assert.
     fn apply(&mut self, action: Action) -> Result<(), String> {
         let step = self
             .world
@@ -215,8 +228,10 @@ impl Bench {
         let cluster = self.world.cluster();
         for effect in &step.effects {
             match effect {
-                Effect::Call(call) if call.by == Actor::Client => self.answer = Some(call.response.clone()),
-                Effect::Call(call) => self.calls.push(calls::show(&self.table, cluster, call)),
+                Effect::Call(call) if call.by == Actor::Client => {
+                    self.last_response = Some(call.response.clone())
+                }
+                Effect::Call(call) => self.calls.push(calls::format_call(&self.table, cluster, call)),
                 Effect::Written { change, after, .. } => {
                     let change = match change {
                         Change::Added => "ADDED",
@@ -224,7 +239,7 @@ impl Bench {
                         Change::Deleted => "DELETED",
                     };
                     self.watch
-                        .push(format!("{change} {}", self.table.show_object(cluster, after)));
+                        .push(format!("{change} {}", self.table.format_object(cluster, after)));
                 }
                 Effect::EventRecorded(event) => self.events.push(view::event(&self.table, cluster, event)),
                 _ => {}
@@ -233,8 +248,8 @@ impl Bench {
         Ok(())
     }
 
-    fn observe(&mut self, change: Change, about: &Value, at_once: bool) -> Result<(), String> {
-        let (_, object) = self.table.object(self.world.cluster_mut(), about)?;
+    fn observe(&mut self, change: Change, args: &Value, process: bool) -> Result<(), String> {
+        let (_, object) = self.table.object(self.world.cluster_mut(), args)?;
         let object = Arc::new(object);
         let key = object.key();
         let old = match change {
@@ -242,39 +257,39 @@ impl Bench {
             Change::Added | Change::Modified => self.observed.insert(key, object.clone()),
         };
         self.world.gc_mut().observe(change, old, object);
-        if at_once {
+        if process {
             self.apply(Action::Graph)?;
         }
         Ok(())
     }
 
-    fn call(&mut self, of: &Value, answer: Option<Injected>) -> Result<(), String> {
+    fn call(&mut self, queue_name: &Value, answer: Option<Injected>) -> Result<(), String> {
         let worker = WorkerId {
-            queue: queue(of)?,
+            queue: queue(queue_name)?,
             number: 0,
         };
         self.apply(Action::Call { worker, answer })
     }
 
-    fn informer(&self, about: &Value) -> Result<InformerId, String> {
-        let kind = kind(self.world.cluster(), about.as_str().ok_or("which kind?")?)?;
+    fn informer(&self, args: &Value) -> Result<InformerId, String> {
+        let kind = kind(self.world.cluster(), args.as_str().ok_or("expected a kind")?)?;
         Ok(InformerId {
             watcher: Watcher::GarbageCollector,
             kind,
         })
     }
 
-    fn deliver_all(&mut self, about: &Value) -> Result<(), String> {
+    fn deliver_all(&mut self, args: &Value) -> Result<(), String> {
         let mut kinds = Vec::new();
-        if about.is_array() {
-            for text in texts(about)? {
+        if args.is_array() {
+            for text in strings(args)? {
                 kinds.push(kind(self.world.cluster(), &text)?);
             }
         }
         loop {
             let now = self.world.now();
-            let wanted = |id: &InformerId| kinds.is_empty() || kinds.contains(&id.kind);
-            let next = self.world.informers().ready(now).find(wanted);
+            let is_selected = |id: &InformerId| kinds.is_empty() || kinds.contains(&id.kind);
+            let next = self.world.informers().ready(now).find(is_selected);
             match next {
                 Some(informer) => self.apply(Action::Deliver(informer))?,
                 None if self.world.gc().graph_changes_len() > 0 => self.apply(Action::Graph)?,
@@ -283,14 +298,15 @@ impl Bench {
         }
     }
 
-    fn settle(&mut self, about: &Value) -> Result<(), String> {
+    fn settle(&mut self, args: &Value) -> Result<(), String> {
         const MAX_STEPS: u32 = 100_000;
-        let until = match about {
-            Value::String(_) => Some(self.world.now() + Duration(span(about)?)),
+        let until = match args {
+            Value::String(_) => Some(self.world.now() + Duration(parse_duration_ns(args)?)),
             _ => None,
         };
         for _ in 0..MAX_STEPS {
-            // At rest what is put off changes nothing, but within a span it is still seen to when it is due.
+            // Delayed retries change nothing in an idle cluster, but they still run if they are due within the
+            // duration.
             let action = match (self.world.next(Schedule::Fair), until) {
                 (Some(action), _) => action,
                 (None, Some(_)) if self.world.next_due().is_some() => Action::Advance,
@@ -304,6 +320,6 @@ impl Bench {
             }
             self.apply(action)?;
         }
-        Err("does not come to rest".to_owned())
+        Err("the cluster does not become idle".to_owned())
     }
 }

@@ -1,10 +1,15 @@
-//! Bench for discovery and monitors (GC-70 to GC-72).
+//! Runs vectors for resource discovery and the garbage collector's monitors (GC-70 to GC-72).
 //!
-//! Steps: `discovery` (what it answers from now on: `lists`, and `error` of `failed` groups or `other`), `mapped` (resources that the REST
-//! mapper knows from now on; all of them unless said), `canSync` (resources whose monitors sync from now on; all but those of `cannotSync`),
-//! `monitors` (starts and stops monitors by hand), `run` (a span of time goes by), `assert`.
+//! | Step | Action |
+//! |---|---|
+//! | `discovery` | Sets the discovery response: `lists`, and an `error` that is a string or `{"failed": [groups]}`. |
+//! | `unmapped` | Sets the resources that the REST mapper does not know. |
+//! | `unsyncable` | Sets the resources whose monitors do not sync. |
+//! | `monitors` | Syncs a separate set of monitors to these resources, which `monitorsByHand` asserts. |
+//! | `run` | Runs for a duration. |
+//! | `assert` | Checks the state. |
 
-use super::{each_step, same, span, texts};
+use super::{check_eq, each_step, parse_duration_ns, strings};
 use kubeloupe_core::gc::{
     Deletable, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync, deletable_resources,
 };
@@ -13,55 +18,57 @@ use kubeloupe_core::sorted::SortedSet;
 use kubeloupe_core::versions::Switches;
 use serde_json::Value;
 
-struct Bench {
+struct Harness {
     names: Names,
     discovery: Discovery,
     unmapped: SortedSet<Resource>,
     unsyncable: SortedSet<Resource>,
-    by_hand: Monitors,
+    manual_monitors: Monitors,
     sync: ResourceSync,
     now: Time,
 }
 
 pub(super) fn run(vector: &Value) -> Result<(), String> {
-    let period = vector.get("period").map_or(Ok(30_000_000_000), span)?;
+    let period = vector
+        .get("period")
+        .map_or(Ok(30_000_000_000), parse_duration_ns)?;
     let minor = vector["minor"]
         .as_u64()
         .map_or(Ok(37), u32::try_from)
         .map_err(|error| error.to_string())?;
-    let mut bench = Bench {
+    let mut harness = Harness {
         names: Names::default(),
         discovery: Discovery::default(),
         unmapped: SortedSet::new(),
         unsyncable: SortedSet::new(),
-        by_hand: Monitors::default(),
+        manual_monitors: Monitors::default(),
         sync: ResourceSync::new(Time::START, Duration(period), Switches::of_minor(minor)),
         now: Time::START,
     };
-    each_step(vector, |verb, about| bench.step(verb, about))
+    each_step(vector, |verb, args| harness.step(verb, args))
 }
 
-impl Bench {
-    fn step(&mut self, verb: &str, about: &Value) -> Result<(), String> {
+impl Harness {
+    fn step(&mut self, verb: &str, args: &Value) -> Result<(), String> {
         match verb {
-            "discovery" => self.discovery = self.read_discovery(about)?,
-            "unmapped" => self.unmapped = self.resources(about)?,
-            "unsyncable" => self.unsyncable = self.resources(about)?,
+            "discovery" => self.discovery = self.read_discovery(args)?,
+            "unmapped" => self.unmapped = self.resources(args)?,
+            "unsyncable" => self.unsyncable = self.resources(args)?,
             "monitors" => {
-                let wanted = self.resources(about)?;
+                let resources = self.resources(args)?;
                 let unmapped = &self.unmapped;
-                self.by_hand
-                    .sync(&self.names, &wanted, |resource| !unmapped.contains(&resource));
+                self.manual_monitors
+                    .sync(&self.names, &resources, |resource| !unmapped.contains(&resource));
             }
-            "run" => self.pass(span(about)?),
-            "assert" => return self.assert(about),
+            "run" => self.run_for(parse_duration_ns(args)?),
+            "assert" => return self.assert(args),
             other => return Err(format!("unknown step {other}")),
         }
         Ok(())
     }
 
-    /// Lets time go by; what becomes due on the way is done.
-    fn pass(&mut self, nanos: i64) {
+    /// Advances the clock by `nanos`, running each resource sync that becomes due.
+    fn run_for(&mut self, nanos: i64) {
         let end = self.now + Duration(nanos);
         loop {
             let syncable: Vec<Resource> = self.sync.monitors().resources().collect();
@@ -86,24 +93,27 @@ impl Bench {
         }
     }
 
-    fn read_discovery(&mut self, about: &Value) -> Result<Discovery, String> {
+    fn read_discovery(&mut self, args: &Value) -> Result<Discovery, String> {
         let mut lists = Vec::new();
-        for (group_version, resources) in about["lists"].as_object().into_iter().flatten() {
+        for (group_version, resources) in args["lists"].as_object().into_iter().flatten() {
             let mut list = ResourceList {
                 group_version: self.names.intern(group_version),
                 resources: Vec::new(),
             };
-            for (resource, verbs) in resources.as_object().ok_or("resources are an object")? {
-                let verbs = texts(verbs)?.iter().map(|verb| self.names.intern(verb)).collect();
+            for (resource, verbs) in resources.as_object().ok_or("resources must be an object")? {
+                let verbs = strings(verbs)?
+                    .iter()
+                    .map(|verb| self.names.intern(verb))
+                    .collect();
                 list.resources.push((self.names.intern(resource), verbs));
             }
             lists.push(list);
         }
-        let error = match &about["error"] {
+        let error = match &args["error"] {
             Value::Null => DiscoveryError::None,
             Value::String(_) => DiscoveryError::Other,
             failed => {
-                let failed = texts(&failed["failed"])?;
+                let failed = strings(&failed["failed"])?;
                 DiscoveryError::GroupsFailed(failed.iter().map(|group| self.names.intern(group)).collect())
             }
         };
@@ -111,51 +121,61 @@ impl Bench {
     }
 
     fn resources(&mut self, list: &Value) -> Result<SortedSet<Resource>, String> {
-        texts(list)?.iter().map(|text| self.resource(text)).collect()
+        strings(list)?.iter().map(|text| self.resource(text)).collect()
     }
 
     fn resource(&mut self, text: &str) -> Result<Resource, String> {
-        let (api_version, resource) = text.rsplit_once(' ').ok_or(format!("{text} is no resource"))?;
+        let (api_version, resource) = text
+            .rsplit_once(' ')
+            .ok_or(format!("{text} is not a valid resource"))?;
         Ok(Resource {
             api_version: self.names.intern(api_version),
             resource: self.names.intern(resource),
         })
     }
 
-    fn shown(&self, resources: impl IntoIterator<Item = Resource>) -> Vec<String> {
-        let text = |one: Resource| {
+    fn format_resources(&self, resources: impl IntoIterator<Item = Resource>) -> Vec<String> {
+        let text = |resource: Resource| {
             format!(
                 "{} {}",
-                self.names.text(one.api_version),
-                self.names.text(one.resource)
+                self.names.text(resource.api_version),
+                self.names.text(resource.resource)
             )
         };
-        let mut shown: Vec<String> = resources.into_iter().map(text).collect();
-        shown.sort();
-        shown
+        let mut rendered: Vec<String> = resources.into_iter().map(text).collect();
+        rendered.sort();
+        rendered
     }
 
-    fn assert(&self, about: &Value) -> Result<(), String> {
-        for (what, expected) in about.as_object().ok_or("assert has to be an object")? {
-            match what.as_str() {
+    fn assert(&self, args: &Value) -> Result<(), String> {
+        for (field, expected) in args.as_object().ok_or("assert must be an object")? {
+            match field.as_str() {
                 "deletable" => {
-                    let ours = self.shown(deletable_resources(&self.names, &self.discovery));
-                    same(what, &ours, &texts(expected)?)?;
+                    let actual = self.format_resources(deletable_resources(&self.names, &self.discovery));
+                    check_eq(field, &actual, &strings(expected)?)?;
                 }
-                "monitorsByHand" => same(what, &self.shown(self.by_hand.resources()), &texts(expected)?)?,
-                "monitors" => same(
-                    what,
-                    &self.shown(self.sync.monitors().resources()),
-                    &texts(expected)?,
+                "monitorsByHand" => check_eq(
+                    field,
+                    &self.format_resources(self.manual_monitors.resources()),
+                    &strings(expected)?,
                 )?,
-                "accepted" => same(
-                    what,
-                    &self.shown(self.sync.accepted().iter().copied()),
-                    &texts(expected)?,
+                "monitors" => check_eq(
+                    field,
+                    &self.format_resources(self.sync.monitors().resources()),
+                    &strings(expected)?,
                 )?,
-                "isSynced" => same(what, &Some(self.sync.monitors().is_synced()), &expected.as_bool())?,
-                "workersMayRun" => same(what, &Some(self.sync.workers_may_run()), &expected.as_bool())?,
-                "errors" => same(what, &Some(self.sync.errors()), &expected.as_u64())?,
+                "accepted" => check_eq(
+                    field,
+                    &self.format_resources(self.sync.accepted().iter().copied()),
+                    &strings(expected)?,
+                )?,
+                "isSynced" => check_eq(
+                    field,
+                    &Some(self.sync.monitors().is_synced()),
+                    &expected.as_bool(),
+                )?,
+                "workersMayRun" => check_eq(field, &Some(self.sync.workers_may_run()), &expected.as_bool())?,
+                "errors" => check_eq(field, &Some(self.sync.errors()), &expected.as_u64())?,
                 other => return Err(format!("unknown assertion {other}")),
             }
         }

@@ -1,9 +1,12 @@
-//! Bench for the debug dump (GC-62).
+//! Runs vectors for the DOT dump of the garbage collector's graph (GC-62).
 //!
-//! `nodes` are `{uid, apiVersion, kind, namespace, name, owners: [{uid, apiVersion, kind, name}], flags}`; dependents follow from the owners.
-//! Steps: `write` (`upstream` or `corrected`, optionally from `uids` alone), `assert` with `lines`, `contains`, `lacks` or `count`.
+//! Each of `nodes` is `{uid, apiVersion, kind, namespace, name, owners: [{uid, apiVersion, kind, name}], flags}`.
+//! Dependents are derived from the owners.
+//!
+//! A `write` step dumps the graph in the `form` `upstream` or `corrected`, optionally only the part reachable from
+//! `uids`. An `assert` step checks `lines`, `edges`, `nodes` or `contains`.
 
-use super::{each_step, same, texts};
+use super::{check_eq, each_step, strings};
 use kubeloupe_core::gc::{DotForm, DotNode, Identity, reached_from, write_dot};
 use kubeloupe_core::object::{Names, OwnerReference};
 use serde_json::Value;
@@ -16,26 +19,26 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
         .flatten()
         .map(|node| read_node(&mut names, node))
         .collect();
-    link(&mut nodes);
+    link_dependents(&mut nodes);
     let mut text = String::new();
-    each_step(vector, |verb, about| match verb {
+    each_step(vector, |verb, args| match verb {
         "write" => {
-            let form = match about["form"].as_str() {
+            let form = match args["form"].as_str() {
                 Some("upstream") => DotForm::Upstream,
                 Some("corrected") => DotForm::Corrected,
-                _ => return Err("form has to be upstream or corrected".to_owned()),
+                _ => return Err("form must be upstream or corrected".to_owned()),
             };
-            let uids = texts(&about["uids"])?;
-            let shown = if uids.is_empty() {
+            let uids = strings(&args["uids"])?;
+            let selected = if uids.is_empty() {
                 nodes.iter().collect()
             } else {
                 let uids: Vec<_> = uids.iter().map(|uid| names.intern(uid)).collect();
                 reached_from(&nodes, &uids)
             };
-            text = write_dot(&names, &shown, form);
+            text = write_dot(&names, &selected, form);
             Ok(())
         }
-        "assert" => assert(&text, about),
+        "assert" => assert(&text, args),
         other => Err(format!("unknown step {other}")),
     })
 }
@@ -66,17 +69,17 @@ fn read_node(names: &mut Names, node: &Value) -> DotNode {
 }
 
 fn read_identity(names: &mut Names, value: &Value) -> Identity {
-    let mut member = |name: &str| names.intern(value[name].as_str().unwrap_or_default());
+    let mut field = |name: &str| names.intern(value[name].as_str().unwrap_or_default());
     Identity {
-        api_version: member("apiVersion"),
-        kind: member("kind"),
-        namespace: member("namespace"),
-        name: member("name"),
-        uid: member("uid"),
+        api_version: field("apiVersion"),
+        kind: field("kind"),
+        namespace: field("namespace"),
+        name: field("name"),
+        uid: field("uid"),
     }
 }
 
-fn link(nodes: &mut [DotNode]) {
+fn link_dependents(nodes: &mut [DotNode]) {
     for number in 0..nodes.len() {
         let dependent = nodes[number].identity.uid;
         for owner in nodes[number].owners.clone().iter() {
@@ -87,25 +90,25 @@ fn link(nodes: &mut [DotNode]) {
     }
 }
 
-fn assert(text: &str, about: &Value) -> Result<(), String> {
+fn assert(text: &str, args: &Value) -> Result<(), String> {
     let lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    for (what, expected) in about.as_object().ok_or("assert has to be an object")? {
-        match what.as_str() {
-            "lines" => same(what, &lines, &texts(expected)?)?,
+    for (field, expected) in args.as_object().ok_or("assert must be an object")? {
+        match field.as_str() {
+            "lines" => check_eq(field, &lines, &strings(expected)?)?,
             "edges" => {
                 let edges: Vec<String> = lines
                     .iter()
                     .filter(|line| line.contains("\" -> \""))
                     .map(|line| line.trim().to_owned())
                     .collect();
-                same(what, &edges, &texts(expected)?)?;
+                check_eq(field, &edges, &strings(expected)?)?;
             }
             "nodes" => {
-                let opens = lines.iter().filter_map(|line| line.trim().strip_suffix(" ["));
-                same(what, &opens.map(str::to_owned).collect(), &texts(expected)?)?;
+                let node_ids = lines.iter().filter_map(|line| line.trim().strip_suffix(" ["));
+                check_eq(field, &node_ids.map(str::to_owned).collect(), &strings(expected)?)?;
             }
             "contains" => {
-                for line in texts(expected)? {
+                for line in strings(expected)? {
                     if !lines.contains(&line) {
                         return Err(format!("no line {line:?} in\n{text}"));
                     }
@@ -117,6 +120,6 @@ fn assert(text: &str, about: &Value) -> Result<(), String> {
     if text.ends_with('\n') {
         Ok(())
     } else {
-        Err("the last line has no end".to_owned())
+        Err("the last line does not end in a newline".to_owned())
     }
 }

@@ -1,103 +1,115 @@
-//! What vectors assert of a world. Everything is compared whole; what happened is counted from the assertion before.
+//! Checks the `assert` steps of the garbage collector vectors.
 //!
-//! | member | what |
+//! Each list must match completely. `calls`, `events` and `watch` cover the time since the previous assertion.
+//!
+//! | Field | Expected value |
 //! |---|---|
-//! | `graph` | all nodes: `P1`, `v(P1)` for a virtual one, in any order |
-//! | `dependents`, `owners` | of these nodes: the dependents in any order, the references in theirs |
-//! | `flags` | of these nodes: `B` beingDeleted, `F` deletingDependents |
-//! | `D`, `O` | the queues, the head first; `old P1` is a node object that the graph no longer holds |
-//! | `G` | graphChanges, the head first: `add P1`, `update P1`, `del P1`, `vdel P1` |
-//! | `delayed` | what waits to be added to D or O: `{"P1": "5ms"}`, from now |
-//! | `cache` | the absent owners, in any order |
-//! | `calls` | of controllers, in order (see [`calls`](super::calls)) |
-//! | `events` | Events recorded: `P1 OwnerRefInvalidNamespace`, and the identity in the text |
-//! | `watch` | what was written: `MODIFIED P1` |
-//! | `code`, `reason` | the answer to the last request |
-//! | `api` | of these objects: `null` when not stored, else any of `finalizers`, `owners`, `deleting`, `grace`, `generation`, `resourceVersion`, `phase`, `conditions`, `specFinalizers` |
-//! | `stored` | all stored objects, in any order |
-//! | `now`, `nextDue` | virtual time, and when something is due, since the start |
+//! | `graph` | All nodes in any order: `P1`, or `v(P1)` for a virtual node |
+//! | `dependents`, `owners` | For each named node, its dependents in any order or its owner references in order |
+//! | `flags` | For each named node, `B` for beingDeleted and `F` for deletingDependents |
+//! | `D`, `O` | attemptToDelete and attemptToOrphan, front first; `old P1` is a node that has left the graph |
+//! | `G` | graphChanges, front first: `add P1`, `update P1`, `del P1`, or `vdel P1` for a virtual deletion |
+//! | `delayed` | The items waiting to be added to `D` or `O`, with the remaining delay: `{"P1": "5ms"}` |
+//! | `cache` | The absent owner cache, in any order |
+//! | `calls` | The controllers' API calls in order; see [`calls`](super::calls) |
+//! | `events` | The recorded Events: `P1 OwnerRefInvalidNamespace`, followed by the owner |
+//! | `watch` | The watch events: `MODIFIED P1` |
+//! | `code`, `reason` | The response to the last client request |
+//! | `api` | For each named object, `null` if it is not stored, or selected fields (see below) |
+//! | `stored` | All stored objects, in any order |
+//! | `now`, `nextDue` | The virtual time, and the time of the next timer, both measured from the start |
+//!
+//! The fields for `api` are `finalizers`, `owners`, `deleting`, `grace`, `generation`, `resourceVersion`, `phase`,
+//! `conditions` and `specFinalizers`.
 
-use super::collector::Bench;
-use super::{same, span, texts, view};
+use super::collector::Harness;
+use super::{check_eq, parse_duration_ns, strings, view};
 use kubeloupe_core::object::{Facts, NamespacePhase, Object};
 use kubeloupe_core::sim::QueueName;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-pub(super) fn check(bench: &mut Bench, about: &Value) -> Result<(), String> {
-    for (what, expected) in about.as_object().ok_or("assert has to be an object")? {
-        one(bench, what, expected)?;
+pub(super) fn check(harness: &mut Harness, args: &Value) -> Result<(), String> {
+    for (field, expected) in args.as_object().ok_or("assert must be an object")? {
+        check_field(harness, field, expected)?;
     }
     Ok(())
 }
 
-fn one(bench: &mut Bench, what: &str, expected: &Value) -> Result<(), String> {
-    match what {
-        "graph" => same(what, &sorted(view::graph(bench)), &sorted(texts(expected)?)),
-        "dependents" => each_node(
-            bench,
-            what,
+fn check_field(harness: &mut Harness, field: &str, expected: &Value) -> Result<(), String> {
+    match field {
+        "graph" => check_eq(field, &sorted(view::graph(harness)), &sorted(strings(expected)?)),
+        "dependents" => check_each_node(
+            harness,
+            field,
             expected,
-            |bench, name| view::dependents(bench, name).map(sorted),
+            |harness, name| view::dependents(harness, name).map(sorted),
             true,
         ),
-        "owners" => each_node(bench, what, expected, view::owners, false),
-        "flags" => each_node(
-            bench,
-            what,
+        "owners" => check_each_node(harness, field, expected, view::owners, false),
+        "flags" => check_each_node(
+            harness,
+            field,
             expected,
-            |bench, name| Ok(vec![view::flags(bench, name)?]),
+            |harness, name| Ok(vec![view::flags(harness, name)?]),
             false,
         ),
-        "D" => same(
-            what,
-            &view::queue(bench, QueueName::AttemptToDelete),
-            &texts(expected)?,
+        "D" => check_eq(
+            field,
+            &view::queue(harness, QueueName::AttemptToDelete),
+            &strings(expected)?,
         ),
-        "O" => same(
-            what,
-            &view::queue(bench, QueueName::AttemptToOrphan),
-            &texts(expected)?,
+        "O" => check_eq(
+            field,
+            &view::queue(harness, QueueName::AttemptToOrphan),
+            &strings(expected)?,
         ),
-        "G" => same(what, &view::graph_changes(bench), &texts(expected)?),
-        "delayed" => delayed(bench, what, expected),
-        "cache" => same(what, &sorted(view::cache(bench)), &sorted(texts(expected)?)),
-        "calls" => same(what, &bench.calls, &texts(expected)?),
-        "events" => same(what, &bench.events, &texts(expected)?),
-        "watch" => same(what, &bench.watch, &texts(expected)?),
+        "G" => check_eq(field, &view::graph_changes(harness), &strings(expected)?),
+        "delayed" => check_delayed(harness, field, expected),
+        "cache" => check_eq(field, &sorted(view::cache(harness)), &sorted(strings(expected)?)),
+        "calls" => check_eq(field, &harness.calls, &strings(expected)?),
+        "events" => check_eq(field, &harness.events, &strings(expected)?),
+        "watch" => check_eq(field, &harness.watch, &strings(expected)?),
         "code" => {
-            let code = bench.answer.as_ref().map(|answer| u64::from(answer.code));
-            same(what, &code, &expected.as_u64())
+            let code = harness
+                .last_response
+                .as_ref()
+                .map(|response| u64::from(response.code));
+            check_eq(field, &code, &expected.as_u64())
         }
         "reason" => {
-            let reason = bench.answer.as_ref().and_then(|answer| answer.reason());
-            same(
-                what,
+            let reason = harness
+                .last_response
+                .as_ref()
+                .and_then(|response| response.reason());
+            check_eq(
+                field,
                 &reason.map(|reason| format!("{reason:?}")),
                 &expected.as_str().map(str::to_owned),
             )
         }
         "api" => {
-            for (name, expected) in expected.as_object().ok_or("api has to be an object")? {
-                object(bench, name, expected).map_err(|difference| format!("api {name}: {difference}"))?;
+            for (name, expected) in expected.as_object().ok_or("api must be an object")? {
+                check_object(harness, name, expected)
+                    .map_err(|difference| format!("api {name}: {difference}"))?;
             }
             Ok(())
         }
         "stored" => {
-            let cluster = bench.world.cluster();
-            let ours = bench
+            let cluster = harness.world.cluster();
+            let actual = harness
                 .world
                 .api()
                 .objects()
-                .map(|object| bench.table.show_object(cluster, object))
+                .map(|object| harness.table.format_object(cluster, object))
                 .collect();
-            same(what, &sorted(ours), &sorted(texts(expected)?))
+            check_eq(field, &sorted(actual), &sorted(strings(expected)?))
         }
-        "now" => same(what, &bench.world.now().0, &span(expected)?),
-        "nextDue" => same(
-            what,
-            &bench.world.next_due().map(|due| due.0),
-            &Some(span(expected)?),
+        "now" => check_eq(field, &harness.world.now().0, &parse_duration_ns(expected)?),
+        "nextDue" => check_eq(
+            field,
+            &harness.world.next_due().map(|due| due.0),
+            &Some(parse_duration_ns(expected)?),
         ),
         other => Err(format!("unknown assertion {other}")),
     }
@@ -108,74 +120,71 @@ fn sorted(mut list: Vec<String>) -> Vec<String> {
     list
 }
 
-fn each_node(
-    bench: &mut Bench,
-    what: &str,
+fn check_each_node(
+    harness: &mut Harness,
+    field: &str,
     expected: &Value,
-    ours: impl Fn(&mut Bench, &str) -> Result<Vec<String>, String>,
+    actual: impl Fn(&mut Harness, &str) -> Result<Vec<String>, String>,
     any_order: bool,
 ) -> Result<(), String> {
-    for (name, expected) in expected
-        .as_object()
-        .ok_or(format!("{what} has to be an object"))?
-    {
+    for (name, expected) in expected.as_object().ok_or(format!("{field} must be an object"))? {
         let expected = match expected {
             Value::String(text) => vec![text.clone()],
-            list => texts(list)?,
+            list => strings(list)?,
         };
         let expected = if any_order { sorted(expected) } else { expected };
-        same(&format!("{what} of {name}"), &ours(bench, name)?, &expected)?;
+        check_eq(&format!("{field} of {name}"), &actual(harness, name)?, &expected)?;
     }
     Ok(())
 }
 
-fn delayed(bench: &Bench, what: &str, expected: &Value) -> Result<(), String> {
-    let now = bench.world.now();
-    let mut ours: Vec<(String, i64)> = view::delayed(bench)
+fn check_delayed(harness: &Harness, field: &str, expected: &Value) -> Result<(), String> {
+    let now = harness.world.now();
+    let mut actual: Vec<(String, i64)> = view::delayed(harness)
         .into_iter()
         .map(|(item, due)| (item, (due - now).0))
         .collect();
-    let mut wanted = Vec::new();
-    for (item, due) in expected.as_object().ok_or("delayed has to be an object")? {
-        wanted.push((item.clone(), span(due)?));
+    let mut expected_delays = Vec::new();
+    for (item, due) in expected.as_object().ok_or("delayed must be an object")? {
+        expected_delays.push((item.clone(), parse_duration_ns(due)?));
     }
-    ours.sort();
-    wanted.sort();
-    same(what, &ours, &wanted)
+    actual.sort();
+    expected_delays.sort();
+    check_eq(field, &actual, &expected_delays)
 }
 
-fn object(bench: &mut Bench, name: &str, expected: &Value) -> Result<(), String> {
-    let identity = bench.table.identity(bench.world.cluster_mut(), name)?;
-    let stored: Option<Arc<Object>> = bench
+fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(), String> {
+    let identity = harness.table.identity(harness.world.cluster_mut(), name)?;
+    let stored: Option<Arc<Object>> = harness
         .world
         .api()
         .objects()
         .find(|object| object.meta.uid == identity.uid)
         .cloned();
     let Some(stored) = stored else {
-        return same("stored", &Value::Null, expected);
+        return check_eq("stored", &Value::Null, expected);
     };
-    let members = expected.as_object().ok_or("is stored")?;
-    let cluster = bench.world.cluster();
+    let fields = expected.as_object().ok_or("the object is still stored")?;
+    let cluster = harness.world.cluster();
     let names = &cluster.names;
     let meta = &stored.meta;
     let facts = match &stored.facts {
         Facts::Namespace(facts) => Some(facts),
         _ => None,
     };
-    for (member, expected) in members {
-        let ours = match member.as_str() {
+    for (field, expected) in fields {
+        let actual = match field.as_str() {
             "finalizers" => json!(
                 meta.finalizers
                     .iter()
-                    .map(|&one| names.text(one))
+                    .map(|&finalizer| names.text(finalizer))
                     .collect::<Vec<_>>()
             ),
             "owners" => {
                 let owners = meta.owner_references.iter();
                 json!(
                     owners
-                        .map(|one| bench.table.show_reference(cluster, one))
+                        .map(|owner| harness.table.format_reference(cluster, owner))
                         .collect::<Vec<_>>()
                 )
             }
@@ -190,23 +199,27 @@ fn object(bench: &mut Bench, name: &str, expected: &Value) -> Result<(), String>
             },
             "specFinalizers" => {
                 let finalizers = facts.into_iter().flat_map(|facts| facts.spec_finalizers.iter());
-                json!(finalizers.map(|&one| names.text(one)).collect::<Vec<_>>())
+                json!(
+                    finalizers
+                        .map(|&finalizer| names.text(finalizer))
+                        .collect::<Vec<_>>()
+                )
             }
             "conditions" => {
                 let conditions = facts.into_iter().flat_map(|facts| facts.conditions.iter());
-                let text = |one: &kubeloupe_core::object::ConditionFact| {
+                let text = |condition: &kubeloupe_core::object::ConditionFact| {
                     format!(
                         "{}={} {}",
-                        names.text(one.kind),
-                        names.text(one.status),
-                        names.text(one.reason)
+                        names.text(condition.kind),
+                        names.text(condition.status),
+                        names.text(condition.reason)
                     )
                 };
                 json!(conditions.map(text).collect::<Vec<_>>())
             }
-            other => return Err(format!("unknown member {other}")),
+            other => return Err(format!("unknown field {other}")),
         };
-        same(member, &ours, expected)?;
+        check_eq(field, &actual, expected)?;
     }
     Ok(())
 }

@@ -1,8 +1,10 @@
-//! The test vectors as data: process an event, process an attempt, assert.
+//! Runs the test vectors in `tests/vectors/gc`.
 //!
-//! A file of `tests/vectors/gc` holds one vector, or a list of them: a world in small, and steps, each an object with one
-//! member whose name is the verb. What verbs there are is said in the modules, one for each bench:
-//! `collector` (graph, queues, API, namespaces), `discovery`, `dot` and `queue`.
+//! A file contains one vector or a list of them. A vector describes a small cluster and a list of steps. Each step is
+//! an object with one field, whose name is the verb and whose value holds the arguments.
+//!
+//! The `bench` field selects the module that defines the verbs: `discovery`, `dot` or `queue`. The default is
+//! `collector`, which covers the graph, the queues, the API server and namespaces.
 
 mod calls;
 mod collector;
@@ -17,7 +19,7 @@ mod view;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// The vectors of every file below `directory`, with the file's name and the vector's id for messages.
+/// Reads the vectors in the `.json` files of `directory`. Each is returned with a `file: id` label for messages.
 pub fn discover(directory: &Path) -> Result<Vec<(String, Value)>, String> {
     let mut files: Vec<PathBuf> = Vec::new();
     let entries =
@@ -39,19 +41,19 @@ pub fn discover(directory: &Path) -> Result<Vec<(String, Value)>, String> {
         let text = std::fs::read_to_string(&file).map_err(|error| format!("{name}: {error}"))?;
         let content: Value = serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;
         match content {
-            Value::Array(list) => vectors.extend(list.into_iter().map(|vector| named(&name, vector))),
-            one => vectors.push(named(&name, one)),
+            Value::Array(list) => vectors.extend(list.into_iter().map(|vector| with_label(&name, vector))),
+            vector => vectors.push(with_label(&name, vector)),
         }
     }
     Ok(vectors)
 }
 
-fn named(file: &str, vector: Value) -> (String, Value) {
+fn with_label(file: &str, vector: Value) -> (String, Value) {
     let id = vector["id"].as_str().unwrap_or("?").to_owned();
     (format!("{file}: {id}"), vector)
 }
 
-/// Runs one vector. One that is marked `known_failure` has to fail.
+/// Runs one vector. A vector marked `known_failure` must fail.
 pub fn run(vector: &Value) -> Result<(), String> {
     let result = match vector["bench"].as_str() {
         None => collector::run(vector),
@@ -63,66 +65,69 @@ pub fn run(vector: &Value) -> Result<(), String> {
     match (vector["known_failure"].as_str(), result) {
         (None, result) => result,
         (Some(_), Err(_)) => Ok(()),
-        (Some(why), Ok(())) => Err(format!("passes now: take off known_failure ({why})")),
+        (Some(reason), Ok(())) => Err(format!("the vector passes; remove known_failure ({reason})")),
     }
 }
 
-/// Runs the steps of a vector in order; errors say which step failed.
+/// Runs the steps of a vector in order, and adds the failed step to any error.
 fn each_step(vector: &Value, mut step: impl FnMut(&str, &Value) -> Result<(), String>) -> Result<(), String> {
     let steps = vector["steps"].as_array().ok_or("no steps")?;
-    for (number, one) in steps.iter().enumerate() {
-        let members = one
+    for (number, entry) in steps.iter().enumerate() {
+        let fields = entry
             .as_object()
-            .ok_or_else(|| format!("step {number} is no object"))?;
-        let mut members = members.iter();
-        let (Some((verb, about)), None) = (members.next(), members.next()) else {
-            return Err(format!("step {number} has to have one member: {one}"));
+            .ok_or_else(|| format!("step {number} is not an object"))?;
+        let mut fields = fields.iter();
+        let (Some((verb, args)), None) = (fields.next(), fields.next()) else {
+            return Err(format!("step {number} must have exactly one field: {entry}"));
         };
-        step(verb, about).map_err(|difference| format!("step {number} {one}:\n    {difference}"))?;
+        step(verb, args).map_err(|difference| format!("step {number} {entry}:\n    {difference}"))?;
     }
     Ok(())
 }
 
-/// The texts of a list; `null` is the empty one.
-fn texts(list: &Value) -> Result<Vec<String>, String> {
+/// Reads an array of strings, treating `null` as empty.
+fn strings(list: &Value) -> Result<Vec<String>, String> {
     match list {
         Value::Null => Ok(Vec::new()),
         Value::Array(list) => {
-            let text = |one: &Value| one.as_str().map(str::to_owned).ok_or(format!("{one} is no text"));
+            let text = |item: &Value| {
+                item.as_str()
+                    .map(str::to_owned)
+                    .ok_or(format!("{item} is not a string"))
+            };
             list.iter().map(text).collect()
         }
-        other => Err(format!("{other} is no list")),
+        other => Err(format!("{other} is not an array")),
     }
 }
 
-/// A span such as `200ms` or `30s`, in nanoseconds.
-fn span(text: &Value) -> Result<i64, String> {
-    let text = text.as_str().ok_or_else(|| format!("{text} is no span"))?;
+/// Parses a duration such as `200ms` or `30s` into nanoseconds.
+fn parse_duration_ns(text: &Value) -> Result<i64, String> {
+    let text = text.as_str().ok_or_else(|| format!("{text} is not a duration"))?;
     let (digits, unit) = match text.strip_suffix("ms") {
         Some(digits) => (digits, 1_000_000),
         None => (
-            text.strip_suffix('s').ok_or("a span ends with ms or s")?,
+            text.strip_suffix('s').ok_or("a duration must end in ms or s")?,
             1_000_000_000,
         ),
     };
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let whole: i64 = whole.parse().map_err(|_| format!("{text} is no span"))?;
+    let whole: i64 = whole.parse().map_err(|_| format!("{text} is not a duration"))?;
     let mut nanos = whole * unit;
-    let mut place = unit;
+    let mut place_value = unit;
     for digit in fraction.chars() {
-        place /= 10;
-        nanos += i64::from(digit.to_digit(10).ok_or("no digit")?) * place;
+        place_value /= 10;
+        nanos += i64::from(digit.to_digit(10).ok_or("invalid digit in a duration")?) * place_value;
     }
     Ok(nanos)
 }
 
-/// Compares; the message shows both sides.
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, ours: &T, expected: &T) -> Result<(), String> {
-    if ours == expected {
+fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, actual: &T, expected: &T) -> Result<(), String> {
+    if actual == expected {
         Ok(())
     } else {
         Err(format!(
-            "{what}:\n      ours     {ours:?}\n      expected {expected:?}"
+            "{label}:\n      actual   {actual:?}\n      expected {expected:?}"
         ))
     }
 }

@@ -1,10 +1,10 @@
-//! How vectors write objects, identities and references.
+//! The notation for objects, identities and owner references in vectors.
 //!
-//! `v1 Pod ns1/p#uid` is an identity (without `ns1/` where the kind has no namespace); the table `objects` of a vector gives names to
-//! identities and to objects. A reference is the owner's name or identity, then any of `blocking`, `nonblocking`, `controller`,
-//! `noncontroller`.
+//! An identity is written `v1 Pod ns1/p#uid`, without `ns1/` for a cluster-scoped kind. A vector's `objects` field
+//! assigns short names to identities and object definitions. An owner reference is the owner's short name or identity,
+//! followed by any of `blocking`, `nonblocking`, `controller` and `noncontroller`.
 
-use super::texts;
+use super::strings;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{
@@ -15,14 +15,16 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The names that a vector gives.
+/// The short names defined in a vector's `objects` field.
 #[derive(Default)]
-pub(super) struct Table {
+pub(super) struct ObjectTable {
     definitions: BTreeMap<String, Value>,
     identities: Vec<(String, Identity)>,
 }
 
-/// The kinds of 1.`minor`, and those that the vector states: `apiVersion Kind resource`, then any of `cluster` (scope), `unmonitored`.
+/// Returns a cluster with the built-in kinds of `1.minor` and those in the vector's `kinds` field.
+///
+/// A kind is written `apiVersion Kind resource`, followed by any of `cluster` (for its scope) and `unmonitored`.
 pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
     let mut cluster = Cluster {
         minor,
@@ -30,10 +32,10 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
     };
     let names = Arc::make_mut(&mut cluster.names);
     let mut kinds = builtin_kinds(names, minor);
-    for text in texts(&vector["kinds"])? {
+    for text in strings(&vector["kinds"])? {
         let words: Vec<&str> = text.split(' ').collect();
         let [api_version, kind, resource, options @ ..] = words.as_slice() else {
-            return Err(format!("{text} is no kind"));
+            return Err(format!("{text} is not a valid kind"));
         };
         let group = names.intern(api_version.split_once('/').map_or("", |(group, _)| group));
         let version = ServedVersion {
@@ -42,11 +44,11 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
         };
         let kind = names.intern(kind);
         let known = kinds.of_group(group, kind).map(|id| kinds.get(id).clone());
-        let stated = match known {
+        let declared = match known {
             Some(mut known) => {
                 known
                     .versions
-                    .retain(|one| one.api_version != version.api_version);
+                    .retain(|served| served.api_version != version.api_version);
                 known.versions.push(version);
                 known
             }
@@ -68,15 +70,15 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
                 monitored: !options.contains(&"unmonitored"),
             },
         };
-        kinds.add(stated);
+        kinds.add(declared);
     }
     cluster.kinds = Arc::new(kinds);
     Ok(cluster)
 }
 
-impl Table {
+impl ObjectTable {
     pub(super) fn read(vector: &Value, cluster: &mut Cluster) -> Result<Self, String> {
-        let mut table = Table::default();
+        let mut table = ObjectTable::default();
         for (name, definition) in vector["objects"].as_object().into_iter().flatten() {
             let text = definition["is"]
                 .as_str()
@@ -90,7 +92,7 @@ impl Table {
         Ok(table)
     }
 
-    /// The identity behind a name, or spelt out.
+    /// Resolves a short name, or parses a full identity.
     pub(super) fn identity(&self, cluster: &mut Cluster, text: &str) -> Result<Identity, String> {
         match self.identities.iter().find(|(name, _)| name == text) {
             Some((_, identity)) => Ok(*identity),
@@ -98,15 +100,15 @@ impl Table {
         }
     }
 
-    /// From now on `name` is the object that was made with this uid.
+    /// Points `name` at the newly created object with this UID.
     pub(super) fn rebind(&mut self, name: &str, uid: Name) {
         if let Some((_, identity)) = self.identities.iter_mut().find(|(known, _)| known == name) {
             identity.uid = uid;
         }
     }
 
-    /// The name of an identity, else the identity spelt out.
-    pub(super) fn show(&self, cluster: &Cluster, identity: &Identity) -> String {
+    /// Returns the short name of an identity, or the full identity if it has none.
+    pub(super) fn format_identity(&self, cluster: &Cluster, identity: &Identity) -> String {
         match self.identities.iter().find(|(_, known)| known == identity) {
             Some((name, _)) => name.clone(),
             None => format!(
@@ -117,8 +119,8 @@ impl Table {
         }
     }
 
-    /// The name of a stored object, whatever version it is named by.
-    pub(super) fn show_object(&self, cluster: &Cluster, object: &Object) -> String {
+    /// Like [`Self::format_identity`] for a stored object, whose short name may use any API version of its kind.
+    pub(super) fn format_object(&self, cluster: &Cluster, object: &Object) -> String {
         let kind = cluster.kinds.get(object.kind);
         for version in &kind.versions {
             let identity = Identity::of(object, version.api_version, kind.kind);
@@ -126,7 +128,7 @@ impl Table {
                 return name.clone();
             }
         }
-        self.show(cluster, &Identity::of(object, kind.preferred(), kind.kind))
+        self.format_identity(cluster, &Identity::of(object, kind.preferred(), kind.kind))
     }
 
     pub(super) fn reference(&self, cluster: &mut Cluster, text: &str) -> Result<OwnerReference, String> {
@@ -158,21 +160,20 @@ impl Table {
         cluster: &mut Cluster,
         list: &Value,
     ) -> Result<List<OwnerReference>, String> {
-        texts(list)?
+        strings(list)?
             .iter()
             .map(|text| self.reference(cluster, text))
             .collect()
     }
 
-    /// A reference as vectors write it.
-    pub(super) fn show_reference(&self, cluster: &Cluster, reference: &OwnerReference) -> String {
+    pub(super) fn format_reference(&self, cluster: &Cluster, reference: &OwnerReference) -> String {
         let named = self
             .identities
             .iter()
             .find(|(_, known)| known.same_coordinates(&Identity::of_reference(reference, known.namespace)));
         let mut text = match named {
             Some((name, _)) => name.clone(),
-            None => self.show(cluster, &Identity::of_reference(reference, Name::EMPTY)),
+            None => self.format_identity(cluster, &Identity::of_reference(reference, Name::EMPTY)),
         };
         match reference.block_owner_deletion {
             Some(true) => text.push_str(" blocking"),
@@ -187,31 +188,31 @@ impl Table {
         text
     }
 
-    /// The object that a step speaks of: a name, or an object with the member `object` and others in place of those of
-    /// its definition.
-    pub(super) fn object(&self, cluster: &mut Cluster, about: &Value) -> Result<(String, Object), String> {
-        let name = about["object"]
+    /// Builds the object that a step refers to. `args` is a short name, or a JSON object with the name in `object` and
+    /// other fields that override the definition.
+    pub(super) fn object(&self, cluster: &mut Cluster, args: &Value) -> Result<(String, Object), String> {
+        let name = args["object"]
             .as_str()
-            .or(about.as_str())
-            .ok_or(format!("{about} names no object"))?;
-        let mut members: Map<String, Value> = Map::new();
-        for source in [self.definitions.get(name).unwrap_or(&Value::Null), about] {
-            members.extend(source.as_object().cloned().into_iter().flatten());
+            .or(args.as_str())
+            .ok_or(format!("{args} does not name an object"))?;
+        let mut fields: Map<String, Value> = Map::new();
+        for source in [self.definitions.get(name).unwrap_or(&Value::Null), args] {
+            fields.extend(source.as_object().cloned().into_iter().flatten());
         }
         let identity = self.identity(cluster, name)?;
         let kind = cluster
             .kinds
             .known(identity.api_version, identity.kind)
             .ok_or(format!("{name}: unknown kind"))?;
-        let member = |name: &str| members.get(name).unwrap_or(&Value::Null);
-        let owner_references = self.references(cluster, member("owners"))?;
+        let field = |name: &str| fields.get(name).unwrap_or(&Value::Null);
+        let owner_references = self.references(cluster, field("owners"))?;
         let names = Arc::make_mut(&mut cluster.names);
-        let finalizers = texts(member("finalizers"))?
+        let finalizers = strings(field("finalizers"))?
             .iter()
             .map(|text| names.intern(text))
             .collect();
         let mut labels: Vec<(String, String)> = Vec::new();
-        for (key, value) in member("labels").as_object().into_iter().flatten() {
+        for (key, value) in field("labels").as_object().into_iter().flatten() {
             labels.push((key.clone(), value.as_str().unwrap_or_default().to_owned()));
         }
         labels.sort();
@@ -219,15 +220,15 @@ impl Table {
             .iter()
             .map(|(key, value)| (names.intern(key), names.intern(value)))
             .collect();
-        let deleting = member("deleting") == &Value::Bool(true);
-        let grace = member("grace").as_i64();
-        let deletion_timestamp = deleting.then(|| Time::from_secs(member("deletedAt").as_i64().unwrap_or(0)));
+        let deleting = field("deleting") == &Value::Bool(true);
+        let grace = field("grace").as_i64();
+        let deletion_timestamp = deleting.then(|| Time::from_secs(field("deletedAt").as_i64().unwrap_or(0)));
         let meta = ObjectMeta {
             name: identity.name,
             namespace: identity.namespace,
             uid: identity.uid,
-            resource_version: member("resourceVersion").as_u64().unwrap_or(0),
-            generation: member("generation").as_i64().unwrap_or(0),
+            resource_version: field("resourceVersion").as_u64().unwrap_or(0),
+            generation: field("generation").as_i64().unwrap_or(0),
             deletion_timestamp,
             deletion_grace_period_s: deletion_timestamp.and(grace.or(Some(0))),
             finalizers,
@@ -237,9 +238,9 @@ impl Table {
         };
         let facts = match (names.text(identity.api_version), names.text(identity.kind)) {
             ("v1", "Pod") => Facts::Pod(PodFacts {
-                node: names.intern(member("node").as_str().unwrap_or_default()),
-                phase: pod_phase(member("phase"))?,
-                termination_grace_period_s: member("terminationGracePeriodSeconds").as_i64().unwrap_or(30),
+                node: names.intern(field("node").as_str().unwrap_or_default()),
+                phase: pod_phase(field("phase"))?,
+                termination_grace_period_s: field("terminationGracePeriodSeconds").as_i64().unwrap_or(30),
                 detail: None,
             }),
             ("v1", "Namespace") => Facts::Namespace(Arc::new(NamespaceFacts {
@@ -252,7 +253,9 @@ impl Table {
                 ..NamespaceFacts::default()
             })),
             ("apiextensions.k8s.io/v1", "CustomResourceDefinition") => {
-                let defines = member("defines").as_str().ok_or("a definition defines a kind")?;
+                let defines = field("defines")
+                    .as_str()
+                    .ok_or("a CustomResourceDefinition needs defines")?;
                 let (api_version, kind) = defines.split_once(' ').ok_or("defines: apiVersion Kind")?;
                 let (api_version, kind) = (names.intern(api_version), names.intern(kind));
                 Facts::Crd(CrdFacts {
@@ -276,13 +279,13 @@ fn pod_phase(text: &Value) -> Result<PodPhase, String> {
 }
 
 fn parse_identity(cluster: &mut Cluster, text: &str) -> Result<Identity, String> {
-    let fault = || format!("{text} is no identity");
-    let (place, uid) = text.rsplit_once('#').ok_or_else(fault)?;
-    let mut words = place.splitn(3, ' ');
-    let (Some(api_version), Some(kind), Some(place)) = (words.next(), words.next(), words.next()) else {
-        return Err(fault());
+    let invalid = || format!("{text} is not a valid identity");
+    let (path, uid) = text.rsplit_once('#').ok_or_else(invalid)?;
+    let mut words = path.splitn(3, ' ');
+    let (Some(api_version), Some(kind), Some(path)) = (words.next(), words.next(), words.next()) else {
+        return Err(invalid());
     };
-    let (namespace, name) = place.split_once('/').unwrap_or(("", place));
+    let (namespace, name) = path.split_once('/').unwrap_or(("", path));
     let names = Arc::make_mut(&mut cluster.names);
     Ok(Identity {
         api_version: names.intern(api_version),

@@ -1,8 +1,9 @@
-//! Bench for a work queue alone (WQ-1 to WQ-4).
+//! Runs vectors for a standalone work queue (WQ-1 to WQ-4).
 //!
-//! Steps: `failAll` (this many items fail at once), `assert` with `due`: how many delayed adds are due at which time.
+//! A `failAll` step requeues this many items at once with rate limiting. An `assert` step checks `due`, the number of
+//! delayed items that are due at each time.
 
-use super::{each_step, same, span};
+use super::{check_eq, each_step, parse_duration_ns};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::queue::{QueueConfig, WorkQueue};
 use serde_json::Value;
@@ -10,23 +11,26 @@ use std::collections::BTreeMap;
 
 pub(super) fn run(vector: &Value) -> Result<(), String> {
     let mut queue: WorkQueue<u64> = WorkQueue::new(QueueConfig::CONTROLLER);
-    each_step(vector, |verb, about| match verb {
+    each_step(vector, |verb, args| match verb {
         "failAll" => {
-            for item in 0..about.as_u64().ok_or("a number of items")? {
+            for item in 0..args.as_u64().ok_or("failAll must be a number")? {
                 queue.add_rate_limited(item, Time::START);
             }
             Ok(())
         }
         "assert" => {
-            let mut ours: BTreeMap<i64, u64> = BTreeMap::new();
+            let mut actual: BTreeMap<i64, u64> = BTreeMap::new();
             for delayed in queue.delayed() {
-                *ours.entry(delayed.due.0).or_default() += 1;
+                *actual.entry(delayed.due.0).or_default() += 1;
             }
             let mut expected = BTreeMap::new();
-            for (time, count) in about["due"].as_object().ok_or("due has to be an object")? {
-                expected.insert(span(&Value::from(time.as_str()))?, count.as_u64().unwrap_or(0));
+            for (time, count) in args["due"].as_object().ok_or("due must be an object")? {
+                expected.insert(
+                    parse_duration_ns(&Value::from(time.as_str()))?,
+                    count.as_u64().unwrap_or(0),
+                );
             }
-            same("due", &ours, &expected)
+            check_eq("due", &actual, &expected)
         }
         other => Err(format!("unknown step {other}")),
     })

@@ -1,12 +1,15 @@
-//! The requests that clients make in vectors.
+//! Parses the client requests in vectors.
 //!
-//! `{"delete": "P1"}` with any of `policy`, `orphanDependents`, `grace`, `uid`, `resourceVersion`; `{"create": object}`, whose name then
-//! stands for the object that was made;
-//! `{"patch": "P1"}` with any of `finalizers`, `owners`, `label`, `form` (merge, strategic), `remove` (uids of references, strategic),
-//! `set` (references, strategic), `uid`, `resourceVersion`. `uid: true` means the object's own.
+//! - `{"create": object}` creates an object. Its short name then refers to the created object.
+//! - `{"delete": "P1"}` and `deletecollection` accept `policy`, `orphanDependents`, `grace`, `uid` and
+//!   `resourceVersion`.
+//! - `{"patch": "P1"}` accepts `finalizers`, `owners`, `label`, `form` (`merge` or `strategic`), `uid` and
+//!   `resourceVersion`. A strategic patch also accepts `remove` (owner UIDs) and `set` (owner references).
+//!
+//! `"uid": true` means the object's own UID.
 
-use super::notation::Table;
-use super::texts;
+use super::notation::ObjectTable;
+use super::strings;
 use kubeloupe_core::apiserver::{
     Cluster, Create, DeleteOptions, OwnerDirective, OwnerPatch, Patch, PatchForm, Policy, Request, Target,
     Verb,
@@ -16,13 +19,13 @@ use kubeloupe_core::object::{Name, Names};
 use serde_json::Value;
 use std::sync::Arc;
 
-pub(super) fn read(table: &Table, cluster: &mut Cluster, about: &Value) -> Result<Request, String> {
+pub(super) fn read(table: &ObjectTable, cluster: &mut Cluster, args: &Value) -> Result<Request, String> {
     let verb = ["delete", "deletecollection", "create", "patch"]
         .into_iter()
-        .find(|verb| about.get(verb).is_some());
-    let verb = verb.ok_or(format!("{about} is no request"))?;
+        .find(|verb| args.get(verb).is_some());
+    let verb = verb.ok_or(format!("{args} is not a valid request"))?;
     if verb == "create" {
-        let (_, object) = table.object(cluster, &about[verb])?;
+        let (_, object) = table.object(cluster, &args[verb])?;
         let api_version = cluster.kinds.get(object.kind).preferred();
         let target = Target {
             kind: object.kind,
@@ -35,7 +38,10 @@ pub(super) fn read(table: &Table, cluster: &mut Cluster, about: &Value) -> Resul
             verb: Verb::Create(Box::new(Create::new(object))),
         });
     }
-    let identity = table.identity(cluster, about[verb].as_str().ok_or("a request names an object")?)?;
+    let identity = table.identity(
+        cluster,
+        args[verb].as_str().ok_or("a request must name an object")?,
+    )?;
     let kind = cluster
         .kinds
         .known(identity.api_version, identity.kind)
@@ -52,58 +58,63 @@ pub(super) fn read(table: &Table, cluster: &mut Cluster, about: &Value) -> Resul
         name,
     };
     let verb = match verb {
-        "patch" => Verb::Patch(Box::new(patch(table, cluster, about, &identity)?)),
-        "delete" => Verb::Delete(options(Arc::make_mut(&mut cluster.names), about, &identity)),
-        _ => Verb::DeleteCollection(options(Arc::make_mut(&mut cluster.names), about, &identity)),
+        "patch" => Verb::Patch(Box::new(patch(table, cluster, args, &identity)?)),
+        "delete" => Verb::Delete(options(Arc::make_mut(&mut cluster.names), args, &identity)),
+        _ => Verb::DeleteCollection(options(Arc::make_mut(&mut cluster.names), args, &identity)),
     };
     Ok(Request { target, verb })
 }
 
-fn uid(names: &mut Names, about: &Value, identity: &Identity) -> Option<Name> {
-    match &about["uid"] {
+fn uid(names: &mut Names, args: &Value, identity: &Identity) -> Option<Name> {
+    match &args["uid"] {
         Value::Bool(true) => Some(identity.uid),
         Value::String(text) => Some(names.intern(text)),
         _ => None,
     }
 }
 
-fn options(names: &mut Names, about: &Value, identity: &Identity) -> DeleteOptions {
+fn options(names: &mut Names, args: &Value, identity: &Identity) -> DeleteOptions {
     DeleteOptions {
-        grace_period_s: about["grace"].as_i64(),
-        orphan_dependents: about["orphanDependents"].as_bool(),
-        policy: about["policy"].as_str().map(|policy| match policy {
+        grace_period_s: args["grace"].as_i64(),
+        orphan_dependents: args["orphanDependents"].as_bool(),
+        policy: args["policy"].as_str().map(|policy| match policy {
             "Foreground" => Policy::Foreground,
             "Background" => Policy::Background,
             "Orphan" => Policy::Orphan,
             other => Policy::Unknown(names.intern(other)),
         }),
-        uid: uid(names, about, identity),
-        resource_version: about["resourceVersion"].as_u64(),
+        uid: uid(names, args, identity),
+        resource_version: args["resourceVersion"].as_u64(),
         ..DeleteOptions::default()
     }
 }
 
-fn patch(table: &Table, cluster: &mut Cluster, about: &Value, identity: &Identity) -> Result<Patch, String> {
-    let strategic = about["form"].as_str() == Some("strategic");
+fn patch(
+    table: &ObjectTable,
+    cluster: &mut Cluster,
+    args: &Value,
+    identity: &Identity,
+) -> Result<Patch, String> {
+    let strategic = args["form"].as_str() == Some("strategic");
     let mut directives = Vec::new();
-    for uid in texts(&about["remove"])? {
+    for uid in strings(&args["remove"])? {
         directives.push(OwnerDirective::Delete(
             Arc::make_mut(&mut cluster.names).intern(&uid),
         ));
     }
-    for reference in table.references(cluster, &about["set"])?.iter() {
+    for reference in table.references(cluster, &args["set"])?.iter() {
         directives.push(OwnerDirective::Set(*reference));
     }
-    let owner_references = match about.get("owners") {
+    let owner_references = match args.get("owners") {
         Some(list) => Some(OwnerPatch::Replace(table.references(cluster, list)?)),
         None => (!directives.is_empty()).then_some(OwnerPatch::Merge(directives)),
     };
     let names = Arc::make_mut(&mut cluster.names);
-    let finalizers = match about.get("finalizers") {
-        Some(list) => Some(texts(list)?.iter().map(|text| names.intern(text)).collect()),
+    let finalizers = match args.get("finalizers") {
+        Some(list) => Some(strings(list)?.iter().map(|text| names.intern(text)).collect()),
         None => None,
     };
-    let labels = about["label"]
+    let labels = args["label"]
         .as_str()
         .map(|value| (names.intern("label"), Some(names.intern(value))));
     Ok(Patch {
@@ -112,8 +123,8 @@ fn patch(table: &Table, cluster: &mut Cluster, about: &Value, identity: &Identit
         } else {
             PatchForm::Merge
         },
-        uid: uid(names, about, identity),
-        resource_version: about["resourceVersion"].as_u64(),
+        uid: uid(names, args, identity),
+        resource_version: args["resourceVersion"].as_u64(),
         finalizers,
         owner_references,
         labels: labels.into_iter().collect(),

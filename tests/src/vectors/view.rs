@@ -1,14 +1,16 @@
-//! What a world shows to vectors, in their notation.
+//! Formats the garbage collector's state in the notation of the vectors.
 
-use super::collector::Bench;
-use super::notation::Table;
+use super::collector::Harness;
+use super::notation::ObjectTable;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::{GraphChangeKind, Node, NodeId};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{EventReason, EventRecord, QueueName};
 
-fn show(bench: &Bench, node: &Node) -> String {
-    let name = bench.table.show(bench.world.cluster(), &node.identity());
+fn format_node(harness: &Harness, node: &Node) -> String {
+    let name = harness
+        .table
+        .format_identity(harness.world.cluster(), &node.identity());
     if node.is_virtual() {
         format!("v({name})")
     } else {
@@ -16,9 +18,9 @@ fn show(bench: &Bench, node: &Node) -> String {
     }
 }
 
-fn show_item(bench: &Bench, id: NodeId) -> String {
-    let graph = bench.world.gc().graph();
-    let text = show(bench, &graph[id]);
+fn format_item(harness: &Harness, id: NodeId) -> String {
+    let graph = harness.world.gc().graph();
+    let text = format_node(harness, &graph[id]);
     if graph.contains(id) {
         text
     } else {
@@ -26,19 +28,19 @@ fn show_item(bench: &Bench, id: NodeId) -> String {
     }
 }
 
-pub(super) fn graph(bench: &Bench) -> Vec<String> {
-    bench
+pub(super) fn graph(harness: &Harness) -> Vec<String> {
+    harness
         .world
         .gc()
         .graph()
         .nodes()
-        .map(|(_, node)| show(bench, node))
+        .map(|(_, node)| format_node(harness, node))
         .collect()
 }
 
-fn find(bench: &mut Bench, name: &str) -> Result<NodeId, String> {
-    let identity = bench.table.identity(bench.world.cluster_mut(), name)?;
-    bench
+fn find(harness: &mut Harness, name: &str) -> Result<NodeId, String> {
+    let identity = harness.table.identity(harness.world.cluster_mut(), name)?;
+    harness
         .world
         .gc()
         .graph()
@@ -46,26 +48,26 @@ fn find(bench: &mut Bench, name: &str) -> Result<NodeId, String> {
         .ok_or(format!("{name} is not in the graph"))
 }
 
-pub(super) fn dependents(bench: &mut Bench, name: &str) -> Result<Vec<String>, String> {
-    let id = find(bench, name)?;
-    let graph = bench.world.gc().graph();
+pub(super) fn dependents(harness: &mut Harness, name: &str) -> Result<Vec<String>, String> {
+    let id = find(harness, name)?;
+    let graph = harness.world.gc().graph();
     Ok(graph
         .dependents(id)
-        .map(|dependent| show_item(bench, dependent))
+        .map(|dependent| format_item(harness, dependent))
         .collect())
 }
 
-pub(super) fn owners(bench: &mut Bench, name: &str) -> Result<Vec<String>, String> {
-    let id = find(bench, name)?;
-    let owners = bench.world.gc().graph()[id].owners().iter();
+pub(super) fn owners(harness: &mut Harness, name: &str) -> Result<Vec<String>, String> {
+    let id = find(harness, name)?;
+    let owners = harness.world.gc().graph()[id].owners().iter();
     Ok(owners
-        .map(|owner| bench.table.show_reference(bench.world.cluster(), owner))
+        .map(|owner| harness.table.format_reference(harness.world.cluster(), owner))
         .collect())
 }
 
-pub(super) fn flags(bench: &mut Bench, name: &str) -> Result<String, String> {
-    let id = find(bench, name)?;
-    let node = &bench.world.gc().graph()[id];
+pub(super) fn flags(harness: &mut Harness, name: &str) -> Result<String, String> {
+    let id = find(harness, name)?;
+    let node = &harness.world.gc().graph()[id];
     let flags = [
         ('B', node.is_being_deleted()),
         ('F', node.is_deleting_dependents()),
@@ -76,55 +78,58 @@ pub(super) fn flags(bench: &mut Bench, name: &str) -> Result<String, String> {
         .collect())
 }
 
-pub(super) fn queue(bench: &Bench, queue: QueueName) -> Vec<String> {
-    let listed = bench
+pub(super) fn queue(harness: &Harness, queue: QueueName) -> Vec<String> {
+    let listed = harness
         .world
         .gc()
         .queue(queue)
         .into_iter()
         .flat_map(|queue| queue.listed());
-    listed.map(|id| show_item(bench, id)).collect()
+    listed.map(|id| format_item(harness, id)).collect()
 }
 
-pub(super) fn delayed(bench: &Bench) -> Vec<(String, Time)> {
+pub(super) fn delayed(harness: &Harness) -> Vec<(String, Time)> {
     let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
     let queues = queues
         .into_iter()
-        .filter_map(|queue| bench.world.gc().queue(queue));
+        .filter_map(|queue| harness.world.gc().queue(queue));
     let delayed = queues.flat_map(|queue| queue.delayed());
     delayed
-        .map(|delayed| (show_item(bench, delayed.item), delayed.due))
+        .map(|delayed| (format_item(harness, delayed.item), delayed.due))
         .collect()
 }
 
-pub(super) fn graph_changes(bench: &Bench) -> Vec<String> {
-    let cluster = bench.world.cluster();
-    let show = |change: &kubeloupe_core::gc::GraphChange| {
+pub(super) fn graph_changes(harness: &Harness) -> Vec<String> {
+    let cluster = harness.world.cluster();
+    let format_change = |change: &kubeloupe_core::gc::GraphChange| {
         let kind = match change.kind() {
             GraphChangeKind::Add => "add",
             GraphChangeKind::Update => "update",
             GraphChangeKind::Delete => "del",
             GraphChangeKind::VirtualDelete => "vdel",
         };
-        format!("{kind} {}", bench.table.show(cluster, &change.identity(cluster)))
+        format!(
+            "{kind} {}",
+            harness.table.format_identity(cluster, &change.identity(cluster))
+        )
     };
-    bench.world.gc().graph_changes().map(show).collect()
+    harness.world.gc().graph_changes().map(format_change).collect()
 }
 
-pub(super) fn cache(bench: &Bench) -> Vec<String> {
-    let owners = bench.world.gc().absent_owners().owners();
+pub(super) fn cache(harness: &Harness) -> Vec<String> {
+    let owners = harness.world.gc().absent_owners().owners();
     owners
-        .map(|owner| bench.table.show(bench.world.cluster(), &owner))
+        .map(|owner| harness.table.format_identity(harness.world.cluster(), &owner))
         .collect()
 }
 
-pub(super) fn event(table: &Table, cluster: &Cluster, event: &EventRecord) -> String {
-    let regarding = table.show(cluster, &event.regarding);
+pub(super) fn event(table: &ObjectTable, cluster: &Cluster, event: &EventRecord) -> String {
+    let regarding = table.format_identity(cluster, &event.regarding);
     match &event.reason {
         EventReason::OwnerRefInvalidNamespace { owner } => {
             format!(
                 "{regarding} OwnerRefInvalidNamespace {}",
-                table.show(cluster, owner)
+                table.format_identity(cluster, owner)
             )
         }
         other => format!("{regarding} {other:?}"),
