@@ -5,7 +5,7 @@ use kubeloupe_core::object::{
 use std::fmt::Write;
 use std::sync::Arc;
 
-/// A cluster with the built-in kinds.
+/// Returns a cluster with the built-in kinds and no objects.
 pub fn empty_cluster() -> Cluster {
     let mut cluster = Cluster {
         minor: 37,
@@ -15,14 +15,14 @@ pub fn empty_cluster() -> Cluster {
     cluster
 }
 
-/// A kind that is built in.
+/// Looks up a built-in kind.
 pub fn kind(cluster: &mut Cluster, api_version: &str, kind: &str) -> KindId {
     let names = Arc::make_mut(&mut cluster.names);
     let (api_version, kind) = (names.intern(api_version), names.intern(kind));
     cluster.kinds.known(api_version, kind).expect("a built-in kind")
 }
 
-/// One ReplicationController with `dependents` ConfigMaps that block it.
+/// Generates a ReplicationController that owns `dependents` ConfigMaps, each with `blockOwnerDeletion`.
 pub fn one_owner(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<Object>> {
     let owner_kind = kind(cluster, "v1", "ReplicationController");
     let config_map = kind(cluster, "v1", "ConfigMap");
@@ -62,7 +62,7 @@ pub fn one_owner(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<Object>> {
     objects
 }
 
-/// `deployments` Deployments with a ReplicaSet and `pods` running pods each.
+/// Generates `deployments` Deployments, each with a ReplicaSet and `pods` running pods.
 pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Arc<Object>> {
     let kinds = [
         kind(cluster, "apps/v1", "Deployment"),
@@ -123,7 +123,7 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
     objects
 }
 
-/// A dump as kubectl prints it: `deployments` Deployments with a ReplicaSet and `pods` pods of about 4.5 kB each.
+/// Generates the kubectl JSON for `deployments` Deployments, each with a ReplicaSet and `pods` pods of about 4.5 kB.
 pub fn dump_text(deployments: u32, pods: u32) -> String {
     let mut text = String::from("{\n    \"apiVersion\": \"v1\",\n    \"items\": [\n");
     let mut version = 0_u32;
@@ -133,7 +133,7 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
                    name: &str,
                    uid: &str,
                    owner: Option<(&str, &str, &str)>,
-                   rest: &str| {
+                   body: &str| {
         version += 1;
         if !std::mem::take(&mut first) {
             text.push_str(",\n");
@@ -152,24 +152,31 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
         }
         write!(
             text,
-            "                \"resourceVersion\": \"{version}\",\n                \"uid\": \"{uid}\"\n            }},\n{rest}\n        }}"
+            "                \"resourceVersion\": \"{version}\",\n                \"uid\": \"{uid}\"\n            }},\n{body}\n        }}"
         )
         .expect("writing to a string");
     };
-    let pod_rest = pod_rest();
-    let small_rest = "            \"spec\": {\n                \"replicas\": 3\n            }";
+    let pod_spec_and_status = pod_spec_and_status();
+    let replicas_spec = "            \"spec\": {\n                \"replicas\": 3\n            }";
     for number in 0..deployments {
         let (name, uid) = (
             format!("d{number}"),
             format!("{number:08x}-0000-4000-8000-0000000000d0"),
         );
-        put("apps/v1", "Deployment", &name, &uid, None, small_rest);
+        put("apps/v1", "Deployment", &name, &uid, None, replicas_spec);
         let owner = ("Deployment", name.as_str(), uid.as_str());
         let (set, set_uid) = (
             format!("d{number}-58c44d967"),
             format!("{number:08x}-0000-4000-8000-0000000000e0"),
         );
-        put("apps/v1", "ReplicaSet", &set, &set_uid, Some(owner), small_rest);
+        put(
+            "apps/v1",
+            "ReplicaSet",
+            &set,
+            &set_uid,
+            Some(owner),
+            replicas_spec,
+        );
         for pod in 0..pods {
             let name = format!("{set}-{pod:05}");
             let uid = format!("{number:08x}-0000-4000-8000-{pod:012x}");
@@ -179,7 +186,7 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
                 &name,
                 &uid,
                 Some(("ReplicaSet", &set, &set_uid)),
-                &pod_rest,
+                &pod_spec_and_status,
             );
         }
     }
@@ -187,28 +194,28 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
     text
 }
 
-/// What of a pod is not metadata, as large as kubectl prints it.
-fn pod_rest() -> String {
-    let mut rest = String::from(
+/// Returns the `spec` and `status` of a pod, padded to a realistic size.
+fn pod_spec_and_status() -> String {
+    let mut body = String::from(
         "            \"spec\": {\n                \"nodeName\": \"node-1\",\n                \"terminationGracePeriodSeconds\": 30,\n                \"containers\": [\n                    {\n                        \"env\": [\n",
     );
     for number in 0..20 {
         let comma = if number == 19 { "" } else { "," };
         writeln!(
-            rest,
+            body,
             "                            {{\n                                \"name\": \"SETTING_{number}\",\n                                \"value\": \"some value of setting {number}\"\n                            }}{comma}"
         )
         .expect("writing to a string");
     }
-    rest.push_str("                        ],\n                        \"image\": \"example.com/web:3\",\n                        \"name\": \"c\"\n                    }\n                ]\n            },\n            \"status\": {\n                \"conditions\": [\n");
+    body.push_str("                        ],\n                        \"image\": \"example.com/web:3\",\n                        \"name\": \"c\"\n                    }\n                ]\n            },\n            \"status\": {\n                \"conditions\": [\n");
     for number in 0..5 {
         let comma = if number == 4 { "" } else { "," };
         writeln!(
-            rest,
+            body,
             "                    {{\n                        \"lastTransitionTime\": \"2026-11-01T10:00:0{number}Z\",\n                        \"status\": \"True\",\n                        \"type\": \"Condition{number}\"\n                    }}{comma}"
         )
         .expect("writing to a string");
     }
-    rest.push_str("                ],\n                \"phase\": \"Running\"\n            }");
-    rest
+    body.push_str("                ],\n                \"phase\": \"Running\"\n            }");
+    body
 }

@@ -6,23 +6,22 @@ use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::time::Instant;
 
-/// What one run of the collector cost.
-pub struct Collected {
-    /// Dependents of the one owner.
+/// The cost of collecting the dependents of one owner.
+pub struct CollectionCost {
+    /// The number of dependents.
     pub objects: u32,
-    /// Seconds from the owner's deletion to the cluster at rest.
+    /// The time from deleting the owner until the cluster is idle.
     pub seconds: f64,
-    /// Steps in that time.
+    /// The simulation steps in that time.
     pub steps: u64,
-    /// Seconds to load the objects and build the graph.
+    /// The time to load the objects and build the graph.
     pub warm_up_seconds: f64,
-    /// Bytes per object of the warm world: storage, the informers' stores, the graph.
+    /// The memory per object after warm-up, for storage, the informer caches and the graph.
     pub bytes_per_object: Option<f64>,
 }
 
-/// Collects `objects` dependents of one owner, as the comparison with the Go collector does: nothing takes time but
-/// the work itself.
-pub fn collect(objects: u32) -> Collected {
+/// Deletes an owner of `objects` dependents in the background, without latency or rate limits.
+pub fn collect(objects: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
     let stored = one_owner(&mut cluster, objects);
     let config = Config {
@@ -34,18 +33,18 @@ pub fn collect(objects: u32) -> Collected {
     };
     let owner = stored[0].key();
     let before = resident();
-    let begin = Instant::now();
+    let start = Instant::now();
     let mut world = World::new(config, cluster, 1);
     world.load(stored);
     warm_up(&mut world);
-    let warm_up_seconds = begin.elapsed().as_secs_f64();
+    let warm_up_seconds = start.elapsed().as_secs_f64();
     let bytes_per_object = match (before, resident()) {
         (Some((before, _)), Some((after, _))) => {
             Some(after.saturating_sub(before) as f64 / f64::from(objects))
         }
         _ => None,
     };
-    let begin = Instant::now();
+    let start = Instant::now();
     let target = Target::object(owner, world.cluster().kinds.get(owner.kind).preferred());
     let options = DeleteOptions {
         policy: Some(Policy::Background),
@@ -58,10 +57,10 @@ pub fn collect(objects: u32) -> Collected {
             verb: Verb::Delete(options),
         })))
         .expect("a request is always possible");
-    let at_rest = world.run_silently(Schedule::Fair, None, u64::MAX);
-    let seconds = begin.elapsed().as_secs_f64();
-    assert!(at_rest && world.api().is_empty(), "everything was collected");
-    Collected {
+    let idle = world.run_silently(Schedule::Fair, None, u64::MAX);
+    let seconds = start.elapsed().as_secs_f64();
+    assert!(idle && world.api().is_empty(), "everything was collected");
+    CollectionCost {
         objects,
         seconds,
         steps: world.steps() - steps_before,

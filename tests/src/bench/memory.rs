@@ -1,4 +1,4 @@
-/// Memory that the process holds now and held at most, in bytes; `None` where the system does not say.
+/// Returns the current and peak resident set size in bytes, or `None` if `/proc` is unavailable.
 pub fn resident() -> Option<(u64, u64)> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let field = |name: &str| {

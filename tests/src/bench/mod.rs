@@ -1,22 +1,19 @@
-//! What `cargo xtask bench` measures. Nothing here is a test: figures are printed, and ratios within one run.
-#![expect(
-    clippy::disallowed_types,
-    reason = "a measurement is the one thing that needs the machine's clock"
-)]
+//! The native measurements of `cargo xtask bench`. They report figures and enforce no thresholds.
+#![expect(clippy::disallowed_types, reason = "benchmarks measure wall-clock time")]
 
-/// Clusters and dumps made for measuring.
+/// Generated clusters and dumps.
 pub mod clusters;
-/// Throughput of the collector.
+/// Garbage collector throughput.
 pub mod collector;
-/// From a dump to a verdict.
+/// Reading, forecasting and diagnosing a dump.
 pub mod dump;
-/// Template hashes.
+/// Pod template hashing.
 pub mod hash;
-/// Memory of the process.
+/// Process memory usage.
 pub mod memory;
-/// An outage in a cluster of many nodes.
+/// A zone outage in a large cluster.
 pub mod nodes;
-/// Going back in a history.
+/// Seeking in a simulation's history.
 pub mod rewind;
 /// Rollouts of many Deployments.
 pub mod workloads;

@@ -10,40 +10,40 @@ use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use std::sync::Arc;
 use std::time::Instant;
 
-/// How large the cluster is, and for how long it is watched.
+/// The size of the cluster and the length of the simulation.
 #[derive(Clone, Copy)]
 pub struct Outage {
-    /// Nodes in three zones, one of which goes down after half a minute.
+    /// The number of nodes. They are spread over three zones, one of which fails after 30 seconds.
     pub nodes: u32,
-    /// Running pods, evenly over the nodes.
+    /// The number of running pods, spread evenly over the nodes.
     pub pods: u32,
-    /// Virtual time from the start to the end.
-    pub lasts: Duration,
+    /// The total virtual time to simulate.
+    pub duration: Duration,
 }
 
-/// What simulating it cost.
+/// The cost of simulating an [`Outage`].
 pub struct OutageCost {
-    /// Seconds to load the objects and to start all controllers.
+    /// The time to load the objects and start the controllers.
     pub load_seconds: f64,
-    /// Seconds for the rest.
+    /// The time to simulate the outage.
     pub seconds: f64,
-    /// Steps in that time.
+    /// The simulation steps during the outage.
     pub steps: u64,
-    /// Passes over all nodes in that time.
+    /// The number of node monitor passes.
     pub passes: u64,
-    /// Nodes that were tainted NoExecute.
+    /// The number of nodes that got a NoExecute taint.
     pub tainted: u64,
-    /// Pods that taint eviction deleted.
+    /// The number of pods that taint eviction deleted.
     pub deleted: u64,
-    /// Bytes of the world at the end, and at most.
-    pub held_bytes: Option<(u64, u64)>,
+    /// The growth in resident memory, and the peak resident memory of the process.
+    pub resident_bytes: Option<(u64, u64)>,
 }
 
-/// Simulates the outage with the collector, the controllers of nodes and the kubelets.
+/// Simulates the outage with the garbage collector, the node controllers and the kubelets.
 pub fn outage(size: Outage) -> OutageCost {
     let before = resident();
     let mut cluster = empty_cluster();
-    let objects = zones_of_nodes(&mut cluster, size);
+    let objects = nodes_and_pods(&mut cluster, size);
     let mut config = Config::default();
     config.nodes.lifecycle = true;
     config.nodes.taint_eviction = true;
@@ -52,34 +52,34 @@ pub fn outage(size: Outage) -> OutageCost {
         region: Name::EMPTY,
         zone: cluster.names.find("zone-0").expect("the first zone has nodes"),
     };
-    let begin = Instant::now();
+    let start = Instant::now();
     let mut world = World::new(config, cluster, 1);
     world.assume_namespaces();
     world.load(objects);
-    let half_a_minute = Time::START + Duration::from_secs(30);
-    world.run_silently(Schedule::Fair, Some(half_a_minute), u64::MAX);
-    let load_seconds = begin.elapsed().as_secs_f64();
-    let (steps, begin) = (world.steps(), Instant::now());
+    let outage_start = Time::START + Duration::from_secs(30);
+    world.run_silently(Schedule::Fair, Some(outage_start), u64::MAX);
+    let load_seconds = start.elapsed().as_secs_f64();
+    let (steps, start) = (world.steps(), Instant::now());
     let fault = Action::Fault(Fault::Nodes(NodeFault::Zone { zone, down: true }));
     world.apply_silently(&fault).expect("a fault is always possible");
-    world.run_silently(Schedule::Fair, Some(Time::START + size.lasts), u64::MAX);
-    let seconds = begin.elapsed().as_secs_f64();
-    let nodes = world.nodes().expect("the controllers of nodes run");
-    let zones = nodes.lifecycle().expect("it was switched on").zones();
+    world.run_silently(Schedule::Fair, Some(Time::START + size.duration), u64::MAX);
+    let seconds = start.elapsed().as_secs_f64();
+    let nodes = world.nodes().expect("the node controllers are enabled");
+    let zones = nodes.lifecycle().expect("the controller is enabled").zones();
     OutageCost {
         load_seconds,
         seconds,
         steps: world.steps() - steps,
         passes: nodes.passes().1,
         tainted: zones.iter().map(|zone| zone.metrics.evictions).sum(),
-        deleted: nodes.eviction().expect("it was switched on").deletions(),
-        held_bytes: resident()
+        deleted: nodes.eviction().expect("the controller is enabled").deletions(),
+        resident_bytes: resident()
             .zip(before)
-            .map(|((now, most), (before, _))| (now.saturating_sub(before), most)),
+            .map(|((now, peak), (before, _))| (now.saturating_sub(before), peak)),
     }
 }
 
-fn zones_of_nodes(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
+fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
     let (node_kind, pod_kind) = (kind(cluster, "v1", "Node"), kind(cluster, "v1", "Pod"));
     let names = Arc::make_mut(&mut cluster.names);
     let namespace = names.intern("bench");

@@ -3,21 +3,20 @@ use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
 use kubeloupe_core::sim::{Action, Config, History, Schedule, World};
 use std::time::Instant;
 
-/// What going back costs in a history of `steps` steps.
-pub struct Rewound {
-    /// Steps of the history.
+/// The cost of recording a history and seeking in it.
+pub struct RewindCost {
+    /// The length of the history.
     pub steps: usize,
-    /// Seconds to take them, effects and all.
+    /// The time to run the steps, including recording their effects.
     pub forward_seconds: f64,
-    /// The slowest of the seeks, in seconds.
     pub worst_seek_seconds: f64,
 }
 
-/// Takes about `wanted` steps (delivering, building the graph, collecting) and then seeks to places all over them.
-pub fn rewind(wanted: usize) -> Rewound {
+/// Runs up to `target_steps` steps of garbage collection, then seeks to positions throughout the history.
+pub fn rewind(target_steps: usize) -> RewindCost {
     let mut cluster = empty_cluster();
-    // A deployment of 50 pods costs about 350 steps: deliver, graph, attempt, deliver, graph for each object.
-    let count = u32::try_from(wanted / 300 + 1).expect("a small number");
+    // Deleting a Deployment of 50 pods takes about 350 steps: deliver, graph, attempt, deliver and graph per object.
+    let count = u32::try_from(target_steps / 300 + 1).expect("a small number");
     let stored = deployments(&mut cluster, count, 50);
     let owners: Vec<_> = stored
         .iter()
@@ -27,7 +26,7 @@ pub fn rewind(wanted: usize) -> Rewound {
     let mut world = World::new(Config::default(), cluster, 1);
     world.load(stored);
     let mut history = History::new(world);
-    let begin = Instant::now();
+    let start = Instant::now();
     for key in owners {
         let target = Target::object(key, history.world().cluster().kinds.get(key.kind).preferred());
         let options = DeleteOptions {
@@ -42,21 +41,21 @@ pub fn rewind(wanted: usize) -> Rewound {
             .apply(&Action::Client(Box::new(request)))
             .expect("a request is always possible");
     }
-    while history.len() < wanted {
+    while history.len() < target_steps {
         let Some(action) = history.world().next(Schedule::Fair) else {
             break;
         };
         history.apply(&action).expect("an enabled action is possible");
     }
-    let forward_seconds = begin.elapsed().as_secs_f64();
+    let forward_seconds = start.elapsed().as_secs_f64();
     let steps = history.len();
     let mut worst_seek_seconds = 0.0_f64;
-    for part in [0, 97, 3, 50, 12, 99, 25, 75, 1, 100, 63, 0] {
-        let begin = Instant::now();
-        history.seek(steps * part / 100).expect("the step exists");
-        worst_seek_seconds = worst_seek_seconds.max(begin.elapsed().as_secs_f64());
+    for percent in [0, 97, 3, 50, 12, 99, 25, 75, 1, 100, 63, 0] {
+        let start = Instant::now();
+        history.seek(steps * percent / 100).expect("the step exists");
+        worst_seek_seconds = worst_seek_seconds.max(start.elapsed().as_secs_f64());
     }
-    Rewound {
+    RewindCost {
         steps,
         forward_seconds,
         worst_seek_seconds,

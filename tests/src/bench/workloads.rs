@@ -7,36 +7,33 @@ use kubeloupe_formats::scenario::{Scenario, read_scenario};
 use std::fmt::Write;
 use std::time::Instant;
 
-/// What one rollout cost.
-pub struct RolledOut {
-    /// Deployments.
+/// The cost of creating and then updating a set of Deployments.
+pub struct RolloutCost {
     pub deployments: u32,
-    /// Pods of each.
+    /// The number of pods per Deployment.
     pub pods: u32,
-    /// From the Deployments to all pods ready.
-    pub created: Cost,
-    /// From new templates to all new pods ready, and the old ones gone.
-    pub rolled: Cost,
-    /// Memory of the whole process at most, in bytes.
+    /// From creating the Deployments until all pods are ready.
+    pub created: PhaseCost,
+    /// From changing the templates until all new pods are ready and the old ones are gone.
+    pub update: PhaseCost,
+    /// The peak resident memory of the process.
     pub peak_bytes: Option<u64>,
 }
 
-/// What a part of it cost.
-pub struct Cost {
-    /// Seconds of the machine.
+/// The cost of one phase of a rollout.
+pub struct PhaseCost {
+    /// Wall-clock time.
     pub seconds: f64,
-    /// Steps of the world.
     pub steps: u64,
-    /// Seconds of virtual time.
     pub virtual_seconds: f64,
 }
 
-/// Lets `deployments` Deployments make `pods` pods each, then gives all of them another template, and waits until the
-/// cluster is at rest each time.
+/// Creates `deployments` Deployments of `pods` pods each, then changes all their templates. Each phase runs until the
+/// cluster is idle.
 ///
 /// # Panics
-/// Where anything but that comes of it.
-pub fn roll_out(deployments: u32, pods: u32) -> RolledOut {
+/// Panics if a rollout does not complete.
+pub fn roll_out(deployments: u32, pods: u32) -> RolloutCost {
     let Scenario {
         config,
         cluster,
@@ -46,9 +43,13 @@ pub fn roll_out(deployments: u32, pods: u32) -> RolledOut {
     } = scenario(deployments, pods);
     let mut world = World::new(config, cluster, 1);
     world.assume_namespaces();
-    let created = measured(&mut world, |world| world.load(objects));
-    assert_eq!(ready(&world), (deployments * pods) as usize, "all pods are ready");
-    let rolled = measured(&mut world, |world| {
+    let created = measure_phase(&mut world, |world| world.load(objects));
+    assert_eq!(
+        running_pods(&world),
+        (deployments * pods) as usize,
+        "all pods are ready"
+    );
+    let update = measure_phase(&mut world, |world| {
         for timed in &actions {
             world
                 .apply_silently(&timed.action)
@@ -56,49 +57,49 @@ pub fn roll_out(deployments: u32, pods: u32) -> RolledOut {
         }
     });
     assert_eq!(
-        ready(&world),
+        running_pods(&world),
         (deployments * pods) as usize,
         "all new pods are ready"
     );
     let old = world
         .api()
         .objects()
-        .filter(|object| wants(object) == Some(0))
+        .filter(|object| desired_replicas(object) == Some(0))
         .count();
     assert_eq!(
         old, deployments as usize,
         "each Deployment has an old, empty ReplicaSet"
     );
-    RolledOut {
+    RolloutCost {
         deployments,
         pods,
         created,
-        rolled,
-        peak_bytes: resident().map(|(_, most)| most),
+        update,
+        peak_bytes: resident().map(|(_, peak)| peak),
     }
 }
 
-fn measured(world: &mut World, begin: impl FnOnce(&mut World)) -> Cost {
+fn measure_phase(world: &mut World, trigger: impl FnOnce(&mut World)) -> PhaseCost {
     let (steps, time) = (world.steps(), world.now());
-    let since = Instant::now();
-    begin(world);
+    let started = Instant::now();
+    trigger(world);
     assert!(
         world.run_silently(Schedule::Fair, None, u64::MAX),
-        "the cluster comes to rest"
+        "the cluster becomes idle"
     );
-    Cost {
-        seconds: since.elapsed().as_secs_f64(),
+    PhaseCost {
+        seconds: started.elapsed().as_secs_f64(),
         steps: world.steps() - steps,
         virtual_seconds: (world.now() - time).0 as f64 / 1e9,
     }
 }
 
-fn ready(world: &World) -> usize {
+fn running_pods(world: &World) -> usize {
     let running = |object: &&std::sync::Arc<Object>| matches!(&object.facts, Facts::Pod(pod) if pod.phase == kubeloupe_core::object::PodPhase::Running);
     world.api().objects().filter(running).count()
 }
 
-fn wants(object: &Object) -> Option<i32> {
+fn desired_replicas(object: &Object) -> Option<i32> {
     match &object.facts {
         Facts::ReplicaSet(facts) => Some(facts.spec.replicas),
         _ => None,
@@ -111,7 +112,7 @@ fn scenario(deployments: u32, pods: u32) -> Scenario {
     );
     for number in 0..deployments {
         let comma = if number > 0 { "," } else { "" };
-        // Writing to a string does not fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "{comma}{}", deployment(number, pods, 1));
     }
     text.push_str("],\"actions\":[");

@@ -1,7 +1,7 @@
 //! The native sections of `cargo xtask bench`: `bench SECTION…` prints a Markdown table for each.
 //!
-//! Every row is measured in a process of its own, because an allocator reuses freed memory and hides what a later case
-//! holds.
+//! Each row is measured in its own process, because the allocator would reuse memory freed by an earlier row and hide
+//! the usage of later ones.
 
 use kubeloupe_core::object::Duration;
 use kubeloupe_tests::bench::{collector, dump, hash, nodes, rewind, workloads};
@@ -95,10 +95,10 @@ fn read(deployments: u32) -> String {
     format!(
         "{} | {} | {} | {} | {}",
         cost.objects,
-        time(cost.ready_seconds),
-        time(cost.question_seconds),
+        time(cost.prepare_seconds),
+        time(cost.forecast_seconds),
         time(cost.diagnose_seconds),
-        memory(cost.held_bytes),
+        memory(cost.resident_bytes),
     )
 }
 
@@ -110,14 +110,14 @@ fn seek(steps: usize) -> String {
 
 fn hashes(id: &str) -> String {
     let cost = hash::hash(id);
-    let [all, makers, collision] = [
+    let [all, label_search, collision] = [
         cost.all_versions_seconds,
-        cost.makers_seconds,
+        cost.label_search_seconds,
         cost.collision_seconds,
     ]
     .map(time);
     format!(
-        "{id} | {:.0} | {:.0} | {all} | {makers} | {collision}",
+        "{id} | {:.0} | {:.0} | {all} | {label_search} | {collision}",
         cost.stored_per_second, cost.manifest_per_second
     )
 }
@@ -127,21 +127,25 @@ fn roll_out(deployments: u32) -> String {
     format!(
         "{deployments} | {} | {} | {:.1} µs | {}",
         time(cost.created.seconds),
-        time(cost.rolled.seconds),
-        cost.rolled.seconds * 1e6 / f64::from(deployments * 100),
+        time(cost.update.seconds),
+        cost.update.seconds * 1e6 / f64::from(deployments * 100),
         memory(cost.peak_bytes),
     )
 }
 
 fn outage(nodes: u32, pods: u32) -> String {
-    let lasts = Duration::from_secs(3_600);
-    let cost = nodes::outage(nodes::Outage { nodes, pods, lasts });
+    let duration = Duration::from_secs(3_600);
+    let cost = nodes::outage(nodes::Outage {
+        nodes,
+        pods,
+        duration,
+    });
     format!(
         "{nodes} | {pods} | {} | {} | {} | {}",
         time(cost.load_seconds),
         time(cost.seconds),
         cost.deleted,
-        memory(cost.held_bytes.map(|(_, peak)| peak)),
+        memory(cost.resident_bytes.map(|(_, peak)| peak)),
     )
 }
 
