@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 const NONE: u32 = u32::MAX;
 
-/// The owners that were looked up and not found, the least recently used one going first (C-6, GC-39).
+/// An LRU cache of owners that were looked up and not found (upstream: `absentOwnerCache`; C-6, GC-39).
 #[derive(Clone, Debug)]
 pub struct AbsentOwnerCache {
     capacity: usize,
@@ -22,7 +22,6 @@ struct Entry {
 }
 
 impl AbsentOwnerCache {
-    /// An empty cache of this size.
     pub fn new(capacity: u32) -> Self {
         AbsentOwnerCache {
             capacity: capacity as usize,
@@ -33,45 +32,45 @@ impl AbsentOwnerCache {
         }
     }
 
-    /// Remembers an owner as the most recent one. Answers the one that had to go for it.
+    /// Inserts an owner as the most recently used entry. Returns the evicted owner, if any.
     pub(super) fn add(&mut self, owner: Identity) -> Option<Identity> {
-        if let Some(&at) = self.index.get(&owner) {
-            self.refresh(at);
+        if let Some(&slot) = self.index.get(&owner) {
+            self.touch(slot);
             return None;
         }
         if self.entries.len() < self.capacity {
-            let at = self.entries.len() as u32;
+            let slot = self.entries.len() as u32;
             self.entries.push(Entry {
                 owner,
                 newer: NONE,
                 older: NONE,
             });
-            self.index.insert(owner, at);
-            self.put_first(at);
+            self.index.insert(owner, slot);
+            self.push_front(slot);
             return None;
         }
-        let at = self.oldest;
-        let evicted = self.entries.get(at as usize)?.owner;
-        self.unlink(at);
+        let slot = self.oldest;
+        let evicted = self.entries.get(slot as usize)?.owner;
+        self.unlink(slot);
         self.index.remove(&evicted);
-        self.entries[at as usize].owner = owner;
-        self.index.insert(owner, at);
-        self.put_first(at);
+        self.entries[slot as usize].owner = owner;
+        self.index.insert(owner, slot);
+        self.push_front(slot);
         Some(evicted)
     }
 
-    /// Whether an owner is remembered; it then becomes the most recent one.
+    /// Returns whether the owner is cached. A hit makes it the most recently used entry.
     pub(super) fn has(&mut self, owner: &Identity) -> bool {
         match self.index.get(owner) {
-            Some(&at) => {
-                self.refresh(at);
+            Some(&slot) => {
+                self.touch(slot);
                 true
             }
             None => false,
         }
     }
 
-    /// The owners remembered, the most recent one first.
+    /// The cached owners, most recently used first.
     pub fn owners(&self) -> impl Iterator<Item = Identity> {
         let mut next = self.newest;
         core::iter::from_fn(move || {
@@ -81,25 +80,23 @@ impl AbsentOwnerCache {
         })
     }
 
-    /// How many owners are remembered.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Whether none is.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    fn refresh(&mut self, at: u32) {
-        if self.newest != at {
-            self.unlink(at);
-            self.put_first(at);
+    fn touch(&mut self, slot: u32) {
+        if self.newest != slot {
+            self.unlink(slot);
+            self.push_front(slot);
         }
     }
 
-    fn unlink(&mut self, at: u32) {
-        let Entry { newer, older, .. } = self.entries[at as usize];
+    fn unlink(&mut self, slot: u32) {
+        let Entry { newer, older, .. } = self.entries[slot as usize];
         match newer {
             NONE => self.newest = older,
             newer => self.entries[newer as usize].older = older,
@@ -110,13 +107,13 @@ impl AbsentOwnerCache {
         }
     }
 
-    fn put_first(&mut self, at: u32) {
-        let entry = &mut self.entries[at as usize];
+    fn push_front(&mut self, slot: u32) {
+        let entry = &mut self.entries[slot as usize];
         (entry.newer, entry.older) = (NONE, self.newest);
         match self.newest {
-            NONE => self.oldest = at,
-            newest => self.entries[newest as usize].newer = at,
+            NONE => self.oldest = slot,
+            newest => self.entries[newest as usize].newer = slot,
         }
-        self.newest = at;
+        self.newest = slot;
     }
 }

@@ -1,6 +1,9 @@
-use super::collector::{Outcome, Shared};
+//! The worker of the `attemptToDelete` queue (upstream: `attemptToDeleteItem`), as a state machine that suspends at
+//! each API request.
+
 use super::edges::Blockers;
-use super::patches::{FinalizerRemoval, NoTarget, Progress, ReferenceChange, ReferencePatch, target};
+use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch, TargetError, target};
+use super::shared::{Outcome, SharedState};
 use super::{GcContext, Graph};
 use crate::model::{
     ClassReason, Cluster, Decision, DeleteOptions, Digester, Effect, Identity, NodeId, Policy, QueueName,
@@ -11,59 +14,59 @@ use crate::versions::{Switch, Switches};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Every attempt at a waiting owner queues its terminating dependents again, and their attempts do nothing (GC-32). That
-/// takes a quadratic number of steps, so from this many dependents on an analysis does not queue them.
-const MANY_TERMINATING: u32 = 1_024;
+/// Each attempt on an owner in foreground deletion requeues its terminating dependents, whose own attempts do nothing
+/// (GC-32). That takes a quadratic number of steps, so an analysis skips them once there are this many.
+const SKIP_TERMINATING_THRESHOLD: u32 = 1_024;
 
 const QUEUE: QueueName = QueueName::AttemptToDelete;
 
-/// A worker of attempt-to-delete (GC-30 to GC-53).
+/// A worker of the `attemptToDelete` queue (GC-30 to GC-53).
 #[derive(Clone, Debug, Default)]
 pub(super) struct DeleteWorker {
     attempt: Option<Attempt>,
-    /// uids of the references found dangling and waiting so far; kept between attempts for their memory.
+    /// UIDs of the owners classified as dangling or waiting so far. Attempts reuse these buffers.
     dangling: Vec<Name>,
     waiting: Vec<Name>,
 }
 
-/// An attempt that waits for an answer.
+/// An attempt that is waiting for a response.
 #[derive(Clone, Debug)]
 struct Attempt {
     node: NodeId,
     identity: Identity,
     step: Step,
-    /// The object as it was classified.
+    /// The object as read from the API server, whose references are being classified.
     live: Option<Arc<Object>>,
-    solid: u32,
+    solid_owners: u32,
     request: Request,
-    wait: Option<Time>,
+    backoff_until: Option<Time>,
 }
 
-/// What the answer is to.
+/// The purpose of the pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Step {
     ReadItem,
     ReadOwner { reference: usize },
     Strip(ReferencePatch),
     Unblock(ReferencePatch),
-    Delete { policy: Policy, names_version: bool },
-    ReadAgain { policy: Policy },
+    Delete { policy: Policy, with_version: bool },
+    ReadAfterConflict { policy: Policy },
     RemoveFinalizer(FinalizerRemoval),
 }
 
-/// How the work goes on.
-enum Flow {
+/// What an attempt does next: send a request, now or at a later time, or finish.
+enum Next {
     Call(Step, Request),
     CallAt(Time, Step, Request),
     End(Outcome),
 }
 
-/// What the steps of one attempt have in common.
-struct Work<'a> {
+/// The state of an attempt while it runs between two requests.
+struct RunningAttempt<'a> {
     node: NodeId,
     identity: Identity,
     live: Option<Arc<Object>>,
-    solid: u32,
+    solid_owners: u32,
     switches: Switches,
     dangling: &'a mut Vec<Name>,
     waiting: &'a mut Vec<Name>,
@@ -74,49 +77,54 @@ impl DeleteWorker {
         self.attempt.as_ref().map(|attempt| &attempt.request)
     }
 
-    pub(super) fn wait(&self) -> Option<Time> {
-        self.attempt.as_ref()?.wait
+    pub(super) fn backoff_until(&self) -> Option<Time> {
+        self.attempt.as_ref()?.backoff_until
     }
 
     pub(super) fn node(&self) -> Option<NodeId> {
         self.attempt.as_ref().map(|attempt| attempt.node)
     }
 
-    pub(super) fn begin(&mut self, node: NodeId, shared: &mut Shared, cx: &mut GcContext) {
+    pub(super) fn begin(&mut self, node: NodeId, shared: &mut SharedState, cx: &mut GcContext) {
         self.dangling.clear();
         self.waiting.clear();
         let identity = shared.graph[node].identity();
-        let mut work = Work {
+        let mut running = RunningAttempt {
             node,
             identity,
             live: None,
-            solid: 0,
+            solid_owners: 0,
             switches: shared.switches,
             dangling: &mut self.dangling,
             waiting: &mut self.waiting,
         };
-        let flow = work.begin(shared, cx);
-        self.attempt = work.settle(flow, shared, cx);
+        let next = running.begin(shared, cx);
+        self.attempt = running.suspend_or_finish(next, shared, cx);
     }
 
-    pub(super) fn answer(&mut self, response: &Response, shared: &mut Shared, cx: &mut GcContext) {
+    pub(super) fn handle_response(
+        &mut self,
+        response: &Response,
+        shared: &mut SharedState,
+        cx: &mut GcContext,
+    ) {
         let Some(attempt) = self.attempt.take() else {
             return;
         };
-        let mut work = Work {
+        let mut running = RunningAttempt {
             node: attempt.node,
             identity: attempt.identity,
             live: attempt.live,
-            solid: attempt.solid,
+            solid_owners: attempt.solid_owners,
             switches: shared.switches,
             dangling: &mut self.dangling,
             waiting: &mut self.waiting,
         };
-        let flow = work.answer(attempt.step, response, shared, cx);
-        self.attempt = work.settle(flow, shared, cx);
+        let next = running.handle_response(attempt.step, response, shared, cx);
+        self.attempt = running.suspend_or_finish(next, shared, cx);
     }
 
-    pub(super) fn digest(&self, shared: &Shared, cluster: &Cluster, digester: &mut Digester) {
+    pub(super) fn digest(&self, shared: &SharedState, cluster: &Cluster, digester: &mut Digester) {
         let Some(attempt) = &self.attempt else {
             return digester.number(0);
         };
@@ -124,20 +132,20 @@ impl DeleteWorker {
         digester.number(match attempt.step {
             Step::ReadItem => 1,
             Step::ReadOwner { reference } => 0x100 + reference as u64,
-            Step::Strip(patch) => 0x10 + patch.state(),
-            Step::Unblock(patch) => 0x20 + patch.state(),
-            Step::Delete { names_version, .. } => 0x30 + u64::from(names_version),
-            Step::ReadAgain { .. } => 0x40,
+            Step::Strip(patch) => 0x10 + patch.digest_state(),
+            Step::Unblock(patch) => 0x20 + patch.digest_state(),
+            Step::Delete { with_version, .. } => 0x30 + u64::from(with_version),
+            Step::ReadAfterConflict { .. } => 0x40,
             Step::RemoveFinalizer(removal) => {
-                let (conflicts, patching) = removal.state();
+                let (conflicts, patching) = removal.digest_state();
                 0x50 + 2 * conflicts as u64 + u64::from(patching)
             }
         });
         if let Some(live) = &attempt.live {
             digester.object(cluster, live);
         }
-        digester.number(u64::from(attempt.solid));
-        digester.signed(attempt.wait.map_or(i64::MIN, |until| until.0));
+        digester.number(u64::from(attempt.solid_owners));
+        digester.signed(attempt.backoff_until.map_or(i64::MIN, |until| until.0));
         for list in [&self.dangling, &self.waiting] {
             digester.number(list.len() as u64);
             for &uid in list {
@@ -147,22 +155,22 @@ impl DeleteWorker {
     }
 }
 
-impl Work<'_> {
-    /// Keeps the attempt for the next answer, or ends it.
-    fn settle(self, flow: Flow, shared: &mut Shared, cx: &mut GcContext) -> Option<Attempt> {
-        let (wait, step, request) = match flow {
-            Flow::Call(step, request) => (None, step, request),
-            Flow::CallAt(time, step, request) => (Some(time), step, request),
-            Flow::End(outcome) => {
+impl RunningAttempt<'_> {
+    /// Returns the suspended attempt if it has another request to send. Otherwise finishes the queue item.
+    fn suspend_or_finish(self, next: Next, shared: &mut SharedState, cx: &mut GcContext) -> Option<Attempt> {
+        let (backoff_until, step, request) = match next {
+            Next::Call(step, request) => (None, step, request),
+            Next::CallAt(time, step, request) => (Some(time), step, request),
+            Next::End(outcome) => {
                 shared.finish(QUEUE, self.node, outcome, cx);
                 return None;
             }
         };
-        let Work {
+        let RunningAttempt {
             node,
             identity,
             live,
-            solid,
+            solid_owners,
             ..
         } = self;
         Some(Attempt {
@@ -170,96 +178,102 @@ impl Work<'_> {
             identity,
             step,
             live,
-            solid,
+            solid_owners,
             request,
-            wait,
+            backoff_until,
         })
     }
 
-    fn begin(&mut self, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    fn begin(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         let node = &shared.graph[self.node];
         if node.is_virtual() {
-            let own = shared.graph.find(self.identity.uid);
-            if own.is_none_or(|own| !shared.graph[own].is_virtual()) {
-                return Flow::End(Outcome::Forget(Why::StaleVirtual, Rule("GC-31")));
+            let current = shared.graph.find(self.identity.uid);
+            if current.is_none_or(|current| !shared.graph[current].is_virtual()) {
+                return Next::End(Outcome::Forget(Why::StaleVirtual, Rule("GC-31")));
             }
         }
         if node.is_being_deleted() && !node.is_deleting_dependents() {
-            return Flow::End(Outcome::Success(Why::AlreadyDeleting, Rule("GC-32")));
+            return Next::End(Outcome::Success(Why::AlreadyDeleting, Rule("GC-32")));
         }
         match target(&self.identity, cx.mapper) {
-            Ok(target) => Flow::Call(
+            Ok(target) => Next::Call(
                 Step::ReadItem,
                 Request {
                     target,
                     verb: Verb::Get,
                 },
             ),
-            Err(no_target) => {
+            Err(error) => {
                 const RULE: Rule = Rule("GC-33");
-                self.decided(Decision::Unreadable, RULE, cx);
-                Flow::End(match no_target {
-                    NoTarget::Unmapped => Outcome::Retry(Why::UnmappedKind, RULE),
-                    NoTarget::Scope => Outcome::Forget(Why::ScopeMismatch, RULE),
+                self.record_decision(Decision::Unreadable, RULE, cx);
+                Next::End(match error {
+                    TargetError::Unmapped => Outcome::Retry(Why::UnmappedKind, RULE),
+                    TargetError::Scope => Outcome::Forget(Why::ScopeMismatch, RULE),
                 })
             }
         }
     }
 
-    fn answer(&mut self, step: Step, response: &Response, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    fn handle_response(
+        &mut self,
+        step: Step,
+        response: &Response,
+        shared: &mut SharedState,
+        cx: &mut GcContext,
+    ) -> Next {
         match step {
-            Step::ReadItem => self.item_read(response, shared, cx),
-            Step::ReadOwner { reference } => self.owner_read(reference, response, shared, cx),
+            Step::ReadItem => self.on_item_read(response, shared, cx),
+            Step::ReadOwner { reference } => self.on_owner_read(reference, response, shared, cx),
             Step::Strip(mut patch) => {
-                let progress = patch.answer(response, ReferenceChange::Strip(self.dangling), cx);
-                self.stripping(patch, progress)
+                let progress = patch.handle_response(response, ReferenceChange::Strip(self.dangling), cx);
+                self.continue_strip(patch, progress)
             }
             Step::Unblock(mut patch) => {
                 let owners = shared.graph[self.node].owners().clone();
-                let progress = patch.answer(response, ReferenceChange::Unblock(&owners), cx);
-                self.unblocking(patch, progress, cx)
+                let progress = patch.handle_response(response, ReferenceChange::Unblock(&owners), cx);
+                self.continue_unblock(patch, progress, cx)
             }
-            Step::Delete {
-                policy,
-                names_version,
-            } => self.deleted(policy, names_version, response, shared, cx),
-            Step::ReadAgain { policy } => self.read_again(policy, response, shared, cx),
+            Step::Delete { policy, with_version } => {
+                self.on_delete_response(policy, with_version, response, shared, cx)
+            }
+            Step::ReadAfterConflict { policy } => self.on_conflict_read(policy, response, shared, cx),
             Step::RemoveFinalizer(mut removal) => {
-                let progress = removal.answer(response, cx);
-                self.removing_finalizer(removal, progress, cx)
+                let progress = removal.handle_response(response, cx);
+                self.continue_finalizer_removal(removal, progress, cx)
             }
         }
     }
 
-    fn item_read(&mut self, response: &Response, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    fn on_item_read(&mut self, response: &Response, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         if response.code == 404 {
-            return self.gone(Rule("GC-34"), shared, cx);
+            return self.report_missing(Rule("GC-34"), shared, cx);
         }
         let Some(live) = response.as_object().filter(|_| response.is_success()) else {
-            return Flow::End(Outcome::Retry(Why::Failed, Rule("GC-30")));
+            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-30")));
         };
         if live.meta.uid != self.identity.uid {
-            return self.gone(Rule("GC-34"), shared, cx);
+            return self.report_missing(Rule("GC-34"), shared, cx);
         }
         if shared.graph[self.node].is_deleting_dependents() {
-            return self.process_waiting(shared, cx);
+            return self.process_deleting_dependents(shared, cx);
         }
         if live.meta.owner_references.is_empty() {
-            self.decided(Decision::NoOwners, Rule("GC-37"), cx);
-            return Flow::End(Outcome::Success(Why::Done, Rule("GC-37")));
+            self.record_decision(Decision::NoOwners, Rule("GC-37"), cx);
+            return Next::End(Outcome::Success(Why::Done, Rule("GC-37")));
         }
         self.live = Some(live.clone());
         self.classify(0, shared, cx)
     }
 
-    /// GC-35: the graph builder hears of it as of a deletion that no monitor saw.
-    fn gone(&mut self, rule: Rule, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    /// Reports a missing object to the graph builder with a virtual delete event (GC-35).
+    fn report_missing(&mut self, rule: Rule, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         shared.queue_virtual_delete(self.identity, Rule("GC-35"), cx);
-        Flow::End(Outcome::Forget(Why::Gone, rule))
+        Next::End(Outcome::Forget(Why::Gone, rule))
     }
 
-    /// GC-50.
-    fn process_waiting(&mut self, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    /// Removes the `foregroundDeletion` finalizer if no dependent blocks the owner, and otherwise queues the blocking
+    /// dependents (upstream: `processDeletingDependentsItem`; GC-50).
+    fn process_deleting_dependents(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         const RULE: Rule = Rule("GC-50");
         let uid = self.identity.uid;
         let Blockers {
@@ -268,83 +282,84 @@ impl Work<'_> {
         } = shared.graph.blockers(self.node);
         if blocking == 0 {
             let finalizer = Name::FOREGROUND_DELETION;
-            self.decided(Decision::RemoveFinalizer(finalizer), RULE, cx);
+            self.record_decision(Decision::RemoveFinalizer(finalizer), RULE, cx);
             let (removal, progress) = FinalizerRemoval::begin(self.identity, finalizer, cx);
-            return self.removing_finalizer(removal, progress, cx);
+            return self.continue_finalizer_removal(removal, progress, cx);
         }
-        self.decided(Decision::WaitForDependents { blocking }, RULE, cx);
-        let skips_terminating = shared.skips_no_ops && terminating >= MANY_TERMINATING;
-        let wanted = |graph: &Graph, dependent: NodeId| {
+        self.record_decision(Decision::WaitForDependents { blocking }, RULE, cx);
+        let skips_terminating = shared.skips_no_ops && terminating >= SKIP_TERMINATING_THRESHOLD;
+        let should_enqueue = |graph: &Graph, dependent: NodeId| {
             let dependent = &graph[dependent];
             dependent.as_blocker_of(uid).all > 0
                 && !dependent.is_deleting_dependents()
                 && !(skips_terminating && dependent.is_being_deleted())
         };
         if !skips_terminating || terminating < blocking {
-            shared.add_dependents_to_delete(self.node, wanted, Why::OwnerWaits, RULE, cx);
+            shared.add_dependents_to_delete(self.node, should_enqueue, Why::OwnerWaits, RULE, cx);
         }
-        Flow::End(Outcome::Success(Why::Done, RULE))
+        Next::End(Outcome::Success(Why::Done, RULE))
     }
 
-    /// Classifies the references from this one on, up to the next owner that has to be asked for (GC-38).
-    fn classify(&mut self, first: usize, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    /// Classifies the references from index `first`, stopping at the first owner that needs a GET (upstream:
+    /// `classifyReferences`; GC-38).
+    fn classify(&mut self, first: usize, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         const RULE: Rule = Rule("GC-39");
         let Some(live) = self.live.clone() else {
-            return Flow::End(Outcome::Retry(Why::Failed, Rule("GC-30")));
+            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-30")));
         };
         for (index, reference) in live.meta.owner_references.iter().enumerate().skip(first) {
-            let own = self.identity.namespace;
-            let cached = [Name::EMPTY, own].into_iter().find_map(|namespace| {
+            let item_namespace = self.identity.namespace;
+            let cached = [Name::EMPTY, item_namespace].into_iter().find_map(|namespace| {
                 let owner = Identity::of_reference(reference, namespace);
                 shared.absent_owners.has(&owner).then_some(owner)
             });
             if let Some(owner) = cached {
                 shared.cache_hits += 1;
                 cx.fx.push(|| Effect::CacheHit { owner, rule: RULE });
-                self.classified(reference, ReferenceClass::Dangling, ClassReason::CachedAbsent, cx);
+                self.record_class(reference, ReferenceClass::Dangling, ClassReason::CachedAbsent, cx);
                 continue;
             }
             shared.cache_misses += 1;
-            return match target(&Identity::of_reference(reference, own), cx.mapper) {
-                Ok(target) => Flow::Call(
+            return match target(&Identity::of_reference(reference, item_namespace), cx.mapper) {
+                Ok(target) => Next::Call(
                     Step::ReadOwner { reference: index },
                     Request {
                         target,
                         verb: Verb::Get,
                     },
                 ),
-                Err(NoTarget::Unmapped) => {
-                    self.decided(
+                Err(TargetError::Unmapped) => {
+                    self.record_decision(
                         Decision::UnmappedKind {
                             reference: *reference,
                         },
                         RULE,
                         cx,
                     );
-                    Flow::End(Outcome::Retry(Why::UnmappedKind, RULE))
+                    Next::End(Outcome::Retry(Why::UnmappedKind, RULE))
                 }
-                Err(NoTarget::Scope) => {
-                    self.decided(
+                Err(TargetError::Scope) => {
+                    self.record_decision(
                         Decision::ScopeMismatch {
                             reference: *reference,
                         },
                         RULE,
                         cx,
                     );
-                    Flow::End(Outcome::Forget(Why::ScopeMismatch, RULE))
+                    Next::End(Outcome::Forget(Why::ScopeMismatch, RULE))
                 }
             };
         }
         self.decide(&live, shared, cx)
     }
 
-    fn owner_read(
+    fn on_owner_read(
         &mut self,
         index: usize,
         response: &Response,
-        shared: &mut Shared,
+        shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Flow {
+    ) -> Next {
         let reference = self
             .live
             .as_ref()
@@ -352,7 +367,7 @@ impl Work<'_> {
             .copied();
         let owner = response.as_object().filter(|_| response.is_success());
         let (Some(reference), true) = (reference, owner.is_some() || response.code == 404) else {
-            return Flow::End(Outcome::Retry(Why::Failed, Rule("GC-39")));
+            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-39")));
         };
         let (class, because) = match owner {
             None => (ReferenceClass::Dangling, ClassReason::NotFound),
@@ -375,11 +390,11 @@ impl Work<'_> {
             };
             shared.remember_absent(Identity::of_reference(&reference, namespace), Rule("GC-39"), cx);
         }
-        self.classified(&reference, class, because, cx);
+        self.record_class(&reference, class, because, cx);
         self.classify(index + 1, shared, cx)
     }
 
-    fn classified(
+    fn record_class(
         &mut self,
         reference: &OwnerReference,
         class: ReferenceClass,
@@ -387,7 +402,7 @@ impl Work<'_> {
         cx: &mut GcContext,
     ) {
         match class {
-            ReferenceClass::Solid => self.solid += 1,
+            ReferenceClass::Solid => self.solid_owners += 1,
             ReferenceClass::Dangling => self.dangling.push(reference.uid),
             ReferenceClass::Waiting => self.waiting.push(reference.uid),
         }
@@ -401,14 +416,14 @@ impl Work<'_> {
         });
     }
 
-    /// GC-41.
-    fn decide(&mut self, live: &Object, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    /// Decides whether to keep, patch or delete the object once all its references are classified (GC-41).
+    fn decide(&mut self, live: &Object, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         const RULE: Rule = Rule("GC-41");
-        if self.solid > 0 {
+        if self.solid_owners > 0 {
             self.dangling.append(self.waiting);
             if self.dangling.is_empty() {
-                self.decided(Decision::Keep, RULE, cx);
-                return Flow::End(Outcome::Success(Why::Done, RULE));
+                self.record_decision(Decision::Keep, RULE, cx);
+                return Next::End(Outcome::Success(Why::Done, RULE));
             }
             let item = self.identity;
             let uids = &*self.dangling;
@@ -418,7 +433,7 @@ impl Work<'_> {
                 rule: RULE,
             });
             let (patch, progress) = ReferencePatch::begin(item, ReferenceChange::Strip(uids), cx.mapper);
-            return self.stripping(patch, progress);
+            return self.continue_strip(patch, progress);
         }
         let graph = &shared.graph;
         if !self.waiting.is_empty() && graph.dependents_len(self.node) > 0 {
@@ -426,10 +441,10 @@ impl Work<'_> {
                 .dependents(self.node)
                 .any(|dependent| graph[dependent].is_deleting_dependents())
             {
-                self.decided(Decision::Unblock, Rule("GC-42"), cx);
+                self.record_decision(Decision::Unblock, Rule("GC-42"), cx);
                 let change = ReferenceChange::Unblock(graph[self.node].owners());
                 let (patch, progress) = ReferencePatch::begin(self.identity, change, cx.mapper);
-                return self.unblocking(patch, progress, cx);
+                return self.continue_unblock(patch, progress, cx);
             }
             return self.delete(Policy::Foreground, cx);
         }
@@ -443,139 +458,134 @@ impl Work<'_> {
         self.delete(policy, cx)
     }
 
-    fn stripping(&mut self, patch: ReferencePatch, progress: Progress) -> Flow {
+    fn continue_strip(&mut self, patch: ReferencePatch, progress: Progress) -> Next {
         match progress {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
-                Flow::Call(Step::Strip(patch), request)
+                Next::Call(Step::Strip(patch), request)
             }
-            Progress::Done => Flow::End(Outcome::Success(Why::Done, Rule("GC-41"))),
-            Progress::Failed { .. } => Flow::End(Outcome::Retry(Why::Failed, Rule("GC-58"))),
+            Progress::Done => Next::End(Outcome::Success(Why::Done, Rule("GC-41"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-58"))),
         }
     }
 
-    fn unblocking(&mut self, patch: ReferencePatch, progress: Progress, cx: &mut GcContext) -> Flow {
+    fn continue_unblock(&mut self, patch: ReferencePatch, progress: Progress, cx: &mut GcContext) -> Next {
         match progress {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
-                Flow::Call(Step::Unblock(patch), request)
+                Next::Call(Step::Unblock(patch), request)
             }
             Progress::Done => self.delete(Policy::Foreground, cx),
-            Progress::Failed { .. } => Flow::End(Outcome::Retry(Why::Failed, Rule("GC-59"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-59"))),
         }
     }
 
-    fn removing_finalizer(
+    fn continue_finalizer_removal(
         &mut self,
         removal: FinalizerRemoval,
         progress: Progress,
         cx: &mut GcContext,
-    ) -> Flow {
+    ) -> Next {
         match progress {
-            Progress::Call(request) => Flow::Call(Step::RemoveFinalizer(removal), request),
+            Progress::Call(request) => Next::Call(Step::RemoveFinalizer(removal), request),
             Progress::CallAfter(delay, request) => {
-                Flow::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
+                Next::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
             }
-            Progress::Done => Flow::End(Outcome::Success(Why::Done, Rule("GC-52"))),
-            Progress::Failed { .. } => Flow::End(Outcome::Retry(Why::Failed, Rule("GC-52"))),
+            Progress::Done => Next::End(Outcome::Success(Why::Done, Rule("GC-52"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-52"))),
         }
     }
 
-    fn delete(&mut self, policy: Policy, cx: &mut GcContext) -> Flow {
-        self.decided(Decision::Delete(policy), Rule("GC-41"), cx);
-        self.ask_to_delete(policy, self.switches.has(Switch::GcDeleteUsesResourceVersion), cx)
+    fn delete(&mut self, policy: Policy, cx: &mut GcContext) -> Next {
+        self.record_decision(Decision::Delete(policy), Rule("GC-41"), cx);
+        self.delete_request(policy, self.switches.has(Switch::GcDeleteUsesResourceVersion), cx)
     }
 
-    /// GC-43.
-    fn ask_to_delete(&mut self, policy: Policy, names_version: bool, cx: &mut GcContext) -> Flow {
+    /// Builds the DELETE, with a UID precondition and optionally a resourceVersion precondition (GC-43).
+    fn delete_request(&mut self, policy: Policy, with_version: bool, cx: &mut GcContext) -> Next {
         let Ok(target) = target(&self.identity, cx.mapper) else {
-            return Flow::End(Outcome::Retry(Why::UnmappedKind, Rule("GC-43")));
+            return Next::End(Outcome::Retry(Why::UnmappedKind, Rule("GC-43")));
         };
         let version = self.live.as_ref().map(|live| live.meta.resource_version);
         let options = DeleteOptions {
             policy: Some(policy),
             uid: Some(self.identity.uid),
-            resource_version: version.filter(|_| names_version),
+            resource_version: version.filter(|_| with_version),
             ..DeleteOptions::default()
         };
         let request = Request {
             target,
             verb: Verb::Delete(options),
         };
-        Flow::Call(
-            Step::Delete {
-                policy,
-                names_version,
-            },
-            request,
-        )
+        Next::Call(Step::Delete { policy, with_version }, request)
     }
 
-    fn deleted(
+    fn on_delete_response(
         &mut self,
         policy: Policy,
-        names_version: bool,
+        with_version: bool,
         response: &Response,
-        shared: &mut Shared,
+        shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Flow {
+    ) -> Next {
         if response.is_success() {
-            return Flow::End(Outcome::Success(Why::Done, Rule("GC-43")));
+            return Next::End(Outcome::Success(Why::Done, Rule("GC-43")));
         }
         if response.code == 404 {
-            return self.not_found(shared, cx);
+            return self.on_delete_not_found(shared, cx);
         }
         if response.code == 409
-            && names_version
+            && with_version
             && let Ok(target) = target(&self.identity, cx.mapper)
         {
-            return Flow::Call(
-                Step::ReadAgain { policy },
+            return Next::Call(
+                Step::ReadAfterConflict { policy },
                 Request {
                     target,
                     verb: Verb::Get,
                 },
             );
         }
-        Flow::End(Outcome::Retry(Why::Failed, Rule("GC-43")))
+        Next::End(Outcome::Retry(Why::Failed, Rule("GC-43")))
     }
 
-    /// GC-44: the object changed between GET and DELETE. If its references did not, it is deleted all the same.
-    fn read_again(
+    /// Handles the GET that follows a DELETE conflict. If the owner references are unchanged, the DELETE is retried
+    /// with only the UID precondition (GC-44).
+    fn on_conflict_read(
         &mut self,
         policy: Policy,
         response: &Response,
-        shared: &mut Shared,
+        shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Flow {
+    ) -> Next {
         const RULE: Rule = Rule("GC-44");
         if response.code == 404 {
             if self.switches.has(Switch::GcConflictGoneIsNotFound) {
-                return self.not_found(shared, cx);
+                return self.on_delete_not_found(shared, cx);
             }
-            return Flow::End(Outcome::Success(Why::Gone, RULE));
+            return Next::End(Outcome::Success(Why::Gone, RULE));
         }
-        let found = response.as_object().filter(|_| response.is_success());
-        let is_harmless = found.zip(self.live.as_ref()).is_some_and(|(found, live)| {
-            found.meta.uid == self.identity.uid
-                && found.meta.resource_version != live.meta.resource_version
-                && found.meta.owner_references == live.meta.owner_references
+        let current = response.as_object().filter(|_| response.is_success());
+        let owners_unchanged = current.zip(self.live.as_ref()).is_some_and(|(current, live)| {
+            current.meta.uid == self.identity.uid
+                && current.meta.resource_version != live.meta.resource_version
+                && current.meta.owner_references == live.meta.owner_references
         });
-        if is_harmless {
-            self.decided(Decision::RetryWithUidOnly, RULE, cx);
-            return self.ask_to_delete(policy, false, cx);
+        if owners_unchanged {
+            self.record_decision(Decision::RetryWithUidOnly, RULE, cx);
+            return self.delete_request(policy, false, cx);
         }
-        Flow::End(Outcome::Retry(Why::Failed, RULE))
+        Next::End(Outcome::Retry(Why::Failed, RULE))
     }
 
-    /// GC-45.
-    fn not_found(&mut self, shared: &mut Shared, cx: &mut GcContext) -> Flow {
+    /// Handles a 404 response to the DELETE (GC-45).
+    fn on_delete_not_found(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         if self.switches.has(Switch::GcDeleteNotFoundIsVirtualDelete) {
-            self.gone(Rule("GC-45"), shared, cx)
+            self.report_missing(Rule("GC-45"), shared, cx)
         } else {
-            Flow::End(Outcome::Retry(Why::Failed, Rule("GC-45")))
+            Next::End(Outcome::Retry(Why::Failed, Rule("GC-45")))
         }
     }
 
-    fn decided(&self, decision: Decision, rule: Rule, cx: &mut GcContext) {
+    fn record_decision(&self, decision: Decision, rule: Rule, cx: &mut GcContext) {
         let item = self.identity;
         cx.fx.push(|| Effect::Decided { item, decision, rule });
     }

@@ -1,6 +1,9 @@
+//! The worker of the `attemptToOrphan` queue (upstream: `attemptToOrphanWorker`), as a state machine that suspends at
+//! each API request.
+
 use super::GcContext;
-use super::collector::{Outcome, Shared};
 use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch};
+use super::shared::{Outcome, SharedState};
 use crate::Map;
 use crate::model::{
     Cluster, Decision, Digester, Effect, Identity, NodeId, QueueName, Request, Response, RestMapper, Rule,
@@ -11,43 +14,44 @@ use alloc::vec::Vec;
 
 const QUEUE: QueueName = QueueName::AttemptToOrphan;
 
-/// A worker of attempt-to-orphan (GC-55). The real one patches all dependents at once; here they come one after the
-/// other, and none is left out because another failed.
+/// A worker of the `attemptToOrphan` queue (GC-55).
+///
+/// Upstream patches all dependents in parallel. This worker patches them in sequence and continues after a failure.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OrphanWorker {
     attempt: Option<Attempt>,
-    /// The owner's dependents when the attempt began; kept between attempts for its memory.
+    /// The owner's dependents when the attempt began. Attempts reuse this buffer.
     dependents: Vec<Identity>,
 }
 
-/// An attempt that waits for an answer.
+/// An attempt that is waiting for a response.
 #[derive(Clone, Debug)]
 struct Attempt {
     node: NodeId,
     identity: Identity,
     step: Step,
-    /// Some patch failed, so that the owner keeps its finalizer.
+    /// Whether any patch failed, in which case the owner keeps its `orphan` finalizer.
     failed: bool,
     request: Request,
-    wait: Option<Time>,
+    backoff_until: Option<Time>,
 }
 
-/// What the answer is to.
+/// The purpose of the pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Step {
     Strip { dependent: usize, patch: ReferencePatch },
     RemoveFinalizer(FinalizerRemoval),
 }
 
-/// How the work goes on.
-enum Flow {
+/// What an attempt does next: send a request, now or at a later time, or finish.
+enum Next {
     Call(Step, Request),
     CallAt(Time, Step, Request),
     End(Outcome),
 }
 
-/// What the steps of one attempt have in common.
-struct Work<'a> {
+/// The state of an attempt while it runs between two requests.
+struct RunningAttempt<'a> {
     node: NodeId,
     identity: Identity,
     failed: bool,
@@ -59,8 +63,8 @@ impl OrphanWorker {
         self.attempt.as_ref().map(|attempt| &attempt.request)
     }
 
-    pub(super) fn wait(&self) -> Option<Time> {
-        self.attempt.as_ref()?.wait
+    pub(super) fn backoff_until(&self) -> Option<Time> {
+        self.attempt.as_ref()?.backoff_until
     }
 
     pub(super) fn node(&self) -> Option<NodeId> {
@@ -75,7 +79,7 @@ impl OrphanWorker {
         }
     }
 
-    pub(super) fn begin(&mut self, node: NodeId, shared: &mut Shared, cx: &mut GcContext) {
+    pub(super) fn begin(&mut self, node: NodeId, shared: &mut SharedState, cx: &mut GcContext) {
         let graph = &shared.graph;
         let identity = graph[node].identity();
         self.dependents.clear();
@@ -90,17 +94,22 @@ impl OrphanWorker {
             decision: Decision::OrphanDependents { dependents },
             rule: Rule("GC-55"),
         });
-        let mut work = Work {
+        let mut running = RunningAttempt {
             node,
             identity,
             failed: false,
             dependents: &self.dependents,
         };
-        let flow = work.strip_from(0, cx);
-        self.attempt = work.settle(flow, shared, cx);
+        let next = running.strip_from(0, cx);
+        self.attempt = running.suspend_or_finish(next, shared, cx);
     }
 
-    pub(super) fn answer(&mut self, response: &Response, shared: &mut Shared, cx: &mut GcContext) {
+    pub(super) fn handle_response(
+        &mut self,
+        response: &Response,
+        shared: &mut SharedState,
+        cx: &mut GcContext,
+    ) {
         let Some(attempt) = self.attempt.take() else {
             return;
         };
@@ -110,23 +119,23 @@ impl OrphanWorker {
             failed,
             ..
         } = attempt;
-        let mut work = Work {
+        let mut running = RunningAttempt {
             node,
             identity,
             failed,
             dependents: &self.dependents,
         };
-        let flow = match attempt.step {
+        let next = match attempt.step {
             Step::Strip { dependent, mut patch } => {
-                let progress = patch.answer(response, ReferenceChange::Strip(&[identity.uid]), cx);
-                work.stripping(dependent, patch, progress, cx)
+                let progress = patch.handle_response(response, ReferenceChange::Strip(&[identity.uid]), cx);
+                running.continue_strip(dependent, patch, progress, cx)
             }
             Step::RemoveFinalizer(mut removal) => {
-                let progress = removal.answer(response, cx);
-                work.removing_finalizer(removal, progress, cx)
+                let progress = removal.handle_response(response, cx);
+                running.continue_finalizer_removal(removal, progress, cx)
             }
         };
-        self.attempt = work.settle(flow, shared, cx);
+        self.attempt = running.suspend_or_finish(next, shared, cx);
     }
 
     pub(super) fn reorder(&mut self, order: &[Identity], mapper: &RestMapper) -> bool {
@@ -136,38 +145,38 @@ impl OrphanWorker {
         let Step::Strip { dependent: 0, patch } = attempt.step else {
             return false;
         };
-        if !patch.is_first() || !is_permutation(&self.dependents, order) {
+        if !patch.is_at_first_request() || !is_permutation(&self.dependents, order) {
             return false;
         }
         self.dependents.copy_from_slice(order);
         let Attempt { node, identity, .. } = *attempt;
-        let mut work = Work {
+        let mut running = RunningAttempt {
             node,
             identity,
             failed: false,
             dependents: &self.dependents,
         };
-        let Some(Flow::Call(step, request)) = work.next_patch(0, mapper) else {
+        let Some(Next::Call(step, request)) = running.next_patch(0, mapper) else {
             return false;
         };
-        (attempt.step, attempt.request, attempt.failed) = (step, request, work.failed);
+        (attempt.step, attempt.request, attempt.failed) = (step, request, running.failed);
         true
     }
 
-    pub(super) fn digest(&self, shared: &Shared, cluster: &Cluster, digester: &mut Digester) {
+    pub(super) fn digest(&self, shared: &SharedState, cluster: &Cluster, digester: &mut Digester) {
         let Some(attempt) = &self.attempt else {
             return digester.number(0);
         };
         shared.graph.digest_id(attempt.node, cluster, digester);
         digester.number(match attempt.step {
-            Step::Strip { dependent, patch } => 0x10 + 4 * dependent as u64 + patch.state(),
+            Step::Strip { dependent, patch } => 0x10 + 4 * dependent as u64 + patch.digest_state(),
             Step::RemoveFinalizer(removal) => {
-                let (conflicts, patching) = removal.state();
+                let (conflicts, patching) = removal.digest_state();
                 1 + 2 * conflicts as u64 + u64::from(patching)
             }
         });
         digester.number(u64::from(attempt.failed));
-        digester.signed(attempt.wait.map_or(i64::MIN, |until| until.0));
+        digester.signed(attempt.backoff_until.map_or(i64::MIN, |until| until.0));
         for dependent in &self.dependents {
             dependent.digest(cluster, digester);
         }
@@ -175,32 +184,32 @@ impl OrphanWorker {
 }
 
 fn is_permutation(list: &[Identity], order: &[Identity]) -> bool {
-    let mut left: Map<Identity, usize> = Map::default();
-    for &one in list {
-        *left.entry(one).or_default() += 1;
+    let mut unmatched: Map<Identity, usize> = Map::default();
+    for &identity in list {
+        *unmatched.entry(identity).or_default() += 1;
     }
-    let takes = |one: &Identity| match left.get_mut(one) {
+    let consume = |identity: &Identity| match unmatched.get_mut(identity) {
         Some(count) if *count > 0 => {
             *count -= 1;
             true
         }
         _ => false,
     };
-    order.len() == list.len() && order.iter().all(takes)
+    order.len() == list.len() && order.iter().all(consume)
 }
 
-impl Work<'_> {
-    /// Keeps the attempt for the next answer, or ends it.
-    fn settle(self, flow: Flow, shared: &mut Shared, cx: &mut GcContext) -> Option<Attempt> {
-        let (wait, step, request) = match flow {
-            Flow::Call(step, request) => (None, step, request),
-            Flow::CallAt(time, step, request) => (Some(time), step, request),
-            Flow::End(outcome) => {
+impl RunningAttempt<'_> {
+    /// Returns the suspended attempt if it has another request to send. Otherwise finishes the queue item.
+    fn suspend_or_finish(self, next: Next, shared: &mut SharedState, cx: &mut GcContext) -> Option<Attempt> {
+        let (backoff_until, step, request) = match next {
+            Next::Call(step, request) => (None, step, request),
+            Next::CallAt(time, step, request) => (Some(time), step, request),
+            Next::End(outcome) => {
                 shared.finish(QUEUE, self.node, outcome, cx);
                 return None;
             }
         };
-        let Work {
+        let RunningAttempt {
             node,
             identity,
             failed,
@@ -212,17 +221,17 @@ impl Work<'_> {
             step,
             failed,
             request,
-            wait,
+            backoff_until,
         })
     }
 
-    /// The patch of the first dependent from this one on whose kind is still known.
-    fn next_patch(&mut self, first: usize, mapper: &RestMapper) -> Option<Flow> {
+    /// Starts patching the first dependent, from index `first`, whose kind the REST mapper still knows.
+    fn next_patch(&mut self, first: usize, mapper: &RestMapper) -> Option<Next> {
         for dependent in first..self.dependents.len() {
             let change = ReferenceChange::Strip(&[self.identity.uid]);
             match ReferencePatch::begin(self.dependents[dependent], change, mapper) {
                 (patch, Progress::Call(request)) => {
-                    return Some(Flow::Call(Step::Strip { dependent, patch }, request));
+                    return Some(Next::Call(Step::Strip { dependent, patch }, request));
                 }
                 _ => self.failed = true,
             }
@@ -230,13 +239,13 @@ impl Work<'_> {
         None
     }
 
-    /// Patches the dependents from this one on, then the owner itself.
-    fn strip_from(&mut self, first: usize, cx: &mut GcContext) -> Flow {
-        if let Some(flow) = self.next_patch(first, cx.mapper) {
-            return flow;
+    /// Patches the dependents from index `first`, then removes the owner's `orphan` finalizer.
+    fn strip_from(&mut self, first: usize, cx: &mut GcContext) -> Next {
+        if let Some(next) = self.next_patch(first, cx.mapper) {
+            return next;
         }
         if self.failed {
-            return Flow::End(Outcome::Retry(Why::Failed, Rule("GC-55")));
+            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-55")));
         }
         let finalizer = Name::ORPHAN;
         let item = self.identity;
@@ -246,40 +255,40 @@ impl Work<'_> {
             rule: Rule("GC-55"),
         });
         let (removal, progress) = FinalizerRemoval::begin(item, finalizer, cx);
-        self.removing_finalizer(removal, progress, cx)
+        self.continue_finalizer_removal(removal, progress, cx)
     }
 
-    fn stripping(
+    fn continue_strip(
         &mut self,
         dependent: usize,
         patch: ReferencePatch,
         progress: Progress,
         cx: &mut GcContext,
-    ) -> Flow {
+    ) -> Next {
         match progress {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
-                return Flow::Call(Step::Strip { dependent, patch }, request);
+                return Next::Call(Step::Strip { dependent, patch }, request);
             }
-            // A dependent that is gone has no reference left to take off.
+            // A deleted dependent has no reference to remove.
             Progress::Done | Progress::Failed { not_found: true } => {}
             Progress::Failed { not_found: false } => self.failed = true,
         }
         self.strip_from(dependent + 1, cx)
     }
 
-    fn removing_finalizer(
+    fn continue_finalizer_removal(
         &mut self,
         removal: FinalizerRemoval,
         progress: Progress,
         cx: &mut GcContext,
-    ) -> Flow {
+    ) -> Next {
         match progress {
-            Progress::Call(request) => Flow::Call(Step::RemoveFinalizer(removal), request),
+            Progress::Call(request) => Next::Call(Step::RemoveFinalizer(removal), request),
             Progress::CallAfter(delay, request) => {
-                Flow::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
+                Next::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
             }
-            Progress::Done => Flow::End(Outcome::Forget(Why::Done, Rule("GC-55"))),
-            Progress::Failed { .. } => Flow::End(Outcome::Retry(Why::Failed, Rule("GC-52"))),
+            Progress::Done => Next::End(Outcome::Forget(Why::Done, Rule("GC-55"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-52"))),
         }
     }
 }

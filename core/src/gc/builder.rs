@@ -1,4 +1,7 @@
-use super::collector::Shared;
+//! The graph builder (upstream: `GraphBuilder`). Only it modifies nodes (GC-2), and it processes one change at a time
+//! in arrival order (GC-3).
+
+use super::shared::SharedState;
 use super::{GcContext, Graph, Node};
 use crate::Map;
 use crate::model::{
@@ -7,8 +10,8 @@ use crate::model::{
 use crate::object::{Name, Names, Object, OwnerReference};
 use core::cmp::Ordering;
 
-/// The graph builder: the only one that changes nodes (GC-2), one change at a time, in the order of arrival (GC-3).
-impl Shared {
+impl SharedState {
+    /// Applies one change to the graph (upstream: `processGraphChanges`).
     pub(super) fn process(&mut self, change: &GraphChange, cx: &mut GcContext) {
         let identity = change.identity(cx.cluster);
         cx.fx.push(|| Effect::Dequeued {
@@ -31,7 +34,7 @@ impl Shared {
         if let Some(found) = node
             && self.graph[found].is_virtual()
         {
-            node = Some(self.first_observation(found, identity, cx));
+            node = Some(self.observe_virtual_node(found, identity, cx));
         }
         let node = match (change, node) {
             (Change::Deleted, None) => return,
@@ -39,13 +42,15 @@ impl Shared {
             (_, None) => self.insert(identity, object, cx),
             (_, Some(node)) => self.update(node, object, starts_waiting && !starts_orphaning, cx),
         };
-        self.graph.recount(node);
-        self.transitions(node, starts_orphaning, starts_waiting, cx);
+        self.graph.update_blocker_counts(node);
+        self.process_transitions(node, starts_orphaning, starts_waiting, cx);
     }
 
-    /// GC-13. The node may be another one afterwards: an identity never changes, so a node that was thought to be
-    /// something else is replaced, and the old one may still sit in a queue (GC-31).
-    fn first_observation(&mut self, node: NodeId, observed: Identity, cx: &mut GcContext) -> NodeId {
+    /// Marks a virtual node as observed, and returns the node that now represents the object (GC-13).
+    ///
+    /// A node's identity is immutable, so a node whose identity was wrong is replaced. The old one may still be queued
+    /// (GC-31).
+    fn observe_virtual_node(&mut self, node: NodeId, observed: Identity, cx: &mut GcContext) -> NodeId {
         const RULE: Rule = Rule("GC-13");
         let was = self.graph[node].identity();
         if was == observed {
@@ -60,8 +65,8 @@ impl Shared {
         if cx.fx.is_on() {
             for dependent in self.graph.dependents(node) {
                 let dependent = &self.graph[dependent];
-                if match_owner(dependent, &observed).mismatch && is_elsewhere(dependent, &observed) {
-                    warn(dependent, observed.uid, cx);
+                if match_owner(dependent, &observed).mismatch && is_cross_namespace(dependent, &observed) {
+                    warn_invalid_namespace(dependent, observed.uid, cx);
                 }
             }
         }
@@ -78,7 +83,7 @@ impl Shared {
     }
 
     fn replace(&mut self, node: NodeId, identity: Identity) -> NodeId {
-        let Shared {
+        let SharedState {
             graph,
             attempt_to_delete,
             attempt_to_orphan,
@@ -89,7 +94,7 @@ impl Shared {
         })
     }
 
-    /// GC-14.
+    /// Adds a node for a newly observed object (GC-14).
     fn insert(&mut self, identity: Identity, object: &Object, cx: &mut GcContext) -> NodeId {
         let meta = &object.meta;
         let mut node = Node::observed(identity, meta.owner_references.clone());
@@ -108,36 +113,28 @@ impl Shared {
         node
     }
 
-    /// GC-15.
+    /// Updates the node of a known object (GC-15).
     fn update(&mut self, node: NodeId, object: &Object, starts_waiting: bool, cx: &mut GcContext) -> NodeId {
         let meta = &object.meta;
         let old = self.graph[node].owners().clone();
         let new = &meta.owner_references;
-        // The same references in another order are no difference, and leave the node as it was.
-        let differences = (old != *new).then(|| Differences::between(&old, new));
-        let differences = differences.filter(|differences| !differences.is_empty(&old, new));
+        // Reordering the references is not a change, and leaves the node unmodified.
+        let diff = (old != *new).then(|| ReferenceDiff::between(&old, new));
+        let diff = diff.filter(|diff| !diff.is_empty(&old, new));
         let starts_deletion = meta.is_deleting() && !self.graph[node].is_being_deleted();
-        if differences.is_some() || starts_deletion || starts_waiting {
+        if diff.is_some() || starts_deletion || starts_waiting {
             cx.fx.push(|| Effect::NodeUpdated {
                 node: self.graph[node].identity(),
-                added: differences
-                    .iter()
-                    .flat_map(|differences| differences.added(new))
-                    .copied()
-                    .collect(),
-                removed: differences
-                    .iter()
-                    .flat_map(|differences| differences.removed(&old))
-                    .copied()
-                    .collect(),
+                added: diff.iter().flat_map(|diff| diff.added(new)).copied().collect(),
+                removed: diff.iter().flat_map(|diff| diff.removed(&old)).copied().collect(),
                 being_deleted: starts_deletion,
                 deleting_dependents: starts_waiting,
                 rule: Rule("GC-15"),
             });
         }
-        if let Some(differences) = differences {
-            let removed = differences.removed(&old).filter(|reference| reference.blocks());
-            let changed = differences
+        if let Some(diff) = diff {
+            let removed = diff.removed(&old).filter(|reference| reference.blocks());
+            let changed = diff
                 .changed(new)
                 .filter(|(old, new)| old.blocks() && !new.blocks());
             for uid in removed
@@ -149,8 +146,8 @@ impl Shared {
                 }
             }
             self.graph.node_mut(node).set_owners(new.clone());
-            self.link(node, differences.added(new), cx);
-            for reference in differences.removed(&old) {
+            self.link(node, diff.added(new), cx);
+            for reference in diff.removed(&old) {
                 if let Some(owner) = self.graph.find(reference.uid) {
                     self.graph.unlink(owner, node);
                 }
@@ -162,8 +159,8 @@ impl Shared {
         node
     }
 
-    /// GC-16.
-    fn transitions(&mut self, node: NodeId, orphaning: bool, waiting: bool, cx: &mut GcContext) {
+    /// Queues work when orphan or foreground deletion starts (upstream: `processTransitions`; GC-16).
+    fn process_transitions(&mut self, node: NodeId, orphaning: bool, waiting: bool, cx: &mut GcContext) {
         const RULE: Rule = Rule("GC-16");
         if orphaning {
             self.add_to_orphan(node, Why::StartsOrphaning, RULE, cx);
@@ -174,50 +171,51 @@ impl Shared {
         }
     }
 
-    /// GC-10.
+    /// Links a node to its owners, adding a virtual node for each unknown owner (GC-10).
     fn link<'r>(
         &mut self,
         node: NodeId,
         references: impl Iterator<Item = &'r OwnerReference>,
         cx: &mut GcContext,
     ) {
-        let own = self.graph[node].identity();
-        let mut bad = false;
+        let dependent_identity = self.graph[node].identity();
+        let mut has_invalid_owner = false;
         for reference in references {
             let Some(owner) = self.graph.find(reference.uid) else {
-                let claimed = Identity::of_reference(reference, own.namespace);
+                let claimed = Identity::of_reference(reference, dependent_identity.namespace);
                 let owner = self.graph.insert(Node::virtual_owner(claimed));
                 self.graph.link(owner, node);
                 let rule = Rule("GC-10");
                 cx.fx.push(|| Effect::VirtualAdded {
                     node: claimed,
-                    dependent: own,
+                    dependent: dependent_identity,
                     rule,
                 });
                 self.add_to_delete(owner, Why::VirtualOwner, rule, cx);
                 continue;
             };
             self.graph.link(owner, node);
-            if bad {
+            if has_invalid_owner {
                 continue;
             }
-            let (known, is_virtual) = (self.graph[owner].identity(), self.graph[owner].is_virtual());
-            if is_elsewhere(&self.graph[node], &known) {
-                bad = true;
+            let (owner_identity, is_virtual) = (self.graph[owner].identity(), self.graph[owner].is_virtual());
+            if is_cross_namespace(&self.graph[node], &owner_identity) {
+                has_invalid_owner = true;
                 if !is_virtual {
-                    warn(&self.graph[node], reference.uid, cx);
+                    warn_invalid_namespace(&self.graph[node], reference.uid, cx);
                 }
             } else {
-                let claimed = Identity::of_reference(reference, own.namespace);
-                bad = !claimed.same_coordinates(&known) || (is_virtual && known.namespace != own.namespace);
+                let claimed = Identity::of_reference(reference, dependent_identity.namespace);
+                has_invalid_owner = !claimed.same_coordinates(&owner_identity)
+                    || (is_virtual && owner_identity.namespace != dependent_identity.namespace);
             }
         }
-        if bad {
+        if has_invalid_owner {
             self.add_to_delete(node, Why::BadCoordinates, Rule("GC-10"), cx);
         }
     }
 
-    /// GC-17; for a virtual delete event GC-18.
+    /// Removes a node after a delete event (GC-17) or a virtual delete event (GC-18).
     fn remove(&mut self, node: NodeId, event: Identity, rule: Rule, cx: &mut GcContext) {
         self.graph.detach(node);
         cx.fx.push(|| Effect::NodeRemoved {
@@ -236,34 +234,38 @@ impl Shared {
                 self.add_to_delete(owner, Why::DependentRemoved, rule, cx);
             }
         }
-        let Shared {
+        let SharedState {
             graph,
             attempt_to_delete,
             attempt_to_orphan,
             ..
         } = self;
-        graph.settle(node, |node| {
+        graph.retire(node, |node| {
             attempt_to_delete.holds(node) || attempt_to_orphan.holds(node)
         });
     }
 
-    /// GC-18.
+    /// Processes a worker's report that no object has this identity (GC-18).
     fn virtual_delete(&mut self, absent: Identity, cx: &mut GcContext) {
         const RULE: Rule = Rule("GC-18");
         let Some(node) = self.graph.find(absent.uid) else {
             return;
         };
-        let (known, is_virtual) = (self.graph[node].identity(), self.graph[node].is_virtual());
+        let (owner_identity, is_virtual) = (self.graph[node].identity(), self.graph[node].is_virtual());
         let (mut matching, mut mismatching) = (false, false);
-        if is_virtual || known != absent {
+        if is_virtual || owner_identity != absent {
             for dependent in self.graph.dependents(node) {
                 let found = match_owner(&self.graph[dependent], &absent);
                 matching |= found.matching;
                 mismatching |= found.mismatch;
             }
         }
-        let removes = if is_virtual { !mismatching } else { known == absent };
-        if removes {
+        let should_remove = if is_virtual {
+            !mismatching
+        } else {
+            owner_identity == absent
+        };
+        if should_remove {
             return self.remove(node, absent, RULE, cx);
         }
         if matching {
@@ -272,36 +274,36 @@ impl Shared {
             self.add_dependents_to_delete(node, matches, Why::OwnerRemoved, RULE, cx);
         }
         if is_virtual
-            && known == absent
-            && let Some(other) = alternate_identity(&self.graph, node, &absent, &cx.cluster.names)
+            && owner_identity == absent
+            && let Some(candidate) = alternate_identity(&self.graph, node, &absent, &cx.cluster.names)
         {
             let rule = Rule("GC-25");
-            let new = self.replace(node, other);
+            let new = self.replace(node, candidate);
             cx.fx.push(|| Effect::NodeReidentified {
-                node: other,
-                was: known,
+                node: candidate,
+                was: owner_identity,
                 rule,
             });
-            self.put_off(QueueName::AttemptToDelete, new, Why::Reidentified, rule, cx);
+            self.add_rate_limited(QueueName::AttemptToDelete, new, Why::Reidentified, rule, cx);
         }
     }
 }
 
-/// What changed between two lists of owner references, by uid (GC-11).
-struct Differences {
-    /// Where each uid of the old list is last.
+/// The difference between two lists of owner references, keyed by UID (upstream: `referencesDiffs`; GC-11).
+struct ReferenceDiff {
+    /// The index and value of each UID's last occurrence in the old list.
     old: Map<Name, (usize, OwnerReference)>,
-    /// The uids of the new list.
+    /// The UIDs in the new list.
     new: Map<Name, ()>,
 }
 
-impl Differences {
+impl ReferenceDiff {
     fn between(old: &[OwnerReference], new: &[OwnerReference]) -> Self {
-        Differences {
+        ReferenceDiff {
             old: old
                 .iter()
                 .enumerate()
-                .map(|(place, &reference)| (reference.uid, (place, reference)))
+                .map(|(index, &reference)| (reference.uid, (index, reference)))
                 .collect(),
             new: new.iter().map(|reference| (reference.uid, ())).collect(),
         }
@@ -318,13 +320,13 @@ impl Differences {
             .filter(|reference| !self.old.contains_key(&reference.uid))
     }
 
-    /// Each removed uid once, in the order of the old list.
+    /// The removed references, one per UID, in the order of the old list.
     fn removed<'a>(&'a self, old: &'a [OwnerReference]) -> impl Iterator<Item = &'a OwnerReference> {
-        old.iter().enumerate().filter_map(|(place, reference)| {
+        old.iter().enumerate().filter_map(|(index, reference)| {
             let is_last = self
                 .old
                 .get(&reference.uid)
-                .is_some_and(|&(last, _)| last == place);
+                .is_some_and(|&(last, _)| last == index);
             (is_last && !self.new.contains_key(&reference.uid)).then_some(reference)
         })
     }
@@ -340,16 +342,18 @@ impl Differences {
     }
 }
 
-/// Whether a dependent means an owner of this identity: both can be true of one that names the uid twice (GC-24).
-struct Match {
+/// Whether a dependent's references agree with an owner's identity (upstream: `partitionDependents`; GC-24).
+///
+/// Both fields can be true if the dependent references the UID twice.
+struct OwnerMatch {
     matching: bool,
     mismatch: bool,
 }
 
-fn match_owner(dependent: &Node, owner: &Identity) -> Match {
-    let mut found = Match {
+fn match_owner(dependent: &Node, owner: &Identity) -> OwnerMatch {
+    let mut found = OwnerMatch {
         matching: false,
-        mismatch: is_elsewhere(dependent, owner),
+        mismatch: is_cross_namespace(dependent, owner),
     };
     if !found.mismatch {
         for reference in dependent
@@ -365,13 +369,13 @@ fn match_owner(dependent: &Node, owner: &Identity) -> Match {
     found
 }
 
-/// Whether the owner is namespaced, and in another namespace than the dependent.
-fn is_elsewhere(dependent: &Node, owner: &Identity) -> bool {
+/// Returns whether the owner is namespaced and the dependent is not in that namespace.
+fn is_cross_namespace(dependent: &Node, owner: &Identity) -> bool {
     owner.namespace != Name::EMPTY && dependent.identity().namespace != owner.namespace
 }
 
-/// Records the Warning event about the first reference of `dependent` with this uid (GC-60).
-fn warn(dependent: &Node, uid: Name, cx: &mut GcContext) {
+/// Records the `OwnerRefInvalidNamespace` warning for the dependent's first reference with this UID (GC-60).
+fn warn_invalid_namespace(dependent: &Node, uid: Name, cx: &mut GcContext) {
     cx.fx.push(|| {
         let regarding = dependent.identity();
         let reference = dependent.owners().iter().find(|reference| reference.uid == uid);
@@ -383,7 +387,8 @@ fn warn(dependent: &Node, uid: Name, cx: &mut GcContext) {
     });
 }
 
-/// What else the dependents that do not mean `absent` call this uid (GC-25).
+/// Picks the next identity to try for a UID, from the references that disagree with `absent` (upstream:
+/// `getAlternateOwnerIdentity`; GC-25).
 fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Names) -> Option<Identity> {
     let is_cluster_scoped = absent.namespace == Name::EMPTY;
     let (mut larger, mut smallest): (Option<Identity>, Option<Identity>) = (None, None);
@@ -397,21 +402,24 @@ fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Na
             .iter()
             .filter(|reference| reference.uid == absent.uid)
         {
-            let mut other = Identity::of_reference(reference, dependent.identity().namespace);
-            if other == *absent || (is_cluster_scoped && other.same_coordinates(absent)) {
+            let mut candidate = Identity::of_reference(reference, dependent.identity().namespace);
+            if candidate == *absent || (is_cluster_scoped && candidate.same_coordinates(absent)) {
                 continue;
             }
-            if is_cluster_scoped && other.api_version == absent.api_version && other.kind == absent.kind {
-                other.namespace = Name::EMPTY;
+            if is_cluster_scoped
+                && candidate.api_version == absent.api_version
+                && candidate.kind == absent.kind
+            {
+                candidate.namespace = Name::EMPTY;
             }
-            let is_smaller = |than: Option<Identity>| {
-                than.is_none_or(|than| compare(&other, &than, names) == Ordering::Less)
+            let is_smaller = |best: Option<Identity>| {
+                best.is_none_or(|best| compare(&candidate, &best, names) == Ordering::Less)
             };
             if is_smaller(smallest) {
-                smallest = Some(other);
+                smallest = Some(candidate);
             }
-            if compare(&other, absent, names) == Ordering::Greater && is_smaller(larger) {
-                larger = Some(other);
+            if compare(&candidate, absent, names) == Ordering::Greater && is_smaller(larger) {
+                larger = Some(candidate);
             }
         }
     }
@@ -419,7 +427,15 @@ fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Na
 }
 
 fn compare(left: &Identity, right: &Identity, names: &Names) -> Ordering {
-    let parts = |one: &Identity| [one.kind, one.api_version, one.namespace, one.name, one.uid];
+    let parts = |identity: &Identity| {
+        [
+            identity.kind,
+            identity.api_version,
+            identity.namespace,
+            identity.name,
+            identity.uid,
+        ]
+    };
     let pairs = parts(left).into_iter().zip(parts(right));
     pairs
         .map(|(left, right)| names.compare(left, right))

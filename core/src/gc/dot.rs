@@ -1,3 +1,5 @@
+//! The graph in Graphviz DOT format, as upstream's `/graph` debug endpoint serves it (GC-62).
+
 use super::Graph;
 use crate::model::Identity;
 use crate::object::{List, Name, Names, OwnerReference};
@@ -8,24 +10,23 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-/// One node of the graph, as the debug dump shows it.
+/// A snapshot of one graph node, for [`write_dot`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DotNode {
-    /// What it is.
     pub identity: Identity,
-    /// Its references as last seen.
+    /// The last observed owner references.
     pub owners: List<OwnerReference>,
-    /// uids of its dependents.
+    /// The UIDs of the dependents.
     pub dependents: Vec<Name>,
-    /// deletionTimestamp was seen.
+    /// See [`Node::is_being_deleted`](super::Node::is_being_deleted).
     pub being_deleted: bool,
-    /// It waits for its dependents.
+    /// See [`Node::is_deleting_dependents`](super::Node::is_deleting_dependents).
     pub deleting_dependents: bool,
-    /// Known from references alone.
+    /// See [`Node::is_virtual`](super::Node::is_virtual).
     pub is_virtual: bool,
 }
 
-/// Every node of the graph, for the dump.
+/// Takes a snapshot of every node in the graph.
 pub fn dot_nodes(graph: &Graph) -> Vec<DotNode> {
     graph
         .nodes()
@@ -43,27 +44,28 @@ pub fn dot_nodes(graph: &Graph) -> Vec<DotNode> {
         .collect()
 }
 
-/// How owners that are not in the graph are shown (GC-62).
+/// How to draw owners that are missing from the graph (GC-62).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DotForm {
-    /// As dump.go does: filed under the dependent's uid, so that it may be shown several times, and an edge to the
-    /// dependent that is drawn later points at the missing owner instead.
+    /// Reproduces a bug in upstream's `dump.go`, which indexes a missing owner under its dependent's UID. The owner may
+    /// appear several times, and later edges to the dependent point at the missing owner instead.
     Upstream,
-    /// Each once, under its own uid.
+    /// Draws each missing owner once, under its own UID.
     Corrected,
 }
 
-/// The nodes reached from `uids` over owners and dependents, in the order of `nodes`: what `/graph?uid=` shows. Unknown
-/// uids are passed over.
+/// Returns the nodes connected to `uids` through owners and dependents, as `/graph?uid=` does.
+///
+/// The result keeps the order of `nodes`. Unknown UIDs are ignored.
 pub fn reached_from<'a>(nodes: &'a [DotNode], uids: &[Name]) -> Vec<&'a DotNode> {
     let by_uid: Map<Name, &DotNode> = nodes.iter().map(|node| (node.identity.uid, node)).collect();
     let mut reached: Set<Name> = Set::default();
-    let mut open: Vec<Name> = uids.to_vec();
-    while let Some(uid) = open.pop() {
+    let mut stack: Vec<Name> = uids.to_vec();
+    while let Some(uid) = stack.pop() {
         let Some(node) = by_uid.get(&uid) else { continue };
         if reached.insert(uid) {
-            open.extend(node.owners.iter().map(|owner| owner.uid));
-            open.extend(&node.dependents);
+            stack.extend(node.owners.iter().map(|owner| owner.uid));
+            stack.extend(&node.dependents);
         }
     }
     nodes
@@ -72,9 +74,9 @@ pub fn reached_from<'a>(nodes: &'a [DotNode], uids: &[Name]) -> Vec<&'a DotNode>
         .collect()
 }
 
-/// The dump of the graph in DOT (GC-62). Where Go's order is that of a map, that of uids is taken.
+/// Renders the nodes in DOT format (GC-62). Where upstream iterates over a Go map, this sorts by UID.
 pub fn write_dot(names: &Names, nodes: &[&DotNode], form: DotForm) -> String {
-    let (vertices, edges) = picture(names, nodes, form);
+    let (vertices, edges) = vertices_and_edges(names, nodes, form);
     let mut text = String::from("strict digraph full {\n");
     if !vertices.is_empty() {
         text.push_str("  // Node definitions.\n");
@@ -96,7 +98,7 @@ pub fn write_dot(names: &Names, nodes: &[&DotNode], form: DotForm) -> String {
     text
 }
 
-/// A node of the picture.
+/// A DOT vertex: a graph node or a missing owner.
 #[derive(Clone, Copy)]
 struct Vertex {
     identity: Identity,
@@ -106,7 +108,7 @@ struct Vertex {
     is_missing: bool,
 }
 
-fn picture(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<Vertex>, Vec<(Name, Name)>) {
+fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<Vertex>, Vec<(Name, Name)>) {
     let mut linked: Vec<&DotNode> = nodes
         .iter()
         .copied()
@@ -116,23 +118,23 @@ fn picture(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<Vertex>, Ve
         names.compare(left.identity.uid, right.identity.uid)
     });
     let mut vertices: Vec<Vertex> = linked.iter().map(|node| Vertex::of(node)).collect();
-    // What an edge to this uid is drawn to.
-    let mut drawn: Map<Name, Name> = linked
+    // Maps a UID to the vertex at which its edges end.
+    let mut vertex_by_uid: Map<Name, Name> = linked
         .iter()
         .map(|node| (node.identity.uid, node.identity.uid))
         .collect();
     let mut edges = Vec::new();
     for node in linked {
         let uid = node.identity.uid;
-        let from = drawn[&uid];
+        let from = vertex_by_uid[&uid];
         for owner in &node.owners {
-            let to = drawn.get(&owner.uid).copied().unwrap_or_else(|| {
+            let to = vertex_by_uid.get(&owner.uid).copied().unwrap_or_else(|| {
                 vertices.push(Vertex::missing(owner));
-                let filed_under = match form {
+                let key = match form {
                     DotForm::Upstream => uid,
                     DotForm::Corrected => owner.uid,
                 };
-                drawn.insert(filed_under, owner.uid);
+                vertex_by_uid.insert(key, owner.uid);
                 owner.uid
             });
             edges.push((from, to));
@@ -221,7 +223,7 @@ fn group_and_version(api_version: &str) -> (&str, &str) {
     api_version.split_once('/').unwrap_or(("", api_version))
 }
 
-/// Quotes as Go's `%q` does.
+/// Quotes a string like Go's `%q`.
 fn quote(text: &mut String, value: &str) {
     text.push('"');
     for character in value.chars() {
@@ -248,12 +250,12 @@ fn escape(text: &mut String, code: u32) {
         0x80..=0xffff => write!(text, "\\u{code:04x}"),
         _ => write!(text, "\\U{code:08x}"),
     };
-    // Writing into a string cannot fail.
+    // Writing to a `String` cannot fail.
     debug_assert!(written.is_ok());
 }
 
-/// Whether Go counts the character as printable. Rust's debug form escapes the same ones, except that a combining mark
-/// at the beginning is escaped too, which is why another character is put before it.
+/// Equivalent to Go's `strconv.IsPrint`. Rust's `escape_debug` escapes the same characters, and also a leading
+/// combining mark, so the character is tested after an `x`.
 fn is_printable(character: char) -> bool {
     let mut buffer = [b'x'; 5];
     let length = 1 + character.encode_utf8(&mut buffer[1..]).len();

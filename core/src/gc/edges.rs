@@ -1,22 +1,24 @@
+//! The graph's edges, stored as linked lists in one arena.
+
 use crate::model::NodeId;
 use alloc::vec::Vec;
 
 const NONE: u32 = u32::MAX;
 
-/// The ends of a node's two chains of edges.
+/// The heads of a node's two edge lists: to its dependents and to its owners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Links {
-    /// First and last edge to a dependent.
+    /// The first and last edge to a dependent.
     first: u32,
     last: u32,
-    /// How many dependents there are.
+    /// The number of dependents.
     len: u32,
-    /// First edge to an owner.
+    /// The first edge to an owner.
     owner: u32,
     pub(super) blockers: Blockers,
 }
 
-/// The numbers of dependents with `blockOwnerDeletion`.
+/// Counts of the dependents that set `blockOwnerDeletion`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Blockers {
     pub(super) all: u32,
@@ -54,8 +56,8 @@ impl Links {
     }
 }
 
-/// One edge: doubly linked among its owner's dependents, which are in the order in which they were added, and singly
-/// linked among its dependent's owners, which are few.
+/// An edge is in two lists: its owner's dependents (doubly linked, in insertion order) and its dependent's owners
+/// (singly linked, because that list is short).
 #[derive(Clone, Copy, Debug)]
 struct Edge {
     owner: NodeId,
@@ -63,41 +65,40 @@ struct Edge {
     previous: u32,
     next: u32,
     next_owner: u32,
-    /// What the edge adds to its owner's counts.
-    counted: Blockers,
+    /// This edge's contribution to the owner's [`Blockers`].
+    contribution: Blockers,
 }
 
-/// All edges of the graph. Adding and removing one costs the same for an owner of one dependent and of a million.
+/// The edge arena. The cost of adding or removing an edge does not depend on the owner's number of dependents.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Edges {
     edges: Vec<Edge>,
-    /// Edges to be used again, chained by `next`.
+    /// The head of the free list, which is linked through `next`.
     free: Option<u32>,
 }
 
 impl Edges {
-    /// The edge between the two, if there is one.
     pub(super) fn find(&self, owner: NodeId, dependent: Links) -> Option<u32> {
-        let mut at = dependent.owner;
-        while at != NONE {
-            let edge = &self.edges[at as usize];
+        let mut cursor = dependent.owner;
+        while cursor != NONE {
+            let edge = &self.edges[cursor as usize];
             if edge.owner == owner {
-                return Some(at);
+                return Some(cursor);
             }
-            at = edge.next_owner;
+            cursor = edge.next_owner;
         }
         None
     }
 
-    /// An edge that is not linked yet.
-    pub(super) fn make(&mut self, owner: NodeId, dependent: NodeId) -> u32 {
+    /// Allocates an edge without linking it into either list.
+    pub(super) fn allocate(&mut self, owner: NodeId, dependent: NodeId) -> u32 {
         let edge = Edge {
             owner,
             dependent,
             previous: NONE,
             next: NONE,
             next_owner: NONE,
-            counted: Blockers::NONE,
+            contribution: Blockers::NONE,
         };
         if let Some(index) = self.free {
             let next = self.edges[index as usize].next;
@@ -109,7 +110,7 @@ impl Edges {
         u32::try_from(self.edges.len() - 1).expect("fewer than four billion edges")
     }
 
-    pub(super) fn drop_edge(&mut self, index: u32) {
+    pub(super) fn free_edge(&mut self, index: u32) {
         self.edges[index as usize].next = self.free.unwrap_or(NONE);
         self.free = Some(index);
     }
@@ -135,14 +136,14 @@ impl Edges {
             next => self.edges[next as usize].previous = previous,
         }
         owner.len -= 1;
-        self.count(owner, index, Blockers::NONE);
+        self.set_blockers(owner, index, Blockers::NONE);
     }
 
-    /// Replaces what an edge adds to its owner's counts.
-    pub(super) fn count(&mut self, owner: &mut Links, index: u32, counted: Blockers) {
-        let before = core::mem::replace(&mut self.edges[index as usize].counted, counted);
+    /// Replaces an edge's contribution to the owner's [`Blockers`].
+    pub(super) fn set_blockers(&mut self, owner: &mut Links, index: u32, contribution: Blockers) {
+        let before = core::mem::replace(&mut self.edges[index as usize].contribution, contribution);
         owner.blockers.subtract(before);
-        owner.blockers.add(counted);
+        owner.blockers.add(contribution);
     }
 
     pub(super) fn add_owner(&mut self, dependent: &mut Links, index: u32) {
@@ -156,14 +157,14 @@ impl Edges {
             dependent.owner = after;
             return;
         }
-        let mut at = dependent.owner;
-        while at != NONE {
-            let next = self.edges[at as usize].next_owner;
+        let mut cursor = dependent.owner;
+        while cursor != NONE {
+            let next = self.edges[cursor as usize].next_owner;
             if next == index {
-                self.edges[at as usize].next_owner = after;
+                self.edges[cursor as usize].next_owner = after;
                 return;
             }
-            at = next;
+            cursor = next;
         }
     }
 
@@ -191,13 +192,13 @@ impl Edges {
         Some(self.edges[index as usize].next).filter(|&next| next != NONE)
     }
 
-    /// Turns the edges of one owner into those of another, which has none.
+    /// Moves all dependents of one node to `owner`, which must have none.
     pub(super) fn move_dependents(&mut self, from: &mut Links, to: &mut Links, owner: NodeId) {
-        let mut at = from.first;
-        while at != NONE {
-            let edge = &mut self.edges[at as usize];
+        let mut cursor = from.first;
+        while cursor != NONE {
+            let edge = &mut self.edges[cursor as usize];
             edge.owner = owner;
-            at = edge.next;
+            cursor = edge.next;
         }
         (to.first, to.last, to.len) = (from.first, from.last, from.len);
         (from.first, from.last, from.len) = (NONE, NONE, 0);

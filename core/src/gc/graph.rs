@@ -10,103 +10,84 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::ops::Index;
 
-/// The collector's graph: what it knows about who owns whom (GC-1).
+/// The collector's ownership graph (GC-1).
 ///
-/// A node that was removed or replaced is *detached*: the graph's own node for its uid is another one or none. It stays
-/// readable, with the dependents it had then, for as long as a queue or a worker holds it, as it would in Go (E-4).
+/// A node that was removed or replaced is *detached*: its UID no longer maps to it. Like a Go pointer, its ID stays
+/// valid while a queue or worker refers to it, and it keeps the dependents that it had when it was detached (E-4).
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
     nodes: Slab,
     edges: Edges,
     by_uid: UidIndex,
-    /// The dependents of detached nodes.
+    /// The dependents that each detached node had when it was detached.
     frozen: Map<NodeId, Box<[NodeId]>>,
 }
 
-/// A broken invariant of the graph (GC-4).
+/// A violated invariant of the graph (GC-4).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum BrokenGraph {
-    /// A node names an owner that was in the graph before it, and is not among the owner's dependents.
-    MissingDependent {
-        /// The owner.
-        owner: Identity,
-        /// The node.
-        dependent: Identity,
-    },
-    /// A node has a dependent that does not name it.
-    StrayDependent {
-        /// The owner.
-        owner: Identity,
-        /// The dependent.
-        dependent: Identity,
-    },
-    /// A detached node is kept though nobody needs it.
-    Leaked {
-        /// The node.
-        node: Identity,
-    },
-    /// A node has a dependent that is not in the graph.
-    DetachedDependent {
-        /// The owner.
-        owner: Identity,
-        /// The dependent.
-        dependent: Identity,
-    },
+pub enum GraphViolation {
+    /// A node references an owner that was added before it, but is not among that owner's dependents.
+    MissingDependent { owner: Identity, dependent: Identity },
+    /// A node has a dependent that does not reference it.
+    StrayDependent { owner: Identity, dependent: Identity },
+    /// A detached node is still allocated although nothing refers to it.
+    Leaked { node: Identity },
+    /// A node has a dependent that is no longer in the graph.
+    DetachedDependent { owner: Identity, dependent: Identity },
 }
 
 impl Index<NodeId> for Graph {
     type Output = Node;
-    /// The node with this number; nodes that a queue or a worker holds, and those of the graph itself, are always there.
+    /// Panics if the node was freed. Nodes in the graph, in a queue or in use by a worker are never freed.
     fn index(&self, id: NodeId) -> &Node {
-        self.get(id).expect("a node in use is kept")
+        self.get(id).expect("a node in use is never freed")
     }
 }
 
 impl Graph {
-    /// The node with this number, detached or not, as long as it is kept.
+    /// Returns a node, detached or not, unless it was freed.
     pub fn get(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(id)
     }
 
-    /// The graph's own node for a uid.
+    /// The current node for a UID.
     pub fn find(&self, uid: Name) -> Option<NodeId> {
         self.by_uid.get(uid)
     }
 
-    /// Whether the node is the graph's own for its uid.
+    /// Returns whether the node exists and is not detached.
     pub fn contains(&self, id: NodeId) -> bool {
         self.get(id)
             .is_some_and(|node| self.find(node.identity().uid) == Some(id))
     }
 
-    /// The nodes of the graph, in the order in which they were made.
+    /// The nodes in creation order, excluding detached ones.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
         self.nodes
             .iter()
             .filter(|&(id, node)| self.find(node.identity().uid) == Some(id))
     }
 
-    /// Every node that is kept, detached ones included, in the order in which they were made.
-    pub fn kept_nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
+    /// The nodes in creation order, including detached ones.
+    pub fn allocated_nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
         self.nodes.iter()
     }
 
-    /// How many nodes the graph has.
+    /// The number of nodes, excluding detached ones.
     pub fn len(&self) -> usize {
         self.by_uid.len()
     }
 
-    /// Whether the graph has no nodes.
     pub fn is_empty(&self) -> bool {
         self.by_uid.len() == 0
     }
 
-    /// How many nodes are kept, detached ones included.
-    pub fn kept(&self) -> usize {
+    /// The number of nodes, including detached ones.
+    pub fn allocated_len(&self) -> usize {
         self.nodes.len()
     }
 
-    /// The dependents of a node in the order in which they were added; of a detached node those that it had.
+    /// A node's dependents in insertion order. For a detached node, those that it had when it was detached.
     pub fn dependents(&self, id: NodeId) -> impl Iterator<Item = NodeId> {
         let frozen = self.frozen.get(&id).map_or(&[][..], |list| list);
         let mut next = self
@@ -120,7 +101,6 @@ impl Graph {
         linked.chain(frozen.iter().copied())
     }
 
-    /// How many dependents a node has.
     pub fn dependents_len(&self, id: NodeId) -> usize {
         self.frozen.get(&id).map_or(0, |list| list.len())
             + self.get(id).map_or(0, |node| node.links.dependents_len())
@@ -135,76 +115,76 @@ impl Graph {
         blockers
     }
 
-    /// Updates the counts of a node's owners after it has changed.
-    pub(super) fn recount(&mut self, dependent: NodeId) {
+    /// Updates the blocker counts of a node's owners after the node has changed.
+    pub(super) fn update_blocker_counts(&mut self, dependent: NodeId) {
         let mut next = self.edges.first_owner(self[dependent].links);
         while let Some(edge) = next {
             next = self.edges.next_owner(edge);
             let owner = self.edges.owner_of(edge);
-            let counted = self[dependent].as_blocker_of(self[owner].identity().uid);
+            let contribution = self[dependent].as_blocker_of(self[owner].identity().uid);
             if let Some(owner) = self.nodes.get_mut(owner) {
-                self.edges.count(&mut owner.links, edge, counted);
+                self.edges.set_blockers(&mut owner.links, edge, contribution);
             }
         }
     }
 
-    /// Checks GC-4: dependents name their owners, and owners in the graph have their dependents.
+    /// Checks that dependents reference their owners, and that owners list their dependents (GC-4).
     ///
-    /// The second half holds only for owners that were there first, in the real collector too: when an owner was removed
-    /// and another dependent names its uid anew, the new virtual node does not get the old dependents back.
-    pub fn check(&self) -> Vec<BrokenGraph> {
-        let mut broken = Vec::new();
+    /// As upstream, the second invariant covers only owners that are older than the dependent. If an owner is removed
+    /// and a new dependent references its UID, the new virtual node does not inherit the previous dependents.
+    pub fn check(&self) -> Vec<GraphViolation> {
+        let mut violations = Vec::new();
         for (id, node) in self.nodes() {
-            let own = node.identity();
+            let identity = node.identity();
             for reference in node.owners() {
                 let Some(owner) = self.find(reference.uid) else {
                     continue;
                 };
                 if owner < id && self.edges.find(owner, node.links).is_none() {
-                    broken.push(BrokenGraph::MissingDependent {
+                    violations.push(GraphViolation::MissingDependent {
                         owner: self[owner].identity(),
-                        dependent: own,
+                        dependent: identity,
                     });
                 }
             }
             for dependent in self.dependents(id) {
-                let claimed = self[dependent].identity();
+                let dependent_identity = self[dependent].identity();
                 if !self.contains(dependent) {
-                    broken.push(BrokenGraph::DetachedDependent {
-                        owner: own,
-                        dependent: claimed,
+                    violations.push(GraphViolation::DetachedDependent {
+                        owner: identity,
+                        dependent: dependent_identity,
                     });
                 } else if !self[dependent]
                     .owners()
                     .iter()
-                    .any(|reference| reference.uid == own.uid)
+                    .any(|reference| reference.uid == identity.uid)
                 {
-                    broken.push(BrokenGraph::StrayDependent {
-                        owner: own,
-                        dependent: claimed,
+                    violations.push(GraphViolation::StrayDependent {
+                        owner: identity,
+                        dependent: dependent_identity,
                     });
                 }
             }
         }
-        broken
+        violations
     }
 
-    /// Detached nodes that nobody needs, given what the queues hold. There are none.
-    pub(super) fn leaked(&self, held: impl Fn(NodeId) -> bool) -> impl Iterator<Item = BrokenGraph> {
+    /// Reports the detached nodes that neither a queue nor another detached node refers to.
+    pub(super) fn leaked(&self, is_queued: impl Fn(NodeId) -> bool) -> impl Iterator<Item = GraphViolation> {
         let leaked = self
             .nodes
             .iter()
-            .filter(move |&(id, node)| node.pins == 0 && !self.contains(id) && !held(id));
-        leaked.map(|(_, node)| BrokenGraph::Leaked {
+            .filter(move |&(id, node)| node.pins == 0 && !self.contains(id) && !is_queued(id));
+        leaked.map(|(_, node)| GraphViolation::Leaked {
             node: node.identity(),
         })
     }
 
     pub(super) fn node_mut(&mut self, id: NodeId) -> &mut Node {
-        self.nodes.get_mut(id).expect("a node in use is kept")
+        self.nodes.get_mut(id).expect("a node in use is never freed")
     }
 
-    /// Makes `node` the graph's own for its uid.
+    /// Adds `node` as the current node for its UID.
     pub(super) fn insert(&mut self, node: Node) -> NodeId {
         let uid = node.identity().uid;
         let id = self.nodes.insert(node);
@@ -212,12 +192,12 @@ impl Graph {
         id
     }
 
-    /// Adds a dependent to an owner, unless it is there already.
+    /// Adds an edge, unless it already exists.
     pub(super) fn link(&mut self, owner: NodeId, dependent: NodeId) {
         if self.edges.find(owner, self[dependent].links).is_some() {
             return;
         }
-        let edge = self.edges.make(owner, dependent);
+        let edge = self.edges.allocate(owner, dependent);
         let Graph { nodes, edges, .. } = self;
         if let Some(node) = nodes.get_mut(owner) {
             edges.append_dependent(&mut node.links, edge);
@@ -227,14 +207,13 @@ impl Graph {
         }
     }
 
-    /// Takes a dependent from an owner.
     pub(super) fn unlink(&mut self, owner: NodeId, dependent: NodeId) {
         if let Some(edge) = self.edges.find(owner, self[dependent].links) {
-            self.cut(edge);
+            self.remove_edge(edge);
         }
     }
 
-    fn cut(&mut self, edge: u32) {
+    fn remove_edge(&mut self, edge: u32) {
         let Graph { nodes, edges, .. } = self;
         if let Some(node) = nodes.get_mut(edges.owner_of(edge)) {
             edges.remove_dependent(&mut node.links, edge);
@@ -242,11 +221,13 @@ impl Graph {
         if let Some(node) = nodes.get_mut(edges.dependent_of(edge)) {
             edges.remove_owner(&mut node.links, edge);
         }
-        edges.drop_edge(edge);
+        edges.free_edge(edge);
     }
 
-    /// Takes a node out of the map and from its owners' dependents. It keeps itself among its own, if it is there: by
-    /// then Go does not find it as its owner. Its dependents are kept until [`settle`](Self::settle).
+    /// Removes a node from the UID index and from its owners' dependents. Its own dependents stay linked until
+    /// [`retire`](Self::retire).
+    ///
+    /// A self-reference also stays, because upstream removes the node from the index before it looks up the owners.
     pub(super) fn detach(&mut self, id: NodeId) {
         let uid = self[id].identity().uid;
         self.by_uid.remove(uid);
@@ -254,43 +235,43 @@ impl Graph {
         while let Some(edge) = next {
             next = self.edges.next_owner(edge);
             if self.edges.owner_of(edge) != id {
-                self.cut(edge);
+                self.remove_edge(edge);
             }
         }
     }
 
-    /// Puts a node with another identity in the place of `id`, with the same dependents, and settles the old one.
+    /// Replaces a node with one that has a new identity and the same dependents, and retires the old node.
     pub(super) fn replace(
         &mut self,
         id: NodeId,
         identity: Identity,
-        held: impl Fn(NodeId) -> bool,
+        is_queued: impl Fn(NodeId) -> bool,
     ) -> NodeId {
-        let renamed = self[id].renamed(identity);
-        let new = self.insert(renamed);
-        if held(id) || self[id].pins > 0 {
+        let replacement = self[id].with_identity(identity);
+        let new = self.insert(replacement);
+        if is_queued(id) || self[id].pins > 0 {
             self.freeze(id);
         }
         let (mut from, mut to) = (self[id].links, self[new].links);
         self.edges.move_dependents(&mut from, &mut to, new);
         self.node_mut(id).links = from;
         self.node_mut(new).links = to;
-        if !held(id) && self[id].pins == 0 {
+        if !is_queued(id) && self[id].pins == 0 {
             self.nodes.remove(id);
         }
         new
     }
 
-    /// Forgets a detached node that nobody holds; otherwise it keeps the dependents that it has now.
-    pub(super) fn settle(&mut self, id: NodeId, held: impl Fn(NodeId) -> bool) {
-        let kept = held(id) || self[id].pins > 0;
-        if kept {
+    /// Frees a detached node or, if it is still referenced, freezes its current list of dependents.
+    pub(super) fn retire(&mut self, id: NodeId, is_queued: impl Fn(NodeId) -> bool) {
+        let is_referenced = is_queued(id) || self[id].pins > 0;
+        if is_referenced {
             self.freeze(id);
         }
         while let Some(edge) = self.edges.first_dependent(self[id].links) {
-            self.cut(edge);
+            self.remove_edge(edge);
         }
-        if !kept {
+        if !is_referenced {
             self.nodes.remove(id);
         }
     }
@@ -305,16 +286,16 @@ impl Graph {
         self.frozen.insert(id, dependents);
     }
 
-    /// Forgets a node that a queue or worker held, if it is detached and nobody needs it any more, and with it what
-    /// only it needed.
-    pub(super) fn release(&mut self, id: NodeId, held: impl Fn(NodeId) -> bool) {
+    /// Frees a node that a worker has finished with, if it is detached and unreferenced. Then does the same for the
+    /// nodes that it pinned.
+    pub(super) fn release(&mut self, id: NodeId, is_queued: impl Fn(NodeId) -> bool) {
         let mut candidates = Vec::new();
         let mut next = Some(id);
         while let Some(id) = next {
             if let Some(node) = self.get(id)
                 && node.pins == 0
                 && !self.contains(id)
-                && !held(id)
+                && !is_queued(id)
             {
                 for dependent in self.frozen.remove(&id).into_iter().flatten() {
                     if dependent != id {
@@ -328,33 +309,33 @@ impl Graph {
         }
     }
 
-    /// Adds a node to a digest by what it is, not by its number, which tells nothing but how many came before it.
+    /// Adds a node to a digest by identity. Its ID is omitted, because that only reflects creation order.
     pub(super) fn digest_id(&self, id: NodeId, cluster: &Cluster, digester: &mut Digester) {
         let Some(node) = self.get(id) else { return };
         node.identity().digest(cluster, digester);
         digester.number(u64::from(self.contains(id)));
     }
 
-    /// Adds all nodes to a digest, whatever the order in which they were made.
+    /// Adds all nodes to a digest, independently of creation order.
     pub(super) async fn digest(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
         let mut sum: u128 = 0;
-        for (id, node) in self.kept_nodes() {
+        for (id, node) in self.allocated_nodes() {
             pace.spend(1).await;
-            let mut own = Digester::default();
-            self.digest_id(id, cluster, &mut own);
-            own.number(
+            let mut node_digest = Digester::default();
+            self.digest_id(id, cluster, &mut node_digest);
+            node_digest.number(
                 u64::from(node.is_virtual())
                     | u64::from(node.is_being_deleted()) << 1
                     | u64::from(node.is_deleting_dependents()) << 2,
             );
             for reference in node.owners() {
-                own.reference(&cluster.names, reference);
+                node_digest.reference(&cluster.names, reference);
             }
-            own.number(self.dependents_len(id) as u64);
+            node_digest.number(self.dependents_len(id) as u64);
             for dependent in self.dependents(id) {
-                own.name(&cluster.names, self[dependent].identity().uid);
+                node_digest.name(&cluster.names, self[dependent].identity().uid);
             }
-            sum = sum.wrapping_add(own.finish());
+            sum = sum.wrapping_add(node_digest.finish());
         }
         digester.number(sum as u64);
         digester.number((sum >> 64) as u64);

@@ -68,10 +68,10 @@ impl Workers for GarbageCollector {
     }
 
     fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>) {
-        self.answer(worker, response, &mut cx.into());
+        self.handle_response(worker, response, &mut cx.into());
     }
 
     fn backoff(&self, worker: WorkerId) -> Option<Time> {
-        self.wait(worker)
+        self.backoff_until(worker)
     }
 }

@@ -1,6 +1,6 @@
-//! The garbage collector: graph, graph builder, attempts to delete and to orphan.
+//! The garbage collector: the ownership graph, its builder, and the delete and orphan workers.
 //!
-//! It never reaches into the API server: it is shown watch events and answers, and says what it asks next.
+//! It never calls the API server directly. The caller passes in watch events and responses, and reads the next request.
 
 mod absent_owner_cache;
 mod attempt_to_delete;
@@ -12,19 +12,22 @@ mod dot;
 mod edges;
 mod graph;
 mod interface;
+mod monitors;
 mod node;
 mod patches;
+mod resource_sync;
+mod shared;
 mod slab;
 mod uid_index;
 
+pub use crate::compat::renamed::gc::*;
 pub use crate::informer::MonitorStores;
 pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
 pub use absent_owner_cache::AbsentOwnerCache;
 pub use collector::{GarbageCollector, GcContext};
-pub use discovery::{
-    Deletable, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync, SYNC_PERIOD,
-    StartGate, deletable_resources,
-};
+pub use discovery::{Deletable, Discovery, DiscoveryError, Resource, ResourceList, deletable_resources};
 pub use dot::{DotForm, DotNode, dot_nodes, reached_from, write_dot};
-pub use graph::{BrokenGraph, Graph};
+pub use graph::{Graph, GraphViolation};
+pub use monitors::Monitors;
 pub use node::Node;
+pub use resource_sync::{ResourceSync, SYNC_PERIOD, StartGate};

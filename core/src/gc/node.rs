@@ -2,13 +2,13 @@ use super::edges::{Blockers, Links};
 use crate::model::Identity;
 use crate::object::{List, Name, OwnerReference};
 
-/// A node of the collector's graph (GC-1).
+/// A node of the ownership graph (GC-1).
 #[derive(Clone, Debug)]
 pub struct Node {
     identity: Identity,
     owners: List<OwnerReference>,
     pub(super) links: Links,
-    /// How many detached nodes list this one among their dependents, and so still need it.
+    /// The number of detached nodes that list this one as a dependent. A pinned node is not freed.
     pub(super) pins: u32,
     is_virtual: bool,
     being_deleted: bool,
@@ -28,7 +28,7 @@ impl Node {
         }
     }
 
-    /// A node that is known through a reference only; its owners are unknown (GC-1).
+    /// Creates a node for an owner that is known only from a reference (GC-1).
     pub(super) fn virtual_owner(identity: Identity) -> Self {
         Node {
             is_virtual: true,
@@ -36,8 +36,8 @@ impl Node {
         }
     }
 
-    /// What Go gets by cloning a node to give it another identity: everything but the dependents, which the graph moves.
-    pub(super) fn renamed(&self, identity: Identity) -> Self {
+    /// Clones the node under a new identity, without its edges. The graph moves the dependents.
+    pub(super) fn with_identity(&self, identity: Identity) -> Self {
         Node {
             identity,
             owners: self.owners.clone(),
@@ -47,34 +47,38 @@ impl Node {
         }
     }
 
-    /// What the collector calls it by. It never changes: a node that turns out to be something else is replaced.
+    /// The identity never changes. If it turns out to be wrong, the node is replaced.
     pub fn identity(&self) -> Identity {
         self.identity
     }
 
-    /// The owner references of its object as last seen; none while it is virtual.
+    /// The last observed owner references. Empty while the node is virtual.
     pub fn owners(&self) -> &List<OwnerReference> {
         &self.owners
     }
 
-    /// Known only through somebody's reference.
+    /// Returns whether the object is known only from an owner reference and has not been observed.
     pub fn is_virtual(&self) -> bool {
         self.is_virtual
     }
 
-    /// A deletionTimestamp was seen. Never taken back.
+    /// Returns whether a `deletionTimestamp` was observed. The flag is never cleared.
     pub fn is_being_deleted(&self) -> bool {
         self.being_deleted
     }
 
-    /// A deletionTimestamp was seen together with the foreground finalizer. Never taken back.
+    /// Returns whether a `deletionTimestamp` was observed together with the `foregroundDeletion` finalizer. The flag is
+    /// never cleared.
     pub fn is_deleting_dependents(&self) -> bool {
         self.deleting_dependents
     }
 
-    /// What this node adds to the counts of the owner with this uid.
+    /// This node's contribution to the blocker counts of the owner with this UID.
     pub(super) fn as_blocker_of(&self, owner: Name) -> Blockers {
-        let blocks = self.owners.iter().any(|one| one.uid == owner && one.blocks());
+        let blocks = self
+            .owners
+            .iter()
+            .any(|reference| reference.uid == owner && reference.blocks());
         Blockers {
             all: blocks.into(),
             terminating: (blocks && self.being_deleted).into(),

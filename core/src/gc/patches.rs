@@ -1,3 +1,5 @@
+//! The request sequences that both workers use to patch owner references and remove finalizers.
+
 use super::GcContext;
 use crate::model::{
     Actor, Effect, Identity, OwnerDirective, OwnerPatch, Patch, PatchForm, Request, Response, RestMapper,
@@ -7,30 +9,30 @@ use crate::object::{Duration, List, Name, Object, ObjectKey, OwnerReference};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// The pauses between the tries to remove a finalizer (C-9), without Go's jitter.
+/// The delays between attempts to remove a finalizer (C-9), without upstream's jitter.
 const BACKOFF: [Duration; 3] = [
     Duration::from_millis(10),
     Duration::from_millis(50),
     Duration::from_millis(250),
 ];
 
-/// Why an object cannot be asked for (GC-33).
+/// Why no request path can be built for an object (GC-33).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum NoTarget {
+pub(super) enum TargetError {
     /// The REST mapper does not know the kind.
     Unmapped,
-    /// The kind is namespaced, and no namespace is known.
+    /// The kind is namespaced, but the identity has no namespace.
     Scope,
 }
 
-/// The path of an object: the namespace is dropped if the kind has none (GC-33).
-pub(super) fn target(identity: &Identity, mapper: &RestMapper) -> Result<Target, NoTarget> {
+/// Builds the request path of an object, dropping the namespace if the kind is cluster-scoped (GC-33).
+pub(super) fn target(identity: &Identity, mapper: &RestMapper) -> Result<Target, TargetError> {
     let kind = mapper
         .served(identity.api_version, identity.kind)
-        .ok_or(NoTarget::Unmapped)?;
+        .ok_or(TargetError::Unmapped)?;
     let is_namespaced = mapper.kinds().get(kind).is_namespaced();
     if is_namespaced && identity.namespace == Name::EMPTY {
-        return Err(NoTarget::Scope);
+        return Err(TargetError::Scope);
     }
     let namespace = if is_namespaced {
         identity.namespace
@@ -45,18 +47,14 @@ pub(super) fn target(identity: &Identity, mapper: &RestMapper) -> Result<Target,
     })
 }
 
-/// Where a chain of calls stands.
+/// The next step of a request sequence.
 #[derive(Debug)]
 pub(super) enum Progress {
-    /// This call comes next.
     Call(Request),
-    /// This call comes next, after a pause.
     CallAfter(Duration, Request),
-    /// All done.
     Done,
-    /// A call failed.
     Failed {
-        /// With 404.
+        /// Whether the response was a 404.
         not_found: bool,
     },
 }
@@ -67,16 +65,17 @@ fn failed(response: &Response) -> Progress {
     }
 }
 
-/// What is done to the owner references of an object.
+/// A change to an object's owner references.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum ReferenceChange<'a> {
-    /// Those with these uids are taken off.
+    /// Removes the references with these UIDs.
     Strip(&'a [Name]),
-    /// Those that block do so no longer; these are the ones that the graph knows.
+    /// Sets `blockOwnerDeletion` to false. The slice contains the references as recorded in the graph.
     Unblock(&'a [OwnerReference]),
 }
 
-/// A patch of owner references: strategic first, and where that is refused a JSON merge (GC-58, GC-59).
+/// Patches owner references with a strategic merge patch, falling back to a JSON merge patch if the server does not
+/// support that (GC-58, GC-59).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct ReferencePatch {
     identity: Identity,
@@ -118,17 +117,17 @@ impl ReferencePatch {
         )
     }
 
-    /// Whether its first call has not been answered yet.
-    pub(super) fn is_first(&self) -> bool {
+    /// Returns whether the first request is still pending.
+    pub(super) fn is_at_first_request(&self) -> bool {
         self.stage == PatchStage::Strategic
     }
 
-    /// What tells one state of the patch from another, beside the object and the change.
-    pub(super) fn state(&self) -> u64 {
+    /// The progress of the patch, for digests.
+    pub(super) fn digest_state(&self) -> u64 {
         self.stage as u64
     }
 
-    pub(super) fn answer(
+    pub(super) fn handle_response(
         &mut self,
         response: &Response,
         change: ReferenceChange,
@@ -145,8 +144,8 @@ impl ReferencePatch {
         }
     }
 
-    /// Looks for the object in the monitor's store, then asks for it, in either case with the node's own namespace
-    /// whether or not the kind has one.
+    /// Reads the object for a merge patch: from the monitor's cache if possible, otherwise with a GET. Both use the
+    /// node's namespace, even if the kind is cluster-scoped.
     fn fall_back(&mut self, change: ReferenceChange, cx: &GcContext) -> Progress {
         let Identity {
             api_version,
@@ -157,7 +156,7 @@ impl ReferencePatch {
         let Some(kind) = cx.mapper.served(api_version, self.identity.kind) else {
             return Progress::Failed { not_found: false };
         };
-        // There is one monitor per kind, that of the preferred version.
+        // Only the preferred version of a kind has a monitor.
         if cx.mapper.kinds().get(kind).preferred() == api_version
             && let Some(object) = cx.monitors.monitored(&ObjectKey {
                 kind,
@@ -211,9 +210,9 @@ impl ReferenceChange<'_> {
         (!directives.is_empty()).then_some(OwnerPatch::Merge(directives))
     }
 
-    fn merged(self, found: &[OwnerReference]) -> List<OwnerReference> {
+    fn merged(self, current: &[OwnerReference]) -> List<OwnerReference> {
         match self {
-            ReferenceChange::Strip(uids) => found
+            ReferenceChange::Strip(uids) => current
                 .iter()
                 .filter(|reference| !uids.contains(&reference.uid))
                 .copied()
@@ -230,7 +229,8 @@ fn unblocked(reference: OwnerReference) -> OwnerReference {
     }
 }
 
-/// Takes one of the collector's finalizers off an object: up to four tries on conflicts (GC-52).
+/// Removes one of the collector's finalizers, with up to four attempts on conflict (upstream: `removeFinalizer`;
+/// GC-52).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct FinalizerRemoval {
     identity: Identity,
@@ -260,9 +260,9 @@ impl FinalizerRemoval {
         }
     }
 
-    pub(super) fn answer(&mut self, response: &Response, cx: &mut GcContext) -> Progress {
+    pub(super) fn handle_response(&mut self, response: &Response, cx: &mut GcContext) -> Progress {
         if self.patching {
-            return self.patched(response, cx);
+            return self.on_patch_response(response, cx);
         }
         if response.code == 404 {
             return Progress::Done;
@@ -276,7 +276,7 @@ impl FinalizerRemoval {
         let Ok(target) = target(&self.identity, cx.mapper) else {
             return Progress::Failed { not_found: false };
         };
-        let left = object
+        let remaining = object
             .meta
             .finalizers
             .iter()
@@ -286,7 +286,7 @@ impl FinalizerRemoval {
         let body = Patch {
             form: PatchForm::Merge,
             resource_version: Some(object.meta.resource_version),
-            finalizers: Some(left),
+            finalizers: Some(remaining),
             ..Patch::default()
         };
         self.patching = true;
@@ -296,7 +296,7 @@ impl FinalizerRemoval {
         })
     }
 
-    fn patched(&mut self, response: &Response, cx: &mut GcContext) -> Progress {
+    fn on_patch_response(&mut self, response: &Response, cx: &mut GcContext) -> Progress {
         if response.is_success() {
             return Progress::Done;
         }
@@ -322,8 +322,8 @@ impl FinalizerRemoval {
         }
     }
 
-    /// What tells one state of the removal from another, beside the object and the finalizer.
-    pub(super) fn state(&self) -> (usize, bool) {
+    /// The progress of the removal, for digests.
+    pub(super) fn digest_state(&self) -> (usize, bool) {
         (self.conflicts, self.patching)
     }
 }

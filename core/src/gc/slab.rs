@@ -3,76 +3,76 @@ use crate::model::NodeId;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-const PAGE: usize = 64;
+const PAGE_SIZE: usize = 64;
 
-/// Nodes by number. Numbers are given out once; the memory of a page comes back when all its nodes are gone.
+/// Node storage, indexed by [`NodeId`]. IDs are never reused, and a page is freed when all its nodes are removed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Slab {
     pages: Vec<Page>,
-    used: usize,
+    next_id: usize,
     live: usize,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Page {
-    /// Shared between clones until one of them changes the page.
+    /// Copy-on-write, so that clones share unchanged pages.
     nodes: Arc<[Option<Node>]>,
     live: usize,
 }
 
 impl Slab {
     pub(super) fn insert(&mut self, node: Node) -> NodeId {
-        let id = NodeId(u32::try_from(self.used).expect("fewer than four billion nodes"));
-        let (page, place) = (self.used / PAGE, self.used % PAGE);
-        if place == 0 {
-            let nodes = core::iter::repeat_with(|| None).take(PAGE).collect();
+        let id = NodeId(u32::try_from(self.next_id).expect("fewer than four billion nodes"));
+        let (page, offset) = (self.next_id / PAGE_SIZE, self.next_id % PAGE_SIZE);
+        if offset == 0 {
+            let nodes = core::iter::repeat_with(|| None).take(PAGE_SIZE).collect();
             self.pages.push(Page { nodes, live: 0 });
         }
         let page = &mut self.pages[page];
-        Arc::make_mut(&mut page.nodes)[place] = Some(node);
+        Arc::make_mut(&mut page.nodes)[offset] = Some(node);
         page.live += 1;
-        self.used += 1;
+        self.next_id += 1;
         self.live += 1;
         id
     }
 
     pub(super) fn get(&self, id: NodeId) -> Option<&Node> {
         self.pages
-            .get(id.0 as usize / PAGE)?
+            .get(id.0 as usize / PAGE_SIZE)?
             .nodes
-            .get(id.0 as usize % PAGE)?
+            .get(id.0 as usize % PAGE_SIZE)?
             .as_ref()
     }
 
     pub(super) fn get_mut(&mut self, id: NodeId) -> Option<&mut Node> {
-        let page = self.pages.get_mut(id.0 as usize / PAGE)?;
+        let page = self.pages.get_mut(id.0 as usize / PAGE_SIZE)?;
         Arc::make_mut(&mut page.nodes)
-            .get_mut(id.0 as usize % PAGE)?
+            .get_mut(id.0 as usize % PAGE_SIZE)?
             .as_mut()
     }
 
     pub(super) fn remove(&mut self, id: NodeId) -> Option<Node> {
-        let index = id.0 as usize / PAGE;
+        let index = id.0 as usize / PAGE_SIZE;
         let page = self.pages.get_mut(index)?;
         let node = Arc::make_mut(&mut page.nodes)
-            .get_mut(id.0 as usize % PAGE)?
+            .get_mut(id.0 as usize % PAGE_SIZE)?
             .take()?;
         page.live -= 1;
         self.live -= 1;
-        if page.live == 0 && self.used >= (index + 1) * PAGE {
+        if page.live == 0 && self.next_id >= (index + 1) * PAGE_SIZE {
             page.nodes = Arc::default();
         }
         Some(node)
     }
 
-    /// Nodes in the order in which they were made.
+    /// The nodes in creation order.
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Node)> {
         self.pages.iter().enumerate().flat_map(|(page, nodes)| {
             let numbered = nodes.nodes.iter().enumerate();
-            numbered.filter_map(move |(place, node)| {
-                // The numbers were given out by `insert`, so they fit.
+            numbered.filter_map(move |(offset, node)| {
+                // `insert` checked that every ID fits in a `u32`.
                 node.as_ref()
-                    .map(|node| (NodeId((page * PAGE + place) as u32), node))
+                    .map(|node| (NodeId((page * PAGE_SIZE + offset) as u32), node))
             })
         })
     }

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 const NONE: NodeId = NodeId(u32::MAX);
 
-/// The graph's own node for each uid. Names are numbers without gaps, so this is a plain list.
+/// Maps each UID to its current node. Interned names are dense integers, so a `Vec` serves as the map.
 #[derive(Clone, Debug, Default)]
 pub(super) struct UidIndex {
     nodes: Vec<NodeId>,

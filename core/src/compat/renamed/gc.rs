@@ -1,1 +1,63 @@
 //! Former names of items in [`crate::gc`].
+
+use crate::gc::{GarbageCollector, GcContext, Graph, Node, ResourceSync};
+use crate::model::{Identity, NodeId, Response, Round, WorkerId};
+use crate::object::Time;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `GraphViolation`")]
+pub use crate::gc::GraphViolation as BrokenGraph;
+
+impl GarbageCollector {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `backoff_until`")]
+    pub fn wait(&self, worker: WorkerId) -> Option<Time> {
+        self.backoff_until(worker)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_busy`")]
+    pub fn is_at_work(&self) -> bool {
+        self.is_busy()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `handle_response`")]
+    pub fn answer(&mut self, worker: WorkerId, response: &Response, cx: &mut GcContext) {
+        self.handle_response(worker, response, cx);
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `dependents_to_orphan`")]
+    pub fn orphaning(&self, worker: WorkerId) -> &[Identity] {
+        self.dependents_to_orphan(worker)
+    }
+}
+
+impl Graph {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `allocated_nodes`")]
+    pub fn kept_nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
+        self.allocated_nodes()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `allocated_len`")]
+    pub fn kept(&self) -> usize {
+        self.allocated_len()
+    }
+}
+
+impl ResourceSync {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `poll_monitors`")]
+    pub fn look(&mut self, now: Time) -> Round {
+        self.poll_monitors(now)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_resyncing`")]
+    pub fn is_unfinished(&self) -> bool {
+        self.is_resyncing()
+    }
+}

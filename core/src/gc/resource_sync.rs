@@ -1,0 +1,235 @@
+//! Keeps the monitors in line with discovery, and decides when the workers may run.
+
+use super::{Deletable, Monitors, Resource};
+use crate::model::Round;
+use crate::object::{Duration, Names, Time};
+use crate::sorted::SortedSet;
+use crate::versions::{Switch, Switches};
+
+/// The interval between discovery rounds, and the timeout for monitors to sync (C-3, C-4).
+pub const SYNC_PERIOD: Duration = Duration::from_secs(30);
+/// The delay before a failed round is retried in 1.31 and earlier (GC-71).
+const RETRY_PERIOD: Duration = Duration::from_millis(100);
+
+/// The collector's periodic discovery loop (upstream: `GarbageCollector.Sync`; GC-71).
+///
+/// It has no timer. Call [`ResourceSync::round`] or [`ResourceSync::poll_monitors`] at [`ResourceSync::next_due`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ResourceSync {
+    period: Duration,
+    switches: Switches,
+    accepted: SortedSet<Resource>,
+    monitors: Monitors,
+    waiting: Option<MonitorWait>,
+    /// In 1.31 and earlier: a round found changed resources, and the resync has not succeeded yet.
+    resyncing: bool,
+    next_round: Time,
+    failing: Option<RepeatingFailure>,
+    errors: u64,
+}
+
+/// When the last round failed, and the interval at which it would keep failing.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct RepeatingFailure {
+    since: Time,
+    interval: Duration,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct MonitorWait {
+    until: Time,
+    resources: SortedSet<Resource>,
+}
+
+impl ResourceSync {
+    /// Creates a loop with no accepted resources, whose first round is due immediately.
+    pub fn new(now: Time, period: Duration, switches: Switches) -> Self {
+        ResourceSync {
+            period,
+            switches,
+            accepted: SortedSet::new(),
+            monitors: Monitors::default(),
+            waiting: None,
+            resyncing: false,
+            next_round: now,
+            failing: None,
+            errors: 0,
+        }
+    }
+
+    /// Starts a round with the given discovery result, if one is due.
+    pub fn round(
+        &mut self,
+        names: &Names,
+        discovered: &Deletable,
+        is_mapped: impl FnMut(Resource) -> bool,
+        now: Time,
+    ) -> Round {
+        if self.waiting.is_some() || now < self.next_round {
+            return Round::Resting;
+        }
+        let mut resources = discovered.resources.clone();
+        if resources.is_empty() {
+            self.errors += 1;
+            self.schedule_next_round(now, true);
+            self.record_failure(now, self.next_round - now);
+            return Round::NothingFound;
+        }
+        let retained = self.accepted.iter().copied().filter(|resource| {
+            discovered.failed.contains(&resource.api_version) && self.monitors.is_resource_synced(*resource)
+        });
+        resources.extend(retained);
+        if resources == self.accepted && !self.resyncing {
+            self.schedule_next_round(now, false);
+            return Round::Unchanged;
+        }
+        self.resyncing = self.pauses_workers();
+        if !self.monitors.sync(names, &resources, is_mapped).is_empty() {
+            self.errors += 1;
+            self.schedule_next_round(now, true);
+            self.record_failure(now, self.next_round - now);
+            return Round::MonitorsFailed;
+        }
+        self.waiting = Some(MonitorWait {
+            until: now + self.period,
+            resources,
+        });
+        self.poll_monitors(now)
+    }
+
+    /// Ends the wait for the monitors if all have synced or the timeout has expired.
+    pub fn poll_monitors(&mut self, now: Time) -> Round {
+        let Some(waiting) = self.waiting.take() else {
+            return Round::Resting;
+        };
+        let synced = self.monitors.is_synced();
+        if !synced && now < waiting.until {
+            self.waiting = Some(waiting);
+            return Round::Waiting;
+        }
+        if !synced {
+            self.errors += 1;
+            if self.pauses_workers() {
+                self.schedule_next_round(now, true);
+                // The next round will also wait for the full timeout.
+                self.record_failure(now, Duration(self.period.0.saturating_add(RETRY_PERIOD.0)));
+                return Round::TimedOut;
+            }
+        }
+        self.accepted = waiting.resources;
+        self.resyncing = false;
+        self.schedule_next_round(now, false);
+        Round::Accepted
+    }
+
+    fn pauses_workers(&self) -> bool {
+        self.switches.has(Switch::GcWorkersPauseDuringResync)
+    }
+
+    fn schedule_next_round(&mut self, now: Time, failed: bool) {
+        self.failing = None;
+        let retry = failed && self.resyncing;
+        self.next_round = now + if retry { RETRY_PERIOD } else { self.period };
+    }
+
+    fn record_failure(&mut self, since: Time, interval: Duration) {
+        self.failing = Some(RepeatingFailure { since, interval });
+    }
+
+    /// The time of the next round, or of the timeout while waiting for monitors.
+    pub fn next_due(&self) -> Time {
+        self.waiting
+            .as_ref()
+            .map_or(self.next_round, |waiting| waiting.until)
+    }
+
+    /// The start of the first round at or after `now`. This lets the caller skip rounds that would repeat the last
+    /// result.
+    pub fn round_at_or_after(&self, now: Time) -> Time {
+        let overdue = (now - self.next_round).0.max(0);
+        let interval = self
+            .failing
+            .map_or(self.period, |failing| failing.interval)
+            .0
+            .max(1);
+        let skipped = overdue / interval + i64::from(overdue % interval > 0);
+        self.next_round + Duration(skipped.saturating_mul(interval))
+    }
+
+    /// The timeout of the current wait for monitors, if there is one.
+    pub fn waits_until(&self) -> Option<Time> {
+        self.waiting.as_ref().map(|waiting| waiting.until)
+    }
+
+    /// Returns whether a resync is in progress or awaiting a retry. Always `false` from 1.32.
+    pub fn is_resyncing(&self) -> bool {
+        self.resyncing
+    }
+
+    /// The resources of the last accepted round.
+    pub fn accepted(&self) -> &SortedSet<Resource> {
+        &self.accepted
+    }
+
+    pub fn monitors(&self) -> &Monitors {
+        &self.monitors
+    }
+
+    /// Records that the monitor of `resource` has received its initial list.
+    pub fn set_synced(&mut self, resource: Resource) {
+        self.monitors.set_synced(resource);
+    }
+
+    /// Returns whether workers may take items. In 1.31 and earlier they pause during a resync.
+    pub fn workers_may_run(&self) -> bool {
+        !self.resyncing
+    }
+
+    /// The value of `garbagecollector_controller_resources_sync_error_total` (GC-61), excluding skipped rounds.
+    pub fn errors(&self) -> u64 {
+        self.errors
+    }
+
+    /// Like [`errors`](Self::errors), but includes the rounds skipped until `now`, which would have failed again.
+    pub fn errors_at(&self, now: Time) -> u64 {
+        let repeats = |failing: RepeatingFailure| (now - failing.since).0.max(0) / failing.interval.0.max(1);
+        self.errors + self.failing.map_or(0, repeats).cast_unsigned()
+    }
+}
+
+/// Blocks the workers at startup until the monitors have synced (GC-73).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct StartGate {
+    opens_at: Option<Time>,
+}
+
+impl StartGate {
+    /// Creates the gate for a collector that starts at `now`.
+    ///
+    /// It opens when all monitors have synced. From 1.32 it also opens after [`SYNC_PERIOD`].
+    pub fn new(now: Time, switches: Switches, monitors_are_synced: bool) -> Self {
+        let opens_at = if monitors_are_synced {
+            Some(now)
+        } else if switches.has(Switch::GcStartGateTimeout) {
+            Some(now + SYNC_PERIOD)
+        } else {
+            None
+        };
+        StartGate { opens_at }
+    }
+
+    /// Opens the gate because all monitors have synced. It never closes again.
+    pub fn monitors_synced(&mut self, now: Time) {
+        self.opens_at = Some(self.opens_at.map_or(now, |opens_at| opens_at.min(now)));
+    }
+
+    /// Returns whether workers may take items.
+    pub fn is_open(&self, now: Time) -> bool {
+        self.opens_at.is_some_and(|opens_at| opens_at <= now)
+    }
+
+    /// The time at which the gate will open by timeout, if that is after `now`.
+    pub fn opens_after(&self, now: Time) -> Option<Time> {
+        self.opens_at.filter(|&opens_at| opens_at > now)
+    }
+}
