@@ -1,4 +1,4 @@
-//! Drops watch events by what they report.
+//! Drops watch events by type.
 
 use crate::model::{Change, Digester, Fault, WatchEvent};
 use crate::object::{KindId, Name, Names};
@@ -24,7 +24,7 @@ impl EventLoss {
         Fault::LoseEvents { kind, count }
     }
 
-    /// The loss that a `count` of [`Fault::LoseEvents`] stands for, if it is reserved.
+    /// Decodes a reserved `count` of [`Fault::LoseEvents`]. Returns `None` for an ordinary count.
     pub fn from_count(count: u32) -> Option<Self> {
         [Self::Add, Self::Deletion]
             .into_iter()
@@ -45,7 +45,7 @@ impl LossFilter {
         self.waiting.is_empty() && self.muted.is_empty()
     }
 
-    /// Whether to drop the event. A match uses up its loss.
+    /// Returns whether to drop the event. A matching loss is consumed.
     pub(super) fn consume(&mut self, event: &WatchEvent) -> bool {
         let meta = &event.object.meta;
         let loss = match event.change {

@@ -1,11 +1,12 @@
-//! Watch delivery per resource, with lag and gaps.
+//! Informers: per-resource caches fed by watch events, which can be delayed or lost.
 
 mod informers;
 mod loss;
 mod monitor_stores;
 mod reflector;
 
+pub use crate::compat::renamed::informer::*;
 pub use informers::Informers;
 pub use loss::EventLoss;
 pub use monitor_stores::MonitorStores;
-pub use reflector::{Delivery, Informer, Intake};
+pub use reflector::{Delivery, DeliveryMode, Informer};

@@ -1,8 +1,8 @@
 use crate::object::{Object, ObjectKey};
 use alloc::sync::Arc;
 
-/// The stores of the collector's monitors, which reference patches of custom resources read (GC-58).
+/// The caches of the garbage collector's monitors. It reads them to patch references on custom resources (GC-58).
 pub trait MonitorStores {
-    /// What the monitor of the kind holds under `key`; `None` also where there is no such monitor.
+    /// Returns the cached object, or `None` if it is not cached or its kind has no monitor.
     fn monitored(&self, key: &ObjectKey) -> Option<&Arc<Object>>;
 }

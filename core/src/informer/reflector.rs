@@ -1,3 +1,5 @@
+//! A single informer, combining client-go's reflector, FIFO queue and store.
+
 use super::loss::{EventLoss, LossFilter};
 use crate::model::{Change, InformerId, WatchEvent};
 use crate::object::{Duration, Object, ObjectKey, Time};
@@ -8,24 +10,23 @@ use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// How many objects one batch takes into the store at most.
-const BATCH: usize = 1000;
+/// The maximum number of events applied to the store in one batch.
+const MAX_BATCH: usize = 1000;
 
-/// How what has arrived gets into the store and to the handlers.
+/// How an informer orders and batches events, which depends on the Kubernetes version.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Intake {
-    /// Changes are handed over in the order of their arrival; else all of one object together, at the place of the first.
+pub struct DeliveryMode {
+    /// Events are delivered in arrival order. Otherwise they are grouped by object, as in `DeltaFIFO`.
     strict_order: bool,
-    /// Up to [`BATCH`] changes of different objects enter the store before their handlers are called.
+    /// Up to [`MAX_BATCH`] events for distinct objects are applied to the store before any handler runs.
     batches: bool,
-    /// What a relist found enters the store as a whole.
+    /// The result of a relist is applied to the store in one step.
     atomic_relist: bool,
 }
 
-impl Intake {
-    /// That of a version.
+impl DeliveryMode {
     pub fn new(switches: Switches) -> Self {
-        Intake {
+        DeliveryMode {
             strict_order: switches.has(Switch::InformerStrictOrder),
             batches: switches.has(Switch::InformerBatches),
             atomic_relist: switches.has(Switch::InformerAtomicRelist),
@@ -33,85 +34,80 @@ impl Intake {
     }
 }
 
-/// One informer: its store, and what is still on its way to it.
+/// An informer's store and its queue of pending events.
 #[derive(Clone, Debug)]
 pub struct Informer {
-    /// Whose, and of which kind.
     pub id: InformerId,
-    pending: VecDeque<Pending>,
+    pending: VecDeque<PendingEvent>,
     store: Arc<Map<ObjectKey, Arc<Object>>>,
-    /// How many of the events on their way were taken out of the queue together: nothing comes between them.
+    /// The number of leading `pending` events that were popped as a group. Nothing may come between them.
     popped: usize,
-    /// What the first of those became for the handlers, as far as they are in the store already.
-    taken: VecDeque<Delivery>,
-    intake: Intake,
-    /// How many events of each object are on their way, where that is asked for.
-    waiting: Map<ObjectKey, usize>,
-    /// How many of the events on their way belong to its initial list.
-    listed: usize,
-    /// Its lists and watches fail.
+    /// The leading `pending` events that are applied to the store but not yet delivered to the handlers.
+    undelivered: VecDeque<Delivery>,
+    mode: DeliveryMode,
+    /// The number of pending events per object. Maintained only without `strict_order`.
+    pending_per_object: Map<ObjectKey, usize>,
+    /// The number of pending events that belong to the initial list.
+    initial_remaining: usize,
+    /// Whether lists and watches fail.
     broken: bool,
-    /// It had its initial list when it broke.
+    /// Whether the informer had synced when `broken` was last set.
     was_synced: bool,
-    /// How much later than others it gets its events.
+    /// The extra delay of each event.
     pub(super) lag: Duration,
-    /// How many of its next events it loses.
-    pub(super) loses: u32,
+    pub(super) events_to_drop: u32,
     pub(super) filter: LossFilter,
-    /// It stalls: nothing is delivered.
-    held: bool,
-    /// The version of the last event that was delivered.
+    paused: bool,
     last_version: u64,
 }
 
-/// An event on its way.
+/// A watch event that has not been delivered yet.
 #[derive(Clone, Debug)]
-pub(super) struct Pending {
+pub(super) struct PendingEvent {
     pub(super) due: Time,
     pub(super) sequence: u64,
     pub(super) event: WatchEvent,
-    /// It was found out by a list, not told by the watch.
+    /// Whether the event came from a relist instead of the watch.
     pub(super) relisted: bool,
 }
 
-/// What a delivered event is for the handler.
+/// An event as the informer's handlers receive it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Delivery {
-    /// An object that was not in the store gives an add, another one an update.
+    /// `Added` or `Modified` depends on whether the object was cached, not on the type of the watch event.
     pub change: Change,
-    /// What the store held.
+    /// The previously cached object.
     pub old: Option<Arc<Object>>,
-    /// The object of the event.
     pub object: Arc<Object>,
 }
 
 impl Informer {
-    pub(super) fn new(id: InformerId, broken: bool, intake: Intake) -> Self {
+    pub(super) fn new(id: InformerId, broken: bool, mode: DeliveryMode) -> Self {
         Informer {
             id,
             pending: VecDeque::new(),
             store: Arc::default(),
             popped: 0,
-            taken: VecDeque::new(),
-            intake,
-            waiting: Map::default(),
-            listed: 0,
+            undelivered: VecDeque::new(),
+            mode,
+            pending_per_object: Map::default(),
+            initial_remaining: 0,
             broken,
             was_synced: false,
             lag: Duration::ZERO,
-            loses: 0,
+            events_to_drop: 0,
             filter: LossFilter::default(),
-            held: false,
+            paused: false,
             last_version: 0,
         }
     }
 
-    /// HasSynced: it has got its initial list. What breaks later does not change that.
+    /// Returns whether the initial list has been delivered (upstream: `HasSynced`). Later failures do not reset this.
     pub fn is_synced(&self) -> bool {
-        self.was_synced || (self.listed == 0 && !self.broken)
+        self.was_synced || (self.initial_remaining == 0 && !self.broken)
     }
 
-    /// Whether its lists and watches fail.
+    /// Returns whether the informer's lists and watches fail.
     pub fn is_broken(&self) -> bool {
         self.broken
     }
@@ -121,26 +117,26 @@ impl Informer {
         self.broken = broken;
     }
 
-    /// Makes what is on its way part of the initial list.
-    pub(super) fn expect_list(&mut self) {
-        self.listed = self.pending.len();
+    /// Marks all pending events as part of the initial list.
+    pub(super) fn mark_initial_list(&mut self) {
+        self.initial_remaining = self.pending.len();
     }
 
-    /// What its store and a new list differ in, as events; what was on its way is lost.
+    /// Discards the pending events, and returns events for the differences between the store and `stored`.
     pub(super) fn relist(
         &mut self,
         stored: &[Arc<Object>],
         at: Time,
         deleted_first: bool,
     ) -> Vec<WatchEvent> {
-        // What is in the store already is still handed over.
-        while self.pending.len() > self.taken.len() {
+        // Events that were already applied to the store are still delivered.
+        while self.pending.len() > self.undelivered.len() {
             if let Some(lost) = self.pending.pop_back() {
-                self.count(lost.event.object.key(), false);
+                self.track_pending(lost.event.object.key(), false);
             }
         }
-        self.popped = self.taken.len();
-        self.loses = 0;
+        self.popped = self.undelivered.len();
+        self.events_to_drop = 0;
         self.filter = LossFilter::default();
         let listed: Map<ObjectKey, u64> = stored
             .iter()
@@ -151,19 +147,19 @@ impl Informer {
             object: object.clone(),
             at,
         };
-        // Older ones first, which is the order in which they came to be.
-        let mut gone: Vec<&Arc<Object>> = self.store.values().collect();
-        gone.retain(|object| !listed.contains_key(&object.key()));
-        sort_by_key(&mut gone, |object| {
+        // Report deletions in resourceVersion order, oldest first.
+        let mut deleted: Vec<&Arc<Object>> = self.store.values().collect();
+        deleted.retain(|object| !listed.contains_key(&object.key()));
+        sort_by_key(&mut deleted, |object| {
             (
                 object.meta.resource_version,
                 object.meta.namespace,
                 object.meta.name,
             )
         });
-        let gone = gone.into_iter().map(|object| event(Change::Deleted, object));
-        let known = |object: &Arc<Object>| self.store.get(&object.key());
-        let news = stored.iter().filter_map(|object| match known(object) {
+        let deleted = deleted.into_iter().map(|object| event(Change::Deleted, object));
+        let cached = |object: &Arc<Object>| self.store.get(&object.key());
+        let changed = stored.iter().filter_map(|object| match cached(object) {
             None => Some(event(Change::Added, object)),
             Some(old) if old.meta.resource_version != object.meta.resource_version => {
                 Some(event(Change::Modified, object))
@@ -171,15 +167,15 @@ impl Informer {
             Some(_) => None,
         });
         if deleted_first {
-            gone.chain(news).collect()
+            deleted.chain(changed).collect()
         } else {
-            let gone: Vec<WatchEvent> = gone.collect();
-            news.chain(gone).collect()
+            let deleted: Vec<WatchEvent> = deleted.collect();
+            changed.chain(deleted).collect()
         }
     }
 
-    pub(super) fn push(&mut self, pending: Pending) {
-        self.count(pending.event.object.key(), true);
+    pub(super) fn push(&mut self, pending: PendingEvent) {
+        self.track_pending(pending.event.object.key(), true);
         self.pending.push_back(pending);
     }
 
@@ -187,63 +183,71 @@ impl Informer {
         self.pending.back().map(|pending| pending.due)
     }
 
-    pub(super) fn head(&self) -> Option<&Pending> {
+    pub(super) fn head(&self) -> Option<&PendingEvent> {
         self.pending.front()
     }
 
-    /// Takes what is handed over next into the store, if it is not there yet, with what enters the store together with
-    /// it. Returns whether anything was taken: [`taken`](Self::taken) is that then.
-    pub(super) fn take_in(&mut self, now: Time) -> bool {
-        let intake = self.intake;
-        if !self.taken.is_empty() || self.pending.is_empty() {
+    /// Applies the next event or batch to the store, unless the previous one is still undelivered.
+    ///
+    /// Returns whether it applied anything. If so, [`undelivered`](Self::undelivered) returns those events.
+    pub(super) fn update_store(&mut self, now: Time) -> bool {
+        let mode = self.mode;
+        if !self.undelivered.is_empty() || self.pending.is_empty() {
             return false;
         }
-        let mut together = 1;
-        if self.listed > 0 && !self.pending[0].relisted {
-            // An initial list comes object by object, so that a start can be followed.
+        let mut batch_len = 1;
+        if self.initial_remaining > 0 && !self.pending[0].relisted {
+            // The initial list is applied one object at a time, so that startup can be stepped through.
             self.popped = self.popped.max(1);
-        } else if !intake.strict_order {
+        } else if !mode.strict_order {
             if self.popped == 0 {
-                self.popped = self.gather(now);
+                self.popped = self.group_by_first_object(now);
             }
-        } else if intake.atomic_relist && self.pending[0].relisted {
-            together = self.pending.iter().take_while(|one| one.relisted).count();
-        } else if intake.batches {
+        } else if mode.atomic_relist && self.pending[0].relisted {
+            batch_len = self.pending.iter().take_while(|pending| pending.relisted).count();
+        } else if mode.batches {
             let mut seen = Set::default();
-            let mut arrived = self.pending.iter().take(BATCH);
-            together = match arrived.clone().nth(1) {
+            let mut arrived = self.pending.iter().take(MAX_BATCH);
+            batch_len = match arrived.clone().nth(1) {
                 Some(second) if second.due <= now => arrived
-                    .position(|one| one.due > now || !seen.insert(one.event.object.key()))
-                    .unwrap_or(self.pending.len().min(BATCH))
+                    .position(|pending| pending.due > now || !seen.insert(pending.event.object.key()))
+                    .unwrap_or(self.pending.len().min(MAX_BATCH))
                     .max(1),
                 _ => 1,
             };
         }
-        self.popped = self.popped.max(together);
-        for position in 0..together {
+        self.popped = self.popped.max(batch_len);
+        for position in 0..batch_len {
             let event = self.pending[position].event.clone();
-            let delivery = self.put(event);
-            self.taken.push_back(delivery);
+            let delivery = self.apply_to_store(event);
+            self.undelivered.push_back(delivery);
         }
         true
     }
 
-    /// Moves the changes of the first object that have arrived to the front, and says how many they are.
-    fn gather(&mut self, now: Time) -> usize {
+    /// Moves the arrived events for the first event's object to the front of the queue, and returns their number.
+    fn group_by_first_object(&mut self, now: Time) -> usize {
         let Some(first) = self.pending.front() else {
             return 0;
         };
         let (key, due, sequence) = (first.event.object.key(), first.due, first.sequence);
-        let wanted = self.waiting.get(&key).copied().unwrap_or(1);
+        let total = self.pending_per_object.get(&key).copied().unwrap_or(1);
         let (mut found, mut position) = (1, 1);
-        while found < wanted {
+        while found < total {
             let Some(next) = self.pending.get(position).filter(|next| next.due <= now) else {
                 break;
             };
             if next.event.object.key() == key
-                && let Some(own) = self.pending.remove(position)
+                && let Some(moved) = self.pending.remove(position)
             {
-                self.pending.insert(found, Pending { due, sequence, ..own });
+                self.pending.insert(
+                    found,
+                    PendingEvent {
+                        due,
+                        sequence,
+                        ..moved
+                    },
+                );
                 found += 1;
             }
             position += 1;
@@ -251,19 +255,23 @@ impl Informer {
         found
     }
 
-    /// Counts what is on its way by object, where the changes of one are handed over together.
-    fn count(&mut self, key: ObjectKey, more: bool) {
-        if self.intake.strict_order {
+    /// Increments or decrements an object's entry in `pending_per_object`.
+    fn track_pending(&mut self, key: ObjectKey, increment: bool) {
+        if self.mode.strict_order {
             return;
         }
-        let count = self.waiting.entry(key).or_insert(0);
-        *count = if more { *count + 1 } else { count.saturating_sub(1) };
-        if *count == 0 {
-            self.waiting.remove(&key);
+        let track_pending = self.pending_per_object.entry(key).or_insert(0);
+        *track_pending = if increment {
+            *track_pending + 1
+        } else {
+            track_pending.saturating_sub(1)
+        };
+        if *track_pending == 0 {
+            self.pending_per_object.remove(&key);
         }
     }
 
-    fn put(&mut self, event: WatchEvent) -> Delivery {
+    fn apply_to_store(&mut self, event: WatchEvent) -> Delivery {
         self.last_version = self.last_version.max(event.object.meta.resource_version);
         let key = event.object.key();
         let old = match event.change {
@@ -282,39 +290,39 @@ impl Informer {
         }
     }
 
-    /// What is in the store and was not handed over yet, next first.
-    pub fn taken(&self) -> impl ExactSizeIterator<Item = &Delivery> {
-        self.taken.iter()
+    /// The events that are applied to the store but not yet delivered, in delivery order.
+    pub fn undelivered(&self) -> impl ExactSizeIterator<Item = &Delivery> {
+        self.undelivered.iter()
     }
 
-    /// Hands over what is next of what was taken in.
+    /// Removes and returns the first undelivered event.
     pub(super) fn deliver(&mut self) -> Option<Delivery> {
-        let delivery = self.taken.pop_front()?;
+        let delivery = self.undelivered.pop_front()?;
         self.popped = self.popped.saturating_sub(1);
-        self.listed = self.listed.saturating_sub(1);
+        self.initial_remaining = self.initial_remaining.saturating_sub(1);
         self.pending.pop_front();
-        self.count(delivery.object.key(), false);
+        self.track_pending(delivery.object.key(), false);
         Some(delivery)
     }
 
-    /// Loses the next event that has not been taken out of the queue.
+    /// Discards the first event that has not been popped.
     pub(super) fn drop_next(&mut self) -> Option<WatchEvent> {
         let lost = self.pending.remove(self.popped)?;
-        self.count(lost.event.object.key(), false);
-        self.listed = self.listed.saturating_sub(1);
+        self.track_pending(lost.event.object.key(), false);
+        self.initial_remaining = self.initial_remaining.saturating_sub(1);
         Some(lost.event)
     }
 
     /// Drops the first arrived watch event that the filter matches. It looks past the head of the queue, because events
     /// enter the store in batches.
     pub(super) fn drop_filtered(&mut self, now: Time) -> Option<WatchEvent> {
-        if self.filter.is_empty() || self.listed > 0 || !self.awaits_event() {
+        if self.filter.is_empty() || self.initial_remaining > 0 || !self.is_ready_to_pop() {
             return None;
         }
-        let mut arrived = self.pending.iter().take_while(|one| one.due <= now);
-        let index = arrived.position(|one| !one.relisted && self.filter.consume(&one.event))?;
+        let mut arrived = self.pending.iter().take_while(|pending| pending.due <= now);
+        let index = arrived.position(|pending| !pending.relisted && self.filter.consume(&pending.event))?;
         let lost = self.pending.remove(index)?.event;
-        self.count(lost.object.key(), false);
+        self.track_pending(lost.object.key(), false);
         Some(lost)
     }
 
@@ -323,22 +331,22 @@ impl Informer {
         &self.filter.waiting
     }
 
-    /// Whether the next thing to happen to it is that an event comes out of the queue.
-    pub(super) fn awaits_event(&self) -> bool {
+    /// Returns whether the informer's next step is to pop an event from its queue.
+    pub(super) fn is_ready_to_pop(&self) -> bool {
         self.popped == 0 && !self.pending.is_empty()
     }
 
-    /// How much later than others it gets its events.
+    /// The extra delay of each event.
     pub fn lag(&self) -> Duration {
         self.lag
     }
 
-    /// How many of its next events it loses.
-    pub fn loses(&self) -> u32 {
-        self.loses
+    /// The number of upcoming events that the informer will lose.
+    pub fn events_to_drop(&self) -> u32 {
+        self.events_to_drop
     }
 
-    /// Brings a stored object up to date without an event, if nothing is on its way. Says whether that was possible.
+    /// Updates a cached object without an event. Returns `false` if the object is not cached or events are pending.
     pub(super) fn refresh(&mut self, object: &Arc<Object>) -> bool {
         let stored = Arc::make_mut(&mut self.store).get_mut(&object.key());
         match stored.filter(|_| self.pending.is_empty()) {
@@ -363,44 +371,42 @@ impl Informer {
         crate::job::unshare(self.len(), &mut self.store)
     }
 
-    /// Whether it stalls.
-    pub fn is_held(&self) -> bool {
-        self.held
+    /// Returns whether delivery is paused.
+    pub fn is_paused(&self) -> bool {
+        self.paused
     }
 
-    pub(super) fn set_held(&mut self, held: bool) {
-        self.held = held;
+    pub(super) fn set_paused(&mut self, paused: bool) {
+        self.paused = paused;
     }
 
-    /// The version of the last event that was delivered; 0 for none.
+    /// The highest resourceVersion of any event applied to the store, or 0 if there was none.
     pub fn last_version(&self) -> u64 {
         self.last_version
     }
 
-    /// Forgets so many objects, or how many there are.
-    pub(super) fn unload(&mut self, most: usize) -> usize {
+    /// Drops up to `limit` cached objects, and returns the number dropped.
+    pub(super) fn unload(&mut self, limit: usize) -> usize {
         if Arc::get_mut(&mut self.store).is_none() {
             self.store = Arc::default();
         }
-        self.store_mut().drop_last(most)
+        self.store_mut().drop_last(limit)
     }
 
-    /// What the store holds under `key`.
     pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
         self.store.get(key)
     }
 
-    /// The events on their way, next first, with the time at which each arrives.
+    /// The pending events in order, with their arrival times.
     pub fn pending(&self) -> impl ExactSizeIterator<Item = (Time, &WatchEvent)> {
         self.pending.iter().map(|pending| (pending.due, &pending.event))
     }
 
-    /// How many objects the store holds.
+    /// The number of cached objects.
     pub fn len(&self) -> usize {
         self.store.len()
     }
 
-    /// Whether the store is empty.
     pub fn is_empty(&self) -> bool {
         self.store.is_empty()
     }

@@ -1,3 +1,5 @@
+//! The status conditions of a terminating namespace (NS-15).
+
 use super::content::Findings;
 use crate::object::{
     ConditionFact, ConditionMessage, ContentFailure, ContentFault, FinalizerCount, List, Name, Names,
@@ -6,9 +8,9 @@ use crate::object::{
 use crate::sorted::sort_by;
 use alloc::vec::Vec;
 
-/// The five conditions with what a pass found out, in the order in which a first pass writes them; `None` where status,
-/// reason and message of all of them are stored already (NS-15).
-pub(super) fn updated(
+/// Returns the stored conditions with the five deletion conditions updated from `findings`, or `None` if no status,
+/// reason or message would change. Missing conditions are appended in upstream's order.
+pub(super) fn updated_conditions(
     stored: &List<ConditionFact>,
     findings: &Findings,
     names: &Names,
@@ -16,12 +18,12 @@ pub(super) fn updated(
 ) -> Option<List<ConditionFact>> {
     let mut conditions: Vec<ConditionFact> = stored.to_vec();
     let mut changed = false;
-    for (kind, fine, fault) in judged(findings, names) {
-        let (status, reason, message) = match fault {
-            None => (Name::FALSE, fine, ConditionMessage::Fine),
+    for (kind, ok_reason, problem) in desired_conditions(findings, names) {
+        let (status, reason, message) = match problem {
+            None => (Name::FALSE, ok_reason, ConditionMessage::Fine),
             Some((reason, message)) => (Name::TRUE, reason, message),
         };
-        let Some(known) = conditions.iter_mut().find(|known| known.kind == kind) else {
+        let Some(existing) = conditions.iter_mut().find(|existing| existing.kind == kind) else {
             changed = true;
             conditions.push(ConditionFact {
                 kind,
@@ -32,26 +34,26 @@ pub(super) fn updated(
             });
             continue;
         };
-        if known.status != status {
-            known.last_transition = Some(now.as_stored());
+        if existing.status != status {
+            existing.last_transition = Some(now.as_stored());
         }
-        changed |= (known.status, known.reason) != (status, reason) || known.message != message;
-        (known.status, known.reason, known.message) = (status, reason, message);
+        changed |= (existing.status, existing.reason) != (status, reason) || existing.message != message;
+        (existing.status, existing.reason, existing.message) = (status, reason, message);
     }
     changed.then(|| conditions.into())
 }
 
-/// Type, reason while it is False, and reason and message where it is True.
-type Judged = (Name, Name, Option<(Name, ConditionMessage)>);
+/// A condition's type, its reason when False, and its reason and message if it is True.
+type DesiredCondition = (Name, Name, Option<(Name, ConditionMessage)>);
 
-fn judged(findings: &Findings, names: &Names) -> [Judged; 5] {
+fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 5] {
     let discovery = findings.discovery.clone().map(ConditionMessage::Discovery);
     let content = (!findings.failures.is_empty())
         .then(|| ConditionMessage::Content(sorted_failures(&findings.failures, names)));
-    let totals = !findings.totals_missing;
-    let remaining = (totals && !findings.remaining.is_empty())
+    let has_totals = !findings.omit_totals;
+    let remaining = (has_totals && !findings.remaining.is_empty())
         .then(|| ConditionMessage::Remaining(sorted_counts(&findings.remaining, names)));
-    let finalizers = (totals && !findings.finalizers.is_empty()).then(|| {
+    let finalizers = (has_totals && !findings.finalizers.is_empty()).then(|| {
         let counts = findings.finalizers.iter();
         let mut counts: Vec<FinalizerCount> = counts
             .map(|(&finalizer, &count)| FinalizerCount { finalizer, count })
@@ -68,7 +70,7 @@ fn judged(findings: &Findings, names: &Names) -> [Judged; 5] {
             Name::RESOURCES_DISCOVERED,
             with(Name::DISCOVERY_FAILED, discovery),
         ),
-        // Every kind here has a group version that was parsed when it was made, so that nothing can be wrong with it.
+        // Group versions are parsed when a kind is registered, so this condition is always False.
         (
             Name::NAMESPACE_DELETION_GROUP_VERSION_PARSING_FAILURE,
             Name::PARSED_GROUP_VERSIONS,
@@ -92,20 +94,20 @@ fn judged(findings: &Findings, names: &Names) -> [Judged; 5] {
     ]
 }
 
-/// Sorted by the text `resource.group has …`.
+/// Sorts by the rendered message, `resource.group has …`.
 fn sorted_counts(counts: &[ResourceCount], names: &Names) -> List<ResourceCount> {
-    let text = |count: &ResourceCount| {
+    let sort_key = |count: &ResourceCount| {
         let (resource, group) = (names.text(count.resource), names.text(count.group));
         resource.bytes().chain(*b".").chain(group.bytes()).chain(*b" ")
     };
     let mut counts = counts.to_vec();
-    sort_by(&mut counts, |left, right| text(left).cmp(text(right)));
+    sort_by(&mut counts, |left, right| sort_key(left).cmp(sort_key(right)));
     counts.into()
 }
 
-/// What is left before what was refused, each sorted by `group/version, Resource=resource`.
+/// Sorts remaining items before failed requests, then by `group/version, Resource=resource`.
 fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFailure> {
-    let text = |failure: &ContentFailure| {
+    let sort_key = |failure: &ContentFailure| {
         let version = names.text(failure.group_version);
         let core: &[u8] = if version.contains('/') { b"" } else { b"/" };
         let version = core.iter().copied().chain(version.bytes());
@@ -113,12 +115,12 @@ fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFa
             .chain(*b", Resource=")
             .chain(names.text(failure.resource).bytes())
     };
-    let refused = |failure: &ContentFailure| matches!(failure.fault, ContentFault::Refused(_));
+    let is_request_error = |failure: &ContentFailure| matches!(failure.fault, ContentFault::Refused(_));
     let mut failures = failures.to_vec();
     sort_by(&mut failures, |left, right| {
-        refused(left)
-            .cmp(&refused(right))
-            .then_with(|| text(left).cmp(text(right)))
+        is_request_error(left)
+            .cmp(&is_request_error(right))
+            .then_with(|| sort_key(left).cmp(sort_key(right)))
     });
     failures.into()
 }
@@ -127,25 +129,25 @@ fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFa
 mod tests {
     use super::*;
 
-    fn kinds(names: &Names, conditions: &List<ConditionFact>) -> Vec<alloc::string::String> {
-        let describe = |one: &ConditionFact| {
+    fn summaries(names: &Names, conditions: &List<ConditionFact>) -> Vec<alloc::string::String> {
+        let describe = |condition: &ConditionFact| {
             alloc::format!(
                 "{}={} {}",
-                names.text(one.kind),
-                names.text(one.status),
-                names.text(one.reason)
+                names.text(condition.kind),
+                names.text(condition.status),
+                names.text(condition.reason)
             )
         };
         conditions.iter().map(describe).collect()
     }
 
     #[test]
-    fn five_at_first_and_nothing_when_nothing_changes() {
+    fn first_pass_writes_five_conditions_and_repeat_writes_none() {
         let names = Names::default();
         let findings = Findings::default();
-        let first = updated(&List::EMPTY, &findings, &names, Time(1_500_000_000)).unwrap();
+        let first = updated_conditions(&List::EMPTY, &findings, &names, Time(1_500_000_000)).unwrap();
         assert_eq!(
-            kinds(&names, &first),
+            summaries(&names, &first),
             [
                 "NamespaceDeletionDiscoveryFailure=False ResourcesDiscovered",
                 "NamespaceDeletionGroupVersionParsingFailure=False ParsedGroupVersions",
@@ -157,47 +159,50 @@ mod tests {
         assert!(
             first
                 .iter()
-                .all(|one| one.last_transition == Some(Time::from_secs(1)))
+                .all(|condition| condition.last_transition == Some(Time::from_secs(1)))
         );
-        assert_eq!(updated(&first, &findings, &names, Time::from_secs(9)), None);
+        assert_eq!(
+            updated_conditions(&first, &findings, &names, Time::from_secs(9)),
+            None
+        );
     }
 
     #[test]
-    fn a_changed_count_is_written_without_a_transition() {
+    fn changed_count_keeps_transition_time() {
         let mut names = Names::default();
         let finalizer = names.intern("example.com/x");
         let findings = |count| Findings {
             finalizers: [(finalizer, count)].into(),
             ..Findings::default()
         };
-        let first = updated(&List::EMPTY, &findings(2), &names, Time::START).unwrap();
-        let second = updated(&first, &findings(1), &names, Time::from_secs(9)).unwrap();
+        let first = updated_conditions(&List::EMPTY, &findings(2), &names, Time::START).unwrap();
+        let second = updated_conditions(&first, &findings(1), &names, Time::from_secs(9)).unwrap();
         assert_eq!(second.len(), 5);
         assert_ne!(first[4].message, second[4].message);
         assert_eq!(second[4].last_transition, Some(Time::START));
-        let third = updated(&second, &Findings::default(), &names, Time::from_secs(12)).unwrap();
+        let third = updated_conditions(&second, &Findings::default(), &names, Time::from_secs(12)).unwrap();
         assert_eq!(third[4].last_transition, Some(Time::from_secs(12)));
         assert_eq!(third[3].last_transition, Some(Time::START));
     }
 
     #[test]
-    fn foreign_conditions_stay() {
+    fn unrelated_conditions_are_preserved() {
         let mut names = Names::default();
-        let foreign = ConditionFact {
+        let unrelated = ConditionFact {
             kind: names.intern("Paid"),
             status: Name::TRUE,
             reason: Name::EMPTY,
             message: ConditionMessage::Text(Name::EMPTY),
             last_transition: None,
         };
-        let stored: List<ConditionFact> = [foreign.clone()].into_iter().collect();
-        let written = updated(&stored, &Findings::default(), &names, Time::START).unwrap();
+        let stored: List<ConditionFact> = [unrelated.clone()].into_iter().collect();
+        let written = updated_conditions(&stored, &Findings::default(), &names, Time::START).unwrap();
         assert_eq!(written.len(), 6);
-        assert_eq!(written[0], foreign);
+        assert_eq!(written[0], unrelated);
     }
 
     #[test]
-    fn totals_are_left_out_where_the_pass_stopped_at_pods() {
+    fn totals_are_omitted_when_pass_stops_at_pods() {
         let mut names = Names::default();
         let mut findings = Findings {
             remaining: alloc::vec![ResourceCount {
@@ -205,13 +210,13 @@ mod tests {
                 resource: names.intern("pods"),
                 count: 1
             }],
-            totals_missing: true,
+            omit_totals: true,
             ..Findings::default()
         };
-        let written = updated(&List::EMPTY, &findings, &names, Time::START).unwrap();
+        let written = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
         assert_eq!(written[3].message, ConditionMessage::Fine);
-        findings.totals_missing = false;
-        let written = updated(&List::EMPTY, &findings, &names, Time::START).unwrap();
+        findings.omit_totals = false;
+        let written = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
         assert_eq!(written[3].reason, Name::SOME_RESOURCES_REMAIN);
     }
 }

@@ -10,73 +10,71 @@ use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// How long finalizers are expected to take (C-12).
+/// The assumed time for finalizers to finish, in seconds (upstream: `finalizerEstimateSeconds`; C-12).
 const FINALIZER_ESTIMATE_S: i64 = 15;
 
-/// The deletion of a namespace's content, resource by resource (NS-12). It is at one call of one resource, and ends
-/// when no resource is left.
+/// Deletes a namespace's content one resource at a time (upstream: `deleteAllContent`; NS-12).
 #[derive(Clone, Debug)]
-pub(super) struct Content {
+pub(super) struct ContentDeletion {
     namespace: Name,
     deleted_at: Time,
     pods_first: bool,
-    totals_missing: bool,
-    /// The current resource, then those to come.
-    left: VecDeque<Resource>,
+    omit_totals: bool,
+    /// The current resource, followed by those not yet processed.
+    resources: VecDeque<Resource>,
     call: Call,
-    /// How long the current resource may still take, going by its objects' grace periods.
+    /// The estimated seconds until the current resource's objects are gone, based on their grace periods.
     grace_s: i64,
     findings: Findings,
 }
 
-/// What a pass finds out about the content.
+/// The results of one pass over a namespace's content.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Findings {
     pub(super) discovery: Option<DiscoveryFailure>,
     pub(super) failures: Vec<ContentFailure>,
     pub(super) remaining: Vec<ResourceCount>,
-    /// How many objects are left with which finalizer.
+    /// The number of remaining objects with each finalizer.
     pub(super) finalizers: SortedMap<Name, u32>,
-    /// The longest that anything may take.
+    /// The longest estimate of any resource, in seconds.
     pub(super) estimate_s: i64,
-    /// Pods are left within their grace period.
-    pub(super) grace_runs: bool,
-    /// The pass stopped at this many pods.
+    /// Whether pods remain that are still within their grace period.
+    pub(super) in_grace_period: bool,
+    /// The number of remaining pods, if they stopped the pass before it reached other resources.
     pub(super) stopped_at_pods: Option<u32>,
-    /// What remains is not reported (NS-15).
-    pub(super) totals_missing: bool,
+    /// Whether the conditions omit the counts of remaining objects and finalizers (NS-15).
+    pub(super) omit_totals: bool,
 }
 
-/// The call that a resource is at (NS-13).
+/// The pending request for the current resource (NS-13).
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Call {
-    /// LIST of pods, for their grace periods.
+    /// Lists pods to read their grace periods.
     Estimate,
-    /// DELETE of the collection.
     DeleteCollection,
-    /// LIST where the collection cannot be deleted as such.
+    /// Lists the objects, because the resource does not support `deletecollection`.
     ListToDelete,
-    /// DELETE of the last of these objects.
+    /// Deletes these objects individually, starting with the last.
     Delete(Vec<Name>),
-    /// LIST of what is left.
+    /// Lists the objects that remain.
     Verify,
 }
 
-impl Content {
+impl ContentDeletion {
     pub(super) fn new(
         namespace: Name,
         deleted_at: Time,
         cx: &NamespaceContext<'_>,
         settings: &Settings,
     ) -> Self {
-        let left = discover(cx, settings);
-        Content {
+        let resources = discover(cx, settings);
+        ContentDeletion {
             namespace,
             deleted_at,
             pods_first: settings.pods_first,
-            totals_missing: settings.totals_missing,
-            call: left.front().map_or(Call::Verify, first_call),
-            left,
+            omit_totals: settings.omit_totals,
+            call: resources.front().map_or(Call::Verify, first_call),
+            resources,
             grace_s: 0,
             findings: Findings {
                 discovery: cx.cluster.discovery_failure.clone(),
@@ -85,20 +83,20 @@ impl Content {
         }
     }
 
-    /// The next call; `None` when everything was seen to.
+    /// The next request, or `None` once all resources are processed.
     pub(super) fn request(&self) -> Option<Request> {
-        let resource = self.left.front()?;
+        let resource = self.resources.front()?;
         let (name, verb) = match &self.call {
             Call::Estimate | Call::ListToDelete | Call::Verify => (Name::EMPTY, Verb::List),
-            Call::DeleteCollection => (Name::EMPTY, Verb::DeleteCollection(background())),
-            Call::Delete(names) => (*names.last()?, Verb::Delete(background())),
+            Call::DeleteCollection => (Name::EMPTY, Verb::DeleteCollection(background_options())),
+            Call::Delete(names) => (*names.last()?, Verb::Delete(background_options())),
         };
         Some(resource.request(self.namespace, name, verb))
     }
 
-    /// Takes the answer to the call that [`Content::request`] names.
-    pub(super) fn answer(&mut self, response: &Response, cx: &NamespaceContext<'_>) {
-        let Some(&resource) = self.left.front() else {
+    /// Handles the response to [`ContentDeletion::request`].
+    pub(super) fn handle_response(&mut self, response: &Response, cx: &NamespaceContext<'_>) {
+        let Some(&resource) = self.resources.front() else {
             return;
         };
         match core::mem::replace(&mut self.call, Call::Verify) {
@@ -114,7 +112,7 @@ impl Content {
             Call::DeleteCollection => self.fail(resource, &response.body, cx),
             Call::ListToDelete => match &response.body {
                 Body::List(objects) => {
-                    self.delete_each(objects.iter().rev().map(|one| one.meta.name).collect())
+                    self.delete_each(objects.iter().rev().map(|item| item.meta.name).collect())
                 }
                 _ if is_unsupported(response) => {}
                 body => self.fail(resource, body, cx),
@@ -129,7 +127,7 @@ impl Content {
             }
             Call::Verify => match &response.body {
                 Body::List(objects) => self.verify(resource, objects, cx),
-                _ if is_unsupported(response) => self.next(self.grace_s),
+                _ if is_unsupported(response) => self.next_resource(self.grace_s),
                 body => self.fail(resource, body, cx),
             },
         }
@@ -141,46 +139,46 @@ impl Content {
         }
     }
 
-    /// What the last list of a resource says (NS-13).
+    /// Records the objects that remain after deleting a resource, and estimates how long they will take (NS-13).
     fn verify(&mut self, resource: Resource, objects: &[Arc<Object>], cx: &NamespaceContext<'_>) {
         if objects.is_empty() {
-            return self.next(0);
+            return self.next_resource(0);
         }
-        let about = cx.cluster.kinds.get(resource.kind);
+        let kind = cx.cluster.kinds.get(resource.kind);
         let count = u32::try_from(objects.len()).unwrap_or(u32::MAX);
         self.findings.remaining.push(ResourceCount {
-            group: about.group,
-            resource: about.resource,
+            group: kind.group,
+            resource: kind.resource,
             count,
         });
-        let mut held = false;
+        let mut has_finalizers = false;
         for &finalizer in objects.iter().flat_map(|object| &object.meta.finalizers) {
-            held = true;
+            has_finalizers = true;
             let count = self.findings.finalizers.entry(finalizer).or_default();
             *count = count.saturating_add(1);
         }
         let mut estimate_s = self.grace_s;
-        self.findings.grace_runs |= estimate_s > 0;
-        if estimate_s == 0 && held {
+        self.findings.in_grace_period |= estimate_s > 0;
+        if estimate_s == 0 && has_finalizers {
             estimate_s = FINALIZER_ESTIMATE_S;
         } else if estimate_s == 0 {
             self.findings.failures.push(ContentFailure {
                 group_version: resource.api_version,
-                resource: about.resource,
+                resource: kind.resource,
                 fault: ContentFault::ItemsRemain,
             });
         }
-        self.next(estimate_s);
-        if resource.pods && self.pods_first {
-            self.left.clear();
+        self.next_resource(estimate_s);
+        if resource.is_pods && self.pods_first {
+            self.resources.clear();
             self.findings.stopped_at_pods = Some(count);
-            self.findings.totals_missing = self.totals_missing;
+            self.findings.omit_totals = self.omit_totals;
         }
     }
 
-    /// Gives the current resource up; the others are still seen to.
-    fn fail(&mut self, resource: Resource, answer: &Body, cx: &NamespaceContext<'_>) {
-        let reason = match answer {
+    /// Records a failure for the current resource and continues with the next.
+    fn fail(&mut self, resource: Resource, body: &Body, cx: &NamespaceContext<'_>) {
+        let reason = match body {
             Body::Status(status) => status.reason,
             Body::Object(_) | Body::List(_) => None,
         };
@@ -189,24 +187,23 @@ impl Content {
             resource: cx.cluster.kinds.get(resource.kind).resource,
             fault: ContentFault::Refused(reason.unwrap_or(Reason::NotFound)),
         });
-        self.next(self.grace_s);
+        self.next_resource(self.grace_s);
     }
 
-    fn next(&mut self, estimate_s: i64) {
+    fn next_resource(&mut self, estimate_s: i64) {
         self.findings.estimate_s = self.findings.estimate_s.max(estimate_s);
         self.grace_s = 0;
-        self.left.pop_front();
-        self.call = self.left.front().map_or(Call::Verify, first_call);
+        self.resources.pop_front();
+        self.call = self.resources.front().map_or(Call::Verify, first_call);
     }
 
-    /// What was found out.
     pub(super) fn into_findings(self) -> Findings {
         self.findings
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        digester.number(self.left.len() as u64);
-        if let Some(resource) = self.left.front() {
+        digester.number(self.resources.len() as u64);
+        if let Some(resource) = self.resources.front() {
             digester.kind(cluster, resource.kind);
         }
         digester.signed(self.grace_s);
@@ -227,11 +224,11 @@ impl Content {
 }
 
 impl Findings {
-    /// How many objects are left.
+    /// The total number of remaining objects.
     pub(super) fn objects(&self) -> u32 {
         self.remaining
             .iter()
-            .fold(0, |sum, one| sum.saturating_add(one.count))
+            .fold(0, |sum, item| sum.saturating_add(item.count))
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
@@ -243,7 +240,7 @@ impl Findings {
             digester.name(&cluster.names, count.resource);
             digester.number(u64::from(count.count));
         }
-        // Summed up, since the order of the map is that in which the finalizers were first named.
+        // A sum is independent of the map's order, which depends on when each finalizer name was interned.
         let weight = |(&finalizer, &count): (&Name, &u32)| {
             cluster.names.hash_of(finalizer).wrapping_mul(u64::from(count))
         };
@@ -252,28 +249,28 @@ impl Findings {
 }
 
 fn first_call(resource: &Resource) -> Call {
-    if resource.pods {
+    if resource.is_pods {
         Call::Estimate
     } else {
         Call::DeleteCollection
     }
 }
 
-/// Everything in a namespace is deleted in the background, whatever the namespace was deleted with (NS-14).
-fn background() -> DeleteOptions {
+/// Content is always deleted in the background, regardless of the namespace's own propagation policy (NS-14).
+fn background_options() -> DeleteOptions {
     DeleteOptions {
         policy: Some(Policy::Background),
         ..DeleteOptions::default()
     }
 }
 
-/// The API server does not have the object, the resource, or the verb: nothing is wrong, but nothing is learnt either.
+/// Returns whether the API server lacks the object, resource or verb. The controller ignores these errors.
 fn is_unsupported(response: &Response) -> bool {
     let reasons = [None, Some(Reason::NotFound), Some(Reason::MethodNotAllowed)];
     !response.is_success() && reasons.contains(&response.reason())
 }
 
-/// The longest grace period of the pods that still run; none once it has passed since the namespace was deleted.
+/// The longest grace period of any unfinished pod, or 0 if that much time has passed since `deleted_at`.
 fn longest_grace(pods: &[Arc<Object>], deleted_at: Time, now: Time) -> i64 {
     let grace = |pod: &Arc<Object>| match &pod.facts {
         Facts::Pod(facts) if !facts.phase.is_finished() => facts.termination_grace_period_s,

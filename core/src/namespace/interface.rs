@@ -74,7 +74,7 @@ impl Workers for NamespaceController {
     }
 
     fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>) {
-        self.answer(worker, response, &mut cx.into());
+        self.handle_response(worker, response, &mut cx.into());
     }
 
     fn is_time_dependent(&self, item: &Item) -> bool {

@@ -1,5 +1,5 @@
-//! Namespace termination: the controller's queue, one pass over a namespace, its content, the
-//! conditions that it writes.
+//! The namespace controller, which deletes a terminating namespace's content, reports progress in its conditions, and
+//! finalizes it.
 
 mod conditions;
 mod content;

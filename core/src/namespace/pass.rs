@@ -1,5 +1,5 @@
-use super::conditions::updated;
-use super::content::{Content, Findings};
+use super::conditions::updated_conditions;
+use super::content::{ContentDeletion, Findings};
 use super::controller::{NamespaceContext, Settings};
 use crate::model::{
     Cluster, Decision, Digester, Effect, Finalize, Identity, NamespaceDecision, NamespaceStatus, Request,
@@ -11,69 +11,66 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// One pass of a worker over a namespace that is being deleted (NS-11). It is at one call.
+/// One sync of a terminating namespace, suspended at an API request (upstream: `namespacedResourcesDeleter.Delete`;
+/// NS-11).
 #[derive(Clone, Debug)]
 pub(super) struct Pass {
-    /// The namespace itself.
+    /// The path of the Namespace object.
     target: Target,
     pub(super) request: Request,
     stage: Stage,
 }
 
-/// What the call under way is for.
+/// The purpose of the pending request.
 #[derive(Clone, Debug)]
 enum Stage {
-    /// The namespace as it is now.
+    /// Gets the namespace.
     Read,
-    /// Phase Terminating.
-    Mark(Arc<Object>),
-    /// The namespace again, since that was a conflict.
+    /// Sets `status.phase` to Terminating.
+    MarkTerminating(Arc<Object>),
+    /// Gets the namespace again after a conflict in `MarkTerminating`.
     ReadToMark(Arc<Object>),
-    /// The content.
-    Content(Arc<Object>, Box<Content>),
-    /// The conditions.
+    DeleteContent(Arc<Object>, Box<ContentDeletion>),
+    /// Updates `status.conditions`.
     Conditions(Arc<Object>, Box<Findings>),
-    /// The controller's token taken off.
+    /// Removes `kubernetes` from `spec.finalizers`.
     Finalize(Arc<Object>),
-    /// The namespace again, since that was a conflict.
+    /// Gets the namespace again after a conflict in `Finalize`.
     ReadToFinalize(Arc<Object>),
 }
 
-/// How a pass goes on.
+/// What a pass does next: send another request, or finish.
 #[derive(Debug)]
-pub(super) enum Turn {
-    /// With another call.
+pub(super) enum Next {
     Call(Pass),
-    /// It is over.
     End(Outcome),
 }
 
-/// How a pass ends.
+/// The result of a pass.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Outcome {
-    /// There is nothing more to do.
     Done,
-    /// Content is left that may take so long to go.
+    /// Content remains, and is expected to be gone in `estimate_s` seconds.
     Remaining {
         estimate_s: i64,
-        /// Pods are within their grace period, so that a later pass may judge the same content otherwise.
-        grace_runs: bool,
+        /// Whether pods are within their grace period, so that a later pass may get a different result.
+        in_grace_period: bool,
     },
-    /// Something went wrong.
     Failed {
-        /// As above.
-        grace_runs: bool,
+        in_grace_period: bool,
     },
 }
 
-/// Something went wrong that has nothing to do with the content.
-const FAILED: Outcome = Outcome::Failed { grace_runs: false };
+/// A failure that is unrelated to the namespace's content.
+const FAILED: Outcome = Outcome::Failed {
+    in_grace_period: false,
+};
 
 impl Pass {
-    /// A pass begins with a look at the namespace. Without the kind Namespace there is nothing to look at.
-    pub(super) fn begin(namespace: Name, cluster: &Cluster) -> Turn {
+    /// Starts a pass with a GET of the namespace. The pass ends at once if the cluster has no Namespace kind.
+    pub(super) fn begin(namespace: Name, cluster: &Cluster) -> Next {
         let Some(kind) = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE) else {
-            return Turn::End(Outcome::Done);
+            return Next::End(Outcome::Done);
         };
         let target = Target {
             kind,
@@ -81,7 +78,7 @@ impl Pass {
             namespace: Name::EMPTY,
             name: namespace,
         };
-        Turn::Call(Pass {
+        Next::Call(Pass {
             target,
             request: Request {
                 target,
@@ -91,108 +88,122 @@ impl Pass {
         })
     }
 
-    /// What the queue calls the namespace.
+    /// The queue key, which is the namespace's name.
     pub(super) fn item(&self) -> Name {
         self.target.name
     }
 
-    fn call(mut self, verb: Verb, stage: Stage) -> Turn {
+    fn call(mut self, verb: Verb, stage: Stage) -> Next {
         self.request = Request {
             target: self.target,
             verb,
         };
         self.stage = stage;
-        Turn::Call(self)
+        Next::Call(self)
     }
 
-    /// Takes the answer to the call that the pass is at.
-    pub(super) fn answer(
+    pub(super) fn handle_response(
         mut self,
         response: &Response,
         cx: &mut NamespaceContext<'_>,
         settings: &Settings,
-    ) -> Turn {
+    ) -> Next {
         let stage = core::mem::replace(&mut self.stage, Stage::Read);
         match stage {
-            Stage::Read => match answered(response) {
-                Ok(namespace) => self.mark(namespace, cx, settings),
-                Err(outcome) => Turn::End(outcome),
+            Stage::Read => match namespace_from(response) {
+                Ok(namespace) => self.mark_terminating(namespace, cx, settings),
+                Err(outcome) => Next::End(outcome),
             },
-            Stage::Mark(namespace) if is_conflict(response) => {
+            Stage::MarkTerminating(namespace) if is_conflict(response) => {
                 self.call(Verb::Get, Stage::ReadToMark(namespace))
             }
-            Stage::Mark(_) => match answered(response) {
-                Ok(namespace) => self.content(namespace, cx, settings),
-                Err(outcome) => Turn::End(outcome),
+            Stage::MarkTerminating(_) => match namespace_from(response) {
+                Ok(namespace) => self.delete_content(namespace, cx, settings),
+                Err(outcome) => Next::End(outcome),
             },
-            Stage::ReadToMark(before) => match answered_again(response, &before) {
-                Ok(namespace) => self.mark(namespace, cx, settings),
-                Err(outcome) => Turn::End(outcome),
+            Stage::ReadToMark(before) => match same_namespace_from(response, &before) {
+                Ok(namespace) => self.mark_terminating(namespace, cx, settings),
+                Err(outcome) => Next::End(outcome),
             },
-            Stage::Content(namespace, mut content) => {
-                content.answer(response, cx);
-                self.next_of_content(namespace, content, cx)
+            Stage::DeleteContent(namespace, mut content) => {
+                content.handle_response(response, cx);
+                self.continue_content_deletion(namespace, content, cx)
             }
-            // That the conditions could not be written stops nothing: the next pass will find them different again.
+            // A failure to write the conditions is ignored. The next pass writes them again.
             Stage::Conditions(namespace, findings) => self.conclude(namespace, &findings, cx),
             Stage::Finalize(namespace) if is_conflict(response) => {
                 self.call(Verb::Get, Stage::ReadToFinalize(namespace))
             }
-            Stage::Finalize(_) => match answered(response) {
-                Ok(_) => Turn::End(Outcome::Done),
-                Err(outcome) => Turn::End(outcome),
+            Stage::Finalize(_) => match namespace_from(response) {
+                Ok(_) => Next::End(Outcome::Done),
+                Err(outcome) => Next::End(outcome),
             },
-            Stage::ReadToFinalize(before) => match answered_again(response, &before) {
+            Stage::ReadToFinalize(before) => match same_namespace_from(response, &before) {
                 Ok(namespace) => self.finalize(namespace, cx),
-                Err(outcome) => Turn::End(outcome),
+                Err(outcome) => Next::End(outcome),
             },
         }
     }
 
-    /// Sets phase Terminating where it is not set yet.
-    fn mark(self, namespace: Arc<Object>, cx: &mut NamespaceContext<'_>, settings: &Settings) -> Turn {
+    /// Sets the phase to Terminating if necessary, then deletes the content.
+    fn mark_terminating(
+        self,
+        namespace: Arc<Object>,
+        cx: &mut NamespaceContext<'_>,
+        settings: &Settings,
+    ) -> Next {
         match facts(&namespace) {
             Some(facts) if namespace.meta.is_deleting() && facts.phase != NamespacePhase::Terminating => {
                 let status = status(&namespace, facts);
-                self.call(status, Stage::Mark(namespace))
+                self.call(status, Stage::MarkTerminating(namespace))
             }
-            _ => self.content(namespace, cx, settings),
+            _ => self.delete_content(namespace, cx, settings),
         }
     }
 
-    fn content(self, namespace: Arc<Object>, cx: &mut NamespaceContext<'_>, settings: &Settings) -> Turn {
+    fn delete_content(
+        self,
+        namespace: Arc<Object>,
+        cx: &mut NamespaceContext<'_>,
+        settings: &Settings,
+    ) -> Next {
         let finalized = facts(&namespace).is_none_or(|facts| facts.spec_finalizers.is_empty());
         match namespace.meta.deletion_timestamp {
             Some(deleted_at) if !finalized => {
-                let content = Content::new(self.target.name, deleted_at, cx, settings);
-                self.next_of_content(namespace, Box::new(content), cx)
+                let content = ContentDeletion::new(self.target.name, deleted_at, cx, settings);
+                self.continue_content_deletion(namespace, Box::new(content), cx)
             }
-            _ => Turn::End(Outcome::Done),
+            _ => Next::End(Outcome::Done),
         }
     }
 
-    fn next_of_content(
+    fn continue_content_deletion(
         mut self,
         namespace: Arc<Object>,
-        content: Box<Content>,
+        content: Box<ContentDeletion>,
         cx: &mut NamespaceContext<'_>,
-    ) -> Turn {
+    ) -> Next {
         match content.request() {
             Some(request) => {
                 self.request = request;
-                self.stage = Stage::Content(namespace, content);
-                Turn::Call(self)
+                self.stage = Stage::DeleteContent(namespace, content);
+                Next::Call(self)
             }
-            None => self.report(namespace, content.into_findings(), cx),
+            None => self.update_conditions(namespace, content.into_findings(), cx),
         }
     }
 
-    /// Writes the conditions, once per pass and only if they say anything new (NS-15).
-    fn report(self, namespace: Arc<Object>, findings: Findings, cx: &mut NamespaceContext<'_>) -> Turn {
+    /// Writes the conditions if they have changed. This happens once per pass (NS-15).
+    fn update_conditions(
+        self,
+        namespace: Arc<Object>,
+        findings: Findings,
+        cx: &mut NamespaceContext<'_>,
+    ) -> Next {
         let Some(facts) = facts(&namespace) else {
-            return Turn::End(Outcome::Done);
+            return Next::End(Outcome::Done);
         };
-        match updated(&facts.conditions, &findings, &cx.cluster.names, cx.now) {
+        match updated_conditions(&facts.conditions, &findings, &cx.cluster.names, cx.now) {
             Some(conditions) => {
                 let status = Verb::UpdateNamespaceStatus(Box::new(NamespaceStatus {
                     resource_version: namespace.meta.resource_version,
@@ -205,8 +216,8 @@ impl Pass {
         }
     }
 
-    /// An error counts for more than an estimate, and either for more than that nothing is left.
-    fn conclude(self, namespace: Arc<Object>, findings: &Findings, cx: &mut NamespaceContext<'_>) -> Turn {
+    /// Fails if there was any error, requeues if content remains, and otherwise finalizes the namespace.
+    fn conclude(self, namespace: Arc<Object>, findings: &Findings, cx: &mut NamespaceContext<'_>) -> Next {
         let identity = Identity::of(&namespace, Name::V1, Name::NAMESPACE);
         let mut decide = |decision, rule| {
             cx.fx.push(|| Effect::Decided {
@@ -215,7 +226,7 @@ impl Pass {
                 rule: Rule(rule),
             });
         };
-        let (estimate_s, grace_runs) = (findings.estimate_s, findings.grace_runs);
+        let (estimate_s, in_grace_period) = (findings.estimate_s, findings.in_grace_period);
         if let Some(pods) = findings.stopped_at_pods {
             decide(NamespaceDecision::PodsFirst { pods }, "NS-12");
         }
@@ -227,35 +238,37 @@ impl Pass {
             decide(NamespaceDecision::ContentFails { resources }, "NS-13");
         }
         if findings.discovery.is_some() || !findings.failures.is_empty() {
-            return Turn::End(Outcome::Failed { grace_runs });
+            return Next::End(Outcome::Failed { in_grace_period });
         }
         if estimate_s > 0 {
             let objects = findings.objects();
             decide(NamespaceDecision::ContentRemains { objects, estimate_s }, "NS-13");
-            return Turn::End(Outcome::Remaining {
+            return Next::End(Outcome::Remaining {
                 estimate_s,
-                grace_runs,
+                in_grace_period,
             });
         }
         decide(NamespaceDecision::Finalize, "NS-11");
         self.finalize(namespace, cx)
     }
 
-    /// Takes the controller's token off; what other tokens there are is written back sorted.
-    fn finalize(self, namespace: Arc<Object>, cx: &NamespaceContext<'_>) -> Turn {
-        let tokens = facts(&namespace)
+    /// Removes `kubernetes` from `spec.finalizers`, and writes the other entries back in sorted order.
+    fn finalize(self, namespace: Arc<Object>, cx: &NamespaceContext<'_>) -> Next {
+        let finalizers = facts(&namespace)
             .map(|facts| &facts.spec_finalizers[..])
             .unwrap_or_default();
-        let mut left: Vec<Name> = tokens
+        let mut remaining: Vec<Name> = finalizers
             .iter()
             .copied()
-            .filter(|&one| one != Name::KUBERNETES)
+            .filter(|&finalizer| finalizer != Name::KUBERNETES)
             .collect();
-        sort_by(&mut left, |&one, &other| cx.cluster.names.compare(one, other));
-        dedup(&mut left);
+        sort_by(&mut remaining, |&left, &right| {
+            cx.cluster.names.compare(left, right)
+        });
+        dedup(&mut remaining);
         let verb = Verb::Finalize(Box::new(Finalize {
             resource_version: namespace.meta.resource_version,
-            spec_finalizers: left.into(),
+            spec_finalizers: remaining.into(),
         }));
         self.call(verb, Stage::Finalize(namespace))
     }
@@ -264,9 +277,9 @@ impl Pass {
         digester.name(&cluster.names, self.target.name);
         let (tag, namespace) = match &self.stage {
             Stage::Read => (0, None),
-            Stage::Mark(namespace) => (1, Some(namespace)),
+            Stage::MarkTerminating(namespace) => (1, Some(namespace)),
             Stage::ReadToMark(namespace) => (2, Some(namespace)),
-            Stage::Content(namespace, content) => {
+            Stage::DeleteContent(namespace, content) => {
                 content.digest(cluster, digester);
                 (3, Some(namespace))
             }
@@ -304,8 +317,8 @@ fn is_conflict(response: &Response) -> bool {
     response.reason() == Some(Reason::Conflict)
 }
 
-/// The namespace answered; a namespace that is gone needs nothing more, anything else is an error (NS-11).
-fn answered(response: &Response) -> Result<Arc<Object>, Outcome> {
+/// Extracts the namespace from a response. NotFound ends the pass successfully, and any other error fails it (NS-11).
+fn namespace_from(response: &Response) -> Result<Arc<Object>, Outcome> {
     match response.as_object() {
         Some(namespace) if response.is_success() => Ok(namespace.clone()),
         _ if response.reason() == Some(Reason::NotFound) => Err(Outcome::Done),
@@ -313,9 +326,9 @@ fn answered(response: &Response) -> Result<Arc<Object>, Outcome> {
     }
 }
 
-/// The same namespace as before; one of the same name is an error, and left to the next pass.
-fn answered_again(response: &Response, before: &Object) -> Result<Arc<Object>, Outcome> {
-    let namespace = answered(response)?;
+/// Like [`namespace_from`], but fails the pass if the namespace was recreated with another UID.
+fn same_namespace_from(response: &Response, before: &Object) -> Result<Arc<Object>, Outcome> {
+    let namespace = namespace_from(response)?;
     if namespace.meta.uid == before.meta.uid {
         Ok(namespace)
     } else {

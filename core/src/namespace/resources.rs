@@ -3,18 +3,18 @@ use crate::model::{Request, Target, Verb};
 use crate::object::{KindId, Name, ServedVersion};
 use alloc::collections::VecDeque;
 
-/// One resource of a namespace, as discovery lists it.
+/// A namespaced resource returned by discovery.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Resource {
     pub(super) kind: KindId,
-    /// The preferred version of those that answer.
+    /// The most preferred version for which discovery succeeded.
     pub(super) api_version: Name,
-    /// Pods: they have a grace period, and they go first.
-    pub(super) pods: bool,
+    /// Pods are special: they have a grace period and may be deleted first.
+    pub(super) is_pods: bool,
 }
 
 impl Resource {
-    /// A call about all objects of the resource in `namespace`, or about the one called `name`.
+    /// Builds a request for one object, or for the whole collection if `name` is empty.
     pub(super) fn request(&self, namespace: Name, name: Name, verb: Verb) -> Request {
         Request {
             target: Target {
@@ -28,38 +28,38 @@ impl Resource {
     }
 }
 
-/// What discovery lists of what a pass deletes: every namespaced resource with the verb delete (NS-12), by group,
-/// version and resource, which upstream is the order of a map. Pods go first since 1.33.
+/// Returns every namespaced resource that supports delete (NS-12), sorted by group, version and resource. Upstream uses
+/// Go's random map order. Since 1.33, pods come first.
 pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeque<Resource> {
     let kinds = &cx.cluster.kinds;
     let pod = kinds.of_group(Name::EMPTY, Name::POD);
-    let answers = |version: &&ServedVersion| {
+    let is_available = |version: &&ServedVersion| {
         let failure = cx.cluster.discovery_failure.as_ref();
         version.served && !failure.is_some_and(|failure| failure.concerns(version.api_version))
     };
-    let mut found = VecDeque::new();
+    let mut discovered = VecDeque::new();
     for kind in kinds.sorted(&cx.cluster.names) {
-        let about = kinds.get(kind);
-        let shown = match &settings.resources {
+        let info = kinds.get(kind);
+        let is_listed = match &settings.resources {
             Some(resources) => resources.contains(&kind),
-            None => about.is_deletable(),
+            None => info.is_deletable(),
         };
-        let Some(version) = about.versions.iter().find(answers) else {
+        let Some(version) = info.versions.iter().find(is_available) else {
             continue;
         };
-        if !shown || !about.is_namespaced() {
+        if !is_listed || !info.is_namespaced() {
             continue;
         }
         let resource = Resource {
             kind,
             api_version: version.api_version,
-            pods: pod == Some(kind),
+            is_pods: pod == Some(kind),
         };
-        if resource.pods && settings.pods_first {
-            found.push_front(resource);
+        if resource.is_pods && settings.pods_first {
+            discovered.push_front(resource);
         } else {
-            found.push_back(resource);
+            discovered.push_back(resource);
         }
     }
-    found
+    discovered
 }
