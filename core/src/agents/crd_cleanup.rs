@@ -1,11 +1,13 @@
-use super::Ask;
-use super::finalizer_controller::without;
+//! Deletes the custom resources of a terminating CRD (upstream: `CRDFinalizer`).
+
+use super::SendRequest;
+use super::finalizer_controller::remove_finalizer_patch;
 use crate::model::{Body, Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey};
 use crate::sorted::SortedSet;
 
-/// The kind that a definition being deleted still has to be cleaned of.
-pub(super) fn to_clean(object: &Object) -> Option<KindId> {
+/// The kind whose instances must be deleted, if the object is a CRD with the cleanup finalizer.
+pub(super) fn kind_to_clean(object: &Object) -> Option<KindId> {
     object
         .meta
         .has_finalizer(Name::CUSTOM_RESOURCE_CLEANUP)
@@ -13,7 +15,7 @@ pub(super) fn to_clean(object: &Object) -> Option<KindId> {
         .flatten()
 }
 
-/// The kind that this object defines, if it is a definition.
+/// The kind that the object defines, if it is a CRD.
 pub(super) fn defined_kind(object: &Object) -> Option<KindId> {
     match &object.facts {
         Facts::Crd(facts) => facts.defines,
@@ -21,43 +23,45 @@ pub(super) fn defined_kind(object: &Object) -> Option<KindId> {
     }
 }
 
-/// Deletes the instances of a definition; when none is left, its finalizer goes.
-pub(super) fn clean(cluster: &Cluster, key: ObjectKey, ask: Ask<'_>) {
+/// Deletes a CRD's instances, and removes its cleanup finalizer if none remain.
+pub(super) fn clean(cluster: &Cluster, key: ObjectKey, send: SendRequest<'_>) {
     let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
-    let response = ask(Request {
+    let response = send(Request {
         target,
         verb: Verb::Get,
     });
     let Some(definition) = response.as_object() else {
         return;
     };
-    let Some(kind) = to_clean(definition) else { return };
+    let Some(kind) = kind_to_clean(definition) else {
+        return;
+    };
     let instances = Target {
         kind,
         api_version: cluster.kinds.get(kind).preferred(),
         namespace: Name::EMPTY,
         name: Name::EMPTY,
     };
-    for namespace in namespaces_of(instances, ask) {
+    for namespace in namespaces_of(instances, send) {
         let target = Target {
             namespace,
             ..instances
         };
-        ask(Request {
+        send(Request {
             target,
             verb: Verb::DeleteCollection(DeleteOptions::default()),
         });
     }
-    if namespaces_of(instances, ask).is_empty() {
-        ask(Request {
+    if namespaces_of(instances, send).is_empty() {
+        send(Request {
             target,
-            verb: without(&definition.meta, Name::CUSTOM_RESOURCE_CLEANUP),
+            verb: remove_finalizer_patch(&definition.meta, Name::CUSTOM_RESOURCE_CLEANUP),
         });
     }
 }
 
-fn namespaces_of(instances: Target, ask: Ask<'_>) -> SortedSet<Name> {
-    match ask(Request {
+fn namespaces_of(instances: Target, send: SendRequest<'_>) -> SortedSet<Name> {
+    match send(Request {
         target: instances,
         verb: Verb::List,
     })

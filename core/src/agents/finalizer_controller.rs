@@ -1,12 +1,20 @@
-use super::Ask;
+//! A stand-in for a third-party controller that removes its finalizer after a delay.
+
+use super::SendRequest;
 use crate::model::{Cluster, Patch, Request, Target, Verb};
 use crate::object::{Name, ObjectKey};
 use alloc::boxed::Box;
 
-/// Takes `finalizer` off the object, if it is still the one that was seen.
-pub(super) fn release(cluster: &Cluster, key: ObjectKey, uid: Name, finalizer: Name, ask: Ask<'_>) {
+/// Removes `finalizer` from the object, unless the object was recreated with another UID.
+pub(super) fn remove_finalizer(
+    cluster: &Cluster,
+    key: ObjectKey,
+    uid: Name,
+    finalizer: Name,
+    send: SendRequest<'_>,
+) {
     let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
-    let response = ask(Request {
+    let response = send(Request {
         target,
         verb: Verb::Get,
     });
@@ -14,24 +22,24 @@ pub(super) fn release(cluster: &Cluster, key: ObjectKey, uid: Name, finalizer: N
         return;
     };
     if object.meta.uid == uid && object.meta.has_finalizer(finalizer) {
-        ask(Request {
+        send(Request {
             target,
-            verb: without(&object.meta, finalizer),
+            verb: remove_finalizer_patch(&object.meta, finalizer),
         });
     }
 }
 
-/// The patch that takes one finalizer off an object as just read.
-pub(super) fn without(meta: &crate::object::ObjectMeta, finalizer: Name) -> Verb {
-    let left = meta
+/// Builds a patch that removes one finalizer, with `meta`'s resourceVersion as a precondition.
+pub(super) fn remove_finalizer_patch(meta: &crate::object::ObjectMeta, finalizer: Name) -> Verb {
+    let remaining = meta
         .finalizers
         .iter()
         .copied()
-        .filter(|&one| one != finalizer)
+        .filter(|&other| other != finalizer)
         .collect();
     Verb::Patch(Box::new(Patch {
         resource_version: Some(meta.resource_version),
-        finalizers: Some(left),
+        finalizers: Some(remaining),
         ..Patch::default()
     }))
 }

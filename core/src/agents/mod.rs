@@ -1,5 +1,6 @@
-//! Those who act when their time has come: kubelets, controllers of custom finalizers, the cleanup of a definition's
-//! instances. Like every controller they see watch events and answers, and make requests.
+//! Simplified, timer-driven actors: the scheduler, kubelets, controllers of custom finalizers, and CRD cleanup.
+//!
+//! Like the controllers, they observe watch events and send API requests.
 
 mod crd_cleanup;
 mod finalizer_controller;
@@ -9,5 +10,6 @@ mod pod_start;
 mod scheduler;
 mod timers;
 
+pub use crate::compat::renamed::agents::*;
 pub(crate) use scheduler::MADE_UP_NODE;
-pub use timers::{Agents, Ask};
+pub use timers::{Agents, SendRequest};

@@ -1,4 +1,6 @@
-use super::Ask;
+//! Binds pending pods and marks them ready, standing in for both the scheduler and the kubelet.
+
+use super::SendRequest;
 use crate::model::{Cluster, Request, Target, Verb};
 use crate::object::{
     ConditionStatus, Facts, List, Name, Object, ObjectKey, PodCondition, PodDetail, PodFacts, PodPhase, Time,
@@ -7,79 +9,78 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What became of a pod that was to be started.
+/// The result of trying to start a pod.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Started {
-    /// It runs, or there is nothing to start any more.
+pub(super) enum StartOutcome {
+    /// The pod is running, or no longer needs to be started.
     Done,
-    /// No node takes it.
-    Unplaced,
-    /// It has this node, whose kubelet does not answer.
-    Waits(Name),
+    /// No node accepts the pod.
+    Unschedulable,
+    /// The pod is bound to this node, whose kubelet is not responding.
+    NodeDown(Name),
 }
 
-/// Who decides where a pod runs, and whether it can.
-pub(super) struct Nodes<'a> {
-    /// The node for a pod that has none.
-    pub(super) place: &'a mut dyn FnMut(&PodFacts) -> Option<Name>,
-    /// Whether nothing comes from a node's kubelet.
+/// Callbacks for scheduling a pod and checking its node.
+pub(super) struct NodeHooks<'a> {
+    /// Chooses a node for an unscheduled pod.
+    pub(super) choose_node: &'a mut dyn FnMut(&PodFacts) -> Option<Name>,
+    /// Returns whether a node's kubelet is not responding.
     pub(super) is_silent: &'a dyn Fn(Name) -> bool,
 }
 
-/// Whether a pod is still to be placed on a node and started.
-pub(super) fn is_to_start(pod: &Object) -> bool {
+/// Returns whether a pod is pending, is not terminating, and has no Ready condition yet.
+pub(super) fn needs_start(pod: &Object) -> bool {
     let Facts::Pod(facts) = &pod.facts else {
         return false;
     };
-    let is_ready = facts
+    let has_ready_condition = facts
         .detail
         .as_ref()
         .is_some_and(|detail| detail.condition(Name::READY).is_some());
-    facts.phase == PodPhase::Pending && !is_ready && !pod.meta.is_deleting()
+    facts.phase == PodPhase::Pending && !has_ready_condition && !pod.meta.is_deleting()
 }
 
-/// Scheduler and kubelet in one: the pod gets a node, runs, and is ready. On a node whose kubelet does not answer it is
-/// only bound.
+/// Binds the pod and marks it running and ready. If the node's kubelet is not responding, the pod is only bound.
 pub(super) fn start(
     cluster: &Cluster,
     key: ObjectKey,
     uid: Name,
-    nodes: Nodes<'_>,
+    nodes: NodeHooks<'_>,
     now: Time,
-    ask: Ask<'_>,
-) -> Started {
+    send: SendRequest<'_>,
+) -> StartOutcome {
     let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
-    let response = ask(Request {
+    let response = send(Request {
         target,
         verb: Verb::Get,
     });
     let Some(pod) = response.as_object() else {
-        return Started::Done;
+        return StartOutcome::Done;
     };
-    if pod.meta.uid != uid || !is_to_start(pod) {
-        return Started::Done;
+    if pod.meta.uid != uid || !needs_start(pod) {
+        return StartOutcome::Done;
     }
     let (Facts::Pod(facts), Some(ready)) = (&pod.facts, cluster.names.find("Ready")) else {
-        return Started::Done;
+        return StartOutcome::Done;
     };
     let node = match facts.node {
-        Name::EMPTY => (nodes.place)(facts),
+        Name::EMPTY => (nodes.choose_node)(facts),
         node => Some(node),
     };
     let Some(node) = node else {
-        return Started::Unplaced;
+        return StartOutcome::Unschedulable;
     };
-    let waits = (nodes.is_silent)(node);
+    let is_node_down = (nodes.is_silent)(node);
     let mut started = PodFacts {
         node,
         ..facts.clone()
     };
-    if !waits {
+    if !is_node_down {
         started.phase = PodPhase::Running;
         started.detail = Some(Arc::new(with_ready(facts, ready, now)));
     }
     if started != *facts {
-        ask(Request {
+        send(Request {
             target,
             verb: Verb::UpdateStatus(Box::new(Object {
                 facts: Facts::Pod(started),
@@ -87,10 +88,10 @@ pub(super) fn start(
             })),
         });
     }
-    if waits {
-        Started::Waits(node)
+    if is_node_down {
+        StartOutcome::NodeDown(node)
     } else {
-        Started::Done
+        StartOutcome::Done
     }
 }
 

@@ -3,33 +3,33 @@ use crate::nodes::{comparing, tolerates};
 use crate::object::{Facts, List, Name, Names, Object, PodFacts, Taint};
 use alloc::vec::Vec;
 
-/// The node on which pods are started where there are no Nodes.
+/// The node name that pods get if the cluster has no Node objects.
 pub(crate) const MADE_UP_NODE: &str = "node";
 
-/// Gives pods their nodes: each in turn, in the order in which they appeared, but for those whose taints the pod does
-/// not tolerate.
+/// Assigns pods round-robin to nodes, in the order in which the nodes were observed. It skips unschedulable nodes and
+/// those with a taint that the pod does not tolerate.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Scheduler {
-    nodes: Vec<Place>,
-    /// How many pods were given a node.
-    placed: u64,
+    nodes: Vec<NodeInfo>,
+    /// The round-robin position. It advances past each chosen or skipped node.
+    cursor: u64,
 }
 
 #[derive(Clone, Debug)]
-struct Place {
+struct NodeInfo {
     node: Name,
     unschedulable: bool,
     taints: List<Taint>,
 }
 
 impl Scheduler {
-    /// Shows a change of a node.
+    /// Handles a watch event for a Node.
     pub(super) fn observe(&mut self, change: Change, node: &Object) {
         let name = node.meta.name;
-        let known = self.nodes.iter().position(|place| place.node == name);
+        let index = self.nodes.iter().position(|info| info.node == name);
         if change == Change::Deleted {
-            if let Some(known) = known {
-                self.nodes.remove(known);
+            if let Some(index) = index {
+                self.nodes.remove(index);
             }
             return;
         }
@@ -37,47 +37,50 @@ impl Scheduler {
             Facts::Node(facts) => (facts.unschedulable, facts.taints.clone()),
             _ => (false, List::EMPTY),
         };
-        let place = Place {
+        let info = NodeInfo {
             node: name,
             unschedulable,
             taints,
         };
-        match known {
-            Some(known) => self.nodes[known] = place,
-            None => self.nodes.push(place),
+        match index {
+            Some(index) => self.nodes[index] = info,
+            None => self.nodes.push(info),
         }
     }
 
-    /// How many pods were given a node, and which node is next by that.
-    pub(super) fn placed(&self) -> u64 {
-        self.placed
+    pub(super) fn cursor(&self) -> u64 {
+        self.cursor
     }
 
-    /// The node for the next pod; `None` while there is none that it tolerates.
-    pub(super) fn place(&mut self, cluster: &Cluster, pod: &PodFacts) -> Option<Name> {
+    /// Chooses a node for the pod, or returns `None` if no node accepts it.
+    pub(super) fn choose_node(&mut self, cluster: &Cluster, pod: &PodFacts) -> Option<Name> {
         if self.nodes.is_empty() {
             return cluster.names.find(MADE_UP_NODE);
         }
         let count = self.nodes.len();
-        let turn = usize::try_from(self.placed).unwrap_or(0);
+        let start = usize::try_from(self.cursor).unwrap_or(0);
         let numbers = comparing(cluster);
-        let takes = |place: &Place| {
-            !place.unschedulable && place.taints.iter().all(|taint| stands(pod, taint, numbers))
+        let accepts = |info: &NodeInfo| {
+            !info.unschedulable
+                && info
+                    .taints
+                    .iter()
+                    .all(|taint| is_schedulable_with(pod, taint, numbers))
         };
-        let found = (0..count).find(|further| takes(&self.nodes[(turn + further) % count]))?;
-        self.placed += 1 + found as u64;
-        Some(self.nodes[(turn + found) % count].node)
+        let skipped = (0..count).find(|offset| accepts(&self.nodes[(start + offset) % count]))?;
+        self.cursor += 1 + skipped as u64;
+        Some(self.nodes[(start + skipped) % count].node)
     }
 }
 
-/// Whether a taint does not keep the pod off the node.
-fn stands(pod: &PodFacts, taint: &Taint, numbers: Option<&Names>) -> bool {
-    let keeps_off = taint.effect == Name::NO_SCHEDULE || taint.effect == Name::NO_EXECUTE;
+/// Returns whether the pod may be scheduled despite the taint.
+fn is_schedulable_with(pod: &PodFacts, taint: &Taint, numbers: Option<&Names>) -> bool {
+    let blocks_scheduling = taint.effect == Name::NO_SCHEDULE || taint.effect == Name::NO_EXECUTE;
     let tolerations = pod
         .detail
         .as_deref()
         .map_or(&[][..], |detail| &detail.tolerations);
-    !keeps_off
+    !blocks_scheduling
         || tolerations
             .iter()
             .any(|toleration| tolerates(toleration, taint, numbers))

@@ -1,4 +1,4 @@
-use super::pod_start::{Nodes, Started};
+use super::pod_start::{NodeHooks, StartOutcome};
 use super::scheduler::Scheduler;
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
@@ -7,67 +7,68 @@ use crate::object::{KindId, Name, Object, ObjectKey, Time};
 use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 
-/// How an agent makes a request.
-pub type Ask<'a> = &'a mut dyn FnMut(Request) -> Response;
+/// A callback that sends a request to the API server and returns the response.
+pub type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
 
-/// When which agent acts, earliest first. An agent has at most one time, the earliest that it was given.
+/// The timers of all agents. Each agent has at most one timer, set to the earliest time requested.
 #[derive(Clone, Debug, Default)]
 pub struct Agents {
     due: SortedMap<(Time, u64), Agent>,
-    times: Map<Agent, (Time, u64, Name)>,
-    cleaning: SortedMap<KindId, ObjectKey>,
+    timers: Map<Agent, (Time, u64, Name)>,
+    terminating_crds: SortedMap<KindId, ObjectKey>,
     scheduler: Scheduler,
-    /// Those who would act, but for their node being down; under the empty name the pods that no node takes.
-    held: SortedMap<Name, Vec<(Agent, Name)>>,
+    /// Suspended agents, keyed by the node that they wait for. Unschedulable pods are under the empty name.
+    suspended: SortedMap<Name, Vec<(Agent, Name)>>,
     sequence: u64,
 }
 
 impl Agents {
-    /// Shows a watch event that arrives at `arrives`. `found` says that the object was loaded in this state, so that
-    /// its waiting began before the scenario.
+    /// Sets timers in response to a watch event that the agents receive at `arrives`.
+    ///
+    /// `loaded` means that the object is part of the initial state, so any grace period began before the scenario.
     pub fn observe(
         &mut self,
         cluster: &Cluster,
         config: &Config,
         event: &WatchEvent,
         arrives: Time,
-        found: bool,
+        loaded: bool,
     ) {
         let object = &event.object;
         if config.pod_start.is_some() && is_node(cluster, object) {
             self.scheduler.observe(event.change, object);
-            self.release(Name::EMPTY, arrives);
+            self.resume(Name::EMPTY, arrives);
         }
         if event.change == Change::Deleted {
-            if let Some(&definition) = self.cleaning.get(&object.kind) {
-                self.set(Agent::CrdCleanup(definition), arrives, Name::EMPTY);
+            if let Some(&definition) = self.terminating_crds.get(&object.kind) {
+                self.set_timer(Agent::CrdCleanup(definition), arrives, Name::EMPTY);
             }
             if let Some(kind) = crd_cleanup::defined_kind(object) {
-                self.cleaning.remove(&kind);
+                self.terminating_crds.remove(&kind);
             }
             return;
         }
         if let Some(after) = config.pod_start
             && cluster.kinds.get(object.kind).graceful
-            && pod_start::is_to_start(object)
-            && !(found && config.is_snapshot())
+            && pod_start::needs_start(object)
+            && !(loaded && config.is_snapshot())
             && (event.change == Change::Added && config.runs_reconcilers()
-                || !self.is_held(Agent::PodStart(object.key())))
+                || !self.is_suspended(Agent::PodStart(object.key())))
         {
-            self.set(Agent::PodStart(object.key()), arrives + after, object.meta.uid);
+            self.set_timer(Agent::PodStart(object.key()), arrives + after, object.meta.uid);
         }
         if !object.meta.is_deleting() {
             return;
         }
         if config.kubelet
             && cluster.kinds.get(object.kind).graceful
-            && let Some(due) = kubelet::stops_at(object, config, arrives, found)
+            && let Some(due) = kubelet::stop_time(object, config, arrives, loaded)
         {
-            self.set(Agent::Kubelet(object.key()), due, object.meta.uid);
+            self.set_timer(Agent::Kubelet(object.key()), due, object.meta.uid);
         }
         for &(finalizer, after) in &config.finalizer_controllers {
             if object.meta.has_finalizer(finalizer) {
-                self.set(
+                self.set_timer(
                     Agent::Finalizer {
                         key: object.key(),
                         finalizer,
@@ -77,49 +78,52 @@ impl Agents {
                 );
             }
         }
-        if let Some(kind) = crd_cleanup::to_clean(object) {
-            self.cleaning.insert(kind, object.key());
-            self.set(Agent::CrdCleanup(object.key()), arrives, object.meta.uid);
+        if let Some(kind) = crd_cleanup::kind_to_clean(object) {
+            self.terminating_crds.insert(kind, object.key());
+            self.set_timer(Agent::CrdCleanup(object.key()), arrives, object.meta.uid);
         }
     }
 
-    fn is_held(&self, agent: Agent) -> bool {
-        self.held.values().flatten().any(|&(held, _)| held == agent)
+    fn is_suspended(&self, agent: Agent) -> bool {
+        self.suspended
+            .values()
+            .flatten()
+            .any(|&(suspended, _)| suspended == agent)
     }
 
-    fn set(&mut self, agent: Agent, due: Time, uid: Name) {
-        if let Some(&(earlier, sequence, known)) = self.times.get(&agent) {
-            if earlier <= due && (known == uid || uid == Name::EMPTY) {
+    fn set_timer(&mut self, agent: Agent, due: Time, uid: Name) {
+        if let Some(&(earlier, sequence, timer_uid)) = self.timers.get(&agent) {
+            if earlier <= due && (timer_uid == uid || uid == Name::EMPTY) {
                 return;
             }
             self.due.remove(&(earlier, sequence));
         }
         self.sequence += 1;
         self.due.insert((due, self.sequence), agent);
-        self.times.insert(agent, (due, self.sequence, uid));
+        self.timers.insert(agent, (due, self.sequence, uid));
     }
 
-    /// Keeps an agent back until its node is up again.
-    pub fn hold(&mut self, agent: Agent, node: Name) {
-        if let Some((due, sequence, uid)) = self.times.remove(&agent) {
+    /// Suspends an agent until [`resume`](Self::resume) is called for `node`.
+    pub fn suspend(&mut self, agent: Agent, node: Name) {
+        if let Some((due, sequence, uid)) = self.timers.remove(&agent) {
             self.due.remove(&(due, sequence));
-            self.held.entry(node).or_default().push((agent, uid));
+            self.suspended.entry(node).or_default().push((agent, uid));
         }
     }
 
-    /// Lets the agents of a node act that were kept back.
-    pub fn release(&mut self, node: Name, now: Time) {
-        for (agent, uid) in self.held.remove(&node).unwrap_or_default() {
-            self.set(agent, now, uid);
+    /// Makes the agents that were suspended for `node` due at `now`.
+    pub fn resume(&mut self, node: Name, now: Time) {
+        for (agent, uid) in self.suspended.remove(&node).unwrap_or_default() {
+            self.set_timer(agent, now, uid);
         }
     }
 
-    /// The agent that is next, with its time.
+    /// The earliest timer and its agent.
     pub fn next(&self) -> Option<(Time, Agent)> {
         self.due.first_key_value().map(|(&(due, _), &agent)| (due, agent))
     }
 
-    /// The first time after `now` at which an agent acts.
+    /// The first time after `now` at which an agent is due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         self.due
             .range_from(&(Time(now.0.saturating_add(1)), 0))
@@ -127,7 +131,7 @@ impl Agents {
             .map(|(&(due, _), _)| due)
     }
 
-    /// The agents whose time has come, earliest first.
+    /// The agents that are due, earliest first.
     pub fn ready(&self, now: Time) -> impl Iterator<Item = Agent> {
         self.due
             .iter()
@@ -135,54 +139,54 @@ impl Agents {
             .map(|(_, &agent)| agent)
     }
 
-    /// All times set, earliest first, for views.
+    /// All timers, earliest first.
     pub fn iter(&self) -> impl Iterator<Item = (Time, Agent)> {
         self.due.iter().map(|(&(due, _), &agent)| (due, agent))
     }
 
-    /// Lets `agent` act. Returns false when it has no time set. Of a node that `is_silent` nothing comes.
+    /// Runs `agent`, or returns `false` if it has no timer. `is_silent` reports whether a node's kubelet is down.
     pub fn wake(
         &mut self,
         cluster: &Cluster,
         agent: Agent,
         now: Time,
         is_silent: &dyn Fn(Name) -> bool,
-        ask: Ask<'_>,
+        send: SendRequest<'_>,
     ) -> bool {
-        let Some((due, sequence, uid)) = self.times.remove(&agent) else {
+        let Some((due, sequence, uid)) = self.timers.remove(&agent) else {
             return false;
         };
         self.due.remove(&(due, sequence));
         match agent {
-            Agent::Kubelet(key) => kubelet::confirm(cluster, key, uid, ask),
+            Agent::Kubelet(key) => kubelet::confirm_deletion(cluster, key, uid, send),
             Agent::Finalizer { key, finalizer } => {
-                finalizer_controller::release(cluster, key, uid, finalizer, ask)
+                finalizer_controller::remove_finalizer(cluster, key, uid, finalizer, send)
             }
-            Agent::CrdCleanup(key) => crd_cleanup::clean(cluster, key, ask),
+            Agent::CrdCleanup(key) => crd_cleanup::clean(cluster, key, send),
             Agent::PodStart(key) => {
-                let nodes = Nodes {
-                    place: &mut |pod| self.scheduler.place(cluster, pod),
+                let nodes = NodeHooks {
+                    choose_node: &mut |pod| self.scheduler.choose_node(cluster, pod),
                     is_silent,
                 };
-                let on = match pod_start::start(cluster, key, uid, nodes, now, ask) {
-                    Started::Done => return true,
-                    Started::Unplaced => Name::EMPTY,
-                    Started::Waits(node) => node,
+                let node = match pod_start::start(cluster, key, uid, nodes, now, send) {
+                    StartOutcome::Done => return true,
+                    StartOutcome::Unschedulable => Name::EMPTY,
+                    StartOutcome::NodeDown(node) => node,
                 };
-                self.held.entry(on).or_default().push((agent, uid));
+                self.suspended.entry(node).or_default().push((agent, uid));
             }
         }
         true
     }
 
-    /// Adds the times to a digest.
+    /// Adds the timers to a digest.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        // Kubelets that are kept back show in their pods; how many there are is enough.
-        if self.scheduler.placed() > 0 {
-            digester.number(self.scheduler.placed());
+        // Suspended agents are reflected in the state of their pods, so only their number is added.
+        if self.scheduler.cursor() > 0 {
+            digester.number(self.scheduler.cursor());
         }
-        for held in self.held.values() {
-            digester.number(held.len() as u64);
+        for suspended in self.suspended.values() {
+            digester.number(suspended.len() as u64);
         }
         for (&(due, _), agent) in &self.due {
             digester.signed(due.0);

@@ -1,4 +1,4 @@
-use super::server::{Answer, Context};
+use super::server::{ApiResult, Context};
 use super::{ApiServer, labels, namespace, references, tolerations, validation};
 use crate::model::{Create, Response, Rule, Target};
 use crate::object::{
@@ -9,71 +9,71 @@ use crate::versions::Switch;
 use alloc::sync::Arc;
 
 impl ApiServer {
-    /// POST of an object.
+    /// Handles a POST.
     pub(super) fn create(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         create: &Create,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         self.create_with(cx, target, create, false)
     }
 
-    /// PUT of an object that is not there, of a kind that is created so (API-18).
+    /// Handles a PUT of a missing object whose kind allows create-on-update (API-18).
     pub(super) fn create_by_put(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         sent: &Object,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         let mut object = sent.clone();
         object.meta.name = target.name;
-        let keeps = !cx.cluster.has(Switch::ApiCreateByPutClearsSystemFields);
-        self.create_with(cx, target, &Create::new(object), keeps)
+        let keep_timestamps = !cx.cluster.has(Switch::ApiCreateByPutClearsSystemFields);
+        self.create_with(cx, target, &Create::new(object), keep_timestamps)
     }
 
-    /// `keeps`: what the body says of the times at which the object was created and its deletion was asked for.
+    /// With `keep_timestamps`, the body's creation timestamp, deletion timestamp and grace period are preserved.
     fn create_with(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         create: &Create,
-        keeps: bool,
-    ) -> Answer<Response> {
-        self.refuse_instance_of_dying_definition(target.kind)?;
+        keep_timestamps: bool,
+    ) -> ApiResult<Response> {
+        self.check_crd_not_terminating(target.kind)?;
         let mut object = create.object.clone();
-        // A namespace that is said has to be the path's; where the path has none, what is said is dropped (upstream
-        // rest.EnsureObjectNamespaceMatchesRequestNamespace).
+        // The body's namespace must match the path's, and is dropped if the path has none (upstream:
+        // `rest.EnsureObjectNamespaceMatchesRequestNamespace`).
         let sent = object.meta.namespace;
         if sent != Name::EMPTY && target.namespace != Name::EMPTY && sent != target.namespace {
             return Err(Response::refused(Reason::BadRequest));
         }
         object.kind = target.kind;
         object.meta.namespace = target.namespace;
-        self.namespace_takes_objects(cx, target.namespace)?;
+        self.check_namespace_for_create(cx, target.namespace)?;
         let uid = self.next_uid(Arc::make_mut(&mut cx.cluster.names));
         if object.meta.name == Name::EMPTY && create.generate_name != Name::EMPTY {
             self.generate_name(cx, &mut object, create.generate_name);
         }
         prepare(cx, &mut object, uid, &create.template_labels);
         if self.tolerations_defaulted {
-            tolerations::tolerate_by_default(&mut object.facts);
+            tolerations::add_default_tolerations(&mut object.facts);
         }
-        if keeps {
+        if keep_timestamps {
             let sent = &create.object.meta;
             object.meta.creation_timestamp = sent.creation_timestamp.or(object.meta.creation_timestamp);
             object.meta.deletion_timestamp = sent.deletion_timestamp;
             object.meta.deletion_grace_period_s = sent.deletion_grace_period_s;
         }
-        let causes = validation::created(cx.cluster, &object);
+        let causes = validation::validate_create(cx.cluster, &object);
         if !causes.is_empty() {
             return Err(Response::refused_because(Reason::Invalid, causes));
         }
         if self.get(&object.key()).is_some() {
-            // API-20: whether the namesake is being deleted only shows in the message.
+            // If the existing object is terminating, only the error message differs (API-20).
             return Err(Response::refused(Reason::AlreadyExists));
         }
-        self.refuse_over_quota(cx, &object)?;
+        self.check_quota(cx, &object)?;
         if create.dry_run {
             return Ok(Response::object(201, Arc::new(object)));
         }
@@ -82,8 +82,8 @@ impl ApiServer {
         Ok(Response::object(201, created))
     }
 
-    /// NS-4: nothing is created in a namespace that is being deleted, or that does not exist.
-    fn namespace_takes_objects(&self, cx: &Context<'_>, namespace: Name) -> Answer<()> {
+    /// Rejects creation in a terminating or missing namespace (NS-4).
+    fn check_namespace_for_create(&self, cx: &Context<'_>, namespace: Name) -> ApiResult<()> {
         if namespace == Name::EMPTY {
             return Ok(());
         }
@@ -104,27 +104,27 @@ impl ApiServer {
     }
 }
 
-/// What the server fills in, whatever the client sent.
+/// Sets the system-managed fields, overriding what the client sent (upstream: `rest.BeforeCreate`).
 fn prepare(cx: &mut Context<'_>, object: &mut Object, uid: Name, template_labels: &List<(Name, Name)>) {
     let cluster = &mut *cx.cluster;
     let kind = cluster.kinds.get(object.kind);
     let meta = &mut object.meta;
     meta.uid = uid;
     meta.resource_version = 0;
-    let counts = kind.has_generation && (!kind.graceful || cluster.has(Switch::ApiPodGeneration));
-    meta.generation = i64::from(counts);
+    let tracks_generation = kind.has_generation && (!kind.graceful || cluster.has(Switch::ApiPodGeneration));
+    meta.generation = i64::from(tracks_generation);
     meta.creation_timestamp = Some(cx.now.as_stored());
     meta.deletion_timestamp = None;
     meta.deletion_grace_period_s = None;
-    meta.owner_references = references::without_repetitions(cluster, &meta.owner_references);
-    if meta.labels.is_empty() && takes_template_labels(&cluster.names, kind) {
+    meta.owner_references = references::deduplicated(cluster, &meta.owner_references);
+    if meta.labels.is_empty() && inherits_template_labels(&cluster.names, kind) {
         meta.labels = template_labels.clone();
         if cluster.names.text(kind.kind) == "Job" && !meta.labels.is_empty() {
-            let own = JOB_LABELS.map(|(key, value)| (super::intern(cluster, key), Some(value(meta))));
-            meta.labels = labels::with(&cluster.names, &meta.labels, own);
+            let job_labels = JOB_LABELS.map(|(key, value)| (super::intern(cluster, key), Some(value(meta))));
+            meta.labels = labels::with_changes(&cluster.names, &meta.labels, job_labels);
         }
     }
-    forget_status(&mut object.facts);
+    clear_status(&mut object.facts);
     let kind = cluster.kinds.get(object.kind);
     if kind.graceful {
         let sent = match core::mem::take(&mut object.facts) {
@@ -145,8 +145,8 @@ fn prepare(cx: &mut Context<'_>, object: &mut Object, uid: Name, template_labels
     }
 }
 
-/// A client does not say what the status of a new object is.
-fn forget_status(facts: &mut Facts) {
+/// Discards the status that the client sent with a new workload.
+fn clear_status(facts: &mut Facts) {
     match facts {
         Facts::ReplicaSet(facts) => Arc::make_mut(facts).status = ReplicaSetStatus::default(),
         Facts::Deployment(facts) => Arc::make_mut(facts).status = DeploymentStatus::default(),
@@ -155,18 +155,18 @@ fn forget_status(facts: &mut Facts) {
     }
 }
 
-/// A label and the member of the metadata that its value is.
-type LabelOf = (&'static str, fn(&ObjectMeta) -> Name);
+/// A label key, and a function that reads the label's value from the metadata.
+type MetadataLabel = (&'static str, fn(&ObjectMeta) -> Name);
 
-/// What a Job that takes its template's labels gets beside them.
-const JOB_LABELS: [LabelOf; 4] = [
+/// The labels that a Job gets in addition to those inherited from its template.
+const JOB_LABELS: [MetadataLabel; 4] = [
     ("batch.kubernetes.io/controller-uid", |meta| meta.uid),
     ("batch.kubernetes.io/job-name", |meta| meta.name),
     ("controller-uid", |meta| meta.uid),
     ("job-name", |meta| meta.name),
 ];
 
-fn takes_template_labels(names: &Names, kind: &Kind) -> bool {
+fn inherits_template_labels(names: &Names, kind: &Kind) -> bool {
     matches!(
         (names.text(kind.group), names.text(kind.kind)),
         ("", "ReplicationController") | ("batch", "Job")

@@ -1,4 +1,6 @@
-use super::server::{Answer, Context};
+//! DELETE and `deletecollection`: preconditions, grace periods and the garbage collector's finalizers.
+
+use super::server::{ApiResult, Context};
 use super::{ApiServer, namespace, validation};
 use crate::model::{Body, DeleteOptions, Policy, Response, Rule, Target};
 use crate::object::{
@@ -8,8 +10,8 @@ use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// API-21: the code of a DELETE that succeeds.
-pub(super) fn code(options: &DeleteOptions, removed: bool) -> u16 {
+/// The status code of a successful DELETE (API-21).
+pub(super) fn status_code(options: &DeleteOptions, removed: bool) -> u16 {
     if !removed && options.orphan_dependents == Some(false) {
         202
     } else {
@@ -17,37 +19,36 @@ pub(super) fn code(options: &DeleteOptions, removed: bool) -> u16 {
     }
 }
 
-/// What API-12 comes to.
+/// The result of the graceful deletion check (upstream: `BeforeDelete`; API-12).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Grace {
-    /// The kind has no grace, or it is over.
+    /// The kind has no graceful deletion, or the grace period is already 0.
     None,
-    /// The grace period that runs is not shortened: nothing happens.
+    /// A grace period is running and this request does not shorten it, so nothing changes.
     Pending,
-    /// The object has so many seconds.
+    /// The new grace period, in seconds.
     Graceful(i64),
 }
 
 impl DeleteOptions {
-    /// Whether nothing is to be stored.
     pub fn is_dry_run(&self) -> bool {
         !self.dry_run.is_empty()
     }
 }
 
 impl ApiServer {
-    /// DELETE of one object (API-13).
+    /// Handles the DELETE of one object (API-13).
     pub(super) fn delete(
         &mut self,
         cx: &mut Context<'_>,
         key: ObjectKey,
         options: &DeleteOptions,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         validate(cx, options)?;
         let stored = self.stored(&key)?.clone();
         check_preconditions(&stored.meta, options)?;
         let special = match stored.facts {
-            Facts::Crd(_) => self.delete_definition(cx, &stored, options),
+            Facts::Crd(_) => self.delete_crd(cx, &stored, options),
             _ if namespace::is_namespace(cx.cluster, key.kind) => {
                 self.delete_namespace(cx, &stored, options)?
             }
@@ -59,21 +60,21 @@ impl ApiServer {
         }
     }
 
-    /// DELETE of a collection (API-19): one DELETE per object, up to the first refusal.
+    /// Deletes each object in a collection, stopping at the first error other than 404 (API-19).
     pub(super) fn delete_collection(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         options: &DeleteOptions,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         validate(cx, options)?;
         let listed = self.list(&cx.cluster.names, target.kind, target.namespace);
         let shared = !cx.cluster.has(Switch::ApiPrivateDeleteOptions);
         let mut options = options.clone();
         for object in &listed {
             match self.delete(cx, object.key(), &options) {
-                Ok(answer) if shared => share_grace(&mut options, object, &answer),
-                Err(refusal) if refusal.code != 404 => return Err(refusal),
+                Ok(response) if shared => carry_over_grace_period(&mut options, object, &response),
+                Err(error) if error.code != 404 => return Err(error),
                 Ok(_) | Err(_) => {}
             }
         }
@@ -85,84 +86,86 @@ impl ApiServer {
         cx: &mut Context<'_>,
         stored: &Arc<Object>,
         options: &DeleteOptions,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         let kind = cx.cluster.kinds.get(stored.kind);
         let finalizers = collector_finalizers(kind, &stored.meta, options);
         let meta = &stored.meta;
         let has_grace = kind.graceful && !(meta.is_deleting() && meta.grace_is_over());
         if !has_grace && meta.finalizers.is_empty() && finalizers.is_none() {
-            return self.remove_finally(cx, stored, options);
+            return self.remove_from_storage(cx, stored, options);
         }
         let dry_run = options.is_dry_run();
         let mut object = Object::clone(stored);
-        let grace = begin(cx, &mut object, options);
+        let grace = begin_graceful_deletion(cx, &mut object, options);
         if grace == Grace::Pending {
-            return Ok(Response::object(code(options, false), stored.clone()));
+            return Ok(Response::object(status_code(options, false), stored.clone()));
         }
         if let Some(finalizers) = finalizers {
             object.meta.finalizers = finalizers;
         }
-        let held = !object.meta.finalizers.is_empty();
-        let (rule, stays) = match grace {
-            Grace::Graceful(seconds) => (Rule("API-12"), held || seconds > 0),
-            _ => (Rule("API-14"), held),
+        let has_finalizers = !object.meta.finalizers.is_empty();
+        let (rule, remains) = match grace {
+            Grace::Graceful(seconds) => (Rule("API-12"), has_finalizers || seconds > 0),
+            _ => (Rule("API-14"), has_finalizers),
         };
         if grace == Grace::None {
-            if !held {
-                return self.abandon(cx, stored, options);
+            if !has_finalizers {
+                return self.remove_without_update(cx, stored, options);
             }
             mark_as_deleting(cx, &mut object.meta);
         }
-        let shown = if dry_run || object == **stored {
+        let result = if dry_run || object == **stored {
             Arc::new(object)
         } else {
             self.write(cx, object, rule)
         };
-        if stays || dry_run {
-            return Ok(Response::object(code(options, !stays), shown));
+        if remains || dry_run {
+            return Ok(Response::object(status_code(options, !remains), result));
         }
         if options.resource_version.is_some() && !cx.cluster.has(Switch::ApiPreconditionFollowsWrite) {
-            // API-6: the object has the version of the write above, which the precondition does not name.
+            // The write above changed the resourceVersion, so the precondition no longer matches (API-6).
             return Err(Response::refused(Reason::Conflict));
         }
-        self.remove_finally(cx, stored, options)
+        self.remove_from_storage(cx, stored, options)
     }
 
-    /// The last finalizers would be stripped and the object removed at once: that update is not written. Its version
-    /// is then none, which no precondition fits (API-6), and a dry run shows an object with nothing in it (API-13).
-    fn abandon(
+    /// Handles a DELETE that strips the last finalizers and removes the object immediately.
+    ///
+    /// Upstream skips the intermediate write and continues with an empty object. As a result, any resourceVersion
+    /// precondition fails (API-6), and a dry run returns the empty object (API-13).
+    fn remove_without_update(
         &mut self,
         cx: &mut Context<'_>,
         stored: &Arc<Object>,
         options: &DeleteOptions,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         if options.is_dry_run() {
-            let nothing = Object {
+            let empty = Object {
                 kind: stored.kind,
                 meta: ObjectMeta::default(),
                 facts: Facts::None,
             };
-            return Ok(Response::object(200, Arc::new(nothing)));
+            return Ok(Response::object(200, Arc::new(empty)));
         }
         if options.resource_version.is_some() {
             return Err(Response::refused(Reason::Conflict));
         }
-        self.remove_finally(cx, stored, options)
+        self.remove_from_storage(cx, stored, options)
     }
 
-    /// API-13 step 6.
-    fn remove_finally(
+    /// Removes the object from storage, which is the last step of API-13.
+    fn remove_from_storage(
         &mut self,
         cx: &mut Context<'_>,
         stored: &Arc<Object>,
         options: &DeleteOptions,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         let removed = if options.is_dry_run() {
             stored.clone()
         } else {
             self.remove(cx, &stored.key(), Rule("API-13"))?
         };
-        // Pods are returned as they were removed.
+        // The response is the removed object for a pod, and a Status for other kinds.
         if cx.cluster.kinds.get(stored.kind).graceful {
             return Ok(Response {
                 code: 200,
@@ -173,8 +176,8 @@ impl ApiServer {
     }
 }
 
-/// API-5.
-fn validate(cx: &Context<'_>, options: &DeleteOptions) -> Answer<()> {
+/// Validates `DeleteOptions` (API-5).
+fn validate(cx: &Context<'_>, options: &DeleteOptions) -> ApiResult<()> {
     if options.malformed {
         let reason = if cx.cluster.has(Switch::ApiBadDeleteOptions400) {
             Reason::BadRequest
@@ -183,7 +186,7 @@ fn validate(cx: &Context<'_>, options: &DeleteOptions) -> Answer<()> {
         };
         return Err(Response::refused(reason));
     }
-    let causes = validation::delete_options(&cx.cluster.names, options);
+    let causes = validation::validate_delete_options(&cx.cluster.names, options);
     if causes.is_empty() {
         Ok(())
     } else {
@@ -191,21 +194,21 @@ fn validate(cx: &Context<'_>, options: &DeleteOptions) -> Answer<()> {
     }
 }
 
-/// API-6.
-fn check_preconditions(meta: &ObjectMeta, options: &DeleteOptions) -> Answer<()> {
-    let other_uid = options.uid.is_some_and(|uid| uid != meta.uid);
-    let other_version = options
+/// Checks the UID and resourceVersion preconditions (API-6).
+fn check_preconditions(meta: &ObjectMeta, options: &DeleteOptions) -> ApiResult<()> {
+    let uid_mismatch = options.uid.is_some_and(|uid| uid != meta.uid);
+    let version_mismatch = options
         .resource_version
         .is_some_and(|version| version != meta.resource_version);
-    if other_uid || other_version {
+    if uid_mismatch || version_mismatch {
         Err(Response::refused(Reason::Conflict))
     } else {
         Ok(())
     }
 }
 
-/// API-12: sets deletionTimestamp and grace of an object whose kind has a grace.
-fn begin(cx: &Context<'_>, object: &mut Object, options: &DeleteOptions) -> Grace {
+/// Sets or shortens the grace period and `deletionTimestamp`, if the kind supports graceful deletion (API-12).
+fn begin_graceful_deletion(cx: &Context<'_>, object: &mut Object, options: &DeleteOptions) -> Grace {
     let kind = cx.cluster.kinds.get(object.kind);
     let negative_is_one = cx.cluster.has(Switch::ApiNegativeGraceIsOne);
     let one_if_negative = |seconds: i64| {
@@ -215,61 +218,66 @@ fn begin(cx: &Context<'_>, object: &mut Object, options: &DeleteOptions) -> Grac
             seconds
         }
     };
-    let wanted = options.grace_period_s.map(one_if_negative);
+    let requested = options.grace_period_s.map(one_if_negative);
     let meta = &mut object.meta;
     meta.deletion_grace_period_s = meta.deletion_grace_period_s.map(one_if_negative);
     if !kind.graceful {
         return Grace::None;
     }
     if let Some(deletion) = meta.deletion_timestamp {
-        let running = match meta.deletion_grace_period_s {
+        let current = match meta.deletion_grace_period_s {
             None | Some(0) => return Grace::None,
-            Some(running) => running,
+            Some(current) => current,
         };
-        let Some(wanted) = wanted.filter(|&wanted| wanted < running) else {
+        let Some(requested) = requested.filter(|&requested| requested < current) else {
             return Grace::Pending;
         };
-        let earlier = deletion + Duration::from_secs(wanted.saturating_sub(running));
+        let earlier = deletion + Duration::from_secs(requested.saturating_sub(current));
         let in_the_past = earlier < cx.now.as_stored() && cx.cluster.has(Switch::ApiGraceNeverIntoPast);
         meta.deletion_timestamp = Some(if in_the_past { cx.now.as_stored() } else { earlier });
-        meta.deletion_grace_period_s = Some(if in_the_past && wanted > 0 { 1 } else { wanted });
-        return Grace::Graceful(wanted);
+        meta.deletion_grace_period_s = Some(if in_the_past && requested > 0 {
+            1
+        } else {
+            requested
+        });
+        return Grace::Graceful(requested);
     }
-    let seconds = one_if_negative(pod_grace(object, wanted));
+    let seconds = one_if_negative(pod_grace(object, requested));
     let meta = &mut object.meta;
     meta.deletion_timestamp = Some((cx.now + Duration::from_secs(seconds)).as_stored());
     meta.deletion_grace_period_s = Some(seconds);
-    count_generation(meta);
+    bump_generation(meta);
     Grace::Graceful(seconds)
 }
 
-/// The grace of a pod deleted for the first time: none if it is not scheduled, or finished (API-22).
-fn pod_grace(object: &Object, wanted: Option<i64>) -> i64 {
+/// The grace period for a pod's first DELETE. It is 0 if the pod is unscheduled or finished (API-22).
+fn pod_grace(object: &Object, requested: Option<i64>) -> i64 {
     match &object.facts {
         Facts::Pod(facts) if facts.node != Name::EMPTY && !facts.phase.is_finished() => {
-            wanted.unwrap_or(facts.termination_grace_period_s)
+            requested.unwrap_or(facts.termination_grace_period_s)
         }
         _ => 0,
     }
 }
 
-/// API-19 as it was up to 1.21: what the deletion of one pod makes of the options holds for the next ones.
-fn share_grace(options: &mut DeleteOptions, before: &Object, answer: &Response) {
+/// Reproduces a `deletecollection` bug in 1.21 and earlier: all objects share one `DeleteOptions`, so the grace period
+/// computed for one pod applies to the following pods (API-19).
+fn carry_over_grace_period(options: &mut DeleteOptions, before: &Object, response: &Response) {
     let has_grace = matches!(before.facts, Facts::Pod(_));
-    let runs = before.meta.is_deleting();
-    // The grace of a pod that is terminating already fills in what was not given; one that is over changes nothing.
-    if !has_grace || runs && (before.meta.grace_is_over() || options.grace_period_s.is_some()) {
+    let is_terminating = before.meta.is_deleting();
+    // A terminating pod only supplies its grace period if the options have none and that period is not 0.
+    if !has_grace || is_terminating && (before.meta.grace_is_over() || options.grace_period_s.is_some()) {
         return;
     }
-    if let Some(pod) = answer.as_object() {
+    if let Some(pod) = response.as_object() {
         options.grace_period_s = pod.meta.deletion_grace_period_s;
     }
 }
 
-/// API-14.
+/// Marks an object that has finalizers but no grace period as terminating (upstream: `markAsDeleting`; API-14).
 fn mark_as_deleting(cx: &Context<'_>, meta: &mut ObjectMeta) {
     if meta.deletion_timestamp.is_none() {
-        count_generation(meta);
+        bump_generation(meta);
     }
     if meta.deletion_timestamp.is_none_or(|time| time > cx.now) {
         meta.deletion_timestamp = Some(cx.now.as_stored());
@@ -277,17 +285,21 @@ fn mark_as_deleting(cx: &Context<'_>, meta: &mut ObjectMeta) {
     meta.deletion_grace_period_s = Some(0);
 }
 
-fn count_generation(meta: &mut ObjectMeta) {
+fn bump_generation(meta: &mut ObjectMeta) {
     if meta.generation > 0 {
         meta.generation = meta.generation.saturating_add(1);
     }
 }
 
-/// API-10: the finalizers after the choice of the collector's own, or `None` if the set stays the same.
+/// Applies the propagation policy to the finalizers (upstream: `deletionFinalizersForGarbageCollection`; API-10).
+/// Returns `None` if the set of finalizers is unchanged.
 fn collector_finalizers(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions) -> Option<List<Name>> {
-    let ours = [Name::ORPHAN, Name::FOREGROUND_DELETION];
-    let first = meta.finalizers.iter().find(|finalizer| ours.contains(finalizer));
-    let wanted = match (
+    let gc_finalizers = [Name::ORPHAN, Name::FOREGROUND_DELETION];
+    let first = meta
+        .finalizers
+        .iter()
+        .find(|finalizer| gc_finalizers.contains(finalizer));
+    let requested = match (
         kind.default_policy,
         options.orphan_dependents,
         options.policy,
@@ -298,13 +310,13 @@ fn collector_finalizers(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions)
         (_, None, Some(Policy::Orphan), _) => Some(Name::ORPHAN),
         (_, None, Some(Policy::Foreground), _) => Some(Name::FOREGROUND_DELETION),
         (_, None, Some(Policy::Background | Policy::Unknown(_)), _) => None,
-        (_, None, None, Some(&kept)) => Some(kept),
+        (_, None, None, Some(&existing)) => Some(existing),
         (DefaultPolicy::OrphanDependents, None, None, None) => Some(Name::ORPHAN),
         (DefaultPolicy::DeleteDependents, None, None, None) => None,
     };
-    let same_set = ours
+    let same_set = gc_finalizers
         .iter()
-        .all(|&finalizer| meta.has_finalizer(finalizer) == (wanted == Some(finalizer)));
+        .all(|&finalizer| meta.has_finalizer(finalizer) == (requested == Some(finalizer)));
     if same_set {
         return None;
     }
@@ -312,6 +324,6 @@ fn collector_finalizers(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions)
         .finalizers
         .iter()
         .copied()
-        .filter(|finalizer| !ours.contains(finalizer));
-    Some(others.chain(wanted).collect::<Vec<Name>>().into())
+        .filter(|finalizer| !gc_finalizers.contains(finalizer));
+    Some(others.chain(requested).collect::<Vec<Name>>().into())
 }

@@ -1,3 +1,5 @@
+//! Kubelet heartbeats. They are frequent, so they write to storage directly and are not reported as requests.
+
 use super::ApiServer;
 use super::server::Context;
 use crate::model::{Actor, Cluster, Effects, Rule};
@@ -8,28 +10,27 @@ use crate::object::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A kubelet's sign of life: what it does over and over, without a request of its own being told.
+/// The context for writing one kubelet heartbeat.
 pub struct Heartbeat<'a> {
-    /// Strings and kinds.
     pub cluster: &'a mut Cluster,
-    /// Virtual time.
+    /// The current simulated time.
     pub now: Time,
-    /// What the node's clock says.
+    /// The time on the node's clock, which may be skewed.
     pub at: Time,
-    /// What happens, where it is told.
+    /// Receives the effects of the write.
     pub fx: &'a mut Effects,
 }
 
 impl ApiServer {
-    /// Renews the lease of `node`, or makes it; its namespace is taken to exist (KL-1).
-    pub fn renew_lease(&mut self, beat: &mut Heartbeat<'_>, kind: KindId, node: &Object) {
+    /// Renews or creates the node's Lease. The Lease namespace is assumed to exist (KL-1).
+    pub fn renew_lease(&mut self, heartbeat: &mut Heartbeat<'_>, kind: KindId, node: &Object) {
         let key = ObjectKey {
             kind,
             namespace: Name::NODE_LEASE_NAMESPACE,
             name: node.meta.name,
         };
         let renewed = Facts::Lease(LeaseFacts {
-            renew_time: Some(Time(beat.at.0.div_euclid(1_000).saturating_mul(1_000))),
+            renew_time: Some(Time(heartbeat.at.0.div_euclid(1_000).saturating_mul(1_000))),
         });
         let lease = match self.get(&key) {
             Some(lease) => Object {
@@ -37,7 +38,7 @@ impl ApiServer {
                 ..Object::clone(lease)
             },
             None => {
-                let names = Arc::make_mut(&mut beat.cluster.names);
+                let names = Arc::make_mut(&mut heartbeat.cluster.names);
                 let uid = self.next_uid(names);
                 Object {
                     kind,
@@ -45,7 +46,7 @@ impl ApiServer {
                         name: key.name,
                         namespace: key.namespace,
                         uid,
-                        creation_timestamp: Some(beat.now.as_stored()),
+                        creation_timestamp: Some(heartbeat.now.as_stored()),
                         owner_references: [OwnerReference {
                             api_version: Name::V1,
                             kind: Name::NODE,
@@ -61,51 +62,63 @@ impl ApiServer {
                 }
             }
         };
-        self.beat(beat, lease);
+        self.write_heartbeat(heartbeat, lease);
     }
 
-    /// Posts the status of `node` (KL-3): the four conditions with a new heartbeat, and a new transition where they
-    /// change.
-    pub fn post_status(&mut self, beat: &mut Heartbeat<'_>, node: &Object, ready: ConditionStatus) {
+    /// Posts the node's status (KL-3). All four conditions get a new `lastHeartbeatTime`, and those whose status
+    /// changes also get a new `lastTransitionTime`.
+    pub fn post_status(&mut self, heartbeat: &mut Heartbeat<'_>, node: &Object, ready: ConditionStatus) {
         let stored = match &node.facts {
             Facts::Node(facts) => NodeFacts::clone(facts),
             _ => NodeFacts::default(),
         };
-        let conditions = posted(&stored.conditions, ready, beat.at.as_stored());
+        let conditions = with_kubelet_conditions(&stored.conditions, ready, heartbeat.at.as_stored());
         let object = Object {
             facts: Facts::Node(Arc::new(NodeFacts { conditions, ..stored })),
             ..node.clone()
         };
-        self.beat(beat, object);
+        self.write_heartbeat(heartbeat, object);
     }
 
-    fn beat(&mut self, beat: &mut Heartbeat<'_>, object: Object) {
+    fn write_heartbeat(&mut self, heartbeat: &mut Heartbeat<'_>, object: Object) {
         let mut cx = Context {
-            cluster: &mut *beat.cluster,
-            now: beat.now,
+            cluster: &mut *heartbeat.cluster,
+            now: heartbeat.now,
             by: Actor::Kubelet,
-            fx: &mut *beat.fx,
+            fx: &mut *heartbeat.fx,
         };
         self.write(&mut cx, object, Rule("KL-1"));
     }
 }
 
-/// The conditions with those that every kubelet posts.
-fn posted(stored: &List<NodeCondition>, ready: ConditionStatus, at: Time) -> List<NodeCondition> {
+/// Merges the four conditions that every kubelet reports into the stored ones.
+fn with_kubelet_conditions(
+    stored: &List<NodeCondition>,
+    ready: ConditionStatus,
+    at: Time,
+) -> List<NodeCondition> {
     let ready_reason = if ready == ConditionStatus::True {
         Name::KUBELET_READY
     } else {
         Name::KUBELET_NOT_READY
     };
-    let fine = ConditionStatus::False;
-    let own = [
+    let no_pressure = ConditionStatus::False;
+    let reported = [
         (Name::READY, ready, ready_reason),
-        (Name::MEMORY_PRESSURE, fine, Name::KUBELET_HAS_SUFFICIENT_MEMORY),
-        (Name::DISK_PRESSURE, fine, Name::KUBELET_HAS_NO_DISK_PRESSURE),
-        (Name::PID_PRESSURE, fine, Name::KUBELET_HAS_SUFFICIENT_PID),
+        (
+            Name::MEMORY_PRESSURE,
+            no_pressure,
+            Name::KUBELET_HAS_SUFFICIENT_MEMORY,
+        ),
+        (
+            Name::DISK_PRESSURE,
+            no_pressure,
+            Name::KUBELET_HAS_NO_DISK_PRESSURE,
+        ),
+        (Name::PID_PRESSURE, no_pressure, Name::KUBELET_HAS_SUFFICIENT_PID),
     ];
     let mut conditions: Vec<NodeCondition> = stored.to_vec();
-    for (kind, status, reason) in own {
+    for (kind, status, reason) in reported {
         let new = NodeCondition {
             kind,
             status,

@@ -1,18 +1,19 @@
-//! Requests that are known to fail in the cluster that a snapshot shows, for a reason that is not simulated.
+//! Holds, which make the API server fail requests that are known to fail in a snapshot's cluster for a reason that is
+//! not simulated, such as a broken admission webhook.
 
 use super::ApiServer;
 use crate::model::{Actor, Cluster, Request, Verb};
 use crate::object::{Name, ObjectKey};
 
-/// The requests about an object that fail.
+/// The requests for an object that a hold makes fail.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Held {
-    /// Every update of its metadata.
+pub enum HeldRequest {
+    /// Any update of the object's metadata.
     Update,
-    /// Updates by the controllers that own its finalizers.
+    /// Updates by the controllers that own the object's finalizers.
     ControllerUpdate,
-    /// Its deletion.
+    /// A DELETE of the object.
     Delete,
     /// The namespace controller's deletion of this namespace's content.
     ContentDeletion,
@@ -20,10 +21,10 @@ pub enum Held {
     Finalize,
 }
 
-/// Makes the API server refuse some requests about one object.
+/// Makes the API server fail some requests for one object with an internal error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Hold {
-    pub(crate) requests: Held,
+    pub(crate) requests: HeldRequest,
     /// The hold ends when this object, such as a webhook configuration, is deleted.
     pub(crate) source: Option<ObjectKey>,
 }
@@ -50,15 +51,15 @@ impl ApiServer {
                             namespace: Name::EMPTY,
                             name: key.namespace,
                         },
-                        Held::ContentDeletion,
+                        HeldRequest::ContentDeletion,
                     )
                 })
             }
-            (Verb::Finalize(_), Actor::NamespaceController) => held(key, Held::Finalize),
-            (Verb::Delete(_), _) => held(key, Held::Delete),
+            (Verb::Finalize(_), Actor::NamespaceController) => held(key, HeldRequest::Finalize),
+            (Verb::Delete(_), _) => held(key, HeldRequest::Delete),
             (Verb::Patch(patch), _) if !patch.status => {
-                held(key, Held::Update)
-                    || by == Actor::FinalizerController && held(key, Held::ControllerUpdate)
+                held(key, HeldRequest::Update)
+                    || by == Actor::FinalizerController && held(key, HeldRequest::ControllerUpdate)
             }
             _ => false,
         }

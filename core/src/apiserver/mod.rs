@@ -1,11 +1,12 @@
-//! The API server: its store, validation, and the DELETE protocol.
+//! The simulated API server: storage, admission, validation and request handling.
 
-mod address;
+mod crd;
 mod create;
-mod definition;
 mod delete;
+mod generate_name;
 mod heartbeat;
 mod hold;
+mod ip_address;
 mod labels;
 mod namespace;
 mod node_facts;
@@ -21,18 +22,19 @@ mod validation;
 use crate::object::Name;
 use alloc::sync::Arc;
 
+pub use crate::compat::renamed::apiserver::*;
 pub use crate::model::{
     Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
     Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,
 };
 pub use crate::object::{Cause, CauseReason, Field, Reason, Status};
 pub use heartbeat::Heartbeat;
-pub use hold::Held;
+pub use hold::HeldRequest;
 pub(crate) use hold::Hold;
 pub use server::ApiServer;
 pub use validation::NameForm;
 
-/// The name of `text`. Strings that are known already are found without touching what other worlds share.
+/// Interns a string. The name table is shared between cloned worlds, so it is only copied if the string is new.
 pub(crate) fn intern(cluster: &mut Cluster, text: &str) -> Name {
     match cluster.names.find(text) {
         Some(name) => name,

@@ -1,4 +1,6 @@
-use super::server::{Answer, Context};
+//! Special handling of Namespace objects: creation, deletion, and the `status` and `finalize` subresources.
+
+use super::server::{ApiResult, Context};
 use super::{ApiServer, labels};
 use crate::model::{Cluster, DeleteOptions, Finalize, NamespaceStatus, Policy, Response, Rule, Target};
 use crate::object::{Facts, KindId, List, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey, Reason};
@@ -9,20 +11,19 @@ use alloc::vec::Vec;
 /// Namespaces that cannot be deleted (NS-4).
 const IMMORTAL: [&str; 3] = ["default", "kube-public", "kube-system"];
 
-/// Whether this is the kind of namespaces.
 pub(super) fn is_namespace(cluster: &Cluster, kind: KindId) -> bool {
     let kind = cluster.kinds.get(kind);
     kind.group == Name::EMPTY && kind.kind == Name::NAMESPACE
 }
 
-/// NS-3: a namespace stays as long as `spec.finalizers` is not empty.
-pub(super) fn keeps_content(object: &Object) -> bool {
+/// A namespace is not removed while `spec.finalizers` is non-empty (NS-3).
+pub(super) fn has_spec_finalizers(object: &Object) -> bool {
     matches!(&object.facts, Facts::Namespace(facts) if !facts.spec_finalizers.is_empty())
 }
 
-/// What a new namespace gets: its name as a label, the token of the namespace controller, phase Active.
+/// Initializes a new namespace with its name label, the `kubernetes` spec finalizer and the Active phase.
 pub(super) fn prepare(cluster: &mut Cluster, object: &mut Object) {
-    label(cluster, object);
+    set_name_label(cluster, object);
     let sent = facts(object);
     let mut spec_finalizers: Vec<Name> = sent.spec_finalizers.to_vec();
     if !spec_finalizers.contains(&Name::KUBERNETES) {
@@ -35,12 +36,12 @@ pub(super) fn prepare(cluster: &mut Cluster, object: &mut Object) {
     }));
 }
 
-/// Gives a namespace its name as a label, which nobody can take off.
-pub(super) fn label(cluster: &mut Cluster, object: &mut Object) {
+/// Sets the `kubernetes.io/metadata.name` label, which clients cannot remove.
+pub(super) fn set_name_label(cluster: &mut Cluster, object: &mut Object) {
     let key = super::intern(cluster, "kubernetes.io/metadata.name");
     let meta = &mut object.meta;
     if !meta.labels.contains(&(key, meta.name)) {
-        meta.labels = labels::with(&cluster.names, &meta.labels, [(key, Some(meta.name))]);
+        meta.labels = labels::with_changes(&cluster.names, &meta.labels, [(key, Some(meta.name))]);
     }
 }
 
@@ -52,7 +53,6 @@ fn facts(object: &Object) -> Arc<NamespaceFacts> {
 }
 
 impl ApiServer {
-    /// The stored namespace with this name.
     pub(super) fn namespace(&self, cluster: &Cluster, name: Name) -> Option<&Arc<Object>> {
         let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE)?;
         self.get(&ObjectKey {
@@ -62,16 +62,17 @@ impl ApiServer {
         })
     }
 
-    /// DELETE of a namespace, whose options and preconditions hold; `None` leaves it to the generic protocol (NS-2).
+    /// Handles the DELETE of a namespace, after its options and preconditions were checked. Returns `None` if the
+    /// generic logic applies (NS-2).
     pub(super) fn delete_namespace(
         &mut self,
         cx: &mut Context<'_>,
         stored: &Arc<Object>,
         options: &DeleteOptions,
-    ) -> Answer<Option<Response>> {
-        let code = super::delete::code(options, false);
+    ) -> ApiResult<Option<Response>> {
+        let code = super::delete::status_code(options, false);
         if stored.meta.is_deleting() {
-            return Ok(keeps_content(stored).then(|| Response::object(code, stored.clone())));
+            return Ok(has_spec_finalizers(stored).then(|| Response::object(code, stored.clone())));
         }
         if IMMORTAL.contains(&cx.cluster.names.text(stored.meta.name)) {
             return Err(Response::refused(Reason::Forbidden));
@@ -84,22 +85,22 @@ impl ApiServer {
             phase: NamespacePhase::Terminating,
             ..NamespaceFacts::clone(&facts)
         }));
-        let shown = if options.is_dry_run() {
+        let result = if options.is_dry_run() {
             Arc::new(object)
         } else {
             self.write(cx, object, Rule("NS-1"))
         };
-        Ok(Some(Response::object(code, shown)))
+        Ok(Some(Response::object(code, result)))
     }
 
-    /// PUT of a namespace's status: phase and conditions.
+    /// Handles a PUT of a namespace's `status`.
     pub(super) fn update_namespace_status(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         status: &NamespaceStatus,
-    ) -> Answer<Response> {
-        let stored = self.namespace_to_put(cx, target, status.resource_version)?;
+    ) -> ApiResult<Response> {
+        let stored = self.namespace_for_update(cx, target, status.resource_version)?;
         let mut object = Object::clone(&stored);
         object.facts = Facts::Namespace(Arc::new(NamespaceFacts {
             spec_finalizers: facts(&stored).spec_finalizers.clone(),
@@ -109,14 +110,15 @@ impl ApiServer {
         self.update(cx, &stored, object, false, false, Rule("NS-15"))
     }
 
-    /// PUT of a namespace's `finalize`: with `spec.finalizers` empty and no finalizer left, the namespace goes (NS-3).
+    /// Handles a PUT of a namespace's `finalize` subresource. A terminating namespace is removed once `spec.finalizers`
+    /// and `metadata.finalizers` are both empty (NS-3).
     pub(super) fn finalize_namespace(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         finalize: &Finalize,
-    ) -> Answer<Response> {
-        let stored = self.namespace_to_put(cx, target, finalize.resource_version)?;
+    ) -> ApiResult<Response> {
+        let stored = self.namespace_for_update(cx, target, finalize.resource_version)?;
         let mut object = Object::clone(&stored);
         object.facts = Facts::Namespace(Arc::new(NamespaceFacts {
             spec_finalizers: finalize.spec_finalizers.clone(),
@@ -125,9 +127,14 @@ impl ApiServer {
         self.update(cx, &stored, object, false, false, Rule("NS-11"))
     }
 
-    fn namespace_to_put(&self, cx: &Context<'_>, target: &Target, version: u64) -> Answer<Arc<Object>> {
+    fn namespace_for_update(
+        &self,
+        cx: &Context<'_>,
+        target: &Target,
+        version: u64,
+    ) -> ApiResult<Arc<Object>> {
         let Some(stored) = self.get(&target.key()) else {
-            // The bodies carry the uid that was read before.
+            // The request body includes the UID, so older versions report a failed precondition.
             let not_found = cx.cluster.has(Switch::ApiPutMissingWithUidNotFound);
             return Err(Response::refused(if not_found {
                 Reason::NotFound
@@ -143,9 +150,10 @@ impl ApiServer {
     }
 }
 
-/// NS-1: the collector's finalizers of the namespace object itself. `orphanDependents: false` means Foreground here.
+/// Applies the propagation policy to a namespace's own finalizers (NS-1). Unlike for other kinds,
+/// `orphanDependents: false` means Foreground.
 fn finalizers(stored: &List<Name>, options: &DeleteOptions) -> List<Name> {
-    let wanted = |finalizer: Name, orphan_dependents: bool, policy: Policy| {
+    let should_have = |finalizer: Name, orphan_dependents: bool, policy: Policy| {
         if let Some(orphan) = options.orphan_dependents {
             orphan == orphan_dependents
         } else if let Some(given) = options.policy {
@@ -155,17 +163,17 @@ fn finalizers(stored: &List<Name>, options: &DeleteOptions) -> List<Name> {
         }
     };
     let mut list: Vec<Name> = stored.to_vec();
-    for (finalizer, wanted) in [
-        (Name::ORPHAN, wanted(Name::ORPHAN, true, Policy::Orphan)),
+    for (finalizer, should_have) in [
+        (Name::ORPHAN, should_have(Name::ORPHAN, true, Policy::Orphan)),
         (
             Name::FOREGROUND_DELETION,
-            wanted(Name::FOREGROUND_DELETION, false, Policy::Foreground),
+            should_have(Name::FOREGROUND_DELETION, false, Policy::Foreground),
         ),
     ] {
-        if !wanted {
+        if !should_have {
             list.retain(|&other| other != finalizer);
         } else if !list.contains(&finalizer) {
-            // Go's order is that of a map; section 14 suggests the old order with the new one at the end.
+            // Upstream uses Go's random map order. Appending keeps the result deterministic.
             list.push(finalizer);
         }
     }

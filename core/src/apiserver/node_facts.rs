@@ -1,9 +1,11 @@
+//! Updates to the fields that the node controllers use: taints, `unschedulable`, and node and pod conditions.
+
 use crate::model::Patch;
 use crate::object::{Facts, List, NodeCondition, NodeFacts, PodCondition, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A node with the conditions that were sent; times are stored in whole seconds.
+/// Applies a node status update. Timestamps are truncated to seconds.
 pub(super) fn with_status(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
     let conditions = sent.conditions.iter().map(|condition| NodeCondition {
         last_heartbeat: condition.last_heartbeat.map(Time::as_stored),
@@ -16,7 +18,7 @@ pub(super) fn with_status(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
     }))
 }
 
-/// What was sent of a node, with the stored conditions.
+/// Applies a node spec update, keeping the stored conditions.
 pub(super) fn with_spec(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
     Facts::Node(Arc::new(NodeFacts {
         conditions: stored.conditions.clone(),
@@ -24,7 +26,7 @@ pub(super) fn with_spec(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
     }))
 }
 
-/// What a PATCH does to a node's taints and whether it may be scheduled to, and to a pod's conditions.
+/// Applies a patch to a node's taints and `unschedulable` field, or to a pod's conditions.
 pub(super) fn patch(facts: &mut Facts, patch: &Patch) {
     match facts {
         Facts::Node(node) => {
@@ -45,7 +47,7 @@ pub(super) fn patch(facts: &mut Facts, patch: &Patch) {
     }
 }
 
-/// The list with this condition in the place of the one of its type, or at the end.
+/// Replaces the condition of the same type, or appends the new one.
 fn merged(conditions: &[PodCondition], new: PodCondition) -> List<PodCondition> {
     let mut merged: Vec<PodCondition> = conditions.to_vec();
     match merged.iter_mut().find(|condition| condition.kind == new.kind) {

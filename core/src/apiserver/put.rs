@@ -1,11 +1,11 @@
-use super::server::{Answer, Context};
+use super::server::{ApiResult, Context};
 use super::{ApiServer, node_facts, references, validation};
 use crate::model::{Response, Rule, Target};
 use crate::object::{DeploymentFacts, Facts, Name, Object, Reason, ReplicaSetFacts, RevisedSetFacts};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 
-/// Kinds, with their groups, of which a PUT creates an object that is not there; of all others it is answered with 404.
+/// The groups and kinds for which a PUT creates a missing object (upstream: `AllowCreateOnUpdate`). Others return 404.
 const CREATED_BY_PUT: [(&str, &str); 9] = [
     ("", "Endpoints"),
     ("", "Event"),
@@ -19,14 +19,14 @@ const CREATED_BY_PUT: [(&str, &str); 9] = [
 ];
 
 impl ApiServer {
-    /// PUT of a whole object, or of its `status` (API-18): a version or uid other than the stored one is a conflict.
+    /// Handles a PUT of an object or its `status`. A mismatched resourceVersion or UID is a conflict (API-18).
     pub(super) fn put(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
         sent: &Object,
         status: bool,
-    ) -> Answer<Response> {
+    ) -> ApiResult<Response> {
         let Some(stored) = self.get(&target.key()).cloned() else {
             let kind = cx.cluster.kinds.get(target.kind);
             let names = &cx.cluster.names;
@@ -43,9 +43,9 @@ impl ApiServer {
             }));
         };
         let version = sent.meta.resource_version;
-        let other_version = version != 0 && version != stored.meta.resource_version;
-        let other_uid = sent.meta.uid != Name::EMPTY && sent.meta.uid != stored.meta.uid;
-        if other_version || other_uid {
+        let version_mismatch = version != 0 && version != stored.meta.resource_version;
+        let uid_mismatch = sent.meta.uid != Name::EMPTY && sent.meta.uid != stored.meta.uid;
+        if version_mismatch || uid_mismatch {
             return Err(Response::refused(Reason::Conflict));
         }
         let mut object = Object::clone(&stored);
@@ -54,12 +54,11 @@ impl ApiServer {
         } else {
             object.meta.labels = sent.meta.labels.clone();
             object.meta.finalizers = sent.meta.finalizers.clone();
-            object.meta.owner_references =
-                references::without_repetitions(cx.cluster, &sent.meta.owner_references);
+            object.meta.owner_references = references::deduplicated(cx.cluster, &sent.meta.owner_references);
             object.facts = with_spec(&stored.facts, &sent.facts);
-            object.meta.generation += i64::from(raises_generation(&stored.facts, &object.facts));
+            object.meta.generation += i64::from(bumps_generation(&stored.facts, &object.facts));
         }
-        let causes = validation::updated(cx.cluster, &stored, &object);
+        let causes = validation::validate_update(cx.cluster, &stored, &object);
         if !causes.is_empty() {
             return Err(Response::refused_because(Reason::Invalid, causes));
         }
@@ -67,7 +66,7 @@ impl ApiServer {
     }
 }
 
-/// The stored facts with the status that was sent. The status of a Deployment comes with its annotations (DP-3).
+/// Applies a status update, keeping the stored spec. For a Deployment this also updates the annotations (DP-3).
 fn with_status(stored: &Facts, sent: &Facts) -> Facts {
     match (stored, sent) {
         (Facts::ReplicaSet(stored), Facts::ReplicaSet(sent)) => {
@@ -92,7 +91,7 @@ fn with_status(stored: &Facts, sent: &Facts) -> Facts {
             let mut pod = stored.clone();
             pod.phase = sent.phase;
             if pod.node == Name::EMPTY {
-                // Binding and first status in one.
+                // The first status update also binds the pod.
                 pod.node = sent.node;
             }
             pod.detail.clone_from(&sent.detail);
@@ -103,7 +102,7 @@ fn with_status(stored: &Facts, sent: &Facts) -> Facts {
     }
 }
 
-/// What was sent, with the stored status.
+/// Applies a spec update, keeping the stored status.
 fn with_spec(stored: &Facts, sent: &Facts) -> Facts {
     match (stored, sent) {
         (Facts::ReplicaSet(stored), Facts::ReplicaSet(sent)) => {
@@ -130,8 +129,8 @@ fn with_spec(stored: &Facts, sent: &Facts) -> Facts {
     }
 }
 
-/// Whether an update counts as a new generation: another spec, for a Deployment also other annotations.
-fn raises_generation(stored: &Facts, new: &Facts) -> bool {
+/// Returns whether an update increments `generation`: the spec changed, or a Deployment's annotations did.
+fn bumps_generation(stored: &Facts, new: &Facts) -> bool {
     match (stored, new) {
         (Facts::ReplicaSet(stored), Facts::ReplicaSet(new)) => stored.spec != new.spec,
         (Facts::RevisedSet(stored), Facts::RevisedSet(new)) => stored.spec != new.spec,

@@ -1,3 +1,5 @@
+//! Deduplicating and patching `metadata.ownerReferences`.
+
 use crate::Set;
 use crate::model::{Cluster, OwnerDirective, OwnerPatch};
 use crate::object::{List, Name, OwnerReference};
@@ -5,28 +7,24 @@ use crate::sorted::sort_by_key;
 use crate::versions::Switch;
 use alloc::vec::Vec;
 
-/// API-2: an entry that is wholly equal to an earlier one is dropped, but for releases before 1.20.
-pub(super) fn without_repetitions(
-    cluster: &Cluster,
-    references: &List<OwnerReference>,
-) -> List<OwnerReference> {
+/// Drops each reference that equals an earlier one in every field. Versions before 1.20 keep them (API-2).
+pub(super) fn deduplicated(cluster: &Cluster, references: &List<OwnerReference>) -> List<OwnerReference> {
     if references.len() < 2 || !cluster.has(Switch::ApiDuplicateOwnersDropped) {
         return references.clone();
     }
     let mut seen = Set::default();
-    let kept: List<OwnerReference> = references
+    let unique: List<OwnerReference> = references
         .iter()
         .filter(|reference| seen.insert(**reference))
         .copied()
         .collect();
-    if kept.len() == references.len() {
+    if unique.len() == references.len() {
         references.clone()
     } else {
-        kept
+        unique
     }
 }
 
-/// The references after a patch.
 pub(super) fn patched(references: &List<OwnerReference>, patch: &OwnerPatch) -> List<OwnerReference> {
     match patch {
         OwnerPatch::Replace(new) => new.clone(),
@@ -34,8 +32,10 @@ pub(super) fn patched(references: &List<OwnerReference>, patch: &OwnerPatch) -> 
     }
 }
 
-/// A strategic merge by uid: first the deletions, then every listed entry is set or added. Listed entries come out in
-/// the patch's order (GC-59); the others keep theirs, and each stands before the first listed one that followed it.
+/// Applies a strategic merge patch keyed by UID: deletions first, then each listed entry is updated or added.
+///
+/// Listed entries follow the patch's order (GC-59). The others keep their order, and each stays ahead of the first
+/// listed entry that followed it.
 fn merged(references: &List<OwnerReference>, directives: &[OwnerDirective]) -> List<OwnerReference> {
     let mut deleted = Set::default();
     let mut listed: Vec<OwnerReference> = Vec::new();
@@ -53,53 +53,54 @@ fn merged(references: &List<OwnerReference>, directives: &[OwnerDirective]) -> L
     if listed.is_empty() {
         return live.into();
     }
-    let mut set = live.clone();
+    let mut entries = live.clone();
     for reference in &listed {
-        match set.iter_mut().find(|entry| entry.uid == reference.uid) {
+        match entries.iter_mut().find(|entry| entry.uid == reference.uid) {
             Some(entry) => overlay(entry, reference),
-            None => set.push(*reference),
+            None => entries.push(*reference),
         }
     }
     let rank = |uid: Name| listed.iter().position(|reference| reference.uid == uid);
-    let (mut ours, theirs): (Vec<_>, Vec<_>) = set.into_iter().partition(|entry| rank(entry.uid).is_some());
-    sort_by_key(&mut ours, |entry| rank(entry.uid));
-    interleaved(&theirs, &ours, &live).into()
+    let (mut from_patch, unpatched): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|entry| rank(entry.uid).is_some());
+    sort_by_key(&mut from_patch, |entry| rank(entry.uid));
+    interleaved(&unpatched, &from_patch, &live).into()
 }
 
-/// Sets the members that the patch gives.
+/// Copies the fields that are set in `patch`.
 fn overlay(entry: &mut OwnerReference, patch: &OwnerReference) {
-    for (member, given) in [
+    for (field, value) in [
         (&mut entry.api_version, patch.api_version),
         (&mut entry.kind, patch.kind),
         (&mut entry.name, patch.name),
     ] {
-        if given != Name::EMPTY {
-            *member = given;
+        if value != Name::EMPTY {
+            *field = value;
         }
     }
     entry.controller = patch.controller.or(entry.controller);
     entry.block_owner_deletion = patch.block_owner_deletion.or(entry.block_owner_deletion);
 }
 
-/// Both lists in their own order; of two heads the one of `theirs` goes first where it stood first in `live`.
+/// Merges two lists, preserving the order of each. An `unpatched` entry goes first only if it came first in `live`.
 fn interleaved(
-    theirs: &[OwnerReference],
-    ours: &[OwnerReference],
+    unpatched: &[OwnerReference],
+    from_patch: &[OwnerReference],
     live: &[OwnerReference],
 ) -> Vec<OwnerReference> {
-    let place = |entry: &OwnerReference| live.iter().position(|other| other.uid == entry.uid);
-    let mut all = Vec::with_capacity(theirs.len() + ours.len());
-    let (mut left, mut right) = (theirs.iter().peekable(), ours.iter().peekable());
+    let position = |entry: &OwnerReference| live.iter().position(|other| other.uid == entry.uid);
+    let mut all = Vec::with_capacity(unpatched.len() + from_patch.len());
+    let (mut left, mut right) = (unpatched.iter().peekable(), from_patch.iter().peekable());
     loop {
-        let first_is_theirs = match (left.peek(), right.peek()) {
+        let unpatched_first = match (left.peek(), right.peek()) {
             (None, None) => return all,
             (Some(_), None) => true,
             (None, Some(_)) => false,
-            (Some(their), Some(our)) => {
-                matches!((place(their), place(our)), (Some(their), Some(our)) if their < our)
+            (Some(unpatched_entry), Some(patch_entry)) => {
+                matches!((position(unpatched_entry), position(patch_entry)), (Some(a), Some(b)) if a < b)
             }
         };
-        all.extend(if first_is_theirs {
+        all.extend(if unpatched_first {
             left.next()
         } else {
             right.next()

@@ -8,24 +8,23 @@ use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The API server with its storage. It is asked by [`ApiServer::handle`] alone, and answers with values.
+/// The API server and its storage. Send requests to it with [`ApiServer::handle`].
 #[derive(Clone, Debug, Default)]
 pub struct ApiServer {
-    /// A namespace that is not stored is taken to exist: dumps often come without their namespaces.
+    /// Whether to treat missing namespaces as existing. Dumps often omit their Namespace objects.
     pub namespaces_assumed: bool,
-    /// Pods that are created tolerate the taints of dead nodes for a while (TE-9); nobody else reads tolerations.
+    /// Whether the DefaultTolerationSeconds admission plugin is on (TE-9). Only the node simulation needs it.
     pub tolerations_defaulted: bool,
-    /// How many unfinished pods a namespace may hold, where that is limited.
+    /// The maximum number of unfinished pods, for each namespace that has a limit.
     pub(super) quotas: SortedMap<Name, u32>,
     pub(crate) holds: Arc<crate::Map<ObjectKey, Vec<super::Hold>>>,
     pub(super) store: Arc<Store>,
-    /// The newest resourceVersion given out.
     pub(super) last_version: u64,
-    /// What was written since the log was last taken, in order.
+    /// The watch events since the last call to [`ApiServer::take_log`].
     log: Vec<WatchEvent>,
 }
 
-/// One request's surroundings.
+/// The context of one request.
 pub(super) struct Context<'a> {
     pub(super) cluster: &'a mut Cluster,
     pub(super) now: Time,
@@ -33,11 +32,11 @@ pub(super) struct Context<'a> {
     pub(super) fx: &'a mut Effects,
 }
 
-/// What a part of the API server comes to: its result, or the refusal to answer with.
-pub(super) type Answer<T> = Result<T, Response>;
+/// The result of a request handler. `Err` contains the error response.
+pub(super) type ApiResult<T> = Result<T, Response>;
 
 impl ApiServer {
-    /// Answers `request` of `by` at `now`; what it writes is appended to the watch log and told in `fx`.
+    /// Handles a request from the actor `by`. Each write is appended to the watch log and reported in `fx`.
     pub fn handle(
         &mut self,
         cluster: &mut Cluster,
@@ -50,11 +49,11 @@ impl ApiServer {
             return Response::refused(Reason::InternalError);
         }
         let mut cx = Context { cluster, now, by, fx };
-        let answer = route(cx.cluster, request).and_then(|()| self.answer(&mut cx, request));
-        answer.unwrap_or_else(|refusal| refusal)
+        let result = route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request));
+        result.unwrap_or_else(|error| error)
     }
 
-    fn answer(&mut self, cx: &mut Context<'_>, request: &Request) -> Answer<Response> {
+    fn dispatch(&mut self, cx: &mut Context<'_>, request: &Request) -> ApiResult<Response> {
         let target = &request.target;
         match &request.verb {
             Verb::Get => Ok(Response::object(200, self.stored(&target.key())?.clone())),
@@ -74,23 +73,24 @@ impl ApiServer {
         }
     }
 
-    /// Puts an object into storage as it is (world loading): uid, resourceVersion and timestamps are kept, no event.
+    /// Stores an object unchanged, including its UID, resourceVersion and timestamps, and emits no event. Use this to
+    /// load a world.
     pub fn insert(&mut self, object: Arc<Object>) {
         self.last_version = self.last_version.max(object.meta.resource_version);
         self.store_mut().insert(object);
     }
 
-    /// The stored object with this key.
     pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
         self.store.get(key)
     }
 
-    /// Forgets so many objects, or how many there are; nothing can be found afterwards.
-    pub(crate) fn unload(&mut self, most: usize) -> usize {
+    /// Drops up to `limit` objects, to free a large store incrementally. Returns the number dropped. Lookups fail after
+    /// the first call.
+    pub(crate) fn unload(&mut self, limit: usize) -> usize {
         if Arc::get_mut(&mut self.store).is_none() {
             self.store = Arc::default();
         }
-        self.store_mut().unload(most)
+        self.store_mut().unload(limit)
     }
 
     pub(super) fn store_mut(&mut self) -> &mut Store {
@@ -112,24 +112,29 @@ impl ApiServer {
         self.store.of_kind(kind)
     }
 
-    /// The stored objects of one kind in one namespace (in all, where that is empty), sorted as etcd sorts its keys.
+    /// The objects of one kind in a namespace, or in all namespaces if it is empty, in etcd key order.
     pub fn list(&self, names: &Names, kind: KindId, namespace: Name) -> Vec<Arc<Object>> {
         self.store.list(names, kind, namespace)
     }
 
-    /// How many objects are stored.
+    /// The number of stored objects.
     pub fn len(&self) -> usize {
         self.store.len()
     }
 
-    /// Whether nothing is stored.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The newest resourceVersion given out.
+    /// The latest resourceVersion.
     pub fn last_version(&self) -> u64 {
         self.last_version
+    }
+
+    /// Ensures that the latest resourceVersion is not 0, which a real server never returns and controllers cannot
+    /// compare (RS-30).
+    pub(crate) fn never_at_version_0(&mut self) {
+        self.last_version = self.last_version.max(1);
     }
 
     /// Takes the watch events written since the last call, in order.
@@ -137,8 +142,8 @@ impl ApiServer {
         core::mem::take(&mut self.log)
     }
 
-    /// The uid of an object that the next write creates. It is made from that write's version, so that it differs from
-    /// every uid in a world that was written out and loaded again.
+    /// Generates the UID for the object that the next write creates. It is derived from that write's resourceVersion,
+    /// so it stays unique after a world is exported and reloaded.
     pub(super) fn next_uid(&self, names: &mut Names) -> Name {
         names.intern(&alloc::format!(
             "5eed0000-0000-4000-8000-{:012x}",
@@ -146,11 +151,11 @@ impl ApiServer {
         ))
     }
 
-    pub(super) fn stored(&self, key: &ObjectKey) -> Answer<&Arc<Object>> {
+    pub(super) fn stored(&self, key: &ObjectKey) -> ApiResult<&Arc<Object>> {
         self.get(key).ok_or_else(|| Response::refused(Reason::NotFound))
     }
 
-    /// Stores `object` under a version of its own.
+    /// Stores `object` with a new resourceVersion.
     pub(super) fn write(&mut self, cx: &mut Context<'_>, mut object: Object, rule: Rule) -> Arc<Object> {
         object.meta.resource_version = self.next_version();
         let object = Arc::new(object);
@@ -160,24 +165,24 @@ impl ApiServer {
         } else {
             Change::Added
         };
-        self.announce(cx, change, before, object.clone(), rule);
+        self.record_write(cx, change, before, object.clone(), rule);
         object
     }
 
-    /// Removes the object with this key. The event shows it as last stored, with a version of its own (API-15).
+    /// Removes an object. The DELETED event contains its last stored state with a new resourceVersion (API-15).
     pub(super) fn remove(
         &mut self,
         cx: &mut Context<'_>,
         key: &ObjectKey,
         rule: Rule,
-    ) -> Answer<Arc<Object>> {
+    ) -> ApiResult<Arc<Object>> {
         let Some(before) = self.store_mut().remove(key) else {
             return Err(Response::refused(Reason::NotFound));
         };
         let mut object = Object::clone(&before);
         object.meta.resource_version = self.next_version();
         let object = Arc::new(object);
-        self.announce(cx, Change::Deleted, Some(before), object.clone(), rule);
+        self.record_write(cx, Change::Deleted, Some(before), object.clone(), rule);
         self.after_removal(cx, &object);
         Ok(object)
     }
@@ -187,7 +192,7 @@ impl ApiServer {
         self.last_version
     }
 
-    fn announce(
+    fn record_write(
         &mut self,
         cx: &mut Context<'_>,
         change: Change,
@@ -211,21 +216,21 @@ impl ApiServer {
     }
 }
 
-/// Whether the path of the request exists, and has the verb.
-fn route(cluster: &Cluster, request: &Request) -> Answer<()> {
+/// Checks that the request's path exists and supports its verb.
+fn route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
     let Target {
         kind,
         api_version,
         namespace,
         name,
     } = request.target;
-    let about = cluster.kinds.get(kind);
-    let served = about
+    let info = cluster.kinds.get(kind);
+    let served = info
         .versions
         .iter()
         .any(|version| version.api_version == api_version && version.served);
     let is_namespace = namespace::is_namespace(cluster, kind);
-    let namespaced = about.is_namespaced();
+    let namespaced = info.is_namespaced();
     let in_namespace = namespace != Name::EMPTY;
     let exists = match request.verb {
         Verb::List | Verb::Create(_) | Verb::DeleteCollection(_) => namespaced || !in_namespace,

@@ -4,17 +4,17 @@ use crate::sorted::sort_by;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The stored objects. Every operation costs the same however many objects there are, but for listing, which costs
-/// what it lists; a removed object's place is used again.
+/// The object store. Lookups and writes take constant time, and the cost of a list depends only on its length. The
+/// slots of removed objects are reused.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Store {
     slots: Vec<Slot>,
     free: Vec<u32>,
     by_key: Map<ObjectKey, u32>,
-    /// The slots of one kind and namespace.
+    /// The slots of each collection, which is one kind in one namespace.
     collections: Vec<Vec<u32>>,
     collection_of: Map<(KindId, Name), u32>,
-    /// The collections of a kind, by its number.
+    /// The collections of each kind, indexed by [`KindId`].
     of_kind: Vec<Vec<u32>>,
     links: Map<Link, Vec<ObjectKey>>,
 }
@@ -23,16 +23,16 @@ pub(super) struct Store {
 struct Slot {
     object: Option<Arc<Object>>,
     collection: u32,
-    /// Where this slot stands in its collection.
-    place: u32,
+    /// This slot's index within its collection.
+    position: u32,
 }
 
-/// What an object belongs to, where the API server itself has to find it by that.
+/// A secondary index key, for objects that the API server itself must look up.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Link {
-    /// The definition of this kind.
+    /// The CRD that defines this kind.
     DefinitionOf(KindId),
-    /// An address of this Service.
+    /// An IPAddress that belongs to this Service.
     AddressOf { namespace: Name, name: Name },
 }
 
@@ -56,17 +56,17 @@ fn link_of(object: &Object) -> Option<Link> {
 }
 
 fn index(length: usize) -> u32 {
-    u32::try_from(length).expect("objects fit u32")
+    u32::try_from(length).expect("the number of objects fits in a u32")
 }
 
 impl Store {
-    /// Stores `object` under its key and returns what was there.
+    /// Stores an object, and returns the one that it replaces.
     pub(super) fn insert(&mut self, object: Arc<Object>) -> Option<Arc<Object>> {
         let key = object.key();
         let before = match self.by_key.get(&key) {
             Some(&slot) => self.slots[slot as usize].object.replace(object.clone()),
             None => {
-                self.occupy(key, object.clone());
+                self.insert_new(key, object.clone());
                 None
             }
         };
@@ -80,38 +80,35 @@ impl Store {
         before
     }
 
-    /// Takes the object with this key out.
     pub(super) fn remove(&mut self, key: &ObjectKey) -> Option<Arc<Object>> {
         let slot = self.by_key.remove(key)?;
         let removed = self.slots[slot as usize].object.take()?;
         let Slot {
-            collection, place, ..
+            collection, position, ..
         } = self.slots[slot as usize];
-        let place = place as usize;
+        let position = position as usize;
         let collection = &mut self.collections[collection as usize];
-        collection.swap_remove(place);
-        if let Some(&moved) = collection.get(place) {
-            self.slots[moved as usize].place = index(place);
+        collection.swap_remove(position);
+        if let Some(&moved) = collection.get(position) {
+            self.slots[moved as usize].position = index(position);
         }
         self.free.push(slot);
         self.unlink(link_of(&removed), key);
         Some(removed)
     }
 
-    /// Forgets so many objects, or how many there are; nothing can be found afterwards.
-    pub(super) fn unload(&mut self, most: usize) -> usize {
+    /// Drops up to `limit` slots, and returns the number dropped. Lookups fail after the first call.
+    pub(super) fn unload(&mut self, limit: usize) -> usize {
         let before = self.slots.len();
-        self.slots.truncate(before.saturating_sub(most));
+        self.slots.truncate(before.saturating_sub(limit));
         self.by_key = Map::default();
         before - self.slots.len()
     }
 
-    /// The object with this key.
     pub(super) fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
         self.slots[*self.by_key.get(key)? as usize].object.as_ref()
     }
 
-    /// How many objects there are.
     pub(super) fn len(&self) -> usize {
         self.by_key.len()
     }
@@ -127,7 +124,7 @@ impl Store {
         collections.flat_map(|&collection| self.of_collection(collection))
     }
 
-    /// The objects of one kind in one namespace (or in all, where that is empty), sorted as etcd sorts its keys.
+    /// The objects of one kind in a namespace, or in all namespaces if it is empty, in etcd key order.
     pub(super) fn list(&self, names: &Names, kind: KindId, namespace: Name) -> Vec<Arc<Object>> {
         let mut listed: Vec<Arc<Object>> = if namespace == Name::EMPTY {
             self.of_kind(kind).cloned().collect()
@@ -139,23 +136,23 @@ impl Store {
                 .collect()
         };
         sort_by(&mut listed, |left, right| {
-            path(names, left).cmp(path(names, right))
+            etcd_key(names, left).cmp(etcd_key(names, right))
         });
         listed
     }
 
-    /// The objects that belong to `link`, in the order in which they came.
+    /// The keys indexed under `link`, in insertion order.
     pub(super) fn linked(&self, link: Link) -> &[ObjectKey] {
         self.links.get(&link).map_or(&[], Vec::as_slice)
     }
 
-    fn occupy(&mut self, key: ObjectKey, object: Arc<Object>) {
+    fn insert_new(&mut self, key: ObjectKey, object: Arc<Object>) {
         let collection = self.collection(key.kind, key.namespace);
         let members = &mut self.collections[collection as usize];
         let slot = Slot {
             object: Some(object),
             collection,
-            place: index(members.len()),
+            position: index(members.len()),
         };
         let number = match self.free.pop() {
             Some(free) => {
@@ -201,8 +198,8 @@ impl Store {
     }
 }
 
-/// The bytes by which etcd sorts objects of one kind: `namespace/name`, so that namespace `a-b` comes before `a`.
-fn path<'a>(names: &'a Names, object: &Object) -> impl Iterator<Item = u8> + use<'a> {
+/// The etcd key within a kind, `namespace/name`. Because of the slash, namespace `a-b` sorts before `a`.
+fn etcd_key<'a>(names: &'a Names, object: &Object) -> impl Iterator<Item = u8> + use<'a> {
     let namespace = names.text(object.meta.namespace).bytes();
     namespace
         .chain(core::iter::once(b'/'))
@@ -233,12 +230,12 @@ mod tests {
         let listed = store.list(names, KindId(kind), namespace);
         listed
             .iter()
-            .map(|object| String::from_utf8(path(names, object).collect()).expect("text"))
+            .map(|object| String::from_utf8(etcd_key(names, object).collect()).expect("keys are UTF-8"))
             .collect()
     }
 
     #[test]
-    fn lists_are_sorted_as_etcd_sorts_its_keys() {
+    fn lists_are_in_etcd_key_order() {
         let mut names = Names::default();
         let mut store = Store::default();
         for (namespace, name) in [("a", "z"), ("b", "x"), ("a-b", "x"), ("a", "y")] {
@@ -250,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn places_of_removed_objects_are_used_again() {
+    fn slots_of_removed_objects_are_reused() {
         let mut names = Names::default();
         let mut store = Store::default();
         for round in 0..3 {
@@ -274,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn links_follow_the_object() {
+    fn links_are_updated_on_write_and_removal() {
         let mut names = Names::default();
         let mut store = Store::default();
         let of = |name| Link::AddressOf {

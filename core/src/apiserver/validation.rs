@@ -1,10 +1,12 @@
+//! Validation of metadata and `DeleteOptions`. Each function reports its errors as `Status` causes.
+
 use crate::model::{Cluster, DeleteOptions, Policy};
 use crate::object::{Cause, CauseReason, Field, KindId, Name, Names, Object, ObjectMeta, OwnerReference};
 use crate::versions::Switch;
 use alloc::vec::Vec;
 
-/// What is wrong with `DeleteOptions` (API-5, API-8).
-pub(super) fn delete_options(names: &Names, options: &DeleteOptions) -> Vec<Cause> {
+/// Validates `DeleteOptions` (API-5, API-8).
+pub(super) fn validate_delete_options(names: &Names, options: &DeleteOptions) -> Vec<Cause> {
     let mut causes = Vec::new();
     if options.orphan_dependents.is_some() && options.policy.is_some() {
         causes.push(invalid(Field::PropagationPolicy));
@@ -15,62 +17,61 @@ pub(super) fn delete_options(names: &Names, options: &DeleteOptions) -> Vec<Caus
             Field::PropagationPolicy,
         ));
     }
-    if options.dry_run.iter().any(|&word| names.text(word) != "All") {
+    if options.dry_run.iter().any(|&value| names.text(value) != "All") {
         causes.push(cause(CauseReason::FieldValueNotSupported, Field::DryRun));
     }
     causes
 }
 
-/// What is wrong with an object to be created (API-8).
-pub(super) fn created(cluster: &Cluster, object: &Object) -> Vec<Cause> {
+/// Validates a new object (API-8).
+pub(super) fn validate_create(cluster: &Cluster, object: &Object) -> Vec<Cause> {
     let mut causes = Vec::new();
     if object.meta.name == Name::EMPTY {
         causes.push(cause(CauseReason::FieldValueRequired, Field::Name));
     } else {
-        name(cluster, object.kind, object.meta.name, &mut causes);
+        validate_name(cluster, object.kind, object.meta.name, &mut causes);
     }
-    labels(&cluster.names, &object.meta.labels, &[], &mut causes);
-    metadata(cluster, object.kind, &object.meta, &mut causes);
+    validate_labels(&cluster.names, &object.meta.labels, &[], &mut causes);
+    validate_metadata(cluster, object.kind, &object.meta, &mut causes);
     causes
 }
 
-/// What is wrong with an update of `old` to `new` (API-4, API-8).
-pub(super) fn updated(cluster: &Cluster, old: &Object, new: &Object) -> Vec<Cause> {
+/// Validates an update from `old` to `new` (API-4, API-8).
+pub(super) fn validate_update(cluster: &Cluster, old: &Object, new: &Object) -> Vec<Cause> {
     let mut causes = Vec::new();
-    labels(&cluster.names, &new.meta.labels, &old.meta.labels, &mut causes);
-    metadata(cluster, new.kind, &new.meta, &mut causes);
+    validate_labels(&cluster.names, &new.meta.labels, &old.meta.labels, &mut causes);
+    validate_metadata(cluster, new.kind, &new.meta, &mut causes);
     if cluster.kinds.get(new.kind).custom {
-        // Custom resources are validated by three layers, two of which know nothing of finalizers' names.
+        // Upstream validates a custom resource's metadata three times, but checks finalizer names only once.
         for _ in 0..2 {
-            owner_references(cluster, &new.meta.owner_references, &mut causes);
-            changes(&old.meta, &new.meta, &mut causes);
+            validate_owner_references(cluster, &new.meta.owner_references, &mut causes);
+            validate_immutable_fields(&old.meta, &new.meta, &mut causes);
         }
     } else {
-        changes(&old.meta, &new.meta, &mut causes);
+        validate_immutable_fields(&old.meta, &new.meta, &mut causes);
     }
     causes
 }
 
-fn metadata(cluster: &Cluster, kind: KindId, meta: &ObjectMeta, causes: &mut Vec<Cause>) {
-    owner_references(cluster, &meta.owner_references, causes);
-    finalizers(cluster, kind, &meta.finalizers, causes);
+fn validate_metadata(cluster: &Cluster, kind: KindId, meta: &ObjectMeta, causes: &mut Vec<Cause>) {
+    validate_owner_references(cluster, &meta.owner_references, causes);
+    validate_finalizers(cluster, kind, &meta.finalizers, causes);
 }
 
-/// What the names of a kind's objects have to be (`ValidateObjectMeta` with the function of the kind's strategy).
+/// The format required of a kind's object names (upstream: the `ValidateNameFunc` passed to `ValidateObjectMeta`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NameForm {
-    /// A DNS subdomain: what almost every kind takes.
+    /// A DNS subdomain. Almost all kinds use this.
     Subdomain,
-    /// A DNS label: namespaces.
+    /// A DNS label. Namespaces use this.
     Label,
-    /// Anything that can stand in a path: the kinds of RBAC.
+    /// Any valid URL path segment. The RBAC kinds use this.
     PathSegment,
-    /// What the name has to be follows from the rest of the object, which is not kept, or from the version.
+    /// Not validated, because the format depends on the Kubernetes version or on fields that are not simulated.
     Unchecked,
 }
 
 impl NameForm {
-    /// That of a kind.
     pub fn of(names: &Names, kind: &crate::object::Kind) -> Self {
         match (names.text(kind.group), names.text(kind.kind)) {
             ("", "Namespace") => NameForm::Label,
@@ -80,8 +81,7 @@ impl NameForm {
         }
     }
 
-    /// Whether a name is no longer than such names may be.
-    pub fn fits(self, name: &str) -> bool {
+    pub fn has_valid_length(self, name: &str) -> bool {
         match self {
             NameForm::Subdomain => name.len() <= 253,
             NameForm::Label => name.len() <= 63,
@@ -89,55 +89,57 @@ impl NameForm {
         }
     }
 
-    /// Whether a name is made of what such names are made of.
-    pub fn accepts(self, name: &str) -> bool {
+    /// Returns whether the name's characters are valid, ignoring its length.
+    pub fn has_valid_syntax(self, name: &str) -> bool {
         match self {
-            NameForm::Subdomain => is_dotted(name),
-            NameForm::Label => is_lower(name),
+            NameForm::Subdomain => has_subdomain_syntax(name),
+            NameForm::Label => has_dns_label_syntax(name),
             NameForm::PathSegment => !matches!(name, "." | "..") && !name.contains(['/', '%']),
             NameForm::Unchecked => true,
         }
     }
 }
 
-/// A name that its kind does not take, by its length and by its letters.
-fn name(cluster: &Cluster, kind: KindId, name: Name, causes: &mut Vec<Cause>) {
+/// Validates a name's length and syntax.
+fn validate_name(cluster: &Cluster, kind: KindId, name: Name, causes: &mut Vec<Cause>) {
     let (names, text) = (&cluster.names, cluster.names.text(name));
     let form = NameForm::of(names, cluster.kinds.get(kind));
-    if !form.fits(text) {
+    if !form.has_valid_length(text) {
         causes.push(invalid(Field::NameLength));
     }
-    if !form.accepts(text) {
+    if !form.has_valid_syntax(text) {
         causes.push(invalid(Field::Name));
     }
 }
 
-/// Labels that were not there before: what is stored was taken once. A label has a cause for everything that is wrong
-/// with its key and its value.
-fn labels(names: &Names, labels: &[(Name, Name)], stored: &[(Name, Name)], causes: &mut Vec<Cause>) {
+/// Validates the labels that are not already stored. Each error in a key or value gets its own cause.
+fn validate_labels(names: &Names, labels: &[(Name, Name)], stored: &[(Name, Name)], causes: &mut Vec<Cause>) {
     for label in labels.iter().filter(|label| !stored.contains(label)) {
         let (key, value) = (names.text(label.0), names.text(label.1));
-        let of_value = usize::from(value.len() > 63) + usize::from(!value.is_empty() && !is_part(value));
-        causes.extend((0..key_faults(key)).map(|_| invalid(Field::LabelKey(label.0))));
-        causes.extend((0..of_value).map(|_| invalid(Field::LabelValue(label.1))));
+        let value_errors =
+            usize::from(value.len() > 63) + usize::from(!value.is_empty() && !has_name_syntax(value));
+        causes.extend((0..count_key_errors(key)).map(|_| invalid(Field::LabelKey(label.0))));
+        causes.extend((0..value_errors).map(|_| invalid(Field::LabelValue(label.1))));
     }
 }
 
-/// How much is wrong with a label's key: its prefix by length and by letters, and so its name; or that there are more parts.
-fn key_faults(key: &str) -> usize {
-    let of_name = |name: &str| usize::from(name.is_empty() || name.len() > 63) + usize::from(!is_part(name));
+/// Counts the errors in a label key. The length and syntax of the prefix and of the name count separately. More than
+/// one slash counts as a single error.
+fn count_key_errors(key: &str) -> usize {
+    let name_errors =
+        |name: &str| usize::from(name.is_empty() || name.len() > 63) + usize::from(!has_name_syntax(name));
     match key.split_once('/') {
-        None => of_name(key),
+        None => name_errors(key),
         Some((_, rest)) if rest.contains('/') => 1,
-        Some(("", name)) => 1 + of_name(name),
+        Some(("", name)) => 1 + name_errors(name),
         Some((prefix, name)) => {
-            usize::from(prefix.len() > 253) + usize::from(!is_dotted(prefix)) + of_name(name)
+            usize::from(prefix.len() > 253) + usize::from(!has_subdomain_syntax(prefix)) + name_errors(name)
         }
     }
 }
 
-/// API-1, in the order of API-8: entry by entry.
-fn owner_references(cluster: &Cluster, references: &[OwnerReference], causes: &mut Vec<Cause>) {
+/// Validates owner references (API-1), reporting causes entry by entry (API-8).
+fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], causes: &mut Vec<Cause>) {
     use CauseReason::{FieldValueInvalid, FieldValueRequired};
     let names = &cluster.names;
     let indexed = cluster.has(Switch::ApiOwnerReferenceIndexedCauses);
@@ -146,47 +148,60 @@ fn owner_references(cluster: &Cluster, references: &[OwnerReference], causes: &m
     } else {
         FieldValueInvalid
     };
-    let at = |number: usize, field: fn(u32) -> Field, whole: Field| match u32::try_from(number) {
-        Ok(number) if indexed => field(number),
-        _ => whole,
+    let field_path = |index: usize, field: fn(u32) -> Field, unindexed: Field| match u32::try_from(index) {
+        Ok(index) if indexed => field(index),
+        _ => unindexed,
     };
-    let mut controlled = false;
-    for (number, reference) in references.iter().enumerate() {
-        let api_version = at(number, Field::OwnerApiVersion, Field::AnyOwnerApiVersion);
+    let mut has_controller = false;
+    for (index, reference) in references.iter().enumerate() {
+        let api_version = field_path(index, Field::OwnerApiVersion, Field::AnyOwnerApiVersion);
         if reference.api_version == Name::EMPTY {
             causes.push(cause(missing, api_version));
         } else if !is_api_version(names.text(reference.api_version)) {
             causes.push(invalid(api_version));
         }
-        for (member, field) in [
-            (reference.kind, at(number, Field::OwnerKind, Field::AnyOwnerKind)),
-            (reference.name, at(number, Field::OwnerName, Field::AnyOwnerName)),
-            (reference.uid, at(number, Field::OwnerUid, Field::AnyOwnerUid)),
+        for (value, field) in [
+            (
+                reference.kind,
+                field_path(index, Field::OwnerKind, Field::AnyOwnerKind),
+            ),
+            (
+                reference.name,
+                field_path(index, Field::OwnerName, Field::AnyOwnerName),
+            ),
+            (
+                reference.uid,
+                field_path(index, Field::OwnerUid, Field::AnyOwnerUid),
+            ),
         ] {
-            if member == Name::EMPTY {
+            if value == Name::EMPTY {
                 causes.push(cause(missing, field));
             }
         }
         if reference.api_version == Name::V1 && reference.kind == Name::EVENT {
-            causes.push(invalid(at(number, Field::OwnerReference, Field::OwnerReferences)));
+            causes.push(invalid(field_path(
+                index,
+                Field::OwnerReference,
+                Field::OwnerReferences,
+            )));
         }
         if reference.controller == Some(true) {
-            if controlled {
+            if has_controller {
                 causes.push(invalid(Field::OwnerReferences));
             }
-            controlled = true;
+            has_controller = true;
         }
     }
 }
 
-/// API-3.
-fn finalizers(cluster: &Cluster, kind: KindId, finalizers: &[Name], causes: &mut Vec<Cause>) {
+/// Validates finalizer names, and rejects `orphan` together with `foregroundDeletion` (API-3).
+fn validate_finalizers(cluster: &Cluster, kind: KindId, finalizers: &[Name], causes: &mut Vec<Cause>) {
     let custom = cluster.kinds.get(kind).custom;
-    for (number, &finalizer) in (0..).zip(finalizers) {
+    for (index, &finalizer) in (0..).zip(finalizers) {
         let text = cluster.names.text(finalizer);
         let standard = [Name::ORPHAN, Name::FOREGROUND_DELETION, Name::KUBERNETES].contains(&finalizer);
         if !is_qualified_name(text) || !(custom || standard || text.contains('/')) {
-            causes.push(invalid(Field::Finalizer(number)));
+            causes.push(invalid(Field::Finalizer(index)));
         }
     }
     if finalizers.contains(&Name::ORPHAN) && finalizers.contains(&Name::FOREGROUND_DELETION) {
@@ -194,8 +209,8 @@ fn finalizers(cluster: &Cluster, kind: KindId, finalizers: &[Name], causes: &mut
     }
 }
 
-/// API-4 and API-18: what an update may not change.
-fn changes(old: &ObjectMeta, new: &ObjectMeta, causes: &mut Vec<Cause>) {
+/// Rejects changes to immutable fields, and new finalizers on a terminating object (API-4, API-18).
+fn validate_immutable_fields(old: &ObjectMeta, new: &ObjectMeta, causes: &mut Vec<Cause>) {
     if old.is_deleting()
         && new
             .finalizers
@@ -212,7 +227,7 @@ fn changes(old: &ObjectMeta, new: &ObjectMeta, causes: &mut Vec<Cause>) {
     }
 }
 
-/// `version`, or `group/version` with both parts.
+/// Accepts `version`, or `group/version` with both parts non-empty.
 fn is_api_version(text: &str) -> bool {
     match text.split_once('/') {
         None => !text.is_empty(),
@@ -220,7 +235,7 @@ fn is_api_version(text: &str) -> bool {
     }
 }
 
-/// A name of at most 63 letters, digits, `-`, `_` and `.`, after an optional DNS subdomain and a slash.
+/// Accepts a name of at most 63 letters, digits, `-`, `_` and `.`, optionally prefixed by a DNS subdomain and a slash.
 fn is_qualified_name(text: &str) -> bool {
     match text.split_once('/') {
         None => is_name_part(text),
@@ -229,30 +244,30 @@ fn is_qualified_name(text: &str) -> bool {
 }
 
 fn is_name_part(text: &str) -> bool {
-    text.len() <= 63 && is_part(text)
+    text.len() <= 63 && has_name_syntax(text)
 }
 
-fn is_part(text: &str) -> bool {
-    is_framed(text, u8::is_ascii_alphanumeric, |byte| {
+fn has_name_syntax(text: &str) -> bool {
+    matches_pattern(text, u8::is_ascii_alphanumeric, |byte| {
         matches!(byte, b'-' | b'_' | b'.')
     })
 }
 
 fn is_subdomain(text: &str) -> bool {
-    text.len() <= 253 && is_dotted(text)
+    text.len() <= 253 && has_subdomain_syntax(text)
 }
 
-fn is_dotted(text: &str) -> bool {
-    text.split('.').all(is_lower)
+fn has_subdomain_syntax(text: &str) -> bool {
+    text.split('.').all(has_dns_label_syntax)
 }
 
-fn is_lower(text: &str) -> bool {
+fn has_dns_label_syntax(text: &str) -> bool {
     let lower = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-    is_framed(text, lower, |byte| byte == b'-')
+    matches_pattern(text, lower, |byte| byte == b'-')
 }
 
-/// Not empty, of `outer` and `inner` bytes, with `outer` ones at both ends.
-fn is_framed(text: &str, outer: impl Fn(&u8) -> bool, inner: impl Fn(u8) -> bool) -> bool {
+/// Accepts a non-empty string of `outer` and `inner` bytes that starts and ends with an `outer` byte.
+fn matches_pattern(text: &str, outer: impl Fn(&u8) -> bool, inner: impl Fn(u8) -> bool) -> bool {
     let bytes = text.as_bytes();
     bytes.first().is_some_and(&outer)
         && bytes.last().is_some_and(&outer)
@@ -282,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_kinds() {
+    fn name_formats() {
         use NameForm::{Label, PathSegment, Subdomain, Unchecked};
         for (form, good, bad) in [
             (Subdomain, "a.b-c.9", "A"),
@@ -292,18 +307,30 @@ mod tests {
             (PathSegment, "system:node", "a/b"),
             (PathSegment, "...", ".."),
         ] {
-            assert!(form.accepts(good) && form.fits(good), "{good}");
-            assert!(!form.accepts(bad), "{bad}");
+            assert!(
+                form.has_valid_syntax(good) && form.has_valid_length(good),
+                "{good}"
+            );
+            assert!(!form.has_valid_syntax(bad), "{bad}");
         }
-        assert!(Unchecked.accepts("A/b"));
+        assert!(Unchecked.has_valid_syntax("A/b"));
         let long = "a".repeat(254);
         assert_eq!(
-            [Subdomain.fits(&long[..253]), Subdomain.fits(&long)],
+            [
+                Subdomain.has_valid_length(&long[..253]),
+                Subdomain.has_valid_length(&long)
+            ],
             [true, false]
         );
-        assert_eq!([Label.fits(&long[..63]), Label.fits(&long[..64])], [true, false]);
         assert_eq!(
-            ["app", "x.y/z", "", "/", "a/b/c"].map(key_faults),
+            [
+                Label.has_valid_length(&long[..63]),
+                Label.has_valid_length(&long[..64])
+            ],
+            [true, false]
+        );
+        assert_eq!(
+            ["app", "x.y/z", "", "/", "a/b/c"].map(count_key_errors),
             [0, 0, 2, 3, 1]
         );
     }

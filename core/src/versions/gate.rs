@@ -1,26 +1,28 @@
-use super::{COMPARED, Switch};
+//! The upstream feature gates that affect the simulation, and their state in each minor version.
 
-/// What a feature gate is in one minor.
+use super::{COMPARED_MINORS, Switch};
+
+/// The state of a feature gate in one minor version.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum GateState {
-    /// Alpha, off unless somebody switches it on.
+    /// Alpha, disabled by default.
     AlphaOff,
-    /// Beta, off unless somebody switches it on.
+    /// Beta, disabled by default.
     BetaOff,
-    /// Beta, on unless somebody switches it off.
+    /// Beta, enabled by default.
     BetaOn,
-    /// General availability: on, and locked.
+    /// Generally available, and locked to enabled.
     Locked,
-    /// Deprecated, off unless somebody switches it on.
+    /// Deprecated, disabled by default.
     DeprecatedOff,
-    /// Removed; the behaviour is that of the gate being on.
+    /// Removed. The feature is always enabled.
     GoneOn,
-    /// Removed; the behaviour is that of the gate being off.
+    /// Removed. The feature is always disabled.
     GoneOff,
 }
 
 impl GateState {
-    /// Whether the gate is on by default.
+    /// Returns whether the gate is enabled by default.
     pub fn is_on(self) -> bool {
         match self {
             GateState::BetaOn | GateState::Locked | GateState::GoneOn => true,
@@ -28,7 +30,7 @@ impl GateState {
         }
     }
 
-    /// Whether it can be switched.
+    /// Returns whether `--feature-gates` can change the gate.
     pub fn is_settable(self) -> bool {
         match self {
             GateState::AlphaOff | GateState::BetaOff | GateState::BetaOn | GateState::DeprecatedOff => true,
@@ -37,7 +39,7 @@ impl GateState {
     }
 }
 
-/// The states of a gate from 1.29 to 1.37; `None` before it came.
+/// A gate's state in each version from 1.29 to 1.37. `None` means that it did not exist yet.
 type States = [Option<GateState>; 9];
 
 struct Row {
@@ -48,14 +50,14 @@ struct Row {
 
 macro_rules! gates {
     ($($id:ident = $name:literal [$($state:expr),*] $(needs $needs:ident)?;)*) => {
-        /// A feature gate of Kubernetes' components that touches what is simulated.
+        /// A Kubernetes feature gate that affects the simulation.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Gate { $(#[doc = concat!("`", $name, "`")] $id),* }
 
         impl Gate {
-            /// All gates, in the order of the table.
+            /// All gates, in declaration order.
             pub const ALL: &[Gate] = &[$(Gate::$id),*];
-            /// Their names, in the same order.
+            /// The names of [`Gate::ALL`], in the same order.
             pub const NAMES: &[&str] = &[$($name),*];
         }
 
@@ -69,8 +71,8 @@ macro_rules! gates {
     (@needs $needs:ident) => { Some(Gate::$needs) };
 }
 
-const NO: Option<GateState> = None;
-const A: Option<GateState> = Some(GateState::AlphaOff);
+const ABSENT: Option<GateState> = None;
+const ALPHA: Option<GateState> = Some(GateState::AlphaOff);
 const OFF: Option<GateState> = Some(GateState::BetaOff);
 const ON: Option<GateState> = Some(GateState::BetaOn);
 const GA: Option<GateState> = Some(GateState::Locked);
@@ -79,27 +81,27 @@ const GONE: Option<GateState> = Some(GateState::GoneOn);
 const GONE_OFF: Option<GateState> = Some(GateState::GoneOff);
 
 gates! {
-    OrderedNamespaceDeletion = "OrderedNamespaceDeletion" [NO, OFF, OFF, OFF, ON, GA, GA, GA, GONE];
-    NodeControllerLeaseCircuitBreaker = "NodeControllerLeaseCircuitBreaker" [NO, NO, NO, NO, NO, NO, NO, NO, ON] needs AtomicFifo;
+    OrderedNamespaceDeletion = "OrderedNamespaceDeletion" [ABSENT, OFF, OFF, OFF, ON, GA, GA, GA, GONE];
+    NodeControllerLeaseCircuitBreaker = "NodeControllerLeaseCircuitBreaker" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON] needs AtomicFifo;
     SeparateTaintEvictionController = "SeparateTaintEvictionController" [ON, ON, ON, ON, ON, GA, GA, GA, GA];
     PodDisruptionConditions = "PodDisruptionConditions" [ON, ON, GA, GA, GA, GONE, GONE, GONE, GONE];
-    TaintTolerationComparisonOperators = "TaintTolerationComparisonOperators" [NO, NO, NO, NO, NO, NO, A, A, A];
-    PodObservedGenerationTracking = "PodObservedGenerationTracking" [NO, NO, NO, NO, A, ON, GA, GA, GA];
-    StaleControllerConsistencyReplicaSet = "StaleControllerConsistencyReplicaSet" [NO, NO, NO, NO, NO, NO, NO, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyDaemonSet = "StaleControllerConsistencyDaemonSet" [NO, NO, NO, NO, NO, NO, NO, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyStatefulSet = "StaleControllerConsistencyStatefulSet" [NO, NO, NO, NO, NO, NO, NO, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyJob = "StaleControllerConsistencyJob" [NO, NO, NO, NO, NO, NO, NO, ON, ON] needs AtomicFifo;
-    DeploymentReplicaSetTerminatingReplicas = "DeploymentReplicaSetTerminatingReplicas" [NO, NO, NO, NO, A, A, ON, ON, ON];
-    StatefulSetSemanticRevisionComparison = "StatefulSetSemanticRevisionComparison" [NO, NO, NO, NO, NO, ON, ON, ON, ON];
+    TaintTolerationComparisonOperators = "TaintTolerationComparisonOperators" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA];
+    PodObservedGenerationTracking = "PodObservedGenerationTracking" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ON, GA, GA, GA];
+    StaleControllerConsistencyReplicaSet = "StaleControllerConsistencyReplicaSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
+    StaleControllerConsistencyDaemonSet = "StaleControllerConsistencyDaemonSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
+    StaleControllerConsistencyStatefulSet = "StaleControllerConsistencyStatefulSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
+    StaleControllerConsistencyJob = "StaleControllerConsistencyJob" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
+    DeploymentReplicaSetTerminatingReplicas = "DeploymentReplicaSetTerminatingReplicas" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ON, ON, ON];
+    StatefulSetSemanticRevisionComparison = "StatefulSetSemanticRevisionComparison" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON];
     PodDeletionCost = "PodDeletionCost" [ON, ON, ON, ON, ON, ON, ON, ON, ON];
     LogarithmicScaleDown = "LogarithmicScaleDown" [ON, ON, GA, GA, GA, GA, GA, GA, GONE];
     StatefulSetAutoDeletePvc = "StatefulSetAutoDeletePVC" [ON, ON, ON, GA, GA, GA, GONE, GONE, GONE];
-    RetryGenerateName = "RetryGenerateName" [NO, A, ON, GA, GA, GA, GA, GA, GONE];
-    AllowUnsafeMalformedObjectDeletion = "AllowUnsafeMalformedObjectDeletion" [NO, NO, NO, A, A, A, A, A, ON];
-    InOrderInformers = "InOrderInformers" [NO, NO, NO, NO, ON, ON, ON, GA, GA];
-    InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [NO, NO, NO, NO, NO, NO, ON, ON, ON];
-    AtomicFifo = "AtomicFIFO" [NO, NO, NO, NO, NO, NO, NO, ON, ON];
-    JobManagedBy = "JobManagedBy" [NO, A, A, ON, ON, ON, GA, GA, GA];
+    RetryGenerateName = "RetryGenerateName" [ABSENT, ALPHA, ON, GA, GA, GA, GA, GA, GONE];
+    AllowUnsafeMalformedObjectDeletion = "AllowUnsafeMalformedObjectDeletion" [ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA, ALPHA, ON];
+    InOrderInformers = "InOrderInformers" [ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, GA, GA];
+    InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON];
+    AtomicFifo = "AtomicFIFO" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON];
+    JobManagedBy = "JobManagedBy" [ABSENT, ALPHA, ALPHA, ON, ON, ON, GA, GA, GA];
     DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEP, DEP, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF];
 }
 
@@ -108,28 +110,29 @@ impl Gate {
         &TABLE[self as usize]
     }
 
-    /// Its name, as `--feature-gates` takes it.
+    /// The name used in `--feature-gates`.
     pub fn name(self) -> &'static str {
         self.row().name
     }
 
-    /// The gate of that name.
+    /// Looks up a gate by name.
     pub fn named(name: &str) -> Option<Gate> {
         Gate::ALL.iter().copied().find(|gate| gate.name() == name)
     }
 
-    /// What it is in 1.`minor`; `None` where that minor does not know it, or is not among the compared ones.
+    /// The gate's state in 1.`minor`. Returns `None` if it did not exist yet, or if the version is outside
+    /// [`COMPARED_MINORS`].
     pub fn state(self, minor: u32) -> Option<GateState> {
-        let column = minor.checked_sub(*COMPARED.start())?;
+        let column = minor.checked_sub(*COMPARED_MINORS.start())?;
         *self.row().states.get(usize::try_from(column).ok()?)?
     }
 
-    /// The gate that has to be on for this one to be.
+    /// The gate that must be enabled for this one to be enabled.
     pub fn needs(self) -> Option<Gate> {
         self.row().needs
     }
 
-    /// The switches that follow it.
+    /// The switches that this gate controls.
     pub fn switches(self) -> impl Iterator<Item = Switch> {
         Switch::ALL
             .iter()
@@ -143,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn states_are_those_of_the_minor() {
+    fn state_depends_on_minor_version() {
         let gate = Gate::OrderedNamespaceDeletion;
         assert_eq!(gate.state(28), None);
         assert_eq!(gate.state(29), None);
@@ -154,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gate_never_goes_back() {
+    fn gate_maturity_never_decreases() {
         let rank = |state: Option<GateState>| match state {
             None => 0,
             Some(GateState::AlphaOff | GateState::DeprecatedOff) => 1,
@@ -165,7 +168,7 @@ mod tests {
         };
         for &gate in Gate::ALL {
             assert_eq!(Gate::named(gate.name()), Some(gate));
-            let ranks: alloc::vec::Vec<u32> = COMPARED.map(|minor| rank(gate.state(minor))).collect();
+            let ranks: alloc::vec::Vec<u32> = COMPARED_MINORS.map(|minor| rank(gate.state(minor))).collect();
             assert!(ranks.is_sorted(), "{}", gate.name());
         }
     }

@@ -1,27 +1,27 @@
 use core::ops::RangeInclusive;
 
-/// The minors of which everything was compared.
-pub const COMPARED: RangeInclusive<u32> = 29..=37;
+/// The minor versions whose upstream source was compared in full.
+pub const COMPARED_MINORS: RangeInclusive<u32> = 29..=37;
 
-/// The minors that can be simulated. Of those below [`COMPARED`] only the facts of the API server that the table marks
-/// as older are known; everything else is taken to be as in 1.29.
-pub const KNOWN: RangeInclusive<u32> = 16..=37;
+/// The minor versions that can be simulated. Those before [`COMPARED_MINORS`] behave like 1.29, except for the switches
+/// marked [`Evidence::Older`].
+pub const SUPPORTED_MINORS: RangeInclusive<u32> = 16..=37;
 
-/// How well the behaviour of a minor is known.
+/// How thoroughly a minor version's behaviour was checked against the upstream source.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Evidence {
-    /// It was compared line by line.
+    /// The source was compared line by line.
     Compared,
-    /// Only some facts of its API server were read; the rest is that of 1.29.
+    /// Only some API server behaviour was checked. Everything else is assumed to match 1.29.
     Older,
 }
 
 impl Evidence {
-    /// What is known of 1.`minor`; `None` where nothing is.
+    /// Returns `None` if 1.`minor` is not supported.
     pub fn of(minor: u32) -> Option<Self> {
-        if COMPARED.contains(&minor) {
+        if COMPARED_MINORS.contains(&minor) {
             Some(Evidence::Compared)
-        } else if KNOWN.contains(&minor) {
+        } else if SUPPORTED_MINORS.contains(&minor) {
             Some(Evidence::Older)
         } else {
             None

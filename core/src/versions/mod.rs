@@ -1,5 +1,7 @@
-//! What changed from minor to minor: the table of switches, the feature gates, and what a world makes of both (spec
-//! versions).
+//! Differences between Kubernetes minor versions.
+//!
+//! Each difference is a [`Switch`], and some switches are controlled by a feature [`Gate`]. [`Overrides`] changes a
+//! version's defaults.
 
 mod gate;
 mod minor;
@@ -7,8 +9,9 @@ mod setting;
 mod switch;
 mod switches;
 
+pub use crate::compat::renamed::versions::*;
 pub use gate::{Gate, GateState};
-pub use minor::{COMPARED, Evidence, KNOWN};
+pub use minor::{COMPARED_MINORS, Evidence, SUPPORTED_MINORS};
 pub use setting::{GateRefused, Overrides, SwitchSetting};
 pub use switch::{OnIn, Part, Priority, Switch};
-pub use switches::{SwitchChange, Switches, what_changes};
+pub use switches::{SwitchChange, Switches, changes_between};

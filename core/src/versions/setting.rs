@@ -1,4 +1,4 @@
-use super::{COMPARED, Gate, GateState, Switch, Switches};
+use super::{COMPARED_MINORS, Gate, GateState, Switch, Switches};
 
 /// Settings that override the defaults of a minor version: switches, and the selection of controllers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -11,49 +11,47 @@ pub struct Overrides {
     pub(crate) snapshot: bool,
 }
 
-/// A switch that stands otherwise than the minor has it.
+/// A switch whose value differs from the minor version's default.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct SwitchSetting {
-    /// Which.
     pub switch: Switch,
-    /// How it stands.
     pub on: bool,
 }
 
 /// Why a feature gate cannot be set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum GateRefused {
-    /// The gates of this minor are not known.
+    /// The version is outside [`COMPARED_MINORS`], so its gates are unknown.
     MinorNotCompared,
-    /// This minor does not know it.
+    /// The gate does not exist in this version.
     NotThere {
-        /// The first minor that does.
+        /// The first minor version that has the gate.
         since: Option<u32>,
     },
-    /// It is locked to its default, or removed.
+    /// The gate is locked to its default, or was removed.
     Fixed(GateState),
-    /// It is on, and the gate that it needs is off.
+    /// The gate is enabled but depends on this gate, which is disabled.
     Needs(Gate),
 }
 
 impl Overrides {
-    /// Replaces the switches by those of `other`, and keeps the selection of controllers.
+    /// Replaces the switches with those of `other`, and keeps the selection of controllers.
     pub fn replace_switches(&mut self, other: Overrides) {
         (self.on, self.off) = (other.on, other.off);
     }
 
-    /// Sets a switch.
+    /// Forces a switch on or off in every version.
     pub fn set(&mut self, switch: Switch, on: bool) {
         self.on = self.on.with(switch, on);
         self.off = self.off.with(switch, !on);
     }
 
-    /// Whether the switch is on in 1.`minor` with these settings.
+    /// Returns whether the switch is on in 1.`minor` with these overrides.
     pub fn is_on(self, switch: Switch, minor: u32) -> bool {
         self.on.has(switch) || !self.off.has(switch) && switch.is_on_in(minor)
     }
 
-    /// The switches that are on in 1.`minor` with these settings.
+    /// The switches that are on in 1.`minor` with these overrides.
     pub fn applied(self, minor: u32) -> Switches {
         Switch::ALL
             .iter()
@@ -61,7 +59,7 @@ impl Overrides {
             .fold(Switches::NONE, |set, &switch| set.with(switch, true))
     }
 
-    /// What differs from 1.`minor` itself, in the order of the table.
+    /// The switches that differ from the defaults of 1.`minor`, in declaration order.
     pub fn differences(self, minor: u32) -> impl Iterator<Item = SwitchSetting> {
         Switch::ALL.iter().copied().filter_map(move |switch| {
             let on = self.is_on(switch, minor);
@@ -69,18 +67,18 @@ impl Overrides {
         })
     }
 
-    /// Sets feature gates as `--feature-gates` of 1.`minor` would: the switches that follow them.
+    /// Applies feature gates as `--feature-gates` would in 1.`minor`, by setting the switches that they control.
     ///
     /// # Errors
     ///
-    /// The first gate that this minor does not let be set to that, and why. Nothing is set then.
+    /// Returns the first gate that cannot be set to the given value, and the reason. Nothing is changed in that case.
     pub fn set_gates(&mut self, gates: &[(Gate, bool)], minor: u32) -> Result<(), (Gate, GateRefused)> {
         let is_on = |gate: Gate| {
             let given = gates.iter().rev().find(|(given, _)| *given == gate);
             given.map_or_else(|| gate.state(minor).is_some_and(GateState::is_on), |(_, on)| *on)
         };
         for &(gate, on) in gates {
-            may_set(gate, on, minor).map_err(|refused| (gate, refused))?;
+            check_settable(gate, on, minor).map_err(|refused| (gate, refused))?;
         }
         for &gate in Gate::ALL {
             if let Some(needed) = gate.needs().filter(|&needed| is_on(gate) && !is_on(needed)) {
@@ -97,16 +95,18 @@ impl Overrides {
     }
 }
 
-fn may_set(gate: Gate, on: bool, minor: u32) -> Result<(), GateRefused> {
-    if !COMPARED.contains(&minor) {
+fn check_settable(gate: Gate, on: bool, minor: u32) -> Result<(), GateRefused> {
+    if !COMPARED_MINORS.contains(&minor) {
         return Err(GateRefused::MinorNotCompared);
     }
     match gate.state(minor) {
         None => Err(GateRefused::NotThere {
-            since: COMPARED.into_iter().find(|&other| gate.state(other).is_some()),
+            since: COMPARED_MINORS
+                .into_iter()
+                .find(|&other| gate.state(other).is_some()),
         }),
         Some(state) if state.is_settable() => Ok(()),
-        // A locked gate takes its own value; one that was removed takes none.
+        // A locked gate accepts its default value. A removed gate accepts no value.
         Some(GateState::Locked) if on => Ok(()),
         Some(state) => Err(GateRefused::Fixed(state)),
     }
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_switch_that_is_set_stands_so_in_every_minor() {
+    fn override_applies_to_every_version() {
         let mut overrides = Overrides::default();
         overrides.set(Switch::NamespacePodsFirst, true);
         assert!(overrides.is_on(Switch::NamespacePodsFirst, 29));
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn gates_set_their_switches_where_the_minor_lets_them() {
+    fn gates_set_switches_only_in_versions_that_allow_it() {
         let ordered = Gate::OrderedNamespaceDeletion;
         let pods_first = |on| {
             [SwitchSetting {
@@ -165,20 +165,20 @@ mod tests {
     }
 
     #[test]
-    fn a_gate_needs_the_one_that_it_builds_on() {
-        let stores = [
+    fn gate_requires_its_dependency() {
+        let dependent_gates = [
             Gate::NodeControllerLeaseCircuitBreaker,
             Gate::StaleControllerConsistencyReplicaSet,
             Gate::StaleControllerConsistencyDaemonSet,
             Gate::StaleControllerConsistencyStatefulSet,
             Gate::StaleControllerConsistencyJob,
         ];
-        let mut wanted = Vec::from([(Gate::AtomicFifo, false)]);
+        let mut settings = Vec::from([(Gate::AtomicFifo, false)]);
         assert_eq!(
-            gates(37, &wanted).unwrap_err(),
-            (stores[0], GateRefused::Needs(Gate::AtomicFifo))
+            gates(37, &settings).unwrap_err(),
+            (dependent_gates[0], GateRefused::Needs(Gate::AtomicFifo))
         );
-        wanted.extend(stores.map(|gate| (gate, false)));
-        assert_eq!(gates(37, &wanted).unwrap().len(), 6);
+        settings.extend(dependent_gates.map(|gate| (gate, false)));
+        assert_eq!(gates(37, &settings).unwrap().len(), 6);
     }
 }

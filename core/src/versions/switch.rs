@@ -1,27 +1,29 @@
+//! The table of behaviours that differ between minor versions.
+
 use super::{Evidence, Gate};
 
-/// In which minors the behaviour that a switch names holds, with the gates at their defaults.
+/// The minor versions in which a switch is on, with default feature gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OnIn {
-    /// From this minor on.
+    /// This minor version and later ones.
     Since(u32),
-    /// Up to this minor.
+    /// This minor version and earlier ones.
     Until(u32),
-    /// In none: somebody has to switch it on.
+    /// No version. The switch must be turned on explicitly.
     None,
 }
 
-/// What a switch changes.
+/// How significant a switch's effect is.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Priority {
-    /// Which objects live, what is evicted, or when.
+    /// It changes which objects are deleted or evicted, or when.
     Outcome,
-    /// Requests, retries, codes, events or texts only.
+    /// It only changes requests, retries, status codes, events or messages.
     Requests,
 }
 
 impl Priority {
-    /// 1 or 2.
+    /// Returns 1 for `Outcome` and 2 for `Requests`.
     pub fn number(self) -> u32 {
         match self {
             Priority::Outcome => 1,
@@ -30,20 +32,17 @@ impl Priority {
     }
 }
 
-/// Whose behaviour a switch changes.
+/// The component whose behaviour a switch changes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Part {
-    /// The garbage collector.
     GarbageCollector,
     /// The namespace controller.
     Namespaces,
-    /// The API server.
     ApiServer,
-    /// The node controller and the kubelets.
+    /// The node lifecycle controller and the kubelets.
     Nodes,
-    /// Taint eviction.
     TaintEviction,
-    /// ReplicaSets, Deployments, DaemonSets, StatefulSets, Jobs.
+    /// The ReplicaSet, Deployment, DaemonSet, StatefulSet and Job controllers.
     Workloads,
     /// The informers of all controllers.
     Informers,
@@ -89,7 +88,7 @@ impl Row {
         }
     }
 
-    /// The first patch release that has it.
+    /// Sets the first patch release with this behaviour.
     const fn patch(self, patch: &'static str) -> Self {
         Row {
             patch: Some(patch),
@@ -97,7 +96,7 @@ impl Row {
         }
     }
 
-    /// The source file that asks for it.
+    /// Sets the source file that checks this switch. A test verifies the path.
     const fn read_in(self, file: &'static str) -> Self {
         Row {
             read_in: Some(file),
@@ -105,7 +104,7 @@ impl Row {
         }
     }
 
-    /// Known from releases older than 1.29 alone.
+    /// Marks a change that predates 1.29.
     const fn older(self) -> Self {
         Row {
             evidence: Evidence::Older,
@@ -116,14 +115,14 @@ impl Row {
 
 macro_rules! switches {
     ($($(#[$doc:meta])* $id:ident = $row:expr;)*) => {
-        /// A behaviour that differs between minors. On is the newer behaviour, but for those that older minors alone have.
+        /// A behaviour that differs between minor versions. On is the newer behaviour, except for [`OnIn::Until`].
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Switch { $($(#[$doc])* $id),* }
 
         impl Switch {
-            /// All switches, in the order of the table.
+            /// All switches, in declaration order.
             pub const ALL: &[Switch] = &[$(Switch::$id),*];
-            /// Their names, in the same order.
+            /// The names of [`Switch::ALL`], in the same order.
             pub const NAMES: &[&str] = &[$($row.name),*];
         }
 
@@ -136,56 +135,56 @@ use Part::{ApiServer, GarbageCollector, Informers, Namespaces, Nodes, TaintEvict
 use Priority::{Outcome, Requests};
 
 switches! {
-    /// The collector's DELETE names the resourceVersion that it classified, and a conflict is looked at again.
+    /// The collector's DELETE has a resourceVersion precondition, and a conflict triggers another GET.
     GcDeleteUsesResourceVersion = Row::new("gc_delete_uses_resource_version", Since(34), Outcome, GarbageCollector, &["GC-42", "GC-43", "GC-44", "GC-81"])
         .read_in("core/src/gc/attempt_to_delete.rs");
-    /// An object that is gone at that second look counts as not found; before, as a success.
+    /// A 404 from the GET after a DELETE conflict counts as not found. When off, it counts as success.
     GcConflictGoneIsNotFound = Row::new("gc_conflict_gone_is_not_found", Since(36), Requests, GarbageCollector, &["GC-44"])
         .read_in("core/src/gc/attempt_to_delete.rs");
-    /// A DELETE answered with 404 queues a virtual delete event at once; before, it is an error.
+    /// A 404 from a DELETE queues a virtual delete event. When off, it is an error.
     GcDeleteNotFoundIsVirtualDelete = Row::new("gc_delete_not_found_is_virtual_delete", Since(36), Requests, GarbageCollector, &["GC-30", "GC-45"])
         .read_in("core/src/gc/attempt_to_delete.rs");
-    /// The workers start after 30 s though some monitor has not synced; before, they never do.
+    /// The workers start after 30 s even if some monitors have not synced. When off, they wait indefinitely.
     GcStartGateTimeout = Row::new("gc_start_gate_timeout", Since(32), Outcome, GarbageCollector, &["GC-73"])
-        .read_in("core/src/gc/discovery.rs");
-    /// The workers pause while a changed set of resources is brought in.
+        .read_in("core/src/gc/resource_sync.rs");
+    /// The workers pause while the monitors resync after a change in API resources.
     GcWorkersPauseDuringResync = Row::new("gc_workers_pause_during_resync", Until(31), Requests, GarbageCollector, &["GC-71"])
-        .read_in("core/src/gc/discovery.rs");
+        .read_in("core/src/gc/resource_sync.rs");
 
-    /// A namespace's pods go before everything else in it.
+    /// A terminating namespace's pods are deleted before its other content.
     NamespacePodsFirst = Row::new("namespace_pods_first", Since(33), Outcome, Namespaces, &["NS-12", "NS-13", "NS-15"])
         .gate(Gate::OrderedNamespaceDeletion)
         .read_in("core/src/namespace/controller.rs");
 
-    /// A shortened grace never moves deletionTimestamp before now.
+    /// Shortening a grace period never moves `deletionTimestamp` into the past.
     ApiGraceNeverIntoPast = Row::new("api_grace_never_into_past", Since(33), Outcome, ApiServer, &["API-12"])
         .read_in("core/src/apiserver/delete.rs");
-    /// Pods count generations.
+    /// Pods have a `metadata.generation`.
     ApiPodGeneration = Row::new("api_pod_generation", Since(33), Requests, ApiServer, &["API-12", "API-14"])
         .read_in("core/src/apiserver/create.rs");
-    /// Causes of a refused owner reference name its entry, and tell missing members from bad ones.
+    /// Owner reference errors include the list index, and distinguish missing fields from invalid ones.
     ApiOwnerReferenceIndexedCauses = Row::new("api_owner_reference_indexed_causes", Since(37), Requests, ApiServer, &["API-1", "API-8"])
         .read_in("core/src/apiserver/validation.rs");
-    /// The texts of those causes no longer repeat the member's name.
+    /// Owner reference error messages do not repeat the field name.
     ApiOwnerReferencePlainTexts = Row::new("api_owner_reference_plain_texts", Since(34), Requests, ApiServer, &["API-1"])
         .read_in("formats/src/text/api_message.rs");
-    /// A PUT with a uid on an object that is gone is answered with 404; before, with a conflict.
+    /// A PUT with a UID returns 404 if the object does not exist. When off, it returns 409.
     ApiPutMissingWithUidNotFound = Row::new("api_put_missing_with_uid_not_found", Since(34), Requests, ApiServer, &["API-18", "RS-25"])
         .read_in("core/src/apiserver/namespace.rs");
-    /// DeleteOptions that cannot be read are a bad request; before, an internal error.
+    /// Malformed `DeleteOptions` return 400. When off, they return 500.
     ApiBadDeleteOptions400 = Row::new("api_bad_delete_options_400", Since(35), Requests, ApiServer, &["API-5"])
         .read_in("core/src/apiserver/delete.rs");
-    /// A generated name that is taken is generated anew, up to eight times.
+    /// If a generated name is in use, the server tries again, up to eight names in total.
     ApiGenerateNameRetries = Row::new("api_generate_name_retries", Since(31), Requests, ApiServer, &["RS-19"])
-        .read_in("core/src/apiserver/quota.rs")
+        .read_in("core/src/apiserver/generate_name.rs")
         .gate(Gate::RetryGenerateName);
-    /// The lifecycle plugin lets updates pass in a namespace that does not exist.
+    /// The NamespaceLifecycle admission plugin allows updates in a namespace that does not exist.
     ApiUpdateInMissingNamespace = Row::new("api_update_in_missing_namespace", Since(37), Requests, ApiServer, &["NS-4"])
         .read_in("core/src/apiserver/update.rs");
-    /// A PUT or apply that creates loses uid, timestamps and the like of its body, as a POST does.
+    /// A PUT or apply that creates an object ignores the UID, timestamps and other system fields, as a POST does.
     ApiCreateByPutClearsSystemFields = Row::new("api_create_by_put_clears_system_fields", Since(37), Requests, ApiServer, &["API-18"])
         .read_in("core/src/apiserver/create.rs");
-    /// Wholly equal owner references are dropped.
+    /// Identical owner references are deduplicated.
     ApiDuplicateOwnersDropped = Row::new("api_duplicate_owners_dropped", Since(20), Requests, ApiServer, &["API-2"])
         .older()
         .read_in("core/src/apiserver/references.rs");
@@ -193,120 +192,120 @@ switches! {
     ApiNegativeGraceIsOne = Row::new("api_negative_grace_is_one", Since(22), Outcome, ApiServer, &["API-12"])
         .older()
         .read_in("core/src/apiserver/delete.rs");
-    /// Each object of a deletecollection gets its own copy of the options.
+    /// `deletecollection` uses a separate copy of its options for each object.
     ApiPrivateDeleteOptions = Row::new("api_private_delete_options", Since(22), Outcome, ApiServer, &["API-19"])
         .older()
         .read_in("core/src/apiserver/delete.rs");
-    /// A resourceVersion precondition follows the intermediate write of the same DELETE.
+    /// A DELETE's own intermediate write does not fail its resourceVersion precondition.
     ApiPreconditionFollowsWrite = Row::new("api_precondition_follows_write", Since(18), Outcome, ApiServer, &["API-6"])
         .older()
         .read_in("core/src/apiserver/delete.rs");
 
-    /// `--node-monitor-grace-period` is 50 s by default; before, 40 s.
+    /// `--node-monitor-grace-period` defaults to 50 s. When off, it defaults to 40 s.
     NodeGrace50s = Row::new("node_grace_50s", Since(32), Outcome, Nodes, &["K-2"])
         .read_in("core/src/model/nodes/flags.rs");
-    /// NoExecute follows the Ready condition just found, instead of the one at the evaluation's beginning.
+    /// NoExecute taints follow the Ready condition that the health check has just set, instead of the previous one.
     NodeNoexecuteByCurrentCondition = Row::new("node_noexecute_by_current_condition", Since(34), Outcome, Nodes, &["NL-7", "NT-4", "NT-5", "NT-6", "CL-15"])
         .read_in("core/src/model/nodes/flags.rs");
-    /// Leases that all seem old at once are read again before a node is marked.
+    /// An expired cached Lease is read again from the API server before the node is marked Unknown.
     NodeLeaseCircuitBreaker = Row::new("node_lease_circuit_breaker", Since(37), Outcome, Nodes, &["CB-1", "NL-7", "NL-12", "ZN-17"])
         .gate(Gate::NodeControllerLeaseCircuitBreaker)
         .read_in("core/src/model/nodes/flags.rs");
-    /// A node without a Ready condition is looked at again after 50 ms; before, the controller crashes.
+    /// A node without a Ready condition is retried after 50 ms. When off, the controller crashes.
     NodeMissingReadyRetries = Row::new("node_missing_ready_retries", Since(30), Requests, Nodes, &["NT-8"])
         .read_in("core/src/model/nodes/flags.rs");
-    /// A pod whose deletion was asked for is forgotten at once, so that a change of taints starts a new timer.
+    /// A pod is no longer tracked once it is evicted, so a taint change can start a new timer.
     TaintEvictionForgetsDoneWork = Row::new("taint_eviction_forgets_done_work", Since(33), Requests, TaintEviction, &["TE-4", "TE-8"])
         .read_in("core/src/model/nodes/flags.rs");
-    /// A cancellation beats a timer that has fired and whose function has not begun.
+    /// An eviction can be cancelled after its timer fires, until the deletion starts.
     TaintEvictionCancelBeatsFiredTimer = Row::new("taint_eviction_cancel_beats_fired_timer", Since(35), Requests, TaintEviction, &["TE-8"])
         .read_in("core/src/model/nodes/flags.rs");
-    /// Tolerations may compare numbers with Lt and Gt.
+    /// Tolerations can compare numbers with `Lt` and `Gt`.
     TolerationComparisonOperators = Row::new("toleration_comparison_operators", OnIn::None, Outcome, TaintEviction, &["TE-10"])
         .gate(Gate::TaintTolerationComparisonOperators)
         .read_in("core/src/nodes/tolerations.rs");
-    /// The condition DisruptionTarget carries the pod's generation.
+    /// The DisruptionTarget condition records the pod's generation.
     ConditionObservedGeneration = Row::new("condition_observed_generation", Since(34), Requests, TaintEviction, &["TE-7"])
         .gate(Gate::PodObservedGenerationTracking)
         .read_in("core/src/model/nodes/flags.rs");
-    /// A kubelet shifts its first report of status by up to half a period.
+    /// After a status change, the kubelet shifts its next periodic report by up to half a period.
     KubeletStatusOffset = Row::new("kubelet_status_offset", Since(34), Outcome, Nodes, &["KL-3"])
         .read_in("core/src/nodes/kubelets.rs");
 
-    /// A ReplicaSet's pods are those whose controller reference fits in kind, name and uid.
+    /// A ReplicaSet finds its pods by the kind, name and UID in their controller reference.
     RsPodsByOwnerIndex = Row::new("rs_pods_by_owner_index", Since(34), Requests, Workloads, &["RS-11", "CR-2"])
         .read_in("core/src/workloads/workloads.rs");
-    /// A ReplicaSet comes back exactly when its next pod becomes available.
+    /// A ReplicaSet is requeued exactly when its next pod becomes available.
     RsExactAvailabilityRequeue = Row::new("rs_exact_availability_requeue", Since(34), Outcome, Workloads, &["RS-6", "RS-11"])
         .read_in("core/src/workloads/workloads.rs");
-    /// A pod is available at the very instant at which minReadySeconds are over.
+    /// A pod is available at exactly `minReadySeconds`, instead of only after that.
     PodAvailableAtBoundary = Row::new("pod_available_at_boundary", Since(34), Requests, Workloads, &["RS-23"])
         .read_in("core/src/workloads/workloads.rs");
-    /// The status counts terminating pods.
+    /// A ReplicaSet reports `status.terminatingReplicas`.
     RsTerminatingReplicas = Row::new("rs_terminating_replicas", Since(35), Requests, Workloads, &["RS-11", "RS-23", "RS-25"])
         .gate(Gate::DeploymentReplicaSetTerminatingReplicas)
         .read_in("core/src/workloads/workloads.rs");
-    /// A ReplicaSet waits until its caches have caught up with its own writes.
+    /// The ReplicaSet controller waits until its caches reflect its own writes.
     RsConsistencyStore = Row::new("rs_consistency_store", Since(36), Outcome, Workloads, &["RS-2", "RS-11", "RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyReplicaSet)
         .read_in("core/src/workloads/workloads.rs");
-    /// The same for DaemonSets.
+    /// The DaemonSet controller waits until its caches reflect its own writes.
     DsConsistencyStore = Row::new("ds_consistency_store", Since(36), Outcome, Workloads, &["RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyDaemonSet);
-    /// The same for StatefulSets.
+    /// The StatefulSet controller waits until its caches reflect its own writes.
     SsConsistencyStore = Row::new("ss_consistency_store", Since(36), Outcome, Workloads, &["RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyStatefulSet);
-    /// The same for Jobs.
+    /// The Job controller waits until its caches reflect its own writes.
     JobConsistencyStore = Row::new("job_consistency_store", Since(36), Outcome, Workloads, &["RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyJob);
-    /// Restarts of sidecars break ties in the ranking of pods to delete.
+    /// Sidecar restarts break ties when ranking pods for deletion.
     RankingSidecarRestarts = Row::new("ranking_sidecar_restarts", Since(32), Outcome, Workloads, &["RS-20"])
         .read_in("core/src/workloads/workloads.rs");
-    /// A ReplicaSet's name that would be too long is cut to fit.
+    /// A long Deployment name is truncated so that the ReplicaSet name is valid.
     DeploymentNameCut = Row::new("deployment_name_cut", Since(34), Outcome, Workloads, &["HS-8", "HS-10"])
         .read_in("core/src/workloads/workloads.rs");
-    /// A Deployment that recreates is looked at for every pod that goes.
+    /// A Deployment with the Recreate strategy is requeued whenever one of its pods is deleted.
     DeploymentRecreateAlwaysEnqueues = Row::new("deployment_recreate_always_enqueues", Since(37), Requests, Workloads, &[])
         .read_in("core/src/workloads/workloads.rs");
-    /// Events of scaling say from which number to which.
+    /// Scaling events use the wording "from M to N".
     DeploymentScalingTextsFromTo = Row::new("deployment_scaling_texts_from_to", Since(32), Requests, Workloads, &[]);
-    /// A DaemonSet relabels pods once where several revisions match.
+    /// If several revisions match, a DaemonSet relabels its pods only once.
     DaemonsetRelabelOnce = Row::new("daemonset_relabel_once", Since(31), Requests, Workloads, &["HS-14"])
         .read_in("core/src/workloads/history/daemon_set.rs");
-    /// Revisions no longer hold an empty creationTimestamp.
+    /// ControllerRevision data omits the empty `creationTimestamp`.
     RevisionOmitsCreationTimestamp = Row::new("revision_omits_creation_timestamp", Since(34), Outcome, Workloads, &["HS-14", "HS-20", "HS-21"]);
-    /// Two revisions with equal data are equal whatever their hash labels say.
+    /// ControllerRevisions with equal data are equal, regardless of their hash labels.
     RevisionEqualityIgnoresLabels = Row::new("revision_equality_ignores_labels", Since(34), Requests, Workloads, &["HS-23"])
         .read_in("core/src/workloads/history/revision.rs");
-    /// Revisions of a StatefulSet are compared by meaning.
+    /// A StatefulSet compares revisions semantically instead of byte by byte.
     StatefulsetSemanticRevisionComparison = Row::new("statefulset_semantic_revision_comparison", Since(34), Outcome, Workloads, &["HS-24"])
         .gate(Gate::StatefulSetSemanticRevisionComparison)
         .patch("1.34.2")
         .read_in("core/src/workloads/workloads.rs");
-    /// A negative revisionHistoryLimit deletes nothing; before, the controller crashes.
+    /// A negative `revisionHistoryLimit` keeps all revisions. When off, the controller crashes.
     StatefulsetNegativeHistoryLimitOk = Row::new("statefulset_negative_history_limit_ok", Since(30), Requests, Workloads, &["HS-26"])
         .patch("1.30.9");
-    /// With OnDelete, the current revision follows once all pods carry the new one.
+    /// With OnDelete, `currentRevision` is updated once all pods use the new revision.
     StatefulsetOnDeleteCompletes = Row::new("statefulset_on_delete_completes", Since(37), Outcome, Workloads, &["HS-26"]);
-    /// A StatefulSet's claims name it as their blocking controller.
+    /// A StatefulSet's PersistentVolumeClaims have a controller reference with `blockOwnerDeletion`.
     StatefulsetClaimsControllerReference = Row::new("statefulset_claims_controller_reference", Since(31), Outcome, Workloads, &["GC-50"])
         .gate(Gate::StatefulSetAutoDeletePvc)
         .patch("1.30.4");
-    /// A StatefulSet waits until its pods are available, minReadySeconds included.
+    /// A StatefulSet waits for each pod to be available, including `minReadySeconds`.
     StatefulsetWaitsForAvailable = Row::new("statefulset_waits_for_available", Since(34), Outcome, Workloads, &[]);
-    /// Revisions are found by the kind, name and uid of their controller.
+    /// ControllerRevisions are looked up by their controller's kind, name and UID.
     HistoryByOwnerIndex = Row::new("history_by_owner_index", Since(36), Requests, Workloads, &["HS-26"])
         .read_in("core/src/workloads/history/revision.rs");
 
-    /// Changes of one resource reach the handlers in the order in which they came.
+    /// An informer delivers events in arrival order.
     InformerStrictOrder = Row::new("informer_strict_order", Since(33), Outcome, Informers, &["GC-3"])
         .read_in("core/src/informer/reflector.rs")
         .gate(Gate::InOrderInformers);
-    /// Up to 1000 changes of different objects enter the store before their handlers are called.
+    /// An informer applies up to 1000 events for distinct objects to its store before it calls handlers.
     InformerBatches = Row::new("informer_batches", Since(35), Requests, Informers, &["GC-58"])
         .read_in("core/src/informer/reflector.rs")
         .gate(Gate::InOrderInformersBatchProcess);
-    /// A relist tells first what is gone.
+    /// A relist reports deleted objects first.
     InformerRelistDeletesFirst = Row::new("informer_relist_deletes_first", Since(33), Requests, Informers, &["GC-5"])
         .read_in("core/src/sim/discovering.rs")
         .gate(Gate::InOrderInformers);
@@ -315,7 +314,7 @@ switches! {
         .read_in("core/src/informer/reflector.rs")
         .gate(Gate::AtomicFifo);
 
-    /// Pod templates with hostNetwork get host ports by default.
+    /// In pod templates with `hostNetwork`, `hostPort` defaults to `containerPort`.
     HostNetworkPortsInTemplates = Row::new("host_network_ports_in_templates", Until(27), Outcome, Workloads, &["DF-22"])
         .gate(Gate::DefaultHostNetworkHostPortsInPodTemplates)
         .older();
@@ -326,22 +325,22 @@ impl Switch {
         &TABLE[self as usize]
     }
 
-    /// Its name in scenario files and on the command line.
+    /// The name used in scenario files and on the command line.
     pub fn name(self) -> &'static str {
         self.row().name
     }
 
-    /// The switch of that name.
+    /// Looks up a switch by name.
     pub fn named(name: &str) -> Option<Switch> {
         Switch::ALL.iter().copied().find(|switch| switch.name() == name)
     }
 
-    /// In which minors it is on, with the gates at their defaults.
+    /// The minor versions in which the switch is on, with default feature gates.
     pub fn on_in(self) -> OnIn {
         self.row().on
     }
 
-    /// Whether it is on in 1.`minor`, with the gates at their defaults.
+    /// Returns whether the switch is on in 1.`minor`, with default feature gates.
     pub fn is_on_in(self, minor: u32) -> bool {
         match self.row().on {
             Since(first) => minor >= first,
@@ -350,42 +349,39 @@ impl Switch {
         }
     }
 
-    /// The feature gate that switches it.
+    /// The feature gate that controls the switch.
     pub fn gate(self) -> Option<Gate> {
         self.row().gate
     }
 
-    /// The rules that it changes.
+    /// The IDs of the rules that the switch affects.
     pub fn rules(self) -> &'static [&'static str] {
         self.row().rules
     }
 
-    /// What it changes.
     pub fn priority(self) -> Priority {
         self.row().priority
     }
 
-    /// Whose behaviour it changes.
     pub fn part(self) -> Part {
         self.row().part
     }
 
-    /// Whether it is known from the comparison of 1.29 to 1.37, or from older releases alone.
+    /// Whether the switch comes from the comparison of 1.29 to 1.37, or from older releases.
     pub fn evidence(self) -> Evidence {
         self.row().evidence
     }
 
-    /// The first patch release that has it, where that is not the minor's first.
+    /// The first patch release with this behaviour, if it was not introduced in a `.0` release.
     pub fn patch(self) -> Option<&'static str> {
         self.row().patch
     }
 
-    /// The source file that asks for it; `None` while the mechanism that it concerns is not simulated.
+    /// The source file that checks the switch, or `None` if the behaviour is not simulated.
     pub fn read_in(self) -> Option<&'static str> {
         self.row().read_in
     }
 
-    /// Whether the mechanism that it concerns is simulated.
     pub fn is_simulated(self) -> bool {
         self.read_in().is_some()
     }
@@ -397,7 +393,7 @@ mod tests {
     use crate::Set;
 
     #[test]
-    fn names_are_words_of_their_own() {
+    fn names_are_unique_and_round_trip() {
         let names: Set<&str> = Switch::ALL.iter().map(|switch| switch.name()).collect();
         assert_eq!(names.len(), Switch::ALL.len());
         for &switch in Switch::ALL {
@@ -407,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_follows_the_minor() {
+    fn defaults_depend_on_minor_version() {
         assert!(!Switch::GcDeleteUsesResourceVersion.is_on_in(33));
         assert!(Switch::GcDeleteUsesResourceVersion.is_on_in(34));
         assert!(Switch::GcWorkersPauseDuringResync.is_on_in(31));
@@ -419,9 +415,9 @@ mod tests {
     fn gates_and_switches_agree_on_the_defaults() {
         for &switch in Switch::ALL {
             let Some(gate) = switch.gate() else { continue };
-            for minor in crate::versions::COMPARED {
+            for minor in crate::versions::COMPARED_MINORS {
                 let on = gate.state(minor).is_some_and(|state| state.is_on());
-                // A backport, and a behaviour that came before its gate was settled, are on the row itself.
+                // This behaviour was backported and changed independently of its gate, so the defaults differ.
                 let known_exception = matches!(switch, Switch::StatefulsetClaimsControllerReference);
                 assert!(
                     known_exception || on == switch.is_on_in(minor),

@@ -2,17 +2,16 @@ use super::Switch;
 use crate::sorted::sort_by_key;
 use alloc::vec::Vec;
 
-/// A set of switches: those that are on.
+/// The set of switches that are on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Switches(u128);
 
-const _: () = assert!(Switch::ALL.len() <= 128, "a set holds every switch");
+const _: () = assert!(Switch::ALL.len() <= 128, "every switch must fit in a u128");
 
 impl Switches {
-    /// None.
     pub const NONE: Switches = Switches(0);
 
-    /// Those of 1.`minor`, with the gates at their defaults.
+    /// The switches that are on in 1.`minor`, with default feature gates.
     pub fn of_minor(minor: u32) -> Self {
         Switch::ALL
             .iter()
@@ -20,12 +19,12 @@ impl Switches {
             .fold(Switches::NONE, |set, &switch| set.with(switch, true))
     }
 
-    /// Whether this one is on.
+    /// Returns whether the switch is on.
     pub fn has(self, switch: Switch) -> bool {
         self.0 & bit(switch) != 0
     }
 
-    /// The same with this one on or off.
+    /// Returns a copy with one switch turned on or off.
     #[must_use]
     pub fn with(self, switch: Switch, on: bool) -> Self {
         if on {
@@ -35,7 +34,7 @@ impl Switches {
         }
     }
 
-    /// The switches that are on, in the order of the table.
+    /// The switches that are on, in declaration order.
     pub fn iter(self) -> impl Iterator<Item = Switch> {
         Switch::ALL
             .iter()
@@ -48,17 +47,17 @@ fn bit(switch: Switch) -> u128 {
     1 << switch as u32
 }
 
-/// A switch that stands differently.
+/// A switch that differs between two versions.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct SwitchChange {
-    /// Which.
     pub switch: Switch,
-    /// How it stands afterwards.
+    /// The value in the target version.
     pub on: bool,
 }
 
-/// What is different in 1.`to` for whoever comes from 1.`from`, in the order of the table: outcomes before requests.
-pub fn what_changes(from: u32, to: u32) -> Vec<SwitchChange> {
+/// Returns the switches that change from 1.`from` to 1.`to`, sorted by [`Priority`](super::Priority) and then in
+/// declaration order.
+pub fn changes_between(from: u32, to: u32) -> Vec<SwitchChange> {
     let mut changes: Vec<SwitchChange> = Switch::ALL
         .iter()
         .filter(|switch| switch.is_on_in(from) != switch.is_on_in(to))
@@ -76,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_set_holds_what_was_put_in() {
+    fn set_contains_inserted_switches() {
         let old = Switches::of_minor(33);
         let new = Switches::of_minor(34);
         assert!(!old.has(Switch::GcDeleteUsesResourceVersion));
@@ -93,15 +92,15 @@ mod tests {
     }
 
     #[test]
-    fn changes_go_both_ways() {
-        assert_eq!(what_changes(36, 36), []);
-        let forth = what_changes(36, 37);
-        let back = what_changes(37, 36);
-        assert!(!forth.is_empty());
-        assert_eq!(forth.len(), back.len());
-        for (one, other) in forth.iter().zip(&back) {
-            assert_eq!((one.switch, one.on), (other.switch, !other.on));
+    fn upgrade_and_downgrade_are_inverses() {
+        assert_eq!(changes_between(36, 36), []);
+        let upgrade = changes_between(36, 37);
+        let downgrade = changes_between(37, 36);
+        assert!(!upgrade.is_empty());
+        assert_eq!(upgrade.len(), downgrade.len());
+        for (up, down) in upgrade.iter().zip(&downgrade) {
+            assert_eq!((up.switch, up.on), (down.switch, !down.on));
         }
-        assert!(forth.iter().map(|change| change.switch.priority()).is_sorted());
+        assert!(upgrade.iter().map(|change| change.switch.priority()).is_sorted());
     }
 }

@@ -6,18 +6,18 @@ use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
 impl ApiServer {
-    /// A Service's addresses are given back when it is gone: by the API server's own allocator, which deletes each
-    /// IPAddress as any client would.
+    /// Deletes the IPAddress objects of a removed Service. Upstream's allocator does this with ordinary DELETE
+    /// requests.
     pub(super) fn release_addresses(&mut self, cx: &mut Context<'_>, removed: &Object) {
         let kind = cx.cluster.kinds.get(removed.kind);
         if kind.group != Name::EMPTY || cx.cluster.names.text(kind.kind) != "Service" {
             return;
         }
-        let of_service = Link::AddressOf {
+        let link = Link::AddressOf {
             namespace: removed.meta.namespace,
             name: removed.meta.name,
         };
-        let addresses: Vec<ObjectKey> = self.store.linked(of_service).to_vec();
+        let addresses: Vec<ObjectKey> = self.store.linked(link).to_vec();
         let mut cx = Context {
             cluster: cx.cluster,
             now: cx.now,
@@ -25,7 +25,7 @@ impl ApiServer {
             fx: cx.fx,
         };
         for address in addresses {
-            // A refusal leaves the address behind, as it does in a real cluster, whose allocator repairs that later.
+            // A failed DELETE leaks the address. In a real cluster, the allocator's repair loop removes it later.
             let _ = self.delete(&mut cx, address, &DeleteOptions::default());
         }
     }

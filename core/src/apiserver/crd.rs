@@ -1,5 +1,7 @@
+//! Special handling of CustomResourceDefinitions.
+
 use super::ApiServer;
-use super::server::{Answer, Context};
+use super::server::{ApiResult, Context};
 use super::store::Link;
 use crate::model::{DeleteOptions, Response, Rule};
 use crate::object::{Facts, KindId, Name, Object, Reason};
@@ -7,10 +9,11 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl ApiServer {
-    /// The first DELETE of a CustomResourceDefinition, whose options and preconditions hold: it only gets a
-    /// deletionTimestamp and the finalizer that keeps it until its instances are gone. The policy is not looked at,
-    /// and there is no grace. `None` leaves a later DELETE to the generic protocol.
-    pub(super) fn delete_definition(
+    /// Handles the first DELETE of a CRD, after its options and preconditions were checked.
+    ///
+    /// This only sets `deletionTimestamp` and adds the cleanup finalizer. The propagation policy and grace period are
+    /// ignored. Returns `None` if the CRD is already terminating, in which case the generic logic applies.
+    pub(super) fn delete_crd(
         &mut self,
         cx: &mut Context<'_>,
         stored: &Arc<Object>,
@@ -26,16 +29,19 @@ impl ApiServer {
             finalizers.push(Name::CUSTOM_RESOURCE_CLEANUP);
             object.meta.finalizers = finalizers.into();
         }
-        let shown = if options.is_dry_run() {
+        let result = if options.is_dry_run() {
             Arc::new(object)
         } else {
             self.write(cx, object, Rule("API-13"))
         };
-        Some(Response::object(super::delete::code(options, false), shown))
+        Some(Response::object(
+            super::delete::status_code(options, false),
+            result,
+        ))
     }
 
-    /// No instance is created while the definition of its kind is being deleted.
-    pub(super) fn refuse_instance_of_dying_definition(&self, kind: KindId) -> Answer<()> {
+    /// Rejects the creation of a custom resource whose CRD is terminating.
+    pub(super) fn check_crd_not_terminating(&self, kind: KindId) -> ApiResult<()> {
         let definitions = self.store.linked(Link::DefinitionOf(kind)).iter();
         if definitions
             .filter_map(|key| self.get(key))
@@ -46,28 +52,28 @@ impl ApiServer {
         Ok(())
     }
 
-    /// A new definition has its kind served.
+    /// Starts serving the kind of a new CRD.
     pub(super) fn after_creation(&self, cx: &mut Context<'_>, created: &Object) {
         if let Facts::Crd(facts) = created.facts
             && let Some(kind) = facts.defines
             && !cx.cluster.kinds.get(kind).is_served()
         {
-            serve(cx, kind, true);
+            set_served(cx, kind, true);
         }
     }
 
-    /// What goes with a removed object in the API server itself: the kind of a definition, the addresses of a Service.
+    /// Stops serving the kind of a removed CRD, and releases the IP addresses of a removed Service.
     pub(super) fn after_removal(&mut self, cx: &mut Context<'_>, removed: &Object) {
         if let Facts::Crd(facts) = removed.facts
             && let Some(kind) = facts.defines
         {
-            serve(cx, kind, false);
+            set_served(cx, kind, false);
         }
         self.release_addresses(cx, removed);
     }
 }
 
-fn serve(cx: &mut Context<'_>, kind: KindId, served: bool) {
+fn set_served(cx: &mut Context<'_>, kind: KindId, served: bool) {
     for version in &mut Arc::make_mut(&mut cx.cluster.kinds).get_mut(kind).versions {
         version.served = served;
     }
