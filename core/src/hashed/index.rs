@@ -32,18 +32,20 @@ impl Index {
     #[inline]
     pub(crate) fn find(&self, hash: u32, mut matches: impl FnMut(usize) -> bool) -> Option<usize> {
         self.0
-            .find(widen(hash), |&(found, at)| found == hash && matches(at as usize))
-            .map(|&(_, at)| at as usize)
+            .find(widen(hash), |&(found, position)| {
+                found == hash && matches(position as usize)
+            })
+            .map(|&(_, position)| position as usize)
     }
 
     /// Adds a position that is not in the table.
-    pub(crate) fn add(&mut self, hash: u32, at: usize) {
+    pub(crate) fn add(&mut self, hash: u32, position: usize) {
         self.0
-            .insert_unique(widen(hash), (hash, at as u32), |&(hash, _)| widen(hash));
+            .insert_unique(widen(hash), (hash, position as u32), |&(hash, _)| widen(hash));
     }
 
-    pub(super) fn remove(&mut self, hash: u32, at: usize) {
-        if let Ok(entry) = self.0.find_entry(widen(hash), |entry| entry.1 == at as u32) {
+    pub(super) fn remove(&mut self, hash: u32, position: usize) {
+        if let Ok(entry) = self.0.find_entry(widen(hash), |entry| entry.1 == position as u32) {
             entry.remove();
         }
     }

@@ -8,17 +8,17 @@ use core::mem;
 use core::ops;
 use core::slice;
 
-/// A map by hash.
+/// A hash map with a deterministic iteration order. See the [module documentation](super).
 #[derive(Clone)]
 pub struct Map<K, V> {
     entries: Vec<(K, V)>,
     index: Index,
 }
 
-/// The entries of a map.
+/// An iterator over the entries of a [`Map`].
 pub type Iter<'m, K, V> = iter::Map<slice::Iter<'m, (K, V)>, fn(&'m (K, V)) -> (&'m K, &'m V)>;
 
-/// The entry of a key, which may have to be made.
+/// An occupied or vacant entry, returned by [`Map::entry`].
 #[derive(Debug)]
 pub struct Entry<'m, K, V> {
     map: &'m mut Map<K, V>,
@@ -26,7 +26,6 @@ pub struct Entry<'m, K, V> {
 }
 
 impl<K, V> Map<K, V> {
-    /// An empty map.
     pub const fn new() -> Self {
         Map {
             entries: Vec::new(),
@@ -34,53 +33,44 @@ impl<K, V> Map<K, V> {
         }
     }
 
-    /// The number of entries.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Removes all entries.
     pub fn clear(&mut self) {
         self.entries.clear();
         self.index.clear();
     }
 
-    /// All entries.
     pub fn iter(&self) -> Iter<'_, K, V> {
         self.entries.iter().map(|(key, value)| (key, value))
     }
 
-    /// All keys.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(key, _)| key)
     }
 
-    /// All values.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(_, value)| value)
     }
 
-    /// All values, to be changed.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.entries.iter_mut().map(|(_, value)| value)
     }
 
-    /// All values.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> + ExactSizeIterator {
         self.entries.into_iter().map(|(_, value)| value)
     }
 
-    /// All keys.
     pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
         self.entries.into_iter().map(|(key, _)| key)
     }
 
-    /// Takes out all entries.
+    /// Removes all entries, and returns them as an iterator.
     pub fn drain(&mut self) -> vec::Drain<'_, (K, V)> {
         self.index.clear();
         self.entries.drain(..)
@@ -88,60 +78,56 @@ impl<K, V> Map<K, V> {
 }
 
 impl<K: Eq + Hash, V> Map<K, V> {
-    /// The value of a key.
     pub fn get<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
-        let (_, at) = self.place(key)?;
-        Some(&self.entries[at].1)
+        let (_, position) = self.locate(key)?;
+        Some(&self.entries[position].1)
     }
 
-    /// The value of a key, to be changed.
     pub fn get_mut<Q: Eq + Hash + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
-        let (_, at) = self.place(key)?;
-        Some(&mut self.entries[at].1)
+        let (_, position) = self.locate(key)?;
+        Some(&mut self.entries[position].1)
     }
 
-    /// Whether there is an entry with this key.
     pub fn contains_key<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_some()
+        self.locate(key).is_some()
     }
 
-    /// Sets the value of a key, and gives back the one before.
+    /// Inserts a value, and returns the key's previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        if let Some((_, at)) = self.place(&key) {
-            return Some(mem::replace(&mut self.entries[at].1, value));
+        if let Some((_, position)) = self.locate(&key) {
+            return Some(mem::replace(&mut self.entries[position].1, value));
         }
-        self.put(key, value);
+        self.push(key, value);
         None
     }
 
-    /// Takes out the entry with this key.
+    /// Removes a key, and returns its value. The last entry moves into the vacated position.
     pub fn remove<Q: Eq + Hash + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
-        let (hash, at) = self.place(key)?;
-        self.index.remove(hash, at);
-        let (_, value) = self.entries.swap_remove(at);
-        if let Some((moved, _)) = self.entries.get(at) {
+        let (hash, position) = self.locate(key)?;
+        self.index.remove(hash, position);
+        let (_, value) = self.entries.swap_remove(position);
+        if let Some((moved, _)) = self.entries.get(position) {
             let from = self.entries.len();
-            self.index.set_position(hash_of(moved), from, at);
+            self.index.set_position(hash_of(moved), from, position);
         }
         Some(value)
     }
 
-    /// Drops so many entries, or how many there are: those that are cheapest to drop. For whoever drops a large map in
-    /// pieces.
-    pub fn drop_last(&mut self, most: usize) -> usize {
-        let dropped = most.min(self.entries.len());
+    /// Drops up to `limit` entries from the end, to free a large map incrementally. Returns the number dropped.
+    pub fn drop_last(&mut self, limit: usize) -> usize {
+        let dropped = limit.min(self.entries.len());
         for _ in 0..dropped {
             if let Some((key, _)) = self.entries.pop() {
                 self.index.remove(hash_of(&key), self.entries.len());
@@ -150,25 +136,24 @@ impl<K: Eq + Hash, V> Map<K, V> {
         dropped
     }
 
-    /// The entry of a key, which may have to be made.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { map: self, key }
     }
 
-    /// Keeps the entries that pass.
+    /// Retains only the entries for which `keep` returns `true`, preserving their order.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         let before = self.entries.len();
         self.entries.retain_mut(|(key, value)| keep(key, value));
         if self.entries.len() < before {
             self.index.clear();
-            for (at, (key, _)) in self.entries.iter().enumerate() {
-                self.index.add(hash_of(key), at);
+            for (position, (key, _)) in self.entries.iter().enumerate() {
+                self.index.add(hash_of(key), position);
             }
         }
     }
 
-    /// The hash and the position of a key's entry.
-    fn place<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> Option<(u32, usize)>
+    /// Returns the hash and position of a key's entry.
+    fn locate<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> Option<(u32, usize)>
     where
         K: Borrow<Q>,
     {
@@ -176,36 +161,35 @@ impl<K: Eq + Hash, V> Map<K, V> {
             return None;
         }
         let hash = hash_of(key);
-        let at = self.index.find(hash, |at| self.entries[at].0.borrow() == key)?;
-        Some((hash, at))
+        let position = self
+            .index
+            .find(hash, |position| self.entries[position].0.borrow() == key)?;
+        Some((hash, position))
     }
 
-    /// Adds an entry whose key is not there yet. Returns its position.
-    fn put(&mut self, key: K, value: V) -> usize {
-        let at = self.entries.len();
-        self.index.add(hash_of(&key), at);
+    /// Appends an entry whose key is not in the map, and returns its position.
+    fn push(&mut self, key: K, value: V) -> usize {
+        let position = self.entries.len();
+        self.index.add(hash_of(&key), position);
         self.entries.push((key, value));
-        at
+        position
     }
 }
 
 impl<'m, K: Eq + Hash, V> Entry<'m, K, V> {
-    /// The value, after putting one there if there was none.
     pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'m mut V {
         let Entry { map, key } = self;
-        let at = match map.place(&key) {
-            Some((_, at)) => at,
-            None => map.put(key, value()),
+        let position = match map.locate(&key) {
+            Some((_, position)) => position,
+            None => map.push(key, value()),
         };
-        &mut map.entries[at].1
+        &mut map.entries[position].1
     }
 
-    /// The value, after putting this one there if there was none.
     pub fn or_insert(self, value: V) -> &'m mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value, after putting the default there if there was none.
     pub fn or_default(self) -> &'m mut V
     where
         V: Default,
@@ -240,7 +224,7 @@ impl<K: Eq + Hash, V: Eq> Eq for Map<K, V> {}
 impl<Q: Eq + Hash + ?Sized, K: Eq + Hash + Borrow<Q>, V> ops::Index<&Q> for Map<K, V> {
     type Output = V;
     fn index(&self, key: &Q) -> &V {
-        self.get(key).expect("there is an entry with this key")
+        self.get(key).expect("the key should be in the map")
     }
 }
 
@@ -303,10 +287,9 @@ mod tests {
         assert_eq!(*map, copied);
     }
 
-    /// Thousands of changes in a random order, compared with the tree of the standard library. Keys are multiples, as
-    /// addresses are, which a weak hash puts into few places.
+    /// Compares random operations with `BTreeMap`. The keys are multiples of 64, which collide under a weak hash.
     #[test]
-    fn it_does_what_a_tree_does() {
+    fn random_operations_match_btree_map() {
         let mut state = 1_u32;
         let mut next = |below: u32| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -339,11 +322,11 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_keys_too() {
+    fn string_keys() {
         let map: Map<&str, usize> = ["", "a", "abcdefgh", "abcdefghi", "abcdefgi"]
             .into_iter()
             .enumerate()
-            .map(|(at, text)| (text, at))
+            .map(|(position, text)| (text, position))
             .collect();
         assert_eq!(map.get("abcdefghi"), Some(&3));
         assert_eq!(map.get("abcdefgj"), None);
@@ -351,14 +334,14 @@ mod tests {
     }
 
     #[test]
-    fn maps_are_equal_when_their_entries_are() {
-        let upwards: Map<u32, u32> = (0..100).map(|key| (key, key)).collect();
-        let downwards: Map<u32, u32> = (0..100).rev().map(|key| (key, key)).collect();
-        assert_eq!(upwards, downwards);
-        let mut other = downwards.clone();
+    fn equality_ignores_insertion_order() {
+        let ascending: Map<u32, u32> = (0..100).map(|key| (key, key)).collect();
+        let descending: Map<u32, u32> = (0..100).rev().map(|key| (key, key)).collect();
+        assert_eq!(ascending, descending);
+        let mut other = descending.clone();
         assert_eq!(other.insert(7, 8), Some(7));
-        assert_ne!(upwards, other);
+        assert_ne!(ascending, other);
         other.remove(&7);
-        assert_ne!(upwards, other);
+        assert_ne!(ascending, other);
     }
 }

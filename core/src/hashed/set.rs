@@ -4,44 +4,38 @@ use core::fmt;
 use core::hash::Hash;
 use core::iter;
 
-/// A set by hash.
+/// A hash set with a deterministic iteration order. See the [module documentation](super).
 #[derive(Clone)]
 pub struct Set<K>(Map<K, ()>);
 
 impl<K> Set<K> {
-    /// An empty set.
     pub const fn new() -> Self {
         Set(Map::new())
     }
 
-    /// The number of items.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Removes all items.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 
-    /// All items.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.0.keys()
     }
 
-    /// Takes out all items.
+    /// Removes all items, and returns them as an iterator.
     pub fn drain(&mut self) -> impl Iterator<Item = K> {
         self.0.drain().map(|(key, ())| key)
     }
 }
 
 impl<K: Eq + Hash> Set<K> {
-    /// Whether an item is there.
     pub fn contains<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -49,12 +43,12 @@ impl<K: Eq + Hash> Set<K> {
         self.0.contains_key(key)
     }
 
-    /// Adds an item, and says whether it was not there.
+    /// Adds an item, and returns whether it was new.
     pub fn insert(&mut self, key: K) -> bool {
         self.0.insert(key, ()).is_none()
     }
 
-    /// Takes out an item, and says whether it was there.
+    /// Removes an item, and returns whether it was present.
     pub fn remove<Q: Eq + Hash + ?Sized>(&mut self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -62,7 +56,6 @@ impl<K: Eq + Hash> Set<K> {
         self.0.remove(key).is_some()
     }
 
-    /// Keeps the items that pass.
     pub fn retain(&mut self, mut keep: impl FnMut(&K) -> bool) {
         self.0.retain(|key, ()| keep(key));
     }
@@ -131,7 +124,7 @@ mod tests {
     use super::Set;
 
     #[test]
-    fn a_set_holds_each_item_once() {
+    fn duplicates_are_ignored() {
         let mut set: Set<u32> = [3, 1, 2, 3, 1].into();
         assert_eq!(set.len(), 3);
         assert!(!set.insert(2) && set.insert(0));

@@ -8,34 +8,33 @@ use core::mem;
 use core::ops::Index;
 use core::slice;
 
-/// How many entries are in one piece. Moving that many costs about as much as finding the place.
-const PIECE: usize = 128;
+/// The maximum number of entries in a chunk. Shifting this many costs about as much as the binary search.
+const CHUNK_SIZE: usize = 128;
 
-/// A map that iterates by key: its entries in pieces, so that a change in the middle of a hundred thousand of them moves
-/// a few and not all.
+/// A map that iterates in key order. Entries are stored in chunks, so an insertion or removal shifts only one chunk.
 #[derive(Clone)]
 pub struct SortedMap<K, V> {
-    /// None is empty, and none longer than [`PIECE`].
-    pieces: Vec<Vec<(K, V)>>,
+    /// Each chunk has between 1 and [`CHUNK_SIZE`] entries.
+    chunks: Vec<Vec<(K, V)>>,
     len: usize,
 }
 
-/// The place of a key in a map.
+/// Where a key is, or where it would be inserted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Place {
-    piece: usize,
-    at: usize,
+struct Position {
+    chunk: usize,
+    offset: usize,
     found: bool,
 }
 
-/// The entries of a map by key.
+/// An iterator over the entries of a [`SortedMap`], in key order.
 #[derive(Debug)]
 pub struct Iter<'m, K, V> {
     entries: Flatten<slice::Iter<'m, Vec<(K, V)>>>,
-    left: usize,
+    remaining: usize,
 }
 
-/// The entry of a key, which may have to be made.
+/// An occupied or vacant entry, returned by [`SortedMap::entry`].
 #[derive(Debug)]
 pub struct Entry<'m, K, V> {
     map: &'m mut SortedMap<K, V>,
@@ -43,206 +42,203 @@ pub struct Entry<'m, K, V> {
 }
 
 impl<K, V> SortedMap<K, V> {
-    /// An empty map.
     pub const fn new() -> Self {
         SortedMap {
-            pieces: Vec::new(),
+            chunks: Vec::new(),
             len: 0,
         }
     }
 
-    /// The number of entries.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Removes all entries.
     pub fn clear(&mut self) {
-        self.pieces.clear();
+        self.chunks.clear();
         self.len = 0;
     }
 
-    /// All entries by key.
     pub fn iter(&self) -> Iter<'_, K, V> {
         Iter {
-            left: self.len,
-            entries: self.pieces.iter().flatten(),
+            remaining: self.len,
+            entries: self.chunks.iter().flatten(),
         }
     }
 
-    /// All keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.iter().map(|(key, _)| key)
     }
 
-    /// All values by key.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.iter().map(|(_, value)| value)
     }
 
-    /// All values by key, to be changed.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> {
-        self.pieces.iter_mut().flatten().map(|(_, value)| value)
+        self.chunks.iter_mut().flatten().map(|(_, value)| value)
     }
 
-    /// The entry with the least key.
+    /// Returns the entry with the smallest key.
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
-        let (key, value) = self.pieces.first()?.first()?;
+        let (key, value) = self.chunks.first()?.first()?;
         Some((key, value))
     }
 
-    /// Takes out the entry with the least key.
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         if self.len == 0 {
             return None;
         }
-        Some(self.take(0, 0))
+        Some(self.remove_at(0, 0))
     }
 
-    /// Takes out the entry with the least key if that passes.
-    pub fn pop_first_if(&mut self, passes: impl FnOnce(&K) -> bool) -> Option<(K, V)> {
-        passes(self.first_key_value()?.0).then(|| self.take(0, 0))
+    /// Removes and returns the entry with the smallest key, if `predicate` accepts that key.
+    pub fn pop_first_if(&mut self, predicate: impl FnOnce(&K) -> bool) -> Option<(K, V)> {
+        predicate(self.first_key_value()?.0).then(|| self.remove_at(0, 0))
     }
 
-    /// Keeps the entries that pass.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
-        for piece in &mut self.pieces {
-            piece.retain_mut(|(key, value)| keep(key, value));
+        for chunk in &mut self.chunks {
+            chunk.retain_mut(|(key, value)| keep(key, value));
         }
-        self.pieces.retain(|piece| !piece.is_empty());
-        self.len = self.pieces.iter().map(Vec::len).sum();
+        self.chunks.retain(|chunk| !chunk.is_empty());
+        self.len = self.chunks.iter().map(Vec::len).sum();
     }
 
-    fn take(&mut self, piece: usize, at: usize) -> (K, V) {
-        let entry = self.pieces[piece].remove(at);
-        if self.pieces[piece].is_empty() {
-            self.pieces.remove(piece);
+    fn remove_at(&mut self, chunk: usize, offset: usize) -> (K, V) {
+        let entry = self.chunks[chunk].remove(offset);
+        if self.chunks[chunk].is_empty() {
+            self.chunks.remove(chunk);
         }
         self.len -= 1;
         entry
     }
 
-    /// Puts an entry at its place, which holds none yet.
-    fn put(&mut self, place: Place, key: K, value: V) -> &mut V {
-        let Place {
-            mut piece, mut at, ..
-        } = place;
+    /// Inserts an entry at a vacant position, splitting the chunk if it is full.
+    fn insert_at(&mut self, position: Position, key: K, value: V) -> &mut V {
+        let Position {
+            mut chunk,
+            mut offset,
+            ..
+        } = position;
         self.len += 1;
-        if self.pieces.is_empty() {
-            self.pieces.push(Vec::new());
+        if self.chunks.is_empty() {
+            self.chunks.push(Vec::new());
         }
-        if self.pieces[piece].len() == PIECE {
-            // What arrives in order fills pieces whole; anything else needs room on both sides.
-            let last = piece + 1 == self.pieces.len() && at == PIECE;
-            let kept = if last { PIECE } else { PIECE / 2 };
-            let rest = self.pieces[piece].split_off(kept);
-            self.pieces.insert(piece + 1, rest);
-            if at > kept || last {
-                piece += 1;
-                at -= kept;
+        if self.chunks[chunk].len() == CHUNK_SIZE {
+            // Appending starts a new chunk, so that sorted input fills chunks completely. Otherwise split in half.
+            let last = chunk + 1 == self.chunks.len() && offset == CHUNK_SIZE;
+            let split_at = if last { CHUNK_SIZE } else { CHUNK_SIZE / 2 };
+            let rest = self.chunks[chunk].split_off(split_at);
+            self.chunks.insert(chunk + 1, rest);
+            if offset > split_at || last {
+                chunk += 1;
+                offset -= split_at;
             }
         }
-        let piece = &mut self.pieces[piece];
-        piece.insert(at, (key, value));
-        &mut piece[at].1
+        let chunk = &mut self.chunks[chunk];
+        chunk.insert(offset, (key, value));
+        &mut chunk[offset].1
     }
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    /// The value of a key.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
-        let place = self.place(key);
-        place.found.then(|| &self.pieces[place.piece][place.at].1)
+        let position = self.locate(key);
+        position
+            .found
+            .then(|| &self.chunks[position.chunk][position.offset].1)
     }
 
-    /// The value of a key, to be changed.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
-        let place = self.place(key);
-        place.found.then(|| &mut self.pieces[place.piece][place.at].1)
+        let position = self.locate(key);
+        position
+            .found
+            .then(|| &mut self.chunks[position.chunk][position.offset].1)
     }
 
-    /// Whether there is an entry with this key.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
-        self.place(key).found
+        self.locate(key).found
     }
 
-    /// Sets the value of a key, and gives back the one before.
+    /// Inserts a value, and returns the key's previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        let place = self.place(&key);
-        if place.found {
-            return Some(mem::replace(&mut self.pieces[place.piece][place.at].1, value));
+        let position = self.locate(&key);
+        if position.found {
+            return Some(mem::replace(
+                &mut self.chunks[position.chunk][position.offset].1,
+                value,
+            ));
         }
-        self.put(place, key, value);
+        self.insert_at(position, key, value);
         None
     }
 
-    /// Takes out the entry with this key.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
-        let place = self.place(key);
-        place.found.then(|| self.take(place.piece, place.at).1)
+        let position = self.locate(key);
+        position
+            .found
+            .then(|| self.remove_at(position.chunk, position.offset).1)
     }
 
-    /// The entry of a key, which may have to be made.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { map: self, key }
     }
 
-    /// The entries from a key on.
+    /// Iterates over the entries whose keys are greater than or equal to `key`.
     pub fn range_from<'m>(&'m self, key: &K) -> impl Iterator<Item = (&'m K, &'m V)> + use<'m, K, V> {
-        let place = self.place(key);
+        let position = self.locate(key);
         let first = self
-            .pieces
-            .get(place.piece)
-            .map_or(&[][..], |piece| &piece[place.at..]);
-        let rest = self.pieces.get(place.piece + 1..).unwrap_or_default();
+            .chunks
+            .get(position.chunk)
+            .map_or(&[][..], |chunk| &chunk[position.offset..]);
+        let rest = self.chunks.get(position.chunk + 1..).unwrap_or_default();
         first
             .iter()
             .chain(rest.iter().flatten())
             .map(|(key, value)| (key, value))
     }
 
-    /// The place of a key: in the last piece that begins at or before it.
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Place
+    /// Searches the last chunk whose first key is less than or equal to `key`.
+    fn locate<Q: Ord + ?Sized>(&self, key: &Q) -> Position
     where
         K: Borrow<Q>,
     {
-        let piece = match self.pieces.len() {
-            // Most maps are one piece.
+        let chunk = match self.chunks.len() {
+            // Most maps have a single chunk.
             0 | 1 => 0,
-            len => match search(len, &mut |piece| self.pieces[piece][0].0.borrow().cmp(key)) {
-                (begun, true) => begun,
-                (begun, false) => begun.saturating_sub(1),
+            len => match binary_search(len, &mut |chunk| self.chunks[chunk][0].0.borrow().cmp(key)) {
+                (index, true) => index,
+                (index, false) => index.saturating_sub(1),
             },
         };
-        let (at, found) = match self.pieces.get(piece) {
-            Some(entries) => search(entries.len(), &mut |at| entries[at].0.borrow().cmp(key)),
+        let (offset, found) = match self.chunks.get(chunk) {
+            Some(entries) => binary_search(entries.len(), &mut |offset| entries[offset].0.borrow().cmp(key)),
             None => (0, false),
         };
-        Place { piece, at, found }
+        Position { chunk, offset, found }
     }
 }
 
-/// Where something is among `len` things in order, and whether it is there; `compare` says how the thing at a position
-/// relates to it.
+/// Binary search over `0..len`, where `compare` orders the element at an index relative to the target. Returns the
+/// target's index or insertion point, and whether it was found.
 #[inline(never)]
-fn search(len: usize, compare: &mut dyn FnMut(usize) -> Ordering) -> (usize, bool) {
+fn binary_search(len: usize, compare: &mut dyn FnMut(usize) -> Ordering) -> (usize, bool) {
     let (mut from, mut to) = (0, len);
     while from < to {
         let middle = from.midpoint(to);
@@ -256,22 +252,19 @@ fn search(len: usize, compare: &mut dyn FnMut(usize) -> Ordering) -> (usize, boo
 }
 
 impl<'m, K: Ord, V> Entry<'m, K, V> {
-    /// The value, after putting one there if there was none.
     pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'m mut V {
         let Entry { map, key } = self;
-        let place = map.place(&key);
-        if place.found {
-            return &mut map.pieces[place.piece][place.at].1;
+        let position = map.locate(&key);
+        if position.found {
+            return &mut map.chunks[position.chunk][position.offset].1;
         }
-        map.put(place, key, value())
+        map.insert_at(position, key, value())
     }
 
-    /// The value, after putting this one there if there was none.
     pub fn or_insert(self, value: V) -> &'m mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value, after putting the default there if there was none.
     pub fn or_default(self) -> &'m mut V
     where
         V: Default,
@@ -312,9 +305,9 @@ impl<K: Hash, V: Hash> Hash for SortedMap<K, V> {
 impl<Q: Ord + ?Sized, K: Ord + Borrow<Q>, V> Index<&Q> for SortedMap<K, V> {
     type Output = V;
     fn index(&self, key: &Q) -> &V {
-        let place = self.place(key);
-        assert!(place.found, "there is no entry with this key");
-        &self.pieces[place.piece][place.at].1
+        let position = self.locate(key);
+        assert!(position.found, "there is no entry with this key");
+        &self.chunks[position.chunk][position.offset].1
     }
 }
 
@@ -344,7 +337,7 @@ impl<K, V> IntoIterator for SortedMap<K, V> {
     type Item = (K, V);
     type IntoIter = Flatten<vec::IntoIter<Vec<(K, V)>>>;
     fn into_iter(self) -> Self::IntoIter {
-        self.pieces.into_iter().flatten()
+        self.chunks.into_iter().flatten()
     }
 }
 
@@ -359,7 +352,7 @@ impl<'m, K, V> IntoIterator for &'m SortedMap<K, V> {
 impl<K, V> Clone for Iter<'_, K, V> {
     fn clone(&self) -> Self {
         Iter {
-            left: self.left,
+            remaining: self.remaining,
             entries: self.entries.clone(),
         }
     }
@@ -370,19 +363,19 @@ impl<'m, K, V> Iterator for Iter<'m, K, V> {
 
     fn next(&mut self) -> Option<Self::Item> {
         let (key, value) = self.entries.next()?;
-        self.left -= 1;
+        self.remaining -= 1;
         Some((key, value))
     }
 
     fn size_hint(&self) -> (usize, Option<usize>) {
-        (self.left, Some(self.left))
+        (self.remaining, Some(self.remaining))
     }
 }
 
 impl<K, V> DoubleEndedIterator for Iter<'_, K, V> {
     fn next_back(&mut self) -> Option<Self::Item> {
         let (key, value) = self.entries.next_back()?;
-        self.left -= 1;
+        self.remaining -= 1;
         Some((key, value))
     }
 }
@@ -391,7 +384,7 @@ impl<K, V> ExactSizeIterator for Iter<'_, K, V> {}
 
 #[cfg(test)]
 mod tests {
-    use super::{PIECE, SortedMap};
+    use super::{CHUNK_SIZE, SortedMap};
     use alloc::collections::BTreeMap;
     use alloc::vec::Vec;
 
@@ -399,16 +392,19 @@ mod tests {
         assert!(map.iter().eq(expected.iter()));
         assert!(map.iter().rev().eq(expected.iter().rev()));
         assert_eq!(map.iter().len(), expected.len());
-        assert!(map.pieces.iter().all(|piece| (1..=PIECE).contains(&piece.len())));
+        assert!(
+            map.chunks
+                .iter()
+                .all(|chunk| (1..=CHUNK_SIZE).contains(&chunk.len()))
+        );
         for key in [0, 1, 500, 999, 5000] {
             assert!(map.range_from(&key).eq(expected.range(key..)));
             assert_eq!(map.get(&key), expected.get(&key));
         }
     }
 
-    /// Thousands of changes in a random order, compared with the tree of the standard library.
     #[test]
-    fn it_does_what_a_tree_does() {
+    fn random_operations_match_btree_map() {
         let mut state = 1_u32;
         let mut next = |below: u32| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -440,20 +436,20 @@ mod tests {
     }
 
     #[test]
-    fn what_arrives_in_order_fills_pieces_whole() {
+    fn sorted_input_fills_chunks_completely() {
         let map: SortedMap<u32, ()> = (0..1000).map(|key| (key, ())).collect();
-        assert_eq!(map.pieces.len(), 1000_usize.div_ceil(PIECE));
+        assert_eq!(map.chunks.len(), 1000_usize.div_ceil(CHUNK_SIZE));
     }
 
     #[test]
-    fn maps_are_equal_when_their_entries_are() {
-        let upwards: SortedMap<u32, u32> = (0..300).map(|key| (key, key)).collect();
-        let downwards: SortedMap<u32, u32> = (0..300).rev().map(|key| (key, key)).collect();
-        let pieces = |map: &SortedMap<u32, u32>| map.pieces.iter().map(Vec::len).collect::<Vec<_>>();
-        assert_ne!(pieces(&upwards), pieces(&downwards));
-        assert_eq!(upwards, downwards);
-        let mut other = downwards.clone();
+    fn equality_ignores_chunk_layout() {
+        let ascending: SortedMap<u32, u32> = (0..300).map(|key| (key, key)).collect();
+        let descending: SortedMap<u32, u32> = (0..300).rev().map(|key| (key, key)).collect();
+        let chunks = |map: &SortedMap<u32, u32>| map.chunks.iter().map(Vec::len).collect::<Vec<_>>();
+        assert_ne!(chunks(&ascending), chunks(&descending));
+        assert_eq!(ascending, descending);
+        let mut other = descending.clone();
         assert_eq!(other.insert(7, 8), Some(7));
-        assert_ne!(upwards, other);
+        assert_ne!(ascending, other);
     }
 }

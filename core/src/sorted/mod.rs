@@ -1,8 +1,8 @@
-//! Order: sorting, and maps and sets that iterate by key.
+//! Sorting and ordered collections, optimized for code size.
 //!
-//! The standard library writes a sort and a tree anew for every type that is sorted or kept, some 5 kB each time. In a
-//! module that is sent over the network that was a quarter of all code, so here the algorithms exist once, for
-//! positions, and only comparing and moving is written for each type.
+//! The standard library's sort and B-tree are monomorphized for every element type, at about 5 kB each, which can add
+//! up to a quarter of a WebAssembly module. Here each algorithm is compiled once and works on indices. Only comparing
+//! and moving elements is generic.
 
 mod map;
 mod set;

@@ -3,54 +3,47 @@ use core::borrow::Borrow;
 use core::fmt;
 use core::iter::Map;
 
-/// A set that iterates in order.
+/// A set that iterates in ascending order.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct SortedSet<K>(SortedMap<K, ()>);
 
 impl<K> SortedSet<K> {
-    /// An empty set.
     pub const fn new() -> Self {
         SortedSet(SortedMap::new())
     }
 
-    /// The number of items.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Removes all items.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 
-    /// All items in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.0.keys()
     }
 
-    /// The least item.
+    /// Returns the smallest item.
     pub fn first(&self) -> Option<&K> {
         self.0.first_key_value().map(|(key, ())| key)
     }
 
-    /// Takes out the least item.
+    /// Removes and returns the smallest item.
     pub fn pop_first(&mut self) -> Option<K> {
         self.0.pop_first().map(|(key, ())| key)
     }
 
-    /// Keeps the items that pass.
     pub fn retain(&mut self, mut keep: impl FnMut(&K) -> bool) {
         self.0.retain(|key, ()| keep(key));
     }
 }
 
 impl<K: Ord> SortedSet<K> {
-    /// Whether an item is there.
     pub fn contains<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -58,12 +51,12 @@ impl<K: Ord> SortedSet<K> {
         self.0.contains_key(key)
     }
 
-    /// Adds an item, and says whether it was not there.
+    /// Adds an item, and returns whether it was new.
     pub fn insert(&mut self, key: K) -> bool {
         self.0.insert(key, ()).is_none()
     }
 
-    /// Takes out an item, and says whether it was there.
+    /// Removes an item, and returns whether it was present.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -71,12 +64,12 @@ impl<K: Ord> SortedSet<K> {
         self.0.remove(key).is_some()
     }
 
-    /// The items from one on.
+    /// Iterates over the items that are greater than or equal to `key`.
     pub fn range_from<'s>(&'s self, key: &K) -> impl Iterator<Item = &'s K> + use<'s, K> {
         self.0.range_from(key).map(|(key, ())| key)
     }
 
-    /// The items that are not in another set.
+    /// Iterates over the items that are not in `other`.
     pub fn difference<'s>(&'s self, other: &'s SortedSet<K>) -> impl Iterator<Item = &'s K> {
         self.iter().filter(|key| !other.contains(*key))
     }
@@ -138,7 +131,7 @@ mod tests {
     use alloc::vec::Vec;
 
     #[test]
-    fn a_set_holds_each_item_once_and_in_order() {
+    fn items_are_unique_and_sorted() {
         let mut set: SortedSet<u32> = [3, 1, 2, 3, 1].into();
         assert!(set.iter().eq(&[1, 2, 3]));
         assert!(!set.insert(2) && set.insert(0));

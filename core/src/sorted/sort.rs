@@ -1,42 +1,42 @@
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-/// Sorts; equal items stay in their order.
+/// Sorts a slice. The sort is stable.
 pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
-/// Sorts by a key that is made anew for every comparison; equal items stay in their order.
+/// Sorts a slice by a key, which is recomputed for each comparison. The sort is stable.
 pub fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
     sort_by(items, |left, right| key(left).cmp(&key(right)));
 }
 
-/// Sorts by a comparison; equal items stay in their order.
+/// Sorts a slice with a comparison function. The sort is stable.
 pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
-    let order = order_of(items.len(), &mut |left, right| {
+    let order = sorted_permutation(items.len(), &mut |left, right| {
         compare(&items[left], &items[right])
     });
     if let Some(order) = order {
-        arrange(order, &mut |left, right| items.swap(left, right));
+        apply_permutation(order, &mut |left, right| items.swap(left, right));
     }
 }
 
-/// Removes items that are equal to the one before.
+/// Removes consecutive duplicates.
 pub fn dedup<T: PartialEq>(items: &mut Vec<T>) {
-    let mut kept = 0;
-    for at in 0..items.len() {
-        if kept == 0 || items[at] != items[kept - 1] {
-            items.swap(kept, at);
-            kept += 1;
+    let mut unique_len = 0;
+    for index in 0..items.len() {
+        if unique_len == 0 || items[index] != items[unique_len - 1] {
+            items.swap(unique_len, index);
+            unique_len += 1;
         }
     }
-    items.truncate(kept);
+    items.truncate(unique_len);
 }
 
-/// Where the item comes from that belongs at each position; none when they are in order as they are, as most lists of a
-/// dump are.
-fn order_of(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Option<Vec<usize>> {
-    if (1..len).all(|at| compare(at - 1, at) != Ordering::Greater) {
+/// Returns the source index for each sorted position, or `None` if the input is already sorted, as most lists in a dump
+/// are.
+fn sorted_permutation(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Option<Vec<usize>> {
+    if (1..len).all(|index| compare(index - 1, index) != Ordering::Greater) {
         return None;
     }
     let mut order: Vec<usize> = (0..len).collect();
@@ -44,17 +44,17 @@ fn order_of(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Op
     Some(order)
 }
 
-/// Moves items to where they belong, along the cycles of the permutation.
-fn arrange(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+/// Applies a permutation in place by following its cycles.
+fn apply_permutation(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     for start in 0..order.len() {
-        let mut here = start;
-        while order[here] != start {
-            let from = order[here];
-            swap(here, from);
-            order[here] = here;
-            here = from;
+        let mut current = start;
+        while order[current] != start {
+            let from = order[current];
+            swap(current, from);
+            order[current] = current;
+            current = from;
         }
-        order[here] = here;
+        order[current] = current;
     }
 }
 
@@ -63,15 +63,15 @@ mod tests {
     use super::{dedup, sort, sort_by, sort_by_key};
     use alloc::vec::Vec;
 
-    /// Numbers that look random and have many equals.
+    /// Pseudo-random keys with many duplicates, each paired with its index.
     fn numbers(len: u32) -> Vec<(u32, u32)> {
         (0..len)
-            .map(|at| (at.wrapping_mul(2_654_435_761) >> 27, at))
+            .map(|index| (index.wrapping_mul(2_654_435_761) >> 27, index))
             .collect()
     }
 
     #[test]
-    fn equal_items_stay_in_their_order() {
+    fn sort_is_stable() {
         for len in [0, 1, 2, 3, 20, 21, 1000] {
             let mut expected = numbers(len);
             expected.sort_by_key(|item| item.0);
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn equals_in_a_row_are_one() {
+    fn dedup_removes_consecutive_duplicates() {
         let mut items = [1, 1, 2, 1, 3, 3, 3].to_vec();
         dedup(&mut items);
         assert_eq!(items, [1, 2, 1, 3]);
