@@ -3,9 +3,9 @@ use crate::object::Name;
 use alloc::vec::Vec;
 use core::hash::Hash;
 
-/// What a queue may hold: something numbered, so that a set of them is a row of bits.
+/// A work queue item. Each has an integer index, so that a set of items can be a bit set.
 pub trait QueueKey: Copy + Eq + Hash {
-    /// Its number. Numbers should be small: a queue takes memory for all below the largest that it ever held.
+    /// Indexes should be small: a queue's memory use is proportional to the largest index it has ever held.
     fn index(self) -> usize;
 }
 
@@ -33,14 +33,13 @@ impl QueueKey for usize {
     }
 }
 
-/// A set of numbers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BitSet {
     words: Vec<u64>,
 }
 
 impl BitSet {
-    /// Adds a number, and says whether it was not there.
+    /// Returns whether `index` was newly inserted.
     pub(crate) fn insert(&mut self, index: usize) -> bool {
         let (word, bit) = (index / 64, 1 << (index % 64));
         if self.words.len() <= word {

@@ -1,4 +1,4 @@
-//! The controllers' work queue: deduplication, delayed and rate-limited adds, the overall token bucket.
+//! A model of client-go's work queue, with deduplication, delayed adds and rate limiting.
 
 mod key;
 mod token_bucket;

@@ -3,10 +3,10 @@ use crate::object::{Duration, Time};
 
 const NANOS_PER_SECOND: i64 = 1_000_000_000;
 
-/// A bucket of tokens that refills steadily. A work queue takes a token that is not there yet if need be (WQ-3), an
-/// eviction limiter takes only what is there (RQ-5).
+/// A token bucket rate limiter. Work queues [`reserve`](Self::reserve) tokens in advance (WQ-3), while eviction
+/// limiters only [`try_take`](Self::try_take) available ones (RQ-5).
 ///
-/// Tokens are a float and times are whole nanoseconds, because the delays of the real limiter show its rounding.
+/// Tokens are floats and times are whole nanoseconds, to reproduce the rounding in the delays of Go's `rate.Limiter`.
 #[derive(Clone, PartialEq, Debug)]
 pub struct TokenBucket {
     per_second: f64,
@@ -16,7 +16,7 @@ pub struct TokenBucket {
 }
 
 impl TokenBucket {
-    /// A full bucket.
+    /// Creates a full bucket.
     pub fn new(per_second: f64, burst: u32) -> Self {
         TokenBucket {
             per_second,
@@ -26,39 +26,39 @@ impl TokenBucket {
         }
     }
 
-    /// Takes one token at `now`, and says how long it takes until that token is there.
+    /// Takes one token, even if the balance becomes negative, and returns the delay until that token is available.
     pub fn reserve(&mut self, now: Time) -> Duration {
         self.tokens = self.tokens(now) - 1.0;
         self.last = Some(now);
-        self.lasts(-self.tokens)
+        self.refill_time(-self.tokens)
     }
 
-    /// Takes one token if it is there at `now`, or so nearly that the rest comes within the nanosecond (RQ-5). A token
-    /// that is not there changes nothing. The clock may have gone back since the last one.
+    /// Takes one token if it is available at `now` or less than a nanosecond later (RQ-5). Otherwise changes nothing
+    /// and returns `false`. `now` may be earlier than in the previous call.
     pub fn try_take(&mut self, now: Time) -> bool {
-        let left = self.tokens(now) - 1.0;
-        if self.burst < 1.0 || self.lasts(-left) > Duration::ZERO {
+        let remaining = self.tokens(now) - 1.0;
+        if self.burst < 1.0 || self.refill_time(-remaining) > Duration::ZERO {
             return false;
         }
-        self.tokens = left;
+        self.tokens = remaining;
         self.last = Some(now);
         true
     }
 
-    /// How many tokens there are at `now`; below zero when some were taken in advance.
+    /// The number of tokens at `now`. Negative if tokens were reserved in advance.
     pub fn tokens(&self, now: Time) -> f64 {
         let elapsed = (now - self.last.unwrap_or(now).min(now)).0;
         if self.per_second <= 0.0 {
             return self.tokens.min(self.burst);
         }
-        // Whole seconds and the rest apart, since that is how the real limiter turns a span into a float.
+        // Converts seconds and nanoseconds separately, as Go's `Duration.Seconds` does.
         let seconds = (elapsed / NANOS_PER_SECOND) as f64
             + (elapsed % NANOS_PER_SECOND) as f64 / NANOS_PER_SECOND as f64;
         (self.tokens + seconds * self.per_second).min(self.burst)
     }
 
-    /// How long `tokens` take to come: cut towards zero; at no rate they never come.
-    fn lasts(&self, tokens: f64) -> Duration {
+    /// The time needed to accumulate `tokens`, rounded towards zero. Returns the maximum duration if the rate is zero.
+    fn refill_time(&self, tokens: f64) -> Duration {
         if tokens <= 0.0 {
             return Duration::ZERO;
         }
@@ -69,9 +69,9 @@ impl TokenBucket {
         Duration((tokens / self.per_second * NANOS_PER_SECOND as f64) as i64)
     }
 
-    /// How long after `now` the next token is there, rounded up; `None` for never.
+    /// The time from `now` until a token is available, rounded up. Returns `None` if that never happens.
     pub fn next_token(&self, now: Time) -> Option<Duration> {
-        let wait = self.lasts(1.0 - self.tokens(now));
+        let wait = self.refill_time(1.0 - self.tokens(now));
         (wait.0 < i64::MAX).then(|| {
             if wait > Duration::ZERO {
                 Duration(wait.0 + 1)
@@ -81,21 +81,20 @@ impl TokenBucket {
         })
     }
 
-    /// What was left when a token was last taken, and when that was; `None` for not yet.
+    /// The balance after a token was last taken, and the time of that. The time is `None` if none has been taken.
     pub fn last_taken(&self) -> (f64, Option<Time>) {
         (self.tokens, self.last)
     }
 
-    /// How long it takes from `now` until it is full, rounded up.
+    /// The time from `now` until the bucket is full, rounded up.
     pub fn fills_in(&self, now: Time) -> Duration {
         let missing = self.burst - self.tokens(now);
         if missing <= 0.0 {
             return Duration::ZERO;
         }
-        Duration(self.lasts(missing).0.saturating_add(1))
+        Duration(self.refill_time(missing).0.saturating_add(1))
     }
 
-    /// Adds the bucket to a digest.
     pub fn digest(&self, digester: &mut Digester) {
         digester.number(self.tokens.to_bits());
         digester.signed(self.last.unwrap_or(Time::START).0);

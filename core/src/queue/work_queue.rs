@@ -7,23 +7,23 @@ use crate::sorted::SortedMap;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-/// The limiters of a queue.
+/// The rate limiter settings of a queue.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct QueueConfig {
-    /// The back-off after an item's first failure; each further failure doubles it (C-7).
+    /// The backoff after an item's first failure. Each further failure doubles it (C-7).
     pub base_delay: Duration,
-    /// The longest back-off of an item.
+    /// The maximum backoff of an item.
     pub max_delay: Duration,
-    /// Tokens per second of the bucket that all items share (C-8).
+    /// The refill rate of the token bucket that all items share (C-8).
     pub tokens_per_second: u32,
-    /// How many tokens that bucket holds.
+    /// The capacity of the token bucket.
     pub burst: u32,
-    /// Whether that bucket is asked at all; recordings of the collector show the per-item back-off alone.
+    /// Whether the token bucket applies. Recordings of the garbage collector show only the per-item backoff.
     pub overall: bool,
 }
 
 impl QueueConfig {
-    /// The limiters that controllers use unless they say otherwise (C-7, C-8).
+    /// The settings of `DefaultControllerRateLimiter` (C-7, C-8).
     pub const CONTROLLER: QueueConfig = QueueConfig {
         base_delay: Duration::from_millis(5),
         max_delay: Duration::from_secs(1000),
@@ -33,40 +33,41 @@ impl QueueConfig {
     };
 }
 
-/// The work queue of a controller (WQ-1 to WQ-4).
+/// A controller's rate-limited work queue (WQ-1 to WQ-4).
 ///
-/// Items are compared as the controller's keys are. A worker takes an item, works, then calls [`forget`](Self::forget)
-/// or [`add_rate_limited`](Self::add_rate_limited), and [`done`](Self::done) last (WQ-5).
+/// A worker calls [`take`](Self::take), processes the item, calls [`forget`](Self::forget) or
+/// [`add_rate_limited`](Self::add_rate_limited), and finally calls [`done`](Self::done) (WQ-5).
 #[derive(Clone, Debug)]
 pub struct WorkQueue<K> {
     config: QueueConfig,
     bucket: TokenBucket,
-    list: VecDeque<K>,
+    queue: VecDeque<K>,
     dirty: BitSet,
-    /// As long as there are busy workers, so a scan is cheaper than a set.
+    /// Holds at most one item per worker, so a linear scan is cheaper than a set.
     processing: Vec<K>,
-    setbacks: Map<K, Setback>,
+    retries: Map<K, RetryState>,
     delayed: SortedMap<(Time, u64), Waiting<K>>,
     sequence: u64,
     shut_down: bool,
     counts: QueueCounts,
 }
 
-/// What the metrics of a queue count (`workqueue_adds_total`, `workqueue_retries_total`), and how often it was taken from.
+/// The counters of a queue.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct QueueCounts {
-    /// Adds that were not ignored.
+    /// Adds that were not ignored (`workqueue_adds_total`).
     pub adds: u64,
-    /// Delayed and rate-limited adds.
+    /// Delayed and rate-limited adds (`workqueue_retries_total`).
     pub retries: u64,
-    /// Items that a worker took.
+    /// Items that workers took.
     pub taken: u64,
 }
 
-/// What is kept of an item that failed, or was put off.
+/// The state of an item that has failed or has a delayed add.
 #[derive(Clone, Copy, Debug, Default)]
-struct Setback {
+struct RetryState {
     failures: u32,
+    /// The item's key in `WorkQueue::delayed`: the due time and a sequence number.
     slot: Option<(Time, u64)>,
 }
 
@@ -76,49 +77,46 @@ struct Waiting<K> {
     failures: u32,
 }
 
-/// What became of an add.
+/// The result of an add.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Added {
-    /// It is listed now, or will be when the worker that has it is done.
+    /// The item is queued, or will be when the worker that is processing it is done.
     Queued,
-    /// It was already to be worked on, or the queue is shut down.
+    /// The item was already marked for processing, or the queue is shut down.
     Ignored,
-    /// It is added at this time, which is an earlier one than asked for where it was already put off until then.
+    /// The item will be added at this time. That is earlier than requested if an earlier delayed add already existed.
     At(Time),
 }
 
-/// What became of a rate-limited add.
+/// The result of a rate-limited add.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RateLimited {
-    /// What the limiters asked for.
+    /// The delay that the rate limiters imposed.
     pub delay: Duration,
-    /// What became of the add.
     pub added: Added,
-    /// How often the item has failed now.
+    /// The item's failure count, including this failure.
     pub failures: u32,
 }
 
-/// An item that waits for its time.
+/// A pending delayed add.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Delayed<K> {
-    /// The item.
     pub item: K,
-    /// When it is added.
     pub due: Time,
-    /// Its failures when it was last put off, whether or not they were forgotten since; 0 for a plain delayed add.
+    /// The item's failure count at its last delayed add, even if it was reset since. 0 if that add was not
+    /// rate-limited.
     pub failures: u32,
 }
 
 impl<K: QueueKey> WorkQueue<K> {
-    /// An empty queue.
     pub fn new(config: QueueConfig) -> Self {
         WorkQueue {
             bucket: TokenBucket::new(f64::from(config.tokens_per_second), config.burst),
             config,
-            list: VecDeque::new(),
+            queue: VecDeque::new(),
             dirty: BitSet::default(),
             processing: Vec::new(),
-            setbacks: Map::default(),
+            retries: Map::default(),
             delayed: SortedMap::new(),
             sequence: 0,
             shut_down: false,
@@ -126,26 +124,26 @@ impl<K: QueueKey> WorkQueue<K> {
         }
     }
 
-    /// Add: a listed item keeps its place, one that is being processed is listed when that is done (WQ-1).
+    /// `Add` (WQ-1). A queued item keeps its position. An item that is being processed is queued again when it is done.
     pub fn add(&mut self, item: K) -> Added {
         if self.shut_down || !self.dirty.insert(item.index()) {
             return Added::Ignored;
         }
         self.counts.adds += 1;
         if !self.processing.contains(&item) {
-            self.list.push_back(item);
+            self.queue.push_back(item);
         }
         Added::Queued
     }
 
-    /// AddAfter: of two delayed adds of one item the earlier one counts (WQ-2).
+    /// `AddAfter` (WQ-2). If the item already has a delayed add, the earlier time wins.
     pub fn add_after(&mut self, item: K, delay: Duration, now: Time) -> Added {
-        self.put_off(item, delay, now, 0)
+        self.add_delayed(item, delay, now, 0)
     }
 
-    /// AddRateLimited: put off by the longer of the item's back-off and the bucket's, both of which are charged (WQ-3).
+    /// `AddRateLimited` (WQ-3). Charges both the item's backoff and the token bucket, and waits for the longer delay.
     pub fn add_rate_limited(&mut self, item: K, now: Time) -> RateLimited {
-        let failures = &mut self.setbacks.entry(item).or_default().failures;
+        let failures = &mut self.retries.entry(item).or_default().failures;
         let mut delay = backoff(&self.config, *failures);
         *failures = failures.saturating_add(1);
         let failures = *failures;
@@ -154,12 +152,12 @@ impl<K: QueueKey> WorkQueue<K> {
         }
         RateLimited {
             delay,
-            added: self.put_off(item, delay, now, failures),
+            added: self.add_delayed(item, delay, now, failures),
             failures,
         }
     }
 
-    fn put_off(&mut self, item: K, delay: Duration, now: Time, failures: u32) -> Added {
+    fn add_delayed(&mut self, item: K, delay: Duration, now: Time, failures: u32) -> Added {
         if self.shut_down {
             return Added::Ignored;
         }
@@ -167,46 +165,46 @@ impl<K: QueueKey> WorkQueue<K> {
         if delay <= Duration::ZERO {
             return self.add(item);
         }
-        let setback = self.setbacks.entry(item).or_default();
-        let slot = match setback.slot {
+        let retry = self.retries.entry(item).or_default();
+        let slot = match retry.slot {
             Some(slot) if slot.0 <= now + delay => slot,
-            earlier => {
-                if let Some(slot) = earlier {
+            existing => {
+                if let Some(slot) = existing {
                     self.delayed.remove(&slot);
                 }
                 self.sequence += 1;
                 (now + delay, self.sequence)
             }
         };
-        setback.slot = Some(slot);
+        retry.slot = Some(slot);
         self.delayed.insert(slot, Waiting { item, failures });
         Added::At(slot.0)
     }
 
-    /// Forget: the next failure counts as the first; a delayed add stays (WQ-4).
+    /// `Forget` (WQ-4): resets the item's failure count. Does not cancel a delayed add.
     pub fn forget(&mut self, item: K) {
-        if self.setbacks.is_empty() {
+        if self.retries.is_empty() {
             return;
         }
-        if let Some(setback) = self.setbacks.get_mut(&item) {
-            setback.failures = 0;
-            self.drop_setback(item);
+        if let Some(retry) = self.retries.get_mut(&item) {
+            retry.failures = 0;
+            self.prune_retry_state(item);
         }
     }
 
-    fn drop_setback(&mut self, item: K) {
+    fn prune_retry_state(&mut self, item: K) {
         if self
-            .setbacks
+            .retries
             .get(&item)
-            .is_some_and(|setback| setback.failures == 0 && setback.slot.is_none())
+            .is_some_and(|retry| retry.failures == 0 && retry.slot.is_none())
         {
-            self.setbacks.remove(&item);
+            self.retries.remove(&item);
         }
     }
 
-    /// Get: takes the head of the list. `None` where a worker would wait.
+    /// `Get`: takes the head of the queue. Returns `None` where upstream would block.
     pub fn take(&mut self) -> Option<K> {
-        let item = self.list.pop_front()?;
+        let item = self.queue.pop_front()?;
         self.counts.taken += 1;
         self.dirty.remove(item.index());
         if !self.processing.contains(&item) {
@@ -215,80 +213,79 @@ impl<K: QueueKey> WorkQueue<K> {
         Some(item)
     }
 
-    /// Done: an item that was added meanwhile is listed now.
+    /// `Done`: queues the item again if it was added while it was being processed.
     pub fn done(&mut self, item: K) {
         if let Some(position) = self.processing.iter().position(|&other| other == item) {
             self.processing.swap_remove(position);
         }
         if self.dirty.contains(item.index()) {
-            self.list.push_back(item);
+            self.queue.push_back(item);
         }
     }
 
-    /// Adds the first item that is due at `now`, and says which one and what became of it. To be called until it says
-    /// `None`: items due at the same time are added in the order in which they were put off.
+    /// Adds the first delayed item that is due at `now`, and returns it with the result. Call this until it returns
+    /// `None`. Items that are due at the same time are added in the order in which they were delayed.
     pub fn add_due(&mut self, now: Time) -> Option<(K, Added)> {
         let (_, waiting) = self.delayed.pop_first_if(|(due, _)| *due <= now)?;
         let item = waiting.item;
-        if let Some(setback) = self.setbacks.get_mut(&item) {
-            setback.slot = None;
-            self.drop_setback(item);
+        if let Some(retry) = self.retries.get_mut(&item) {
+            retry.slot = None;
+            self.prune_retry_state(item);
         }
         Some((item, self.add(item)))
     }
 
-    /// ShutDown: nothing is added any more, what is listed or dirty drains, delayed adds are lost.
+    /// `ShutDown`: ignores further adds and drops delayed ones. Queued and dirty items can still be processed.
     pub fn shut_down(&mut self) {
         self.shut_down = true;
         self.delayed.clear();
-        self.setbacks.retain(|_, setback| {
-            setback.slot = None;
-            setback.failures > 0
+        self.retries.retain(|_, retry| {
+            retry.slot = None;
+            retry.failures > 0
         });
     }
 
-    /// What its metrics count.
     pub fn counts(&self) -> QueueCounts {
         self.counts
     }
 
-    /// NumRequeues: how often the item failed since it was last forgotten.
+    /// `NumRequeues`: the number of failures since the item was last forgotten.
     pub fn failures(&self, item: K) -> u32 {
-        self.setbacks.get(&item).map_or(0, |setback| setback.failures)
+        self.retries.get(&item).map_or(0, |retry| retry.failures)
     }
 
-    /// Whether the queue remembers the item in any way.
-    pub fn holds(&self, item: K) -> bool {
+    /// Whether the item is queued, being processed or delayed, or has a failure count.
+    pub fn is_tracked(&self, item: K) -> bool {
         self.dirty.contains(item.index())
             || self.processing.contains(&item)
-            || (!self.setbacks.is_empty() && self.setbacks.contains_key(&item))
+            || (!self.retries.is_empty() && self.retries.contains_key(&item))
     }
 
-    /// Whether the item is to be worked on: listed, or to be listed when the worker that has it is done.
+    /// Whether the item is queued, or will be when the worker that is processing it is done.
     pub fn is_dirty(&self, item: K) -> bool {
         self.dirty.contains(item.index())
     }
 
-    /// Adds the queue to a digest; `digest_item` adds an item.
+    /// Adds the queue's state to a digest, using `digest_item` for each item.
     pub fn digest(&self, digester: &mut Digester, digest_item: impl Fn(K, &mut Digester)) {
         digester.number(u64::from(self.shut_down));
-        digester.number(self.list.len() as u64);
-        for &item in &self.list {
+        digester.number(self.queue.len() as u64);
+        for &item in &self.queue {
             digest_item(item, digester);
         }
-        // Neither the workers nor the map of failures have an order that matters.
+        // The order of `processing` and `retries` must not affect the digest, so their entries are summed.
         let mut sum: u128 = 0;
         for &item in &self.processing {
-            let mut own = Digester::default();
-            digest_item(item, &mut own);
-            own.number(u64::from(self.dirty.contains(item.index())));
-            sum = sum.wrapping_add(own.finish());
+            let mut entry_digest = Digester::default();
+            digest_item(item, &mut entry_digest);
+            entry_digest.number(u64::from(self.dirty.contains(item.index())));
+            sum = sum.wrapping_add(entry_digest.finish());
         }
-        for (&item, setback) in &self.setbacks {
-            let mut own = Digester::default();
-            digest_item(item, &mut own);
-            own.number(u64::from(setback.failures));
-            sum = sum.wrapping_add(own.finish());
+        for (&item, retry) in &self.retries {
+            let mut entry_digest = Digester::default();
+            digest_item(item, &mut entry_digest);
+            entry_digest.number(u64::from(retry.failures));
+            sum = sum.wrapping_add(entry_digest.finish());
         }
         digester.number(sum as u64);
         digester.number((sum >> 64) as u64);
@@ -303,15 +300,15 @@ impl<K: QueueKey> WorkQueue<K> {
         }
     }
 
-    /// Lists the same items in another order, for whoever follows a recording where the real order is that of a Go map.
-    /// Says whether `order` is a permutation of the list; otherwise nothing happens.
+    /// Reorders the queued items, to replay a recording whose order came from iterating a Go map. Returns `false` and
+    /// changes nothing unless `order` is a permutation of the queued items.
     pub fn reorder(&mut self, order: &[K]) -> bool {
-        let mut left: Map<K, usize> = Map::default();
-        for &item in &self.list {
-            *left.entry(item).or_default() += 1;
+        let mut unmatched: Map<K, usize> = Map::default();
+        for &item in &self.queue {
+            *unmatched.entry(item).or_default() += 1;
         }
-        let is_permutation = order.len() == self.list.len()
-            && order.iter().all(|item| match left.get_mut(item) {
+        let is_permutation = order.len() == self.queue.len()
+            && order.iter().all(|item| match unmatched.get_mut(item) {
                 Some(count) if *count > 0 => {
                     *count -= 1;
                     true
@@ -319,29 +316,29 @@ impl<K: QueueKey> WorkQueue<K> {
                 _ => false,
             });
         if is_permutation {
-            self.list = order.iter().copied().collect();
+            self.queue = order.iter().copied().collect();
         }
         is_permutation
     }
 }
 
 impl<K: Copy> WorkQueue<K> {
-    /// When the first delayed add is due.
+    /// The time of the earliest delayed add.
     pub fn next_due(&self) -> Option<Time> {
         self.delayed.first_key_value().map(|(&(due, _), _)| due)
     }
 
-    /// What is listed, the head first.
-    pub fn listed(&self) -> impl ExactSizeIterator<Item = K> {
-        self.list.iter().copied()
+    /// The queued items, head first.
+    pub fn queued(&self) -> impl ExactSizeIterator<Item = K> {
+        self.queue.iter().copied()
     }
 
-    /// What the workers have, in no particular order.
+    /// The items that workers are processing, in no particular order.
     pub fn processing(&self) -> &[K] {
         &self.processing
     }
 
-    /// What waits for its time, in the order in which it will be added.
+    /// The delayed items, in the order in which they will be added.
     pub fn delayed(&self) -> impl ExactSizeIterator<Item = Delayed<K>> {
         self.delayed.iter().map(|(&(due, _), waiting)| Delayed {
             item: waiting.item,
@@ -350,23 +347,22 @@ impl<K: Copy> WorkQueue<K> {
         })
     }
 
-    /// The bucket that all items share, where it counts.
+    /// The shared token bucket, if [`QueueConfig::overall`] enables it.
     pub fn bucket(&self) -> Option<&TokenBucket> {
         self.config.overall.then_some(&self.bucket)
     }
 
-    /// How many items are listed.
+    /// The number of queued items, excluding those that are delayed or being processed.
     pub fn len(&self) -> usize {
-        self.list.len()
+        self.queue.len()
     }
 
-    /// Whether nothing is listed.
     pub fn is_empty(&self) -> bool {
-        self.list.is_empty()
+        self.queue.is_empty()
     }
 }
 
-/// The back-off of an item that has failed so often before (WQ-3).
+/// The exponential backoff of an item after `failures` earlier failures (WQ-3).
 fn backoff(config: &QueueConfig, failures: u32) -> Duration {
     let doubled = 1_i64.checked_shl(failures).filter(|&factor| factor > 0);
     let delay = doubled.and_then(|factor| config.base_delay.0.checked_mul(factor));

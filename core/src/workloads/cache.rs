@@ -5,48 +5,45 @@ use crate::object::{LabelSelector, List, Name, Object};
 use crate::sorted::{SortedMap, SortedSet};
 use alloc::sync::Arc;
 
-/// What the shared informers of the workload controllers hold.
+/// The shared informer stores of the workload controllers.
 #[derive(Clone, Debug, Default)]
 pub struct WorkloadCache {
-    /// Pods.
     pub pods: Collection,
-    /// ReplicaSets.
     pub replica_sets: Collection,
-    /// Deployments.
     pub deployments: Collection,
-    /// StatefulSets.
     pub stateful_sets: Collection,
-    /// DaemonSets.
     pub daemon_sets: Collection,
     /// ControllerRevisions.
     pub revisions: Collection,
 }
 
-/// One informer's store with the indices that the controllers use.
+/// One informer's store, with the indexes that the controllers use.
 #[derive(Clone, Debug, Default)]
 pub struct Collection {
     objects: SortedMap<(Name, Name), Arc<Object>>,
-    /// Objects by the uid of their controller.
+    /// Object keys by the UID of their controller.
     controlled: SortedMap<Name, SortedSet<(Name, Name)>>,
-    /// Objects without a controller.
+    /// The keys of objects without a controller.
     orphans: SortedSet<(Name, Name)>,
-    /// Names of objects by namespace, label and its value.
+    /// Object names by namespace, label key and label value.
     labelled: SortedMap<(Name, Name, Name), SortedSet<Name>>,
-    /// The version of the object last stored or removed, or of the last bookmark or relist (RS-30).
-    seen: u64,
+    /// The resource version of the last event, bookmark or relist (RS-30).
+    last_seen_version: u64,
 }
 
 impl Collection {
-    /// Stores an object, and returns what was there.
+    /// Stores an object and returns the one it replaces.
     pub fn insert(&mut self, object: Arc<Object>) -> Option<Arc<Object>> {
         let key = (object.meta.namespace, object.meta.name);
-        self.seen = object.meta.resource_version;
+        self.last_seen_version = object.meta.resource_version;
         let controller = controller_of(&object).map(|reference| reference.uid);
         let labels = object.meta.labels.clone();
-        let before = self.objects.insert(key, object);
-        let old_labels = before.as_ref().map(|before| &before.meta.labels);
+        let previous = self.objects.insert(key, object);
+        let old_labels = previous.as_ref().map(|previous| &previous.meta.labels);
         if old_labels != Some(&labels) {
-            old_labels.into_iter().for_each(|old| self.unlabel(key, old));
+            old_labels
+                .into_iter()
+                .for_each(|old| self.remove_from_label_index(key, old));
             for &(label, value) in &labels {
                 self.labelled
                     .entry((key.0, label, value))
@@ -54,12 +51,12 @@ impl Collection {
                     .insert(key.1);
             }
         }
-        let was = before
+        let old_controller = previous
             .as_deref()
-            .map(|before| controller_of(before).map(|reference| reference.uid));
-        if was != Some(controller) {
-            if let Some(was) = was {
-                self.unindex(key, was);
+            .map(|previous| controller_of(previous).map(|reference| reference.uid));
+        if old_controller != Some(controller) {
+            if let Some(old_controller) = old_controller {
+                self.remove_from_owner_index(key, old_controller);
             }
             match controller {
                 Some(uid) => {
@@ -70,32 +67,32 @@ impl Collection {
                 }
             }
         }
-        before
+        previous
     }
 
-    /// Removes an object; `version` is that of the event.
+    /// Removes an object. `version` is the resource version of the delete event.
     pub fn remove(&mut self, namespace: Name, name: Name, version: u64) -> Option<Arc<Object>> {
-        self.seen = version;
+        self.last_seen_version = version;
         let key = (namespace, name);
         let removed = self.objects.remove(&key)?;
-        self.unindex(key, controller_of(&removed).map(|reference| reference.uid));
-        self.unlabel(key, &removed.meta.labels);
+        self.remove_from_owner_index(key, controller_of(&removed).map(|reference| reference.uid));
+        self.remove_from_label_index(key, &removed.meta.labels);
         Some(removed)
     }
 
-    fn unlabel(&mut self, key: (Name, Name), labels: &List<(Name, Name)>) {
+    fn remove_from_label_index(&mut self, key: (Name, Name), labels: &List<(Name, Name)>) {
         for &(label, value) in labels {
-            let place = (key.0, label, value);
-            if let Some(names) = self.labelled.get_mut(&place) {
+            let index_key = (key.0, label, value);
+            if let Some(names) = self.labelled.get_mut(&index_key) {
                 names.remove(&key.1);
                 if names.is_empty() {
-                    self.labelled.remove(&place);
+                    self.labelled.remove(&index_key);
                 }
             }
         }
     }
 
-    fn unindex(&mut self, key: (Name, Name), controller: Option<Name>) {
+    fn remove_from_owner_index(&mut self, key: (Name, Name), controller: Option<Name>) {
         match controller {
             None => {
                 self.orphans.remove(&key);
@@ -111,24 +108,21 @@ impl Collection {
         }
     }
 
-    /// The object with this name.
     pub fn get(&self, namespace: Name, name: Name) -> Option<&Arc<Object>> {
         self.objects.get(&(namespace, name))
     }
 
-    /// All objects.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &Arc<Object>> {
         self.objects.values()
     }
 
-    /// The objects of a namespace.
     pub fn in_namespace(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
         let from = self.objects.range_from(&(namespace, Name::EMPTY));
         from.take_while(move |((other, _), _)| *other == namespace)
             .map(|(_, object)| object)
     }
 
-    /// The objects whose controller has this uid, in all namespaces.
+    /// The objects whose controller has this UID, in all namespaces.
     pub fn controlled_by(&self, uid: Name) -> impl Iterator<Item = &Arc<Object>> {
         let keys = self.controlled.get(&uid).into_iter().flatten();
         keys.filter_map(|key| self.objects.get(key))
@@ -141,8 +135,7 @@ impl Collection {
             .filter_map(|key| self.objects.get(key))
     }
 
-    /// The objects of a namespace that `selector` matches. Only those with the rarest of the labels that it names are
-    /// looked at.
+    /// The objects in a namespace that `selector` matches. Scans only the index of the selector's rarest label.
     pub fn selected<'c>(
         &'c self,
         namespace: Name,
@@ -152,37 +145,36 @@ impl Collection {
         let rarest = labels
             .map(|&(label, value)| self.labelled.get(&(namespace, label, value)))
             .min_by_key(|names| names.map_or(0, SortedSet::len));
-        let named = rarest.into_iter().flatten().flatten();
-        let named = named.filter_map(move |&name| self.objects.get(&(namespace, name)));
-        let any = rarest.is_none().then(|| self.in_namespace(namespace));
-        named
-            .chain(any.into_iter().flatten())
+        let indexed = rarest.into_iter().flatten().flatten();
+        let indexed = indexed.filter_map(move |&name| self.objects.get(&(namespace, name)));
+        let unindexed = rarest.is_none().then(|| self.in_namespace(namespace));
+        indexed
+            .chain(unindexed.into_iter().flatten())
             .filter(|object| selector.matches(&object.meta.labels))
     }
 
-    /// The version that the store last saw (RS-30).
-    pub fn seen(&self) -> u64 {
-        self.seen
+    /// The resource version of the last event, bookmark or relist (RS-30).
+    pub fn last_seen_version(&self) -> u64 {
+        self.last_seen_version
     }
 
-    /// A bookmark or a relist: the store has seen everything up to this version.
-    pub fn saw(&mut self, version: u64) {
-        self.seen = version;
+    /// Records a bookmark or a relist at this resource version.
+    pub fn set_last_seen_version(&mut self, version: u64) {
+        self.last_seen_version = version;
     }
 
-    /// Adds everything to a digest.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
     }
 
     pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
-        digester.number(self.seen);
+        digester.number(self.last_seen_version);
         let mut sum: u128 = 0;
         for (_, object) in &self.objects {
             pace.spend(1).await;
-            let mut own = Digester::default();
-            own.object(cluster, object);
-            sum = sum.wrapping_add(own.finish());
+            let mut entry_digest = Digester::default();
+            entry_digest.object(cluster, object);
+            sum = sum.wrapping_add(entry_digest.finish());
         }
         digester.number(sum as u64);
         digester.number((sum >> 64) as u64);
@@ -217,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn selected_objects_follow_their_labels() {
+    fn label_index_tracks_updates_and_removals() {
         let [app, web, api, tier] = [1, 2, 3, 4].map(test_name);
         let mut pods = Collection::default();
         pods.insert(object(10, &[(app, web)], 1));
@@ -235,7 +227,7 @@ mod tests {
         assert_eq!(names(&pods, &[(app, web), (tier, web)]), [test_name(11)]);
         assert_eq!(names(&pods, &[(tier, api)]), []);
         assert_eq!(names(&pods, &[]).len(), 3);
-        // A label that changes, and an object that goes.
+        // Changing a label and removing an object both update the index.
         pods.insert(object(10, &[(app, api)], 4));
         assert_eq!(names(&pods, &[(app, web)]), [test_name(11)]);
         pods.remove(Name::NAMESPACE, test_name(11), 5);

@@ -1,4 +1,6 @@
-use super::{Pending, Script};
+//! Adoption and release of dependents.
+
+use super::{Pending, SyncContext};
 use crate::model::{OwnerDirective, OwnerPatch, Patch, PatchForm, Verb};
 use crate::object::{
     ApiError, CannotAdopt, KindId, LabelSelector, List, Name, Object, OwnerReference, Reason, SyncError,
@@ -7,44 +9,44 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A controller that claims its dependents (`PodControllerRefManager` and its kin).
+/// Adopts and releases the dependents of one controller (upstream: `BaseControllerRefManager`).
 #[derive(Clone, Debug)]
 pub struct Claimer<'a> {
-    /// The controller as the cache has it.
+    /// The cached controller object.
     pub controller: &'a Arc<Object>,
-    /// What it selects; `None` selects nothing.
+    /// `None` selects nothing.
     pub selector: Option<&'a LabelSelector>,
-    /// The reference by which it owns.
+    /// The owner reference to add on adoption.
     pub reference: OwnerReference,
-    /// Finalizers set with an adoption and taken off with a release.
+    /// Finalizers to add on adoption and remove on release.
     pub finalizers: List<Name>,
-    /// Whether the live controller is looked at before the first adoption (CR-5, CR-6).
+    /// Whether to fetch the controller from the API server before the first adoption (CR-5, CR-6).
     pub rechecks: bool,
 }
 
-/// What claiming came to.
+/// The result of [`Claimer::claim`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claimed {
-    /// What the controller owns now, in the order given.
+    /// The objects that the controller now owns, in input order.
     pub owned: Vec<Arc<Object>>,
-    /// What went wrong, in order; the rest was claimed all the same (CR-3).
+    /// The errors, in order. An error does not stop the remaining objects from being claimed (CR-3).
     pub errors: Vec<SyncError>,
 }
 
-/// What is done with one object (CR-2).
+/// The decision for one object (CR-2).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Claim {
-    /// Nothing: it is another controller's, does not match, or may not be adopted.
+    /// The object has another controller, does not match, or cannot be adopted.
     Ignore,
-    /// It is the controller's, and stays so.
+    /// The object is owned and still matches.
     Keep,
-    /// It is the controller's, but no longer matches.
+    /// The object is owned but no longer matches.
     Release,
-    /// It is nobody's, and matches.
+    /// The object has no controller and matches.
     Adopt,
 }
 
-/// The controller reference of an object: the first owner reference that says so (CR-1).
+/// Returns the first owner reference with `controller: true` (CR-1).
 pub fn controller_of(object: &Object) -> Option<&OwnerReference> {
     let references = &object.meta.owner_references;
     references
@@ -53,11 +55,11 @@ pub fn controller_of(object: &Object) -> Option<&OwnerReference> {
 }
 
 impl Claimer<'_> {
-    /// The decision table (CR-2).
-    pub fn decide(&self, object: &Object, passes: bool) -> Claim {
+    /// Decides how to handle `object` (CR-2). It matches only if the selector matches and `passes_filter` is true.
+    pub fn decide(&self, object: &Object, passes_filter: bool) -> Claim {
         let controller = &self.controller.meta;
         let selects = |selector: &LabelSelector| selector.matches(&object.meta.labels);
-        let matches = self.selector.is_some_and(selects) && passes;
+        let matches = self.selector.is_some_and(selects) && passes_filter;
         match controller_of(object) {
             Some(reference) if reference.uid != controller.uid => Claim::Ignore,
             Some(_) if matches => Claim::Keep,
@@ -71,14 +73,14 @@ impl Claimer<'_> {
         }
     }
 
-    /// Claims `objects`, one after the other. `passes` is the extra filter; `note` is told each decision that leads to
-    /// a call.
-    pub fn claim<D>(
+    /// Claims `objects` in order. `filter` applies in addition to the selector. `on_adopted` receives each adopted
+    /// object as the API server returned it, and may return an action to emit.
+    pub fn claim<A>(
         &self,
-        script: &mut Script<'_, D>,
+        cx: &mut SyncContext<'_, A>,
         objects: impl IntoIterator<Item = Arc<Object>>,
-        passes: impl Fn(&Object) -> bool,
-        adopted: impl Fn(&Arc<Object>) -> Option<D>,
+        filter: impl Fn(&Object) -> bool,
+        on_adopted: impl Fn(&Arc<Object>) -> Option<A>,
     ) -> Result<Claimed, Pending> {
         let mut claimed = Claimed {
             owned: Vec::new(),
@@ -86,12 +88,12 @@ impl Claimer<'_> {
         };
         let mut may_adopt: Option<Result<(), CannotAdopt>> = None;
         for object in objects {
-            match self.decide(&object, passes(&object)) {
+            match self.decide(&object, filter(&object)) {
                 Claim::Ignore => {}
                 Claim::Keep => claimed.owned.push(object),
                 Claim::Release => {
-                    let answer = self.patch(script, &object, self.release_patch(&object))?;
-                    if let Err(error) = answer
+                    let result = self.patch(cx, &object, self.release_patch(&object))?;
+                    if let Err(error) = result
                         && !error.is(Reason::NotFound)
                         && !error.is(Reason::Invalid)
                     {
@@ -100,10 +102,10 @@ impl Claimer<'_> {
                 }
                 Claim::Adopt => {
                     let allowed = match &may_adopt {
-                        Some(known) => known.clone(),
+                        Some(cached) => cached.clone(),
                         None => {
-                            let fresh = self.recheck(script)?;
-                            may_adopt.insert(fresh).clone()
+                            let result = self.recheck(cx)?;
+                            may_adopt.insert(result).clone()
                         }
                     };
                     if let Err(cause) = allowed {
@@ -117,10 +119,10 @@ impl Claimer<'_> {
                         continue;
                     }
                     let patch = self.adoption_patch(&object);
-                    match self.patch(script, &object, patch)? {
-                        Ok(answered) => {
-                            if let Some(deed) = adopted(&answered) {
-                                script.does(deed);
+                    match self.patch(cx, &object, patch)? {
+                        Ok(patched) => {
+                            if let Some(action) = on_adopted(&patched) {
+                                cx.emit(action);
                             }
                             claimed.owned.push(object);
                         }
@@ -133,13 +135,13 @@ impl Claimer<'_> {
         Ok(claimed)
     }
 
-    /// RecheckDeletionTimestamp (CR-6).
-    fn recheck<D>(&self, script: &mut Script<'_, D>) -> Result<Result<(), CannotAdopt>, Pending> {
+    /// `RecheckDeletionTimestamp` (CR-6).
+    fn recheck<A>(&self, cx: &mut SyncContext<'_, A>) -> Result<Result<(), CannotAdopt>, Pending> {
         if !self.rechecks {
             return Ok(Ok(()));
         }
         let (kind, meta) = (self.controller.kind, &self.controller.meta);
-        let live = script.ask(kind, meta.namespace, meta.name, || Verb::Get)?;
+        let live = cx.call_for_object(kind, meta.namespace, meta.name, || Verb::Get)?;
         Ok(match live {
             Err(error) => Err(CannotAdopt::Get(error)),
             Ok(live) if live.meta.uid != meta.uid => Err(CannotAdopt::Gone {
@@ -160,17 +162,17 @@ impl Claimer<'_> {
         })
     }
 
-    fn patch<D>(
+    fn patch<A>(
         &self,
-        script: &mut Script<'_, D>,
+        cx: &mut SyncContext<'_, A>,
         object: &Object,
         patch: Patch,
     ) -> Result<Result<Arc<Object>, ApiError>, Pending> {
         let (kind, meta): (KindId, _) = (object.kind, &object.meta);
-        script.ask(kind, meta.namespace, meta.name, || Verb::Patch(Box::new(patch)))
+        cx.call_for_object(kind, meta.namespace, meta.name, || Verb::Patch(Box::new(patch)))
     }
 
-    /// CR-7. The uid makes the patch fail on a namesake.
+    /// The UID makes the patch fail if the object was replaced by another with the same name (CR-7).
     fn adoption_patch(&self, object: &Object) -> Patch {
         let finalizers = (!self.finalizers.is_empty()).then(|| self.finalizers.clone());
         Patch {
@@ -182,7 +184,6 @@ impl Claimer<'_> {
         }
     }
 
-    /// CR-7.
     fn release_patch(&self, object: &Object) -> Patch {
         release_patch(
             object.meta.uid,
@@ -192,7 +193,7 @@ impl Claimer<'_> {
     }
 }
 
-/// The reference by which a controller owns what it creates or adopts.
+/// Builds the owner reference that a controller sets on the objects it creates or adopts.
 pub fn controller_reference(cluster: &crate::model::Cluster, controller: &Object) -> OwnerReference {
     let kind = cluster.kinds.get(controller.kind);
     OwnerReference {
@@ -205,7 +206,7 @@ pub fn controller_reference(cluster: &crate::model::Cluster, controller: &Object
     }
 }
 
-/// The patch that takes the references to `owners`, and `finalizers`, off the object with this uid (CR-7).
+/// Builds the patch that removes `finalizers` and the references to `owners` from the object with this UID (CR-7).
 pub fn release_patch(uid: Name, owners: &[Name], finalizers: List<Name>) -> Patch {
     let directives = owners.iter().map(|&owner| OwnerDirective::Delete(owner));
     Patch {

@@ -88,10 +88,10 @@ impl Workers for Workloads {
     }
 
     fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>) {
-        self.answer(worker, response, &mut cx.into());
+        self.respond(worker, response, &mut cx.into());
     }
 
     fn is_batched(&self, worker: WorkerId) -> bool {
-        !self.begins_round(worker)
+        !self.is_first_in_batch(worker)
     }
 }

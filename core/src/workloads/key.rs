@@ -3,7 +3,7 @@ use crate::object::Name;
 use alloc::format;
 use alloc::sync::Arc;
 
-/// The key of a controller's queue: `namespace/name` (EX-1).
+/// Builds the queue key `namespace/name`, or just `name` if the namespace is empty (EX-1).
 pub fn key_of(cluster: &mut Cluster, namespace: Name, name: Name) -> Name {
     if namespace == Name::EMPTY {
         return name;
@@ -12,7 +12,7 @@ pub fn key_of(cluster: &mut Cluster, namespace: Name, name: Name) -> Name {
     intern(cluster, &text)
 }
 
-/// Namespace and name of a key; `None` when it has more than one `/` (RS-11).
+/// Splits a key into namespace and name. Returns `None` if it contains more than one `/` (RS-11).
 pub fn split_key(cluster: &mut Cluster, key: Name) -> Option<(Name, Name)> {
     let names = cluster.names.clone();
     let text = names.text(key);
@@ -24,7 +24,7 @@ pub fn split_key(cluster: &mut Cluster, key: Name) -> Option<(Name, Name)> {
     }
 }
 
-/// The name of `text`, found without touching what other worlds share if it is known.
+/// Interns `text`. The name table is shared between worlds, and is copied only if `text` is new.
 pub(super) fn intern(cluster: &mut Cluster, text: &str) -> Name {
     match cluster.names.find(text) {
         Some(name) => name,

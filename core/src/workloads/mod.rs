@@ -1,4 +1,5 @@
-//! Controllers of workloads: expectations, slow start, claiming, ReplicaSets, Deployments and histories of revisions.
+//! The ReplicaSet and Deployment controllers, the revision history of StatefulSets and DaemonSets, and their shared
+//! parts: caches, expectations, slow start and adoption.
 
 mod cache;
 mod claim;
@@ -11,22 +12,23 @@ mod key;
 mod payload;
 mod ranking;
 pub mod replica_set;
-mod script;
 mod slow_start;
+mod sync_context;
 #[expect(clippy::module_inception, reason = "the room's noun")]
 mod workloads;
 
+pub use crate::compat::renamed::workloads::root::*;
 pub use crate::model::{
     EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict, WorkloadEffect, WorkloadEvent, WorkloadWhat,
 };
 pub use crate::object::{ApiError, CannotAdopt, Stale, SyncError};
 pub use cache::{Collection, WorkloadCache};
 pub use claim::{Claim, Claimed, Claimer, controller_of, controller_reference, release_patch};
-pub use consistency::{ConsistencyStore, Written};
+pub use consistency::{ConsistencyStore, WriteRecord};
 pub use expectations::{Expectations, TrackingExpectations};
 pub use key::{key_of, split_key};
 pub use payload::Payload;
 pub use ranking::{RankedPod, Ranking, bucket, is_active, is_terminating, ranks, ready_since, sort};
-pub use script::{Answered, Pending, Run, Script, Stop};
 pub use slow_start::{SLOW_START_INITIAL_BATCH, SlowStart};
+pub use sync_context::{Pending, ResponseBatch, Stop, SyncContext, SyncOutput};
 pub use workloads::{QUEUES, WorkloadContext, Workloads};

@@ -1,21 +1,20 @@
 use crate::object::{KindId, Object, SyncError};
 use alloc::sync::Arc;
 
-/// What an informer hands to a handler.
+/// The argument of an informer's delete handler.
 #[derive(Clone, Debug)]
 pub enum Payload {
-    /// An object.
     Object(Arc<Object>),
-    /// A tombstone: the deletion was missed, the state may be old.
+    /// `DeletedFinalStateUnknown`: the watch missed the deletion, so the object may be stale.
     Tombstone(Arc<Object>),
-    /// A tombstone with something of another kind in it.
+    /// A tombstone that holds a value of an unexpected type.
     ForeignTombstone,
-    /// Something of another kind.
+    /// A value of an unexpected type.
     Foreign,
 }
 
 impl Payload {
-    /// The object; an error that the handler reports where there is something of another kind than `kind`.
+    /// Returns the object, or the error that a handler for `kind` reports for a value of an unexpected type.
     pub fn object(&self, kind: KindId) -> Result<&Arc<Object>, SyncError> {
         let tombstone = match self {
             Payload::Object(object) | Payload::Tombstone(object) => return Ok(object),

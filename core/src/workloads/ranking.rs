@@ -1,44 +1,43 @@
+//! The order in which a ReplicaSet deletes surplus pods (upstream: `ActivePodsWithRanks`).
+
 use crate::Map;
 use crate::object::{Facts, Name, Names, Object, PodFacts, PodPhase, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-/// A pod with what decides when its turn to be deleted comes (RS-20, section 2.4).
+/// A candidate for deletion (RS-20).
 #[derive(Clone, Debug)]
 pub struct RankedPod {
-    /// The pod.
     pub pod: Arc<Object>,
-    /// How many active related pods are on its node (RS-22).
+    /// The number of active related pods on the same node (RS-22).
     pub rank: u32,
 }
 
-/// Which switches the comparison has, and the time of the sort.
+/// The settings for comparing pods.
 #[derive(Clone, Copy, Debug)]
 pub struct Ranking<'a> {
-    /// Texts of names.
     pub names: &'a Names,
-    /// The reference time; without one later times go first instead of logarithmic buckets.
+    /// The time from which ages are measured. If `None`, timestamps are compared exactly instead of by [`bucket`].
     pub now: Option<Time>,
-    /// Gate PodDeletionCost.
+    /// The `PodDeletionCost` feature gate.
     pub deletion_cost: bool,
-    /// Restarts of sidecars break ties (1.32 and later).
+    /// Whether sidecar restarts break ties (1.32 and later).
     pub sidecar_restarts: bool,
-    /// Type of the condition Ready.
+    /// The interned condition type `Ready`.
     pub ready: Name,
 }
 
-/// Active: not finished and not being deleted (RS-12).
+/// Whether the pod is neither finished nor being deleted (RS-12).
 pub fn is_active(pod: &Object) -> bool {
     !pod.meta.is_deleting() && !facts(pod).is_some_and(|facts| facts.phase.is_finished())
 }
 
-/// Terminating: being deleted, but not finished (RS-12).
+/// Whether the pod is being deleted and has not finished (RS-12).
 pub fn is_terminating(pod: &Object) -> bool {
     pod.meta.is_deleting() && !facts(pod).is_some_and(|facts| facts.phase.is_finished())
 }
 
-/// What is read of a pod.
 pub(super) fn facts(pod: &Object) -> Option<&PodFacts> {
     match &pod.facts {
         Facts::Pod(facts) => Some(facts),
@@ -46,14 +45,14 @@ pub(super) fn facts(pod: &Object) -> Option<&PodFacts> {
     }
 }
 
-/// Since when a pod is ready: `None` if it is not, `Some(None)` if it is but nobody knows since when. Only the first
-/// condition of the type counts.
+/// Returns when the pod became ready: `None` if it is not ready, and `Some(None)` if the condition has no transition
+/// time. Only the first condition of type `ready` counts.
 pub fn ready_since(pod: &Object, ready: Name) -> Option<Option<Time>> {
     let condition = facts(pod)?.detail.as_ref()?.condition(ready)?;
     (condition.status == crate::object::ConditionStatus::True).then_some(condition.last_transition)
 }
 
-/// Ranks of `pods`: for each, how many active pods of `related` are on its node (RS-22).
+/// For each of `pods`, counts the active pods in `related` that are on the same node (RS-22).
 pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc<Object>>) -> Vec<u32> {
     let node = |pod: &Object| facts(pod).map_or(Name::EMPTY, |facts| facts.node);
     let mut on_node: Map<Name, u32> = Map::default();
@@ -66,11 +65,10 @@ pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc
     pods.iter().map(count).collect()
 }
 
-/// Up to so many pods Go's sort is an insertion sort, whose result is known even where the comparison goes in circles.
+/// Go uses insertion sort up to this length, so its result can be reproduced even if the comparison is not transitive.
 const INSERTION_LIMIT: usize = 12;
 
-/// Sorts the pods that go first to the front. The comparison can go in circles, so the library's sorts, which may panic
-/// on one, are not for it.
+/// Sorts pods into deletion order. The comparison is not transitive, so the standard library's sorts could panic.
 pub fn sort(ranking: &Ranking<'_>, pods: &mut Vec<RankedPod>) {
     if pods.len() <= INSERTION_LIMIT {
         for end in 1..pods.len() {
@@ -101,7 +99,7 @@ pub fn sort(ranking: &Ranking<'_>, pods: &mut Vec<RankedPod>) {
 }
 
 impl Ranking<'_> {
-    /// Which of two pods is deleted first: `Less` for the left one.
+    /// Returns `Less` if `left` is deleted before `right`.
     pub fn compare(&self, left: &RankedPod, right: &RankedPod) -> Ordering {
         let (Some(a), Some(b)) = (facts(&left.pod), facts(&right.pod)) else {
             return Ordering::Equal;
@@ -133,7 +131,7 @@ impl Ranking<'_> {
         if self.deletion_cost { cost } else { 0 }
     }
 
-    /// Row 7: restarts of containers, then of sidecars.
+    /// The restart counts of regular containers and of sidecars.
     fn restarts(&self, pod: &RankedPod) -> (i32, i32) {
         let detail = facts(&pod.pod).and_then(|facts| facts.detail.as_ref());
         detail.map_or((0, 0), |detail| {
@@ -146,8 +144,7 @@ impl Ranking<'_> {
         })
     }
 
-    /// Rows 6 and 8: an unknown time first, then the younger one, where ages in one power of two count as equal and the
-    /// smaller uid goes first.
+    /// Orders a missing time first, then the more recent one. Ages in the same [`bucket`] are ordered by UID.
     fn by_age(&self, left: Option<Time>, right: Option<Time>, a: &Object, b: &Object) -> Ordering {
         if left == right {
             return Ordering::Equal;
@@ -172,20 +169,24 @@ fn phase_ordinal(phase: PodPhase) -> u8 {
     }
 }
 
-/// The power of two of an age in nanoseconds, −1 for none: the whole part of a logarithm in 64-bit floats, which cannot
-/// tell 2^50 − 1 from 2^50.
+/// Returns `log2` of the age in nanoseconds, rounded down, or -1 if the age is not positive.
+///
+/// Reproduces upstream's `float64` rounding, which gives 2^50 - 1 the same result as 2^50.
 pub fn bucket(now: Time, then: Time) -> i32 {
     let age = (now - then).0;
     if age <= 0 {
         return -1;
     }
-    #[expect(clippy::cast_precision_loss, reason = "the real code converts first, too")]
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "upstream also converts to float64 first"
+    )]
     let age = age as f64;
     let bits = age.to_bits();
     let exponent = i32::try_from(bits >> 52).unwrap_or(0) - 1023;
-    // The logarithm is exponent + 1 − gap / ln 2, where gap is what the fraction lacks to 2, relative to 2, and so small
-    // that its square plays no part. Below a number from 33 to 63 floats have steps of 2^-47.
-    let lacking = (1_u64 << 52) - (bits & ((1 << 52) - 1));
-    let rounds_up = (32..63).contains(&exponent) && lacking * 1000 <= 32 * 693;
+    // Just below a power of two, the logarithm is about `exponent + 1 - gap / ln 2`, where `gap` is the relative
+    // distance to that power. Floats just below 33 to 63 are 2^-47 apart, so a small enough gap rounds up.
+    let gap_ulps = (1_u64 << 52) - (bits & ((1 << 52) - 1));
+    let rounds_up = (32..63).contains(&exponent) && gap_ulps * 1000 <= 32 * 693;
     exponent + i32::from(rounds_up)
 }

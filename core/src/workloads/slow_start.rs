@@ -1,8 +1,8 @@
 /// Size of the first batch (`SlowStartInitialBatchSize`).
 pub const SLOW_START_INITIAL_BATCH: u32 = 1;
 
-/// `slowStartBatch` (RS-18): calls are made in batches that double while nothing fails, so that a quota or a bad template
-/// costs few calls that are bound to fail.
+/// `slowStartBatch` (RS-18): the batch size doubles until a call fails, so that an exhausted quota or an invalid
+/// template causes only a few failed calls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SlowStart {
     remaining: u32,
@@ -11,7 +11,7 @@ pub struct SlowStart {
 }
 
 impl SlowStart {
-    /// `count` calls, the first batch of at most `initial`.
+    /// Plans `count` calls, with at most `initial` in the first batch.
     pub fn new(count: u32, initial: u32) -> Self {
         SlowStart {
             remaining: count,
@@ -20,12 +20,12 @@ impl SlowStart {
         }
     }
 
-    /// How many calls to make at once now; 0 when it is over.
+    /// The size of the current batch, or 0 when finished.
     pub fn batch(&self) -> u32 {
         self.batch
     }
 
-    /// Takes note that the batch is over and that so many of its calls failed. After any failure nothing more is tried.
+    /// Completes the current batch. Any failure cancels the remaining batches.
     pub fn batch_done(&mut self, failures: u32) {
         self.successes += self.batch.saturating_sub(failures);
         self.remaining -= self.batch;
@@ -36,7 +36,7 @@ impl SlowStart {
         };
     }
 
-    /// How many calls succeeded so far.
+    /// The number of successful calls so far.
     pub fn successes(&self) -> u32 {
         self.successes
     }

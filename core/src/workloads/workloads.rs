@@ -196,7 +196,7 @@ impl Workloads {
             _ => return,
         };
         // With a real watch the version seen only grows.
-        let seen = collection.seen();
+        let seen = collection.last_seen_version();
         if entered.change == Change::Deleted {
             collection.remove(
                 object.meta.namespace,
@@ -206,7 +206,7 @@ impl Workloads {
         } else {
             collection.insert(object.clone());
         }
-        collection.saw(seen.max(collection.seen()));
+        collection.set_last_seen_version(seen.max(collection.last_seen_version()));
     }
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it did.
@@ -221,8 +221,10 @@ impl Workloads {
         let Some(kinds) = self.kinds else { return };
         for (index, controller) in self.histories.iter_mut().enumerate() {
             if let Some(controller) = controller {
-                let told = controller.observe(cx.cluster, &self.cache, &delivery);
-                told.into_iter().for_each(|told| tell_history(index, told, cx));
+                let events = controller.observe(cx.cluster, &self.cache, &delivery);
+                events
+                    .into_iter()
+                    .for_each(|events| tell_history(index, events, cx));
             }
         }
         let Delivery { change, old, object } = delivery;
@@ -238,31 +240,43 @@ impl Workloads {
             payload: &payload,
         };
         if let Some(controller) = &mut self.replica_sets {
-            let told = show_to_replica_sets(controller, &self.cache, kinds, &seen, cx);
+            let events = show_to_replica_sets(controller, &self.cache, kinds, &seen, cx);
             let controller = self.replica_sets.as_ref();
-            told.into_iter().for_each(|told| tell_set(controller, told, cx));
+            events
+                .into_iter()
+                .for_each(|events| tell_set(controller, events, cx));
         }
         if let Some(controller) = &mut self.deployments {
-            let told = show_to_deployments(controller, &self.cache, kinds, &seen, cx);
-            told.into_iter().for_each(|told| tell_deployment(told, cx));
+            let events = show_to_deployments(controller, &self.cache, kinds, &seen, cx);
+            events.into_iter().for_each(|events| tell_deployment(events, cx));
         }
     }
 
     /// Everything up to this version was seen (a relist).
-    pub fn saw(&mut self, kind: KindId, version: u64) {
+    pub fn set_last_seen_version(&mut self, kind: KindId, version: u64) {
         let Some(kinds) = self.kinds else { return };
         if kind == kinds.pods {
-            Arc::make_mut(&mut self.cache).pods.saw(version);
+            Arc::make_mut(&mut self.cache).pods.set_last_seen_version(version);
         } else if kind == kinds.replica_sets {
-            Arc::make_mut(&mut self.cache).replica_sets.saw(version);
+            Arc::make_mut(&mut self.cache)
+                .replica_sets
+                .set_last_seen_version(version);
         } else if kind == kinds.deployments {
-            Arc::make_mut(&mut self.cache).deployments.saw(version);
+            Arc::make_mut(&mut self.cache)
+                .deployments
+                .set_last_seen_version(version);
         } else if kind == kinds.stateful_sets {
-            Arc::make_mut(&mut self.cache).stateful_sets.saw(version);
+            Arc::make_mut(&mut self.cache)
+                .stateful_sets
+                .set_last_seen_version(version);
         } else if kind == kinds.daemon_sets {
-            Arc::make_mut(&mut self.cache).daemon_sets.saw(version);
+            Arc::make_mut(&mut self.cache)
+                .daemon_sets
+                .set_last_seen_version(version);
         } else if kind == kinds.revisions {
-            Arc::make_mut(&mut self.cache).revisions.saw(version);
+            Arc::make_mut(&mut self.cache)
+                .revisions
+                .set_last_seen_version(version);
         }
     }
 
@@ -284,7 +298,7 @@ impl Workloads {
 
     /// The head of the queue.
     pub fn head(&self, queue: QueueName) -> Option<Item> {
-        let key = self.queue(queue)?.listed().next()?;
+        let key = self.queue(queue)?.queued().next()?;
         Some(Item::Key { queue, key })
     }
 
@@ -300,12 +314,12 @@ impl Workloads {
     }
 
     /// Whether the worker's next call is the first of those that are made at once.
-    pub fn begins_round(&self, worker: WorkerId) -> bool {
+    pub fn is_first_in_batch(&self, worker: WorkerId) -> bool {
         let controller = self
             .replica_sets
             .as_ref()
             .filter(|_| worker.queue == QueueName::ReplicaSet);
-        controller.is_none_or(|controller| controller.begins_round(worker.number))
+        controller.is_none_or(|controller| controller.is_first_in_batch(worker.number))
     }
 
     /// A worker takes the head of its queue, and works up to its first call.
@@ -321,56 +335,56 @@ impl Workloads {
                 let Some(controller) = &mut self.replica_sets else {
                     return;
                 };
-                let Some((_, told)) = controller.take(cx.cluster, &self.cache, number, cx.now) else {
+                let Some((_, events)) = controller.take(cx.cluster, &self.cache, number, cx.now) else {
                     return;
                 };
-                self.went_on_with_set(number, told, cx);
+                self.went_on_with_set(number, events, cx);
             }
             QueueName::Deployment => {
                 let Some(controller) = &mut self.deployments else {
                     return;
                 };
-                let Some((_, told)) = controller.take(cx.cluster, &self.cache, number, cx.now) else {
+                let Some((_, events)) = controller.take(cx.cluster, &self.cache, number, cx.now) else {
                     return;
                 };
-                self.went_on_with_deployment(number, told, cx);
+                self.went_on_with_deployment(number, events, cx);
             }
             _ => {
                 let Some(index) = history_of(queue) else { return };
                 let Some(controller) = &mut self.histories[index] else {
                     return;
                 };
-                let told = controller.take(cx.cluster, &self.cache, number);
-                self.went_on_with_history(index, number, told.unwrap_or_default(), cx);
+                let events = controller.take(cx.cluster, &self.cache, number);
+                self.went_on_with_history(index, number, events.unwrap_or_default(), cx);
             }
         }
     }
 
     /// Gives a worker the answer to its call.
-    pub fn answer(&mut self, worker: WorkerId, response: &Response, cx: &mut WorkloadContext<'_>) {
+    pub fn respond(&mut self, worker: WorkerId, response: &Response, cx: &mut WorkloadContext<'_>) {
         let number = worker.number;
         match worker.queue {
             QueueName::ReplicaSet => {
                 let Some(controller) = &mut self.replica_sets else {
                     return;
                 };
-                let told = controller.respond(cx.cluster, number, response.clone(), cx.now);
-                self.went_on_with_set(number, told, cx);
+                let events = controller.respond(cx.cluster, number, response.clone(), cx.now);
+                self.went_on_with_set(number, events, cx);
             }
             QueueName::Deployment => {
                 let Some(controller) = &mut self.deployments else {
                     return;
                 };
-                let told = controller.respond(cx.cluster, number, response.clone(), cx.now);
-                self.went_on_with_deployment(number, told, cx);
+                let events = controller.respond(cx.cluster, number, response.clone(), cx.now);
+                self.went_on_with_deployment(number, events, cx);
             }
             queue => {
                 let Some(index) = history_of(queue) else { return };
                 let Some(controller) = &mut self.histories[index] else {
                     return;
                 };
-                let told = controller.respond(cx.cluster, number, response);
-                self.went_on_with_history(index, number, told, cx);
+                let events = controller.respond(cx.cluster, number, response);
+                self.went_on_with_history(index, number, events, cx);
             }
         }
     }
@@ -379,12 +393,12 @@ impl Workloads {
         &mut self,
         index: usize,
         worker: u32,
-        told: Vec<history::Told>,
+        events: Vec<history::ControllerEvent>,
         cx: &mut WorkloadContext<'_>,
     ) {
-        for one in told {
+        for one in events {
             match (one, &mut self.histories[index]) {
-                (history::Told::Did(key, history::Deed::Ends(error)), Some(controller)) => {
+                (history::ControllerEvent::Did(key, history::SyncAction::Ends(error)), Some(controller)) => {
                     let one = controller.settle(worker, key, error, cx.now);
                     tell_history(index, one, cx);
                 }
@@ -393,10 +407,15 @@ impl Workloads {
         }
     }
 
-    fn went_on_with_set(&mut self, worker: u32, told: Vec<replica_set::Told>, cx: &mut WorkloadContext<'_>) {
+    fn went_on_with_set(
+        &mut self,
+        worker: u32,
+        events: Vec<replica_set::ControllerEvent>,
+        cx: &mut WorkloadContext<'_>,
+    ) {
         let mut end: Option<(Name, Option<SyncError>)> = None;
-        for one in told {
-            if let replica_set::Told::Did(key, replica_set::Deed::Ends(error)) = one {
+        for one in events {
+            if let replica_set::ControllerEvent::Did(key, replica_set::SyncAction::Ends(error)) = one {
                 end = Some((key, error));
             } else {
                 tell_set(self.replica_sets.as_ref(), one, cx);
@@ -412,12 +431,12 @@ impl Workloads {
     fn went_on_with_deployment(
         &mut self,
         worker: u32,
-        told: Vec<deployment::Told>,
+        events: Vec<deployment::ControllerEvent>,
         cx: &mut WorkloadContext<'_>,
     ) {
         let mut end: Option<(Name, Option<SyncError>)> = None;
-        for one in told {
-            if let deployment::Told::Did(key, deployment::Deed::Ends(error)) = one {
+        for one in events {
+            if let deployment::ControllerEvent::Did(key, deployment::SyncAction::Ends(error)) = one {
                 end = Some((key, error));
             } else {
                 tell_deployment(one, cx);
@@ -541,7 +560,7 @@ fn show_to_replica_sets(
     kinds: Kinds,
     seen: &Seen<'_>,
     cx: &mut WorkloadContext<'_>,
-) -> Vec<replica_set::Told> {
+) -> Vec<replica_set::ControllerEvent> {
     let (cluster, now) = (&mut *cx.cluster, cx.now);
     let is_pod = seen.object.kind == kinds.pods;
     if !is_pod && seen.object.kind != kinds.replica_sets {
@@ -563,7 +582,7 @@ fn show_to_deployments(
     kinds: Kinds,
     seen: &Seen<'_>,
     cx: &mut WorkloadContext<'_>,
-) -> Vec<deployment::Told> {
+) -> Vec<deployment::ControllerEvent> {
     let cluster = &mut *cx.cluster;
     if seen.object.kind == kinds.pods {
         return match seen.change {
@@ -605,10 +624,10 @@ fn enqueued(
 /// What the ReplicaSet controller did, as effects.
 fn tell_set(
     controller: Option<&ReplicaSetController>,
-    told: replica_set::Told,
+    events: replica_set::ControllerEvent,
     cx: &mut WorkloadContext<'_>,
 ) {
-    use replica_set::{Deed, Told};
+    use replica_set::{ControllerEvent, SyncAction};
     let queue = QueueName::ReplicaSet;
     let now = cx.now;
     if !cx.fx.is_on() {
@@ -625,9 +644,9 @@ fn tell_set(
             rule,
         }))
     };
-    let effect = match told {
-        Told::Added(key) => enqueued(queue, key, None, None, Why::Observed, Rule("RS-6")),
-        Told::AddedAfter(key, delay) => enqueued(
+    let effect = match events {
+        ControllerEvent::Added(key) => enqueued(queue, key, None, None, Why::Observed, Rule("RS-6")),
+        ControllerEvent::AddedAfter(key, delay) => enqueued(
             queue,
             key,
             Some(now + delay),
@@ -635,7 +654,7 @@ fn tell_set(
             Why::Availability,
             Rule("RS-6"),
         ),
-        Told::AddedRateLimited { key, delay, failures } => enqueued(
+        ControllerEvent::AddedRateLimited { key, delay, failures } => enqueued(
             queue,
             key,
             Some(now + delay),
@@ -643,18 +662,18 @@ fn tell_set(
             Why::Failed,
             Rule("RS-10"),
         ),
-        Told::Forgot(key) => Effect::Forgotten {
+        ControllerEvent::Forgot(key) => Effect::Forgotten {
             queue,
             item: Item::Key { queue, key },
             why: Why::Done,
             rule: Rule("RS-10"),
         },
-        Told::CreationObserved(key) => about(
+        ControllerEvent::CreationObserved(key) => about(
             key,
             WorkloadWhat::CreationObserved { left: left(key) },
             Rule("RS-5"),
         ),
-        Told::DeletionObserved(key, pod, tracked) => about(
+        ControllerEvent::DeletionObserved(key, pod, tracked) => about(
             key,
             WorkloadWhat::DeletionObserved {
                 pod,
@@ -663,16 +682,22 @@ fn tell_set(
             },
             Rule("RS-7"),
         ),
-        Told::ExpectationsDeleted(key) => about(key, WorkloadWhat::ExpectationsDeleted, Rule("RS-2")),
-        Told::Reported(error) => about(Name::EMPTY, WorkloadWhat::Reported(Arc::new(error)), Rule("RS-9")),
-        Told::Failed(key, error) => about(key, WorkloadWhat::Failed(Arc::new(error)), Rule("RS-10")),
-        Told::Did(key, deed) => match deed {
-            Deed::Gate(verdict) => {
+        ControllerEvent::ExpectationsDeleted(key) => {
+            about(key, WorkloadWhat::ExpectationsDeleted, Rule("RS-2"))
+        }
+        ControllerEvent::Reported(error) => {
+            about(Name::EMPTY, WorkloadWhat::Reported(Arc::new(error)), Rule("RS-9"))
+        }
+        ControllerEvent::Failed(key, error) => {
+            about(key, WorkloadWhat::Failed(Arc::new(error)), Rule("RS-10"))
+        }
+        ControllerEvent::Did(key, action) => match action {
+            SyncAction::Gate(verdict) => {
                 let expected = left(key);
                 about(key, WorkloadWhat::Gate { verdict, expected }, Rule("EX-7"))
             }
-            Deed::Reports(error) => about(key, WorkloadWhat::Reported(Arc::new(error)), Rule("RS-21")),
-            Deed::Counts {
+            SyncAction::Reports(error) => about(key, WorkloadWhat::Reported(Arc::new(error)), Rule("RS-21")),
+            SyncAction::Counts {
                 active,
                 desired,
                 terminating,
@@ -685,28 +710,30 @@ fn tell_set(
                 },
                 Rule("RS-14"),
             ),
-            Deed::ExpectsCreations(number) => {
+            SyncAction::ExpectsCreations(number) => {
                 about(key, WorkloadWhat::ExpectsCreations(number), Rule("RS-15"))
             }
-            Deed::ExpectsDeletions(pods) => about(key, WorkloadWhat::ExpectsDeletions(pods), Rule("RS-17")),
-            Deed::StartsBatch { number, size } => {
+            SyncAction::ExpectsDeletions(pods) => {
+                about(key, WorkloadWhat::ExpectsDeletions(pods), Rule("RS-17"))
+            }
+            SyncAction::StartsBatch { number, size } => {
                 about(key, WorkloadWhat::Batch { number, size }, Rule("RS-18"))
             }
-            Deed::Skips(number) => {
+            SyncAction::Skips(number) => {
                 let left = left(key);
                 about(key, WorkloadWhat::Skipped { number, left }, Rule("RS-15"))
             }
-            Deed::DeletionFailed(pod) => {
+            SyncAction::DeletionFailed(pod) => {
                 let left = left(key);
                 about(key, WorkloadWhat::DeletionFailed { pod, left }, Rule("RS-17"))
             }
-            Deed::Records(event) => about(
+            SyncAction::Records(event) => about(
                 key,
                 WorkloadWhat::Event(WorkloadEvent::Pod(event)),
                 Rule("RS-19a"),
             ),
-            Deed::Forgets => about(key, WorkloadWhat::ExpectationsDeleted, Rule("RS-11")),
-            Deed::EnqueuesAfter(delay) => enqueued(
+            SyncAction::Forgets => about(key, WorkloadWhat::ExpectationsDeleted, Rule("RS-11")),
+            SyncAction::EnqueuesAfter(delay) => enqueued(
                 queue,
                 key,
                 Some(now + delay),
@@ -715,15 +742,15 @@ fn tell_set(
                 Rule("RS-11"),
             ),
             // The writes themselves are told as calls; the end is what the queue is told.
-            Deed::Wrote { .. } | Deed::Ends(_) => return,
+            SyncAction::Wrote { .. } | SyncAction::Ends(_) => return,
         },
     };
     cx.fx.push(|| effect);
 }
 
 /// What the Deployment controller did, as effects.
-fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
-    use deployment::{Deed, Told};
+fn tell_deployment(events: deployment::ControllerEvent, cx: &mut WorkloadContext<'_>) {
+    use deployment::{ControllerEvent, SyncAction};
     let queue = QueueName::Deployment;
     let now = cx.now;
     if !cx.fx.is_on() {
@@ -738,9 +765,9 @@ fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
             rule,
         }))
     };
-    let effect = match told {
-        Told::Added(key) => enqueued(queue, key, None, None, Why::Observed, Rule("DP-16")),
-        Told::AddedRateLimited { key, delay, failures } => enqueued(
+    let effect = match events {
+        ControllerEvent::Added(key) => enqueued(queue, key, None, None, Why::Observed, Rule("DP-16")),
+        ControllerEvent::AddedRateLimited { key, delay, failures } => enqueued(
             queue,
             key,
             Some(now + delay),
@@ -748,20 +775,22 @@ fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
             Why::Failed,
             Rule("DP-15"),
         ),
-        Told::Forgot(key) => Effect::Forgotten {
+        ControllerEvent::Forgot(key) => Effect::Forgotten {
             queue,
             item: Item::Key { queue, key },
             why: Why::Done,
             rule: Rule("DP-15"),
         },
-        Told::Reported(error) => about(
+        ControllerEvent::Reported(error) => about(
             Name::EMPTY,
             WorkloadWhat::Reported(Arc::new(error)),
             Rule("DP-15"),
         ),
-        Told::Failed(key, error) => about(key, WorkloadWhat::Failed(Arc::new(error)), Rule("DP-15")),
-        Told::Did(key, deed) => match deed {
-            Deed::Names {
+        ControllerEvent::Failed(key, error) => {
+            about(key, WorkloadWhat::Failed(Arc::new(error)), Rule("DP-15"))
+        }
+        ControllerEvent::Did(key, action) => match action {
+            SyncAction::Names {
                 name,
                 collision_count,
             } => about(
@@ -772,7 +801,7 @@ fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
                 },
                 Rule("HS-7"),
             ),
-            Deed::Collides {
+            SyncAction::Collides {
                 name,
                 collision_count,
             } => about(
@@ -783,12 +812,12 @@ fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
                 },
                 Rule("HS-9"),
             ),
-            Deed::Records(event) => about(
+            SyncAction::Records(event) => about(
                 key,
                 WorkloadWhat::Event(WorkloadEvent::Deployment(event)),
                 Rule("DP-3"),
             ),
-            Deed::EnqueuesAfter(delay) => enqueued(
+            SyncAction::EnqueuesAfter(delay) => enqueued(
                 queue,
                 key,
                 Some(now + delay),
@@ -796,7 +825,7 @@ fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
                 Why::ProgressDeadline,
                 Rule("DP-14"),
             ),
-            Deed::EnqueuesRateLimited => enqueued(
+            SyncAction::EnqueuesRateLimited => enqueued(
                 queue,
                 key,
                 Some(now),
@@ -804,15 +833,15 @@ fn tell_deployment(told: deployment::Told, cx: &mut WorkloadContext<'_>) {
                 Why::ProgressDeadline,
                 Rule("DP-14"),
             ),
-            Deed::Ends(_) => return,
+            SyncAction::Ends(_) => return,
         },
     };
     cx.fx.push(|| effect);
 }
 
 /// What a controller of histories did, as effects.
-fn tell_history(index: usize, told: history::Told, cx: &mut WorkloadContext<'_>) {
-    use history::{Deed, Told};
+fn tell_history(index: usize, events: history::ControllerEvent, cx: &mut WorkloadContext<'_>) {
+    use history::{ControllerEvent, SyncAction};
     if !cx.fx.is_on() {
         return;
     }
@@ -835,27 +864,27 @@ fn tell_history(index: usize, told: history::Told, cx: &mut WorkloadContext<'_>)
             rule,
         }))
     };
-    match told {
-        Told::Added(key) => cx
+    match events {
+        ControllerEvent::Added(key) => cx
             .fx
             .push(|| enqueued(queue, key, None, None, Why::Observed, rule)),
-        Told::Failed(key, error, delay, failures) => {
+        ControllerEvent::Failed(key, error, delay, failures) => {
             cx.fx.push(|| about(key, WorkloadWhat::Failed(Arc::new(error))));
             let due = Some(now + delay);
             cx.fx
                 .push(|| enqueued(queue, key, due, Some(failures), Why::Failed, rule));
         }
-        Told::Forgot(key) => cx.fx.push(|| Effect::Forgotten {
+        ControllerEvent::Forgot(key) => cx.fx.push(|| Effect::Forgotten {
             queue,
             item: Item::Key { queue, key },
             why: Why::Done,
             rule,
         }),
-        Told::Did(key, Deed::Chooses { name, number }) => {
+        ControllerEvent::Did(key, SyncAction::Chooses { name, number }) => {
             cx.fx
                 .push(|| about(key, WorkloadWhat::RevisionChosen { name, number }));
         }
         // The end is what the queue is told.
-        Told::Did(_, Deed::Ends(_)) => {}
+        ControllerEvent::Did(_, SyncAction::Ends(_)) => {}
     }
 }

@@ -45,7 +45,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
         (API_SERVICE, &["spec.service.name", "spec.service.namespace"]),
         (SERVICE, &["spec.selector"]),
     ],
-    // An APIService is indexed by the nameless key of its Service's namespace.
+    // An APIService is indexed under its Service's namespace, by a Service key with an empty name.
     keys: |cx, object| {
         if !cx.is(object.kind, API_SERVICE) {
             return Vec::new();

@@ -42,9 +42,9 @@ pub(super) const JOBS: Reconciler = Reconciler {
             .collect()
     },
     fan_out: |cx, object| {
-        let over =
+        let is_over =
             cx.is(object.kind, JOB) && (cx.active(object.key()).is_none() || is_finished(&cx.fields(object)));
-        if over {
+        if is_over {
             cx.related(object.key()).map(Object::key).collect()
         } else {
             Vec::new()
@@ -100,7 +100,7 @@ fn sync_pod(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             return None;
         }
         let next = |counter: &str| pods::count(&fields["status"][counter], 0) + 1;
-        // `backoff` stands for the controller's in-memory record of failures since the last success.
+        // `backoff` models the controller's in-memory count of failures since the last success.
         let status = match pods::phase(pod) {
             PodPhase::Succeeded => json!({ "succeeded": next("succeeded"), "backoff": 0 }),
             _ => json!({ "failed": next("failed"), "backoff": next("backoff"), "failedAt": cx.now.0 }),
@@ -137,7 +137,7 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         pods::count(&spec["parallelism"], 1),
         pods::count(&status["succeeded"], 0),
     );
-    let wanted = match &spec["completions"] {
+    let desired = match &spec["completions"] {
         _ if spec["suspend"] == true => 0,
         Value::Null if succeeded > 0 => active.len(),
         Value::Null => parallelism,
@@ -145,11 +145,11 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             .saturating_sub(succeeded)
             .min(parallelism),
     };
-    for pod in active.iter().skip(wanted) {
+    for pod in active.iter().skip(desired) {
         cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING);
         cx.delete(Rule("CTL-4"), pod);
     }
-    if active.len() >= wanted {
+    if active.len() >= desired {
         return None;
     }
     if let Some(doublings) = pods::count(&status["backoff"], 0).checked_sub(1) {
@@ -162,7 +162,7 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         &mut template,
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
-    (active.len()..wanted)
+    (active.len()..desired)
         .take(pods::BURST)
         .try_for_each(|_| pods::create(cx, job, &template, ""))
 }

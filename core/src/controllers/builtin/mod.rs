@@ -1,4 +1,4 @@
-//! The reconcilers. Each goes only as deep as is needed to say what a deletion leaves behind. Upstream paths are
+//! The reconcilers. Each models only what is needed to predict the outcome of a deletion. Upstream paths are
 //! relative to `pkg/controller` in kubernetes/kubernetes.
 
 mod api_services;

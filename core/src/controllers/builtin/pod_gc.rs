@@ -7,7 +7,7 @@ use crate::model::{DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
 
-/// The quarantine of 40 s, plus the check period of 20 s.
+/// Upstream's `quarantineTime` of 40 s plus its `gcCheckPeriod` of 20 s.
 const DELAY: Duration = Duration::from_secs(60);
 
 pub(super) const POD_GC: Reconciler = Reconciler {
@@ -33,11 +33,12 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             .iter()
             .find(|taint| [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key))?;
     } else {
-        // A scenario without Nodes does not claim that its pods' nodes are gone.
+        // If a scenario has no Nodes at all, its pods are not treated as orphaned.
         cx.list_ever(NODE, None).next()?;
         cx.wait_until(cx.gone(key)? + DELAY)?;
     }
-    // A pod whose template pins it to the missing node would be deleted and replaced without end.
+    // A replacement that its template pins to the missing node is skipped, or it would be deleted and re-created
+    // forever.
     let gone = cx.gone(key);
     for pod in cx.related(key) {
         let replacement = pod

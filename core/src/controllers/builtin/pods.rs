@@ -1,4 +1,4 @@
-//! What the controllers that own pods have in common.
+//! Helpers for the reconcilers that own pods.
 
 use super::placement;
 use crate::controllers::reconcile::kinds::*;
@@ -17,7 +17,7 @@ pub(super) const BURST: usize = 500;
 /// The label that names the revision of a StatefulSet's or DaemonSet's pod.
 pub(super) const REVISION_LABEL: &str = crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 
-/// What is read of every kind that has a pod template.
+/// The fields read from every kind that has a pod template.
 pub(super) const WORKLOAD: &[&str] = &[
     "spec.replicas",
     "spec.selector",
@@ -92,7 +92,8 @@ pub(super) fn is_healthy(pod: &Object) -> bool {
         && ready.is_none_or(|ready| ready.status == ConditionStatus::True)
 }
 
-/// Maps a workload to itself, a dependent to its controller, and an orphaned pod to the nameless key of its namespace.
+/// Maps a workload to itself, a dependent to its controller, and an orphaned pod to a key with its namespace and an
+/// empty name.
 pub(super) fn keys(cx: &Sync<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
     Vec::from_iter(if is_orphan(object) {
         cx.key(kind, object.meta.namespace, Name::EMPTY)
@@ -140,7 +141,8 @@ pub(super) fn claim<'a>(
     eligible: impl Fn(&Sync<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
     let selector = placement::selector(cx, owner)?;
-    // The API server rejects a template that the selector does not match. Its pods would be released without end.
+    // The API server rejects a template that the selector does not match. Its pods would be created and released
+    // forever.
     let fields = cx.fields(owner);
     if !selector.matches(&cx.object(owner.key(), &fields["spec"]["template"]).meta.labels) {
         return None;
@@ -208,7 +210,7 @@ pub(super) fn create(cx: &mut Sync<'_>, owner: &Object, template: &Value, suffix
     Some(())
 }
 
-/// A count in a spec or status.
+/// Reads a non-negative count from a spec or status field.
 pub(super) fn count(value: &Value, default: usize) -> usize {
     value
         .as_i64()

@@ -83,8 +83,8 @@ fn revisions(cx: &Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]>
     Some(["currentRevision", "updateRevision"].map(|field| text(&status[field]).to_string()))
 }
 
-/// Re-creates the update revision of a set in a snapshot. Upstream does so in every sync, even of a terminating set, but
-/// does not watch revisions. During a foreground deletion the copy would only be deleted again.
+/// Re-creates the update revision of a set in a snapshot. Upstream does so in every sync, even of a terminating set,
+/// but does not watch revisions. During a foreground deletion the copy would only be deleted again.
 fn restore_revision(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let set = cx
         .get(key)
@@ -115,11 +115,11 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         .filter_map(|pod| Some((ordinal(cx, set, pod)?, pod)))
         .collect();
     let start = pods::count(&spec["ordinals"]["start"], 0);
-    let wanted = start..start + pods::count(&spec["replicas"], 1);
+    let desired = start..start + pods::count(&spec["replicas"], 1);
     let partition = start + pods::count(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
     let ordered = spec["podManagementPolicy"] != "Parallel";
 
-    for ordinal in wanted.clone().take(owned.len() + pods::BURST) {
+    for ordinal in desired.clone().take(owned.len() + pods::BURST) {
         let pod = owned.get(&ordinal).copied();
         match pod {
             None => {
@@ -136,7 +136,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
                 create_claims(cx, set, spec, ordinal);
             }
             Some(pod) if cx.is_from_snapshot(pod) => {}
-            Some(pod) => own_claims(cx, set, spec, ordinal, pod, false),
+            Some(pod) => update_claim_owners(cx, set, spec, ordinal, pod, false),
         }
         if ordered && !pod.is_some_and(pods::is_healthy) {
             return None;
@@ -145,9 +145,9 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     for (&ordinal, pod) in owned
         .iter()
         .rev()
-        .filter(|(ordinal, _)| !wanted.contains(ordinal))
+        .filter(|(ordinal, _)| !desired.contains(ordinal))
     {
-        own_claims(cx, set, spec, ordinal, pod, true);
+        update_claim_owners(cx, set, spec, ordinal, pod, true);
         cx.delete(Rule("CTL-4"), pod);
         if ordered {
             return None;
@@ -156,7 +156,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     if spec["updateStrategy"]["type"] == "OnDelete" || update.is_empty() {
         return None;
     }
-    for ordinal in (partition..wanted.end).rev() {
+    for ordinal in (partition..desired.end).rev() {
         let pod = owned.get(&ordinal)?;
         if cx.label(pod, pods::REVISION_LABEL) != Some(&update) {
             cx.delete(Rule("CTL-5"), pod);
@@ -219,7 +219,14 @@ fn create_pod(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, rev
 }
 
 /// Makes the owner references of one ordinal's claims match the retention policy.
-fn own_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, pod: &Object, condemned: bool) {
+fn update_claim_owners(
+    cx: &mut Sync<'_>,
+    set: &Object,
+    spec: &Value,
+    ordinal: usize,
+    pod: &Object,
+    condemned: bool,
+) {
     let policy = &spec["persistentVolumeClaimRetentionPolicy"];
     let owner = if condemned && policy["whenScaled"] == "Delete" {
         Some(pod)
@@ -261,9 +268,9 @@ pub(crate) fn missing_claims(cx: &mut Sync<'_>, set: &Object) -> Vec<ObjectKey> 
         return Vec::new();
     }
     // A set that is scaled to zero can still have claims.
-    let least = usize::from(cx.list_ever(CLAIM, None).next().is_none());
+    let min_ordinals = usize::from(cx.list_ever(CLAIM, None).next().is_none());
     let ordinals = (pods::count(&spec["ordinals"]["start"], 0)..)
-        .take(pods::count(&spec["replicas"], 1).clamp(least, pods::BURST));
+        .take(pods::count(&spec["replicas"], 1).clamp(min_ordinals, pods::BURST));
     let mut keys: Vec<ObjectKey> = ordinals
         .flat_map(|ordinal| claims(cx, set, spec, ordinal))
         .map(|(key, _)| key)

@@ -1,4 +1,5 @@
-//! `volume/pvcprotection` (`podUsesPVC`), `volume/pvprotection` (`isBeingUsed`) and `volume/ephemeral` (`handleVolume`).
+//! `volume/pvcprotection` (`podUsesPVC`), `volume/pvprotection` (`isBeingUsed`) and `volume/ephemeral`
+//! (`handleVolume`).
 
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
@@ -147,7 +148,7 @@ fn protected<'a>(cx: &mut Sync<'a>, key: ObjectKey, finalizer: &str) -> Option<&
     object.meta.is_deleting().then_some(object)
 }
 
-/// The nameless key indexes the pods with unknown volumes, which hold every claim in their namespace.
+/// Pods with unknown volumes are indexed under a key with an empty name. They protect every claim in their namespace.
 fn protect_claim(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let missing = cx
         .gaps
@@ -177,9 +178,9 @@ fn protect_claim(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 /// Whether the pod keeps the claim from being deleted.
 pub(crate) fn uses(cx: &mut Sync<'_>, pod: &Object, claim: &Object) -> bool {
     let shut_down = pod.meta.is_deleting() && pod.meta.deletion_grace_period_s == Some(0);
-    let holds = |mount: &Mount| {
+    let is_in_use = |mount: &Mount| {
         mount.claim == claim.key()
             && (mount.template.is_none() || !shut_down && pods::is_controlled(claim, pod))
     };
-    pods::node(pod) != Name::EMPTY && mounts(cx, pod).iter().any(holds)
+    pods::node(pod) != Name::EMPTY && mounts(cx, pod).iter().any(is_in_use)
 }

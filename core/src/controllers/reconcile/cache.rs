@@ -3,7 +3,7 @@ use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What a snapshot leaves unknown. Controllers do not act on it.
+/// The information that is missing from a snapshot. Controllers do not act where they would need it.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Gaps {
@@ -39,7 +39,7 @@ pub(super) struct Entry {
     /// Whether it is part of the initial state.
     pub(super) loaded: bool,
     pub(super) deleted: Option<Time>,
-    /// Where it is in [`Cache::related`].
+    /// The keys under which [`Cache::related`] indexes the object.
     pub(super) tasks: List<Task>,
 }
 

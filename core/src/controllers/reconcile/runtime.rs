@@ -221,7 +221,7 @@ impl Reconcilers {
             let idle = plan.writes.is_empty() && plan.statuses.is_empty() && plan.discovery.is_none();
             self.requeue(task, if idle { plan.requeue } else { Some(arrives) });
         }
-        // Reusing the set saves allocations, but clearing it takes as long as it has ever been large.
+        // Reusing the set saves allocations, but clearing it costs time proportional to its peak size.
         if is_small {
             self.dirty = dirty;
         }

@@ -44,17 +44,17 @@ pub(crate) struct Write {
     pub(crate) fields: Option<Name>,
 }
 
-/// The elements of a JSON array; none for any other value.
+/// The elements of a JSON array, or an empty slice for any other value.
 pub(crate) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// A JSON string; empty for any other value.
+/// The content of a JSON string, or an empty string for any other value.
 pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-/// Reading.
+/// Methods that read the cache.
 impl<'a> Sync<'a> {
     pub(crate) fn text(&self, name: Name) -> &str {
         self.cluster.names.text(name)
@@ -101,7 +101,7 @@ impl<'a> Sync<'a> {
         self.named(kind, namespace, reference["name"].as_str()?)
     }
 
-    /// The key of `object` if it is of this kind, or else of its controller if that is.
+    /// The key of `object` if it has this kind, or else the key of its controller if that has this kind.
     pub(crate) fn self_or_controller(&self, object: &Object, kind: GroupKind) -> Option<ObjectKey> {
         if self.is(object.kind, kind) {
             return Some(object.key());
@@ -141,7 +141,7 @@ impl<'a> Sync<'a> {
         self.cache.entries.get(&key).map(|entry| &*entry.object)
     }
 
-    /// Since when the object is known not to exist. Being missing from a snapshot does not count.
+    /// The time since which the object is known not to exist. Being missing from a snapshot does not count.
     pub(crate) fn gone(&self, key: ObjectKey) -> Option<Time> {
         match self.cache.entries.get(&key) {
             Some(entry) => entry.deleted,
@@ -159,7 +159,7 @@ impl<'a> Sync<'a> {
                 .is_some_and(|entry| entry.loaded)
     }
 
-    /// Whether an object of this kind exists or has existed, other than by assumption.
+    /// Whether an object of this kind exists or has existed, not counting those in [`Gaps::assumed`].
     pub(crate) fn has_seen(&self, kind: KindId) -> bool {
         let mut keys = self
             .cache
@@ -270,7 +270,7 @@ impl<'a> Sync<'a> {
     }
 }
 
-/// Planning.
+/// Methods that add to the plan.
 impl Sync<'_> {
     /// Requeues the key for `time` and returns `None`, unless that time has come.
     pub(crate) fn wait_until(&mut self, time: Time) -> Option<()> {

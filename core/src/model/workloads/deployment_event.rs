@@ -1,16 +1,14 @@
 use crate::object::{Name, SyncError};
 use alloc::sync::Arc;
 
-/// An Event that the controller records about a Deployment.
+/// An Event that the Deployment controller records on a Deployment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum DeploymentEvent {
     /// Normal `ScalingReplicaSet`.
     Scaled {
-        /// The ReplicaSet.
+        /// The name of the ReplicaSet.
         set: Name,
-        /// Its size before.
         from: i32,
-        /// Its size now.
         to: i32,
     },
     /// Warning `ReplicaSetCreateError`.
@@ -21,8 +19,8 @@ pub enum DeploymentEvent {
     RolledBack(i64),
     /// Warning `DeploymentRollbackTemplateUnchanged` (DP-17).
     RollbackUnchanged,
-    /// Warning `DeploymentRollbackRevisionNotFound`: there is no last revision (DP-17).
+    /// Warning `DeploymentRollbackRevisionNotFound`: there is no previous revision (DP-17).
     NoLastRevision,
-    /// Warning `DeploymentRollbackRevisionNotFound`: there is no such revision (DP-17).
+    /// Warning `DeploymentRollbackRevisionNotFound`: the requested revision does not exist (DP-17).
     NoSuchRevision,
 }

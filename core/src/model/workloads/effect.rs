@@ -7,115 +7,105 @@ use crate::object::{Name, SyncError};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// One thing that a controller of workloads did or found, about the object with a key.
+/// An action or observation of a workload controller.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WorkloadEffect {
-    /// Which controller.
+    /// The controller that produced the effect.
     pub by: Actor,
-    /// Its queue, which tells the kind of the object.
+    /// The controller's queue, which determines the kind of the object.
     pub queue: QueueName,
-    /// The object, `namespace/name`; empty where it is about none in particular.
+    /// The object's `namespace/name`, or empty if the effect concerns no particular object.
     pub key: Name,
-    /// What.
     pub what: WorkloadWhat,
-    /// The rule.
     pub rule: Rule,
 }
 
-/// What a controller of workloads did or found.
+/// The kind and details of a [`WorkloadEffect`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WorkloadWhat {
-    /// The gate was read at the start of a sync (EX-7).
+    /// The expectations were checked at the start of a sync (EX-7).
     Gate {
-        /// What it said.
         verdict: Verdict,
-        /// The counters then.
+        /// The counters at the time of the check.
         expected: Option<Expected>,
     },
     /// The pods were counted (RS-14).
     Pods {
-        /// Active ones that are the set's.
+        /// Active pods that the ReplicaSet owns.
         active: u32,
-        /// Wanted ones.
+        /// `spec.replicas`.
         desired: i32,
-        /// Ones that are being deleted.
         terminating: u32,
     },
-    /// So many creations are expected from now on.
+    /// The expectations were set to this number of creations.
     ExpectsCreations(u32),
-    /// These deletions are expected from now on.
+    /// The expectations were set to the deletion of these pods.
     ExpectsDeletions(Vec<PodKey>),
-    /// A creation was observed.
+    /// The informer reported a pod creation.
     CreationObserved {
-        /// The counters after it.
+        /// The remaining expectations.
         left: Option<Expected>,
     },
-    /// A deletion was observed.
+    /// The informer reported a pod deletion.
     DeletionObserved {
-        /// Of which pod.
         pod: PodKey,
-        /// It was expected.
+        /// Whether the deletion was expected.
         tracked: bool,
-        /// The counters after it.
+        /// The remaining expectations.
         left: Option<Expected>,
     },
-    /// Expectations were deleted, with their owner.
+    /// The expectations were deleted because the ReplicaSet no longer exists.
     ExpectationsDeleted,
-    /// A batch of creations starts (RS-18).
+    /// A slow-start batch of creations started (RS-18).
     Batch {
-        /// Its number, from 1.
+        /// The position of the batch, starting at 1.
         number: u32,
-        /// How many calls it makes at once.
+        /// The number of concurrent requests.
         size: u32,
     },
-    /// Creations that were not made, or failed, are no longer expected (RS-15).
+    /// The expectations were lowered for skipped or failed creations (RS-15).
     Skipped {
-        /// How many.
         number: u32,
-        /// The counters after it.
+        /// The remaining expectations.
         left: Option<Expected>,
     },
-    /// A deletion that failed is no longer expected (RS-17).
+    /// The expectations were lowered for a failed deletion (RS-17).
     DeletionFailed {
-        /// Of which pod.
         pod: PodKey,
-        /// The counters after it.
+        /// The remaining expectations.
         left: Option<Expected>,
     },
     /// A name was computed for the new ReplicaSet (HS-7, HS-8).
     Named {
-        /// The name.
         name: Name,
-        /// The collision count that went into it.
+        /// The collision count that was hashed into the name.
         collision_count: Option<i32>,
     },
-    /// The name is taken by another ReplicaSet (HS-9).
+    /// Another ReplicaSet already has the computed name (HS-9).
     Collided {
-        /// The name.
         name: Name,
-        /// The count from now on.
+        /// The incremented collision count.
         collision_count: i32,
     },
-    /// The revision that a set's pods go to was found or made (HS-14, HS-24).
+    /// The ControllerRevision for the current template was found or created (HS-14, HS-24).
     RevisionChosen {
-        /// Its name.
         name: Name,
-        /// Its number.
+        /// The `revision` field.
         number: i64,
     },
     /// An Event was recorded.
     Event(WorkloadEvent),
-    /// An error was reported, and the sync went on.
+    /// An error was logged without causing a retry.
     Reported(Arc<SyncError>),
     /// The sync failed.
     Failed(Arc<SyncError>),
 }
 
-/// An Event of a controller of workloads.
+/// A Kubernetes Event that a workload controller records.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WorkloadEvent {
-    /// About a ReplicaSet.
+    /// Recorded on a ReplicaSet, about one of its pods.
     Pod(PodEvent),
-    /// About a Deployment.
+    /// Recorded on a Deployment.
     Deployment(DeploymentEvent),
 }

@@ -1,61 +1,60 @@
 use crate::object::{Duration, Name, Time};
 
-/// How long unmet expectations hold a controller back (`ExpectationsTimeout`).
+/// How long unfulfilled expectations block a controller (`ExpectationsTimeout`).
 pub const EXPECTATIONS_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 
-/// What a controller still waits to see of one key's writes (EX-1): two signed counters, and when they were last set.
+/// The creations and deletions that a controller has yet to observe for one key (`ControlleeExpectations`, EX-1).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Expected {
-    /// Creations not seen yet; below zero when more were seen than expected (EX-3).
+    /// Creations not yet observed. Negative if more were observed than expected (EX-3).
     pub add: i64,
-    /// Deletions not seen yet.
+    /// Deletions not yet observed.
     pub del: i64,
-    /// When the record was last set (EX-2); lowering does not touch it.
+    /// When the record was last set (EX-2). Lowering the counters does not change it.
     pub set_at: Time,
 }
 
 impl Expected {
-    /// Whether everything was seen (EX-5).
+    /// Whether all expected creations and deletions were observed (EX-5).
     pub fn is_fulfilled(&self) -> bool {
         self.add <= 0 && self.del <= 0
     }
 
-    /// Whether the record is older than five minutes (EX-6): strictly older.
+    /// Whether the record is strictly older than [`EXPECTATIONS_TIMEOUT`] (EX-6).
     pub fn is_expired(&self, now: Time) -> bool {
         now - self.set_at > EXPECTATIONS_TIMEOUT
     }
 
-    /// The last instant at which unmet expectations still hold the controller back.
+    /// The last instant at which the record has not expired.
     pub fn holds_until(&self) -> Time {
         self.set_at + EXPECTATIONS_TIMEOUT
     }
 }
 
-/// The answer to "may this key be worked on?", with why (EX-7).
+/// The result of an expectations check (`SatisfiedExpectations`, EX-7).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Verdict {
-    /// Nothing was ever expected, or the record was deleted.
+    /// There is no record: none was set, or it was deleted.
     NothingExpected,
-    /// Everything expected was seen.
+    /// All expected creations and deletions were observed.
     Fulfilled,
-    /// Something is still expected, but for longer than five minutes.
+    /// The expectations are unfulfilled, but older than [`EXPECTATIONS_TIMEOUT`].
     Expired,
-    /// Something is still expected.
+    /// The expectations are unfulfilled.
     Waiting,
 }
 
 impl Verdict {
-    /// Whether the key may be worked on.
+    /// Whether the sync may create or delete pods.
     pub fn is_satisfied(self) -> bool {
         self != Verdict::Waiting
     }
 }
 
-/// A dependent as the tracking wrapper knows it: `namespace/name`, despite the wrapper's name (EX-9).
+/// Identifies a pod whose deletion is expected. Despite its name, upstream's `UIDTrackingControllerExpectations` also
+/// uses `namespace/name` (EX-9).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PodKey {
-    /// Namespace.
     pub namespace: Name,
-    /// Name.
     pub name: Name,
 }

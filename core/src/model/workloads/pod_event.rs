@@ -1,7 +1,7 @@
 use crate::object::{Name, SyncError};
 use alloc::sync::Arc;
 
-/// An Event that the controller records about a ReplicaSet (RS-19a).
+/// An Event that the ReplicaSet controller records on a ReplicaSet (RS-19a).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum PodEvent {
     /// Normal `SuccessfulCreate`.

@@ -6,19 +6,14 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// `deployment.kubernetes.io/revision`.
 pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
-/// `deployment.kubernetes.io/revision-history`.
 const REVISION_HISTORY: &str = "deployment.kubernetes.io/revision-history";
-/// `deployment.kubernetes.io/desired-replicas`.
 pub(super) const DESIRED_REPLICAS: &str = "deployment.kubernetes.io/desired-replicas";
-/// `deployment.kubernetes.io/max-replicas`.
 pub(super) const MAX_REPLICAS: &str = "deployment.kubernetes.io/max-replicas";
-/// `deprecated.deployment.rollback.to`.
 pub(super) const ROLLBACK_TO: &str = "deprecated.deployment.rollback.to";
 
-/// Annotations that belong to a Deployment or a ReplicaSet alone (DP-4).
-const OWN: [&str; 6] = [
+/// Annotations that are never copied between a Deployment and its ReplicaSets (DP-4).
+const NOT_COPIED: [&str; 6] = [
     "kubectl.kubernetes.io/last-applied-configuration",
     REVISION,
     REVISION_HISTORY,
@@ -27,26 +22,25 @@ const OWN: [&str; 6] = [
     ROLLBACK_TO,
 ];
 
-/// Longest revision history, in bytes (DP-4).
+/// The maximum length of the revision history annotation, in bytes (DP-4).
 const HISTORY_LIMIT: usize = 2000;
 
-/// A list of annotations, sorted by the text of their keys.
+/// Key-value pairs, sorted alphabetically by key.
 pub(super) type Annotations = List<(Name, Name)>;
 
-/// The value of an annotation.
 pub(super) fn get<'c>(cluster: &'c Cluster, annotations: &Annotations, key: &str) -> Option<&'c str> {
     let key = cluster.names.find(key)?;
     let found = annotations.iter().find(|(other, _)| *other == key);
     found.map(|&(_, value)| cluster.names.text(value))
 }
 
-/// Sets an annotation; says whether that changed anything.
+/// Sets an annotation and returns whether it changed.
 pub(super) fn set(cluster: &mut Cluster, annotations: &mut Annotations, key: &str, value: &str) -> bool {
     let (key, value) = (intern(cluster, key), intern(cluster, value));
-    set_name(cluster, annotations, key, value)
+    set_interned(cluster, annotations, key, value)
 }
 
-fn set_name(cluster: &Cluster, annotations: &mut Annotations, key: Name, value: Name) -> bool {
+fn set_interned(cluster: &Cluster, annotations: &mut Annotations, key: Name, value: Name) -> bool {
     if annotations.contains(&(key, value)) {
         return false;
     }
@@ -61,7 +55,6 @@ fn set_name(cluster: &Cluster, annotations: &mut Annotations, key: Name, value: 
     true
 }
 
-/// Removes an annotation.
 pub(super) fn remove(cluster: &Cluster, annotations: &mut Annotations, key: &str) {
     let Some(key) = cluster.names.find(key) else {
         return;
@@ -73,7 +66,7 @@ pub(super) fn remove(cluster: &Cluster, annotations: &mut Annotations, key: &str
         .collect();
 }
 
-/// `…/revision` as a number: 0 where it is missing, `None` where it is no number.
+/// Parses the revision annotation. Returns 0 if it is missing and `None` if it is not a number.
 pub(super) fn revision(cluster: &Cluster, annotations: &Annotations) -> Option<i64> {
     match get(cluster, annotations, REVISION) {
         None => Some(0),
@@ -81,7 +74,7 @@ pub(super) fn revision(cluster: &Cluster, annotations: &Annotations) -> Option<i
     }
 }
 
-/// `…/desired-replicas` or `…/max-replicas`: digits only.
+/// Parses the `desired-replicas` or `max-replicas` annotation. Only digits are accepted.
 pub(super) fn count(cluster: &Cluster, annotations: &Annotations, key: &str) -> Option<i32> {
     let text = get(cluster, annotations, key)?;
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -91,35 +84,35 @@ pub(super) fn count(cluster: &Cluster, annotations: &Annotations, key: &str) -> 
     }
 }
 
-/// Sets both counts; says whether that changed anything.
+/// Sets the `desired-replicas` and `max-replicas` annotations and returns whether either changed.
 pub(super) fn set_counts(
     cluster: &mut Cluster,
     annotations: &mut Annotations,
     desired: i32,
-    most: i32,
+    max: i32,
 ) -> bool {
-    let desired = set(cluster, annotations, DESIRED_REPLICAS, &desired.to_string());
-    let most = set(cluster, annotations, MAX_REPLICAS, &most.to_string());
-    desired || most
+    let desired_changed = set(cluster, annotations, DESIRED_REPLICAS, &desired.to_string());
+    let max_changed = set(cluster, annotations, MAX_REPLICAS, &max.to_string());
+    desired_changed || max_changed
 }
 
 /// Whether an annotation is copied between a Deployment and its ReplicaSets.
 fn is_copied(cluster: &Cluster, key: Name) -> bool {
-    !OWN.contains(&cluster.names.text(key))
+    !NOT_COPIED.contains(&cluster.names.text(key))
 }
 
-/// DP-4: annotations of a new ReplicaSet. Says whether they changed so that they have to be written.
-pub(super) fn set_new(
+/// `SetNewReplicaSetAnnotations` (DP-4). Returns whether the ReplicaSet needs to be updated.
+pub(super) fn update_for_new_set(
     cluster: &mut Cluster,
     deployment: &Annotations,
     set_annotations: &mut Annotations,
-    next: i64,
+    next_revision: i64,
     counts: Option<(i32, i32)>,
 ) -> bool {
     let mut changed = false;
     for &(key, value) in deployment {
         if is_copied(cluster, key) {
-            changed |= set_name(cluster, set_annotations, key, value);
+            changed |= set_interned(cluster, set_annotations, key, value);
         }
     }
     let old = get(cluster, set_annotations, REVISION).map(String::from);
@@ -130,21 +123,21 @@ pub(super) fn set_new(
             Err(_) => return false,
         },
     };
-    if number < next {
-        set(cluster, set_annotations, REVISION, &next.to_string());
+    if number < next_revision {
+        set(cluster, set_annotations, REVISION, &next_revision.to_string());
         changed = true;
         if let Some(old) = old {
-            remember(cluster, set_annotations, &old);
+            append_to_history(cluster, set_annotations, &old);
         }
     }
-    if let Some((desired, most)) = counts {
-        changed |= set_counts(cluster, set_annotations, desired, most);
+    if let Some((desired, max)) = counts {
+        changed |= set_counts(cluster, set_annotations, desired, max);
     }
     changed
 }
 
-/// DP-4: a revision that is replaced goes to the end of the history.
-fn remember(cluster: &mut Cluster, annotations: &mut Annotations, old: &str) {
+/// Appends a replaced revision to the history annotation, dropping the oldest entries to fit the limit (DP-4).
+fn append_to_history(cluster: &mut Cluster, annotations: &mut Annotations, old: &str) {
     let history = get(cluster, annotations, REVISION_HISTORY)
         .unwrap_or_default()
         .to_string();
@@ -171,8 +164,9 @@ fn remember(cluster: &mut Cluster, annotations: &mut Annotations, old: &str) {
     set(cluster, annotations, REVISION_HISTORY, &text);
 }
 
-/// DP-17: a Deployment keeps its own annotations, and takes all others from the ReplicaSet.
-pub(super) fn taken_back(cluster: &Cluster, deployment: &Annotations, set: &Annotations) -> Annotations {
+/// The Deployment's annotations after a rollback (DP-17): its own [`NOT_COPIED`] ones, and the rest from the
+/// ReplicaSet.
+pub(super) fn after_rollback(cluster: &Cluster, deployment: &Annotations, set: &Annotations) -> Annotations {
     let own = deployment.iter().filter(|(key, _)| !is_copied(cluster, *key));
     let others = set.iter().filter(|(key, _)| is_copied(cluster, *key));
     let mut all: Vec<(Name, Name)> = own.chain(others).copied().collect();

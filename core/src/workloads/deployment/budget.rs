@@ -1,28 +1,26 @@
 use crate::object::{DeploymentSpec, IntOrPercent, Name, Names, StrategyKind, SyncError};
 
-/// How many pods may be there beyond, and may be missing below, the size wanted (DP-7).
+/// `maxSurge` and `maxUnavailable`, resolved to pod counts (DP-7).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Budget {
-    /// How many may be there beyond it.
     pub(super) surge: i32,
-    /// How many may be missing.
     pub(super) unavailable: i32,
 }
 
-/// ResolveFenceposts: a value that cannot be read makes both 0.
+/// `ResolveFenceposts`. If either value is invalid, both are 0.
 pub(super) fn budget(names: &Names, spec: &DeploymentSpec) -> Budget {
-    let nothing = Budget {
+    let zero = Budget {
         surge: 0,
         unavailable: 0,
     };
     if spec.strategy.kind != StrategyKind::RollingUpdate {
-        return nothing;
+        return zero;
     }
     let value = |value: Option<IntOrPercent>| value.unwrap_or(IntOrPercent::Int(0));
     let surge = scaled(names, value(spec.strategy.max_surge), spec.replicas, true);
     let unavailable = scaled(names, value(spec.strategy.max_unavailable), spec.replicas, false);
     let (Some(surge), Some(unavailable)) = (surge, unavailable) else {
-        return nothing;
+        return zero;
     };
     let unavailable = if surge == 0 && unavailable == 0 {
         1
@@ -39,38 +37,44 @@ pub(super) fn budget(names: &Names, spec: &DeploymentSpec) -> Budget {
     }
 }
 
-/// The size of the new ReplicaSet (NewRSNewReplicas, DP-7): `now` is its size, `all` that of all ReplicaSets together.
+/// `NewRSNewReplicas` (DP-7): the next size of the new ReplicaSet. `current` is its size, and `total` is the sum over
+/// all ReplicaSets.
 pub(super) fn new_replicas(
     names: &Names,
     spec: &DeploymentSpec,
-    now: i32,
-    all: i32,
+    current: i32,
+    total: i32,
 ) -> Result<i32, SyncError> {
     match spec.strategy.kind {
         StrategyKind::Recreate => Ok(spec.replicas),
-        StrategyKind::Other(word) => Err(SyncError::UnsupportedStrategy(word)),
+        StrategyKind::Other(name) => Err(SyncError::UnsupportedStrategy(name)),
         StrategyKind::RollingUpdate => {
             let surge = spec.strategy.max_surge;
-            let Some(more) = surge.and_then(|surge| scaled(names, surge, spec.replicas, true)) else {
+            let Some(max_surge_pods) = surge.and_then(|surge| scaled(names, surge, spec.replicas, true))
+            else {
                 return Err(SyncError::Surge(surge));
             };
-            let most = spec.replicas.wrapping_add(more);
-            if all >= most {
-                return Ok(now);
+            let max_total = spec.replicas.wrapping_add(max_surge_pods);
+            if total >= max_total {
+                return Ok(current);
             }
-            Ok(now.wrapping_add(most.wrapping_sub(all).min(spec.replicas.wrapping_sub(now))))
+            Ok(current.wrapping_add(
+                max_total
+                    .wrapping_sub(total)
+                    .min(spec.replicas.wrapping_sub(current)),
+            ))
         }
     }
 }
 
-/// A number as it is, a percentage of `whole`. `None` for a text that is none.
-fn scaled(names: &Names, value: IntOrPercent, whole: i32, up: bool) -> Option<i32> {
+/// Resolves an integer, or a percentage of `total`. Returns `None` if the string is not a valid percentage.
+fn scaled(names: &Names, value: IntOrPercent, total: i32, round_up: bool) -> Option<i32> {
     match value {
         IntOrPercent::Int(number) => Some(number),
         IntOrPercent::Text(text) => {
             let percent: i64 = percentage(names, text)?;
-            let product = i128::from(percent) * i128::from(whole);
-            let rounded = if up {
+            let product = i128::from(percent) * i128::from(total);
+            let rounded = if round_up {
                 -(-product).div_euclid(100)
             } else {
                 product.div_euclid(100)
@@ -80,7 +84,6 @@ fn scaled(names: &Names, value: IntOrPercent, whole: i32, up: bool) -> Option<i3
     }
 }
 
-/// The number before a final `%`.
 fn percentage(names: &Names, text: Name) -> Option<i64> {
     names.text(text).strip_suffix('%')?.parse().ok()
 }

@@ -1,5 +1,5 @@
 use super::annotations;
-use super::sync::{Work, older, set_facts, size};
+use super::sync::{DeploymentSync, by_creation_time, set_facts, size};
 use crate::model::{DeleteOptions, Verb};
 use crate::object::{Object, Reason};
 use crate::sorted::sort_by;
@@ -7,8 +7,8 @@ use crate::workloads::Stop;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-impl Work<'_, '_> {
-    /// DP-10: old ReplicaSets beyond the history limit go, lowest revision first.
+impl DeploymentSync<'_, '_> {
+    /// `cleanupDeployment` (DP-10): deletes the old ReplicaSets that exceed the history limit, lowest revision first.
     pub(super) fn clean_up(&mut self, old: &[Arc<Object>]) -> Result<(), Stop> {
         let Some(limit) = self
             .spec()
@@ -22,13 +22,13 @@ impl Work<'_, '_> {
             .filter(|set| !set.meta.is_deleting())
             .cloned()
             .collect();
-        // A negative limit, which the API refuses, makes the real controller crash; here it keeps nothing.
+        // The API server rejects a negative limit, and upstream would panic on one. Here it counts as 0.
         let surplus = sets.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
-        let cluster = self.script.cluster.clone();
+        let cluster = self.cx.cluster.clone();
         let revision = |set: &Object| annotations::revision(&cluster, &set_facts(set)?.annotations);
         sort_by(&mut sets, |left, right| match (revision(left), revision(right)) {
             (Some(a), Some(b)) if a != b => a.cmp(&b),
-            _ => older(&cluster.names, left, right),
+            _ => by_creation_time(&cluster.names, left, right),
         });
         for set in sets.iter().take(surplus) {
             let in_use = set_facts(set).is_none_or(|facts| {
@@ -39,12 +39,10 @@ impl Work<'_, '_> {
             if in_use {
                 continue;
             }
-            let answer = self
-                .script
-                .call(set.kind, set.meta.namespace, set.meta.name, || {
-                    Verb::Delete(DeleteOptions::default())
-                })?;
-            if let Err(error) = answer
+            let result = self.cx.call(set.kind, set.meta.namespace, set.meta.name, || {
+                Verb::Delete(DeleteOptions::default())
+            })?;
+            if let Err(error) = result
                 && !error.is(Reason::NotFound)
             {
                 return Err(error.into());

@@ -1,4 +1,4 @@
-use super::controller::{DeploymentController, Told};
+use super::controller::{ControllerEvent, DeploymentController};
 use super::sync::set_facts;
 use crate::model::Cluster;
 use crate::object::{Facts, Name, Object, OwnerReference, StrategyKind};
@@ -7,107 +7,113 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl DeploymentController {
-    /// A Deployment appeared or changed (DP-16): each time, uids are not compared.
-    pub fn deployment_changed(&mut self, cluster: &mut Cluster, deployment: &Object) -> Vec<Told> {
-        let mut told = Vec::new();
-        self.enqueue(cluster, deployment, &mut told);
-        told
+    /// `addDeployment` and `updateDeployment` (DP-16). Always enqueues the Deployment, without comparing UIDs.
+    pub fn deployment_changed(&mut self, cluster: &mut Cluster, deployment: &Object) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
+        self.enqueue(cluster, deployment, &mut events);
+        events
     }
 
-    /// A Deployment went.
-    pub fn deployment_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<Told> {
-        let mut told = Vec::new();
+    /// `deleteDeployment`.
+    pub fn deployment_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         match payload.object(self.config.deployments) {
-            Ok(deployment) => self.enqueue(cluster, deployment, &mut told),
-            Err(error) => told.push(Told::Reported(error)),
+            Ok(deployment) => self.enqueue(cluster, deployment, &mut events),
+            Err(error) => events.push(ControllerEvent::Reported(error)),
         }
-        told
+        events
     }
 
-    /// A ReplicaSet appeared.
+    /// `addReplicaSet`.
     pub fn set_added(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         set: &Arc<Object>,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         if set.meta.is_deleting() {
-            self.set_gone(cluster, cache, set, &mut told);
+            self.set_gone(cluster, cache, set, &mut events);
         } else if let Some(reference) = controller_of(set) {
-            self.enqueue_owner(cluster, cache, set.meta.namespace, reference, &mut told);
+            self.enqueue_owner(cluster, cache, set.meta.namespace, reference, &mut events);
         } else {
-            self.enqueue_selecting(cluster, cache, set, &mut told);
+            self.enqueue_selecting(cluster, cache, set, &mut events);
         }
-        told
+        events
     }
 
-    /// A ReplicaSet changed.
+    /// `updateReplicaSet`.
     pub fn set_updated(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         old: &Arc<Object>,
         new: &Arc<Object>,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         if old.meta.resource_version == new.meta.resource_version {
-            return told;
+            return events;
         }
-        let (was, is) = (controller_of(old), controller_of(new));
-        if was != is
-            && let Some(was) = was
+        let (old_owner, new_owner) = (controller_of(old), controller_of(new));
+        if old_owner != new_owner
+            && let Some(old_owner) = old_owner
         {
-            self.enqueue_owner(cluster, cache, old.meta.namespace, was, &mut told);
+            self.enqueue_owner(cluster, cache, old.meta.namespace, old_owner, &mut events);
         }
-        match is {
-            Some(is) => self.enqueue_owner(cluster, cache, new.meta.namespace, is, &mut told),
-            None if was != is || old.meta.labels != new.meta.labels => {
-                self.enqueue_selecting(cluster, cache, new, &mut told);
+        match new_owner {
+            Some(new_owner) => self.enqueue_owner(cluster, cache, new.meta.namespace, new_owner, &mut events),
+            None if old_owner != new_owner || old.meta.labels != new.meta.labels => {
+                self.enqueue_selecting(cluster, cache, new, &mut events);
             }
             None => {}
         }
-        told
+        events
     }
 
-    /// A ReplicaSet went.
+    /// `deleteReplicaSet`.
     pub fn set_deleted(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         payload: &Payload,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.set_gone(cluster, cache, set, &mut told),
-            Err(error) => told.push(Told::Reported(error)),
+            Ok(set) => self.set_gone(cluster, cache, set, &mut events),
+            Err(error) => events.push(ControllerEvent::Reported(error)),
         }
-        told
+        events
     }
 
-    fn set_gone(&mut self, cluster: &mut Cluster, cache: &WorkloadCache, set: &Object, told: &mut Vec<Told>) {
+    fn set_gone(
+        &mut self,
+        cluster: &mut Cluster,
+        cache: &WorkloadCache,
+        set: &Object,
+        events: &mut Vec<ControllerEvent>,
+    ) {
         if let Some(reference) = controller_of(set) {
-            self.enqueue_owner(cluster, cache, set.meta.namespace, reference, told);
+            self.enqueue_owner(cluster, cache, set.meta.namespace, reference, events);
         }
     }
 
-    /// A pod went: of interest to a Recreate Deployment, which waits for that.
+    /// `deletePod`. Only affects a Deployment with the `Recreate` strategy, which waits for its old pods to be deleted.
     pub fn pod_deleted(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         payload: &Payload,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         let pod = match payload.object(self.config.pods) {
             Ok(pod) => pod,
             Err(error) => {
-                told.push(Told::Reported(error));
-                return told;
+                events.push(ControllerEvent::Reported(error));
+                return events;
             }
         };
         let Some(deployment) = self.deployment_of(cluster, cache, pod) else {
-            return told;
+            return events;
         };
         let recreates = matches!(
             &deployment.facts,
@@ -120,9 +126,9 @@ impl DeploymentController {
                 .any(|pod| pod.meta.namespace == deployment.meta.namespace)
         };
         if recreates && (self.config.pod_deletion_enqueues || !pods_left()) {
-            self.enqueue(cluster, &deployment, &mut told);
+            self.enqueue(cluster, &deployment, &mut events);
         }
-        told
+        events
     }
 
     fn deployment_of(&self, cluster: &Cluster, cache: &WorkloadCache, pod: &Object) -> Option<Arc<Object>> {
@@ -157,20 +163,20 @@ impl DeploymentController {
         cache: &WorkloadCache,
         namespace: Name,
         reference: &OwnerReference,
-        told: &mut Vec<Told>,
+        events: &mut Vec<ControllerEvent>,
     ) {
         if let Some(deployment) = self.resolve(cluster, cache, namespace, reference) {
-            self.enqueue(cluster, &deployment, told);
+            self.enqueue(cluster, &deployment, events);
         }
     }
 
-    /// Every Deployment that selects an ownerless ReplicaSet is enqueued.
+    /// Enqueues every Deployment whose selector matches an orphaned ReplicaSet.
     fn enqueue_selecting(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         set: &Object,
-        told: &mut Vec<Told>,
+        events: &mut Vec<ControllerEvent>,
     ) {
         if set.meta.labels.is_empty() || set_facts(set).is_none() {
             return;
@@ -189,13 +195,13 @@ impl DeploymentController {
             .cloned()
             .collect();
         for deployment in selecting {
-            self.enqueue(cluster, &deployment, told);
+            self.enqueue(cluster, &deployment, events);
         }
     }
 
-    fn enqueue(&mut self, cluster: &mut Cluster, deployment: &Object, told: &mut Vec<Told>) {
+    fn enqueue(&mut self, cluster: &mut Cluster, deployment: &Object, events: &mut Vec<ControllerEvent>) {
         let key = Self::key_of(cluster, deployment);
         self.queue.add(key);
-        told.push(Told::Added(key));
+        events.push(ControllerEvent::Added(key));
     }
 }

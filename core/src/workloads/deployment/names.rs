@@ -3,7 +3,8 @@ use alloc::string::String;
 
 pub use crate::hash::replica_set_name;
 
-/// The hash of a template from its FNV-1a state and a collision count (HS-3): absent and 0 differ.
+/// Computes the `pod-template-hash` from the template's FNV-1a state and the collision count (HS-3). A count of `None`
+/// and one of 0 give different hashes.
 pub fn pod_template_hash(hash_state: u32, collision_count: Option<i32>) -> String {
     with_count(Fnv1a(hash_state), collision_count).encoded()
 }
@@ -16,7 +17,7 @@ mod tests {
     fn absent_and_zero_collisions_differ() {
         let state = 0x811c_9dc5;
         let (none, zero) = (pod_template_hash(state, None), pod_template_hash(state, Some(0)));
-        // 2166136261, digit by digit.
+        // The digits of 2166136261, each mapped to the safe alphabet.
         assert_eq!(none, "65bb57b6b5");
         assert_ne!(none, zero);
         assert_ne!(zero, pod_template_hash(state, Some(1)));

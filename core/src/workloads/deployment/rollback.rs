@@ -1,6 +1,6 @@
 use super::annotations;
-use super::find::HASH_LABEL;
-use super::sync::{Deed, Work, set_facts};
+use super::new_replica_set::HASH_LABEL;
+use super::sync::{DeploymentSync, SyncAction, set_facts};
 use crate::model::{DeploymentEvent, Verb};
 use crate::object::{Object, PodTemplate, ReplicaSetFacts};
 use crate::workloads::Stop;
@@ -8,58 +8,59 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-impl Work<'_, '_> {
-    /// The revision that annotation `deprecated.deployment.rollback.to` asks for.
+impl DeploymentSync<'_, '_> {
+    /// The revision requested by the `deprecated.deployment.rollback.to` annotation.
     pub(super) fn rollback_to(&self) -> Option<i64> {
-        let text = annotations::get(
-            self.script.cluster,
-            &self.facts.annotations,
-            annotations::ROLLBACK_TO,
-        );
+        let text = annotations::get(self.cx.cluster, &self.facts.annotations, annotations::ROLLBACK_TO);
         text.and_then(|text| text.parse().ok())
     }
 
-    /// DP-17.
+    /// Rolls back to the requested revision, or to the previous one if that is 0 (DP-17).
     pub(super) fn rollback(&mut self) -> Result<(), Stop> {
         let (new, old) = self.find(true)?;
         let all: Vec<Arc<Object>> = old.into_iter().chain(new).collect();
-        let mut wanted = self.rollback_to().unwrap_or(0);
-        if wanted == 0 {
-            wanted = self.last_revision(&all);
-            if wanted == 0 {
-                self.script.does(Deed::Records(DeploymentEvent::NoLastRevision));
-                return self.put_without_rollback();
+        let mut target = self.rollback_to().unwrap_or(0);
+        if target == 0 {
+            target = self.last_revision(&all);
+            if target == 0 {
+                self.cx.emit(SyncAction::Records(DeploymentEvent::NoLastRevision));
+                return self.update_and_clear_rollback();
             }
         }
-        let cluster = &*self.script.cluster;
-        let has_it = |set: &&Arc<Object>| {
+        let cluster = &*self.cx.cluster;
+        let has_target_revision = |set: &&Arc<Object>| {
             let facts = set_facts(set);
-            facts.and_then(|facts| annotations::revision(cluster, &facts.annotations)) == Some(wanted)
+            facts.and_then(|facts| annotations::revision(cluster, &facts.annotations)) == Some(target)
         };
-        let Some(facts) = all.iter().find(has_it).and_then(|set| set_facts(set)).cloned() else {
-            self.script.does(Deed::Records(DeploymentEvent::NoSuchRevision));
-            return self.put_without_rollback();
+        let Some(facts) = all
+            .iter()
+            .find(has_target_revision)
+            .and_then(|set| set_facts(set))
+            .cloned()
+        else {
+            self.cx.emit(SyncAction::Records(DeploymentEvent::NoSuchRevision));
+            return self.update_and_clear_rollback();
         };
-        let label = self.script.name(HASH_LABEL);
+        let label = self.cx.intern(HASH_LABEL);
         if self
             .facts
             .spec
             .template
             .equals_ignoring(&facts.spec.template, label)
         {
-            self.script
-                .does(Deed::Records(DeploymentEvent::RollbackUnchanged));
-            return self.put_without_rollback();
+            self.cx
+                .emit(SyncAction::Records(DeploymentEvent::RollbackUnchanged));
+            return self.update_and_clear_rollback();
         }
-        self.take_back(&facts);
-        self.put_without_rollback()?;
-        self.script
-            .does(Deed::Records(DeploymentEvent::RolledBack(wanted)));
+        self.restore_from(&facts);
+        self.update_and_clear_rollback()?;
+        self.cx
+            .emit(SyncAction::Records(DeploymentEvent::RolledBack(target)));
         Ok(())
     }
 
-    fn take_back(&mut self, set: &ReplicaSetFacts) {
-        let label = self.script.name(HASH_LABEL);
+    fn restore_from(&mut self, set: &ReplicaSetFacts) {
+        let label = self.cx.intern(HASH_LABEL);
         let template = &set.spec.template;
         self.facts.spec.template = Arc::new(PodTemplate {
             labels: template
@@ -71,16 +72,15 @@ impl Work<'_, '_> {
             ..PodTemplate::clone(template)
         });
         self.facts.annotations =
-            annotations::taken_back(self.script.cluster, &self.facts.annotations, &set.annotations);
+            annotations::after_rollback(self.cx.cluster, &self.facts.annotations, &set.annotations);
     }
 
-    /// The second highest revision; of two with the highest number, that number.
+    /// `LastRevision`: the second-highest revision. If two ReplicaSets share the highest one, returns that.
     fn last_revision(&self, sets: &[Arc<Object>]) -> i64 {
         let (mut highest, mut second) = (0, 0);
         for set in sets {
             let facts = set_facts(set);
-            let revision =
-                facts.and_then(|facts| annotations::revision(self.script.cluster, &facts.annotations));
+            let revision = facts.and_then(|facts| annotations::revision(self.cx.cluster, &facts.annotations));
             let Some(revision) = revision else { continue };
             if revision >= highest {
                 second = highest;
@@ -92,16 +92,16 @@ impl Work<'_, '_> {
         second
     }
 
-    fn put_without_rollback(&mut self) -> Result<(), Stop> {
+    fn update_and_clear_rollback(&mut self) -> Result<(), Stop> {
         annotations::remove(
-            self.script.cluster,
+            self.cx.cluster,
             &mut self.facts.annotations,
             annotations::ROLLBACK_TO,
         );
         let object = self.as_object();
         let (kind, namespace, name) = (object.kind, object.meta.namespace, object.meta.name);
-        self.script
-            .ask(kind, namespace, name, || Verb::Update(Box::new(object)))??;
+        self.cx
+            .call_for_object(kind, namespace, name, || Verb::Update(Box::new(object)))??;
         Ok(())
     }
 }

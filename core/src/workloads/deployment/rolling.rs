@@ -1,13 +1,13 @@
 use super::budget::new_replicas;
 use super::status::is_complete;
-use super::sync::{Work, available, size, sizes};
+use super::sync::{DeploymentSync, available, size, sizes};
 use crate::object::Object;
 use crate::workloads::Stop;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-impl Work<'_, '_> {
-    /// DP-8.
+impl DeploymentSync<'_, '_> {
+    /// `rolloutRolling` (DP-8).
     pub(super) fn rolling(&mut self) -> Result<(), Stop> {
         let (new, old) = self.find(true)?;
         let Some(new) = new else { return Ok(()) };
@@ -16,7 +16,7 @@ impl Work<'_, '_> {
         }
         let scaled = match self.scale_old(&new, &old) {
             Err(Stop::Pending) => return Err(Stop::Pending),
-            // HS-10a: an error with old ReplicaSets counts as nothing scaled.
+            // An error while scaling down old ReplicaSets is treated as if nothing was scaled (HS-10a).
             Err(Stop::Failed(_)) => false,
             Ok(scaled) => scaled,
         };
@@ -29,67 +29,68 @@ impl Work<'_, '_> {
         self.write_rollout_status(&old, Some(&new))
     }
 
-    /// DP-8 (1).
+    /// `reconcileNewReplicaSet` (DP-8 step 1). Returns whether it scaled.
     fn scale_new(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<bool, Stop> {
-        let wanted = self.spec().replicas;
-        let target = if size(new) >= wanted {
-            wanted
+        let desired = self.spec().replicas;
+        let target = if size(new) >= desired {
+            desired
         } else {
-            let all = sizes(old).wrapping_add(size(new));
-            new_replicas(&self.script.cluster.names, self.spec(), size(new), all)?
+            let total = sizes(old).wrapping_add(size(new));
+            new_replicas(&self.cx.cluster.names, self.spec(), size(new), total)?
         };
-        let (scaled, _) = self.resize_if_other(new, target)?;
+        let (scaled, _) = self.resize_if_changed(new, target)?;
         Ok(scaled)
     }
 
-    /// DP-8 (2).
+    /// `reconcileOldReplicaSets` (DP-8 step 2): removes unhealthy replicas first, then surplus available ones. Returns
+    /// whether it scaled.
     fn scale_old(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<bool, Stop> {
         let mut active: Vec<Arc<Object>> = old.iter().filter(|set| size(set) > 0).cloned().collect();
         if sizes(&active) == 0 {
             return Ok(false);
         }
-        let all = sizes(old).wrapping_add(size(new));
-        let least_available = self.spec().replicas.wrapping_sub(self.budget().unavailable);
-        let new_missing = size(new).wrapping_sub(available(new));
-        let most = all.wrapping_sub(least_available).wrapping_sub(new_missing);
-        if most <= 0 {
+        let total = sizes(old).wrapping_add(size(new));
+        let min_available = self.spec().replicas.wrapping_sub(self.budget().unavailable);
+        let new_unavailable = size(new).wrapping_sub(available(new));
+        let max_scale_down = total.wrapping_sub(min_available).wrapping_sub(new_unavailable);
+        if max_scale_down <= 0 {
             return Ok(false);
         }
-        let mut taken = 0;
+        let mut unhealthy_removed = 0;
         for set in &mut active {
-            if taken >= most {
+            if unhealthy_removed >= max_scale_down {
                 break;
             }
             if size(set) == 0 || size(set) == available(set) {
                 continue;
             }
-            let number = (most - taken).min(size(set).wrapping_sub(available(set)));
-            if number < 0 {
-                // More are available than wanted: the real code gives up here.
+            let count = (max_scale_down - unhealthy_removed).min(size(set).wrapping_sub(available(set)));
+            if count < 0 {
+                // More replicas are available than desired. Upstream stops here too.
                 return Ok(false);
             }
-            let target = size(set) - number;
-            let (_, written) = self.resize_if_other(set, target)?;
-            taken += number;
+            let target = size(set) - count;
+            let (_, written) = self.resize_if_changed(set, target)?;
+            unhealthy_removed += count;
             *set = written;
         }
         let surplus = active
             .iter()
             .map(|set| available(set))
             .fold(available(new), i32::wrapping_add)
-            .wrapping_sub(least_available);
-        let mut more = 0;
+            .wrapping_sub(min_available);
+        let mut healthy_removed = 0;
         for set in &active {
-            if surplus <= 0 || more >= surplus {
+            if surplus <= 0 || healthy_removed >= surplus {
                 break;
             }
             if size(set) == 0 {
                 continue;
             }
-            let number = size(set).min(surplus - more);
-            self.resize_if_other(set, size(set) - number)?;
-            more += number;
+            let count = size(set).min(surplus - healthy_removed);
+            self.resize_if_changed(set, size(set) - count)?;
+            healthy_removed += count;
         }
-        Ok(taken + more > 0)
+        Ok(unhealthy_removed + healthy_removed > 0)
     }
 }

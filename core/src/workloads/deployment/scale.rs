@@ -1,5 +1,5 @@
 use super::annotations;
-use super::sync::{Deed, Work, available, older, set_facts, size, sizes};
+use super::sync::{DeploymentSync, SyncAction, available, by_creation_time, set_facts, size, sizes};
 use crate::model::DeploymentEvent;
 use crate::object::{Object, StrategyKind};
 use crate::sorted::sort_by;
@@ -7,33 +7,33 @@ use crate::workloads::Stop;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-impl Work<'_, '_> {
-    /// DP-6: to the size wanted, or in proportion.
+impl DeploymentSync<'_, '_> {
+    /// `scale` (DP-6): scales a single active ReplicaSet to `spec.replicas`, or several of them proportionally.
     pub(super) fn scale(&mut self, new: Option<&Arc<Object>>, old: &[Arc<Object>]) -> Result<(), Stop> {
-        let wanted = self.spec().replicas;
-        let youngest_first: Vec<Arc<Object>> = old.iter().rev().cloned().collect();
-        let active: Vec<Arc<Object>> = youngest_first
+        let desired = self.spec().replicas;
+        let newest_first: Vec<Arc<Object>> = old.iter().rev().cloned().collect();
+        let active: Vec<Arc<Object>> = newest_first
             .iter()
             .chain(new)
             .filter(|set| size(set) > 0)
             .cloned()
             .collect();
         let only = match active.as_slice() {
-            [] => new.or(youngest_first.first()),
+            [] => new.or(newest_first.first()),
             [only] => Some(only),
             _ => None,
         };
         if let Some(only) = only {
-            return self.resize_if_other(only, wanted).map(drop);
+            return self.resize_if_changed(only, desired).map(drop);
         }
         if self.is_saturated(new) {
-            for set in youngest_first.iter().filter(|set| size(set) > 0) {
-                self.resize_if_other(set, 0)?;
+            for set in newest_first.iter().filter(|set| size(set) > 0) {
+                self.resize_if_changed(set, 0)?;
             }
             return Ok(());
         }
         if self.spec().strategy.kind == StrategyKind::RollingUpdate {
-            self.scale_in_proportion(active)?;
+            self.scale_proportionally(active)?;
         }
         Ok(())
     }
@@ -42,36 +42,32 @@ impl Work<'_, '_> {
         let Some((set, facts)) = new.and_then(|new| Some((new, set_facts(new)?))) else {
             return false;
         };
-        let wanted = self.spec().replicas;
-        let noted = annotations::get(
-            self.script.cluster,
-            &facts.annotations,
-            annotations::DESIRED_REPLICAS,
-        );
-        let noted: Option<i64> = noted.and_then(|text| text.parse().ok());
-        size(set) == wanted && noted == Some(i64::from(wanted)) && available(set) == wanted
+        let desired = self.spec().replicas;
+        let annotated = annotations::get(self.cx.cluster, &facts.annotations, annotations::DESIRED_REPLICAS);
+        let annotated: Option<i64> = annotated.and_then(|text| text.parse().ok());
+        size(set) == desired && annotated == Some(i64::from(desired)) && available(set) == desired
     }
 
-    fn scale_in_proportion(&mut self, mut sets: Vec<Arc<Object>>) -> Result<(), Stop> {
-        let wanted = self.spec().replicas;
-        let allowed = if wanted > 0 {
-            wanted.wrapping_add(self.budget().surge)
+    fn scale_proportionally(&mut self, mut sets: Vec<Arc<Object>>) -> Result<(), Stop> {
+        let desired = self.spec().replicas;
+        let allowed = if desired > 0 {
+            desired.wrapping_add(self.budget().surge)
         } else {
             0
         };
         let to_add = allowed.wrapping_sub(sizes(&sets));
-        let names = self.script.cluster.names.clone();
+        let names = self.cx.cluster.names.clone();
         match to_add {
             0 => {}
             1.. => sort_by(&mut sets, |left, right| {
                 size(right)
                     .cmp(&size(left))
-                    .then_with(|| older(&names, right, left))
+                    .then_with(|| by_creation_time(&names, right, left))
             }),
             _ => sort_by(&mut sets, |left, right| {
                 size(right)
                     .cmp(&size(left))
-                    .then_with(|| older(&names, left, right))
+                    .then_with(|| by_creation_time(&names, left, right))
             }),
         }
         let mut added = 0_i32;
@@ -92,7 +88,7 @@ impl Work<'_, '_> {
         Ok(())
     }
 
-    /// What one ReplicaSet gets of `to_add`, of which `added` is given away already.
+    /// `GetProportion`: this ReplicaSet's share of `to_add`, of which `added` is already assigned to others.
     fn share(&self, set: &Object, to_add: i32, added: i32) -> i32 {
         if size(set) == 0 || to_add == 0 || to_add == added {
             return 0;
@@ -106,26 +102,26 @@ impl Work<'_, '_> {
     }
 
     fn fraction(&self, set: &Object) -> i32 {
-        let wanted = self.spec().replicas;
-        if wanted == 0 {
+        let desired = self.spec().replicas;
+        if desired == 0 {
             return size(set).wrapping_neg();
         }
-        let noted = set_facts(set).and_then(|facts| {
-            annotations::count(self.script.cluster, &facts.annotations, annotations::MAX_REPLICAS)
+        let annotated = set_facts(set).and_then(|facts| {
+            annotations::count(self.cx.cluster, &facts.annotations, annotations::MAX_REPLICAS)
         });
-        let before = noted
-            .filter(|&noted| noted != 0)
+        let previous_max = annotated
+            .filter(|&annotated| annotated != 0)
             .unwrap_or(self.facts.status.replicas);
-        if before == 0 {
+        if previous_max == 0 {
             return 0;
         }
-        let most = wanted.wrapping_add(self.budget().surge);
-        let exact = f64::from(size(set).wrapping_mul(most)) / f64::from(before);
+        let max_replicas = desired.wrapping_add(self.budget().surge);
+        let exact = f64::from(size(set).wrapping_mul(max_replicas)) / f64::from(previous_max);
         round(exact).wrapping_sub(size(set))
     }
 
-    /// Sets the size of a ReplicaSet; the same size is no write. Says whether it changed, and the object as it is now.
-    pub(super) fn resize_if_other(
+    /// Like [`Self::resize`], but does nothing if the size is unchanged, even if the annotations are out of date.
+    pub(super) fn resize_if_changed(
         &mut self,
         set: &Arc<Object>,
         new_size: i32,
@@ -136,23 +132,25 @@ impl Work<'_, '_> {
         self.resize(set, new_size)
     }
 
-    /// Sets size and annotations of a ReplicaSet, if either differs.
+    /// `scaleReplicaSet`: updates the size and the replica annotations if either differs. Returns whether the size
+    /// changed, and the resulting object.
     fn resize(&mut self, set: &Arc<Object>, new_size: i32) -> Result<(bool, Arc<Object>), Stop> {
-        let Some(known) = set_facts(set) else {
+        let Some(current) = set_facts(set) else {
             return Ok((false, set.clone()));
         };
-        let mut facts = known.clone();
-        let wanted = self.spec().replicas;
-        let most = wanted.wrapping_add(self.budget().surge);
-        let noted = annotations::set_counts(self.script.cluster, &mut facts.annotations, wanted, most);
+        let mut facts = current.clone();
+        let desired = self.spec().replicas;
+        let max_replicas = desired.wrapping_add(self.budget().surge);
+        let annotations_changed =
+            annotations::set_counts(self.cx.cluster, &mut facts.annotations, desired, max_replicas);
         let from = facts.spec.replicas;
-        if from == new_size && !noted {
+        if from == new_size && !annotations_changed {
             return Ok((false, set.clone()));
         }
         facts.spec.replicas = new_size;
-        let written = self.put_set(set, facts)?;
+        let written = self.update_set(set, facts)?;
         if from != new_size {
-            self.script.does(Deed::Records(DeploymentEvent::Scaled {
+            self.cx.emit(SyncAction::Records(DeploymentEvent::Scaled {
                 set: set.meta.name,
                 from,
                 to: new_size,
@@ -162,10 +160,10 @@ impl Work<'_, '_> {
     }
 }
 
-/// Half away from zero.
+/// Rounds half away from zero.
 fn round(exact: f64) -> i32 {
     let half = if exact < 0.0 { -0.5 } else { 0.5 };
-    #[expect(clippy::cast_possible_truncation, reason = "what is wanted is the whole part")]
+    #[expect(clippy::cast_possible_truncation, reason = "truncation is intended")]
     let whole = (exact + half) as i32;
     whole
 }

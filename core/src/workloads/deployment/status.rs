@@ -1,5 +1,5 @@
 use super::conditions;
-use super::sync::{Deed, Work, available, set_facts, sizes};
+use super::sync::{DeploymentSync, SyncAction, available, set_facts, sizes};
 use crate::object::{
     ConditionStatus, DeploymentSpec, DeploymentStatus, Duration, List, Message, Object, ReplicaSetStatus,
     Subject, WorkloadCondition,
@@ -7,7 +7,7 @@ use crate::object::{
 use crate::workloads::Stop;
 use alloc::sync::Arc;
 
-/// DP-13.
+/// `DeploymentComplete` (DP-13).
 pub(super) fn is_complete(spec: &DeploymentSpec, generation: i64, status: &DeploymentStatus) -> bool {
     let all = [
         status.updated_replicas,
@@ -17,8 +17,8 @@ pub(super) fn is_complete(spec: &DeploymentSpec, generation: i64, status: &Deplo
     all.iter().all(|&count| count == spec.replicas) && status.observed_generation >= generation
 }
 
-impl Work<'_, '_> {
-    /// DP-11 alone: written only if it differs.
+impl DeploymentSync<'_, '_> {
+    /// `syncDeploymentStatus` (DP-11): writes the status if it changed, without evaluating progress.
     pub(super) fn write_status(
         &mut self,
         old: &[Arc<Object>],
@@ -29,22 +29,22 @@ impl Work<'_, '_> {
             return Ok(());
         }
         self.facts.status = status;
-        self.put_status()
+        self.update_status()
     }
 
-    /// DP-12.
+    /// `syncRolloutStatus` (DP-12): also updates the `Progressing` and `ReplicaFailure` conditions.
     pub(super) fn write_rollout_status(
         &mut self,
         old: &[Arc<Object>],
         new: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
         let mut status = self.status(old, new);
-        self.judge_progress(&mut status, new);
-        let failure = self.script.name("ReplicaFailure");
-        let of = |set: &Arc<Object>| {
+        self.update_progress_condition(&mut status, new);
+        let failure = self.cx.intern("ReplicaFailure");
+        let value_of = |set: &Arc<Object>| {
             set_facts(set).and_then(|facts| conditions::get(&facts.status.conditions, failure).cloned())
         };
-        match new.and_then(of).or_else(|| old.iter().find_map(of)) {
+        match new.and_then(value_of).or_else(|| old.iter().find_map(value_of)) {
             Some(condition) => conditions::set(
                 &mut status.conditions,
                 WorkloadCondition {
@@ -59,26 +59,28 @@ impl Work<'_, '_> {
             return Ok(());
         }
         self.facts.status = status;
-        self.put_status()
+        self.update_status()
     }
 
-    fn judge_progress(&mut self, status: &mut DeploymentStatus, new: Option<&Arc<Object>>) {
-        let kind = self.script.name("Progressing");
+    fn update_progress_condition(&mut self, status: &mut DeploymentStatus, new: Option<&Arc<Object>>) {
+        let kind = self.cx.intern("Progressing");
         let Some(deadline) = self.deadline() else {
             conditions::remove(&mut status.conditions, kind);
             return;
         };
         let (available, updated, exceeded) = (
-            self.script.name("NewReplicaSetAvailable"),
-            self.script.name("ReplicaSetUpdated"),
-            self.script.name("ProgressDeadlineExceeded"),
+            self.cx.intern("NewReplicaSetAvailable"),
+            self.cx.intern("ReplicaSetUpdated"),
+            self.cx.intern("ProgressDeadlineExceeded"),
         );
-        let known = conditions::get(&self.facts.status.conditions, kind).cloned();
-        let said_available = known.as_ref().is_some_and(|known| known.reason == available);
-        if status.replicas == status.updated_replicas && said_available {
+        let existing = conditions::get(&self.facts.status.conditions, kind).cloned();
+        let was_available = existing
+            .as_ref()
+            .is_some_and(|existing| existing.reason == available);
+        if status.replicas == status.updated_replicas && was_available {
             return;
         }
-        let now = self.script.now();
+        let now = self.cx.now();
         let subject = match new {
             Some(new) => Subject::ReplicaSet(new.meta.name),
             None => Subject::Deployment(self.object.meta.name),
@@ -87,17 +89,17 @@ impl Work<'_, '_> {
             let message = Message::Progressed(subject);
             let condition = conditions::new(kind, ConditionStatus::True, available, message, now);
             conditions::set(&mut status.conditions, condition);
-        } else if progresses(&self.facts.status, status) {
+        } else if has_progressed(&self.facts.status, status) {
             let message = Message::Progressing(subject);
             let mut condition = conditions::new(kind, ConditionStatus::True, updated, message, now);
-            if let Some(known) = known.filter(|known| known.status == ConditionStatus::True) {
-                condition.last_transition = known.last_transition;
+            if let Some(existing) = existing.filter(|existing| existing.status == ConditionStatus::True) {
+                condition.last_transition = existing.last_transition;
             }
             conditions::remove(&mut status.conditions, kind);
             conditions::set(&mut status.conditions, condition);
         } else if let Some(current) = conditions::get(&status.conditions, kind) {
-            let late = current.last_update.is_none_or(|at| at + deadline < now);
-            if current.reason == exceeded || current.reason != available && late {
+            let is_overdue = current.last_update.is_none_or(|at| at + deadline < now);
+            if current.reason == exceeded || current.reason != available && is_overdue {
                 let message = Message::TimedOut(subject);
                 let condition = conditions::new(kind, ConditionStatus::False, exceeded, message, now);
                 conditions::set(&mut status.conditions, condition);
@@ -105,42 +107,42 @@ impl Work<'_, '_> {
         }
     }
 
-    /// DP-14.
+    /// `requeueStuckDeployment` (DP-14): schedules a sync for when the progress deadline expires.
     fn enqueue_if_stuck(&mut self, status: &DeploymentStatus) {
         let (kind, exceeded) = (
-            self.script.name("Progressing"),
-            self.script.name("ProgressDeadlineExceeded"),
+            self.cx.intern("Progressing"),
+            self.cx.intern("ProgressDeadlineExceeded"),
         );
         let Some(deadline) = self.deadline() else { return };
-        let Some(known) = conditions::get(&self.facts.status.conditions, kind) else {
+        let Some(existing) = conditions::get(&self.facts.status.conditions, kind) else {
             return;
         };
-        if is_complete(self.spec(), self.object.meta.generation, status) || known.reason == exceeded {
+        if is_complete(self.spec(), self.object.meta.generation, status) || existing.reason == exceeded {
             return;
         }
         let second = Duration::from_secs(1);
-        let rest = known
+        let remaining = existing
             .last_update
-            .map_or(Duration::ZERO, |at| at + deadline - self.script.now());
-        self.script.does(if rest < second {
-            Deed::EnqueuesRateLimited
+            .map_or(Duration::ZERO, |at| at + deadline - self.cx.now());
+        self.cx.emit(if remaining < second {
+            SyncAction::EnqueuesRateLimited
         } else {
-            Deed::EnqueuesAfter(Duration(rest.0.saturating_add(second.0)))
+            SyncAction::EnqueuesAfter(Duration(remaining.0.saturating_add(second.0)))
         });
     }
 
-    /// DP-11.
+    /// `calculateStatus` (DP-11).
     fn status(&mut self, old: &[Arc<Object>], new: Option<&Arc<Object>>) -> DeploymentStatus {
         let sum = |count: fn(&ReplicaSetStatus) -> i32| {
-            let of = |set: &Arc<Object>| set_facts(set).map_or(0, |facts| count(&facts.status));
-            old.iter().chain(new).map(of).fold(0, i32::wrapping_add)
+            let value_of = |set: &Arc<Object>| set_facts(set).map_or(0, |facts| count(&facts.status));
+            old.iter().chain(new).map(value_of).fold(0, i32::wrapping_add)
         };
         let available_replicas = old
             .iter()
             .chain(new)
             .map(|set| available(set))
             .fold(0, i32::wrapping_add);
-        let wanted = sizes(old.iter().chain(new));
+        let desired = sizes(old.iter().chain(new));
         let mut status = DeploymentStatus {
             observed_generation: self.object.meta.generation,
             replicas: sum(|status| status.replicas),
@@ -149,7 +151,7 @@ impl Work<'_, '_> {
                 .map_or(0, |facts| facts.status.replicas),
             ready_replicas: sum(|status| status.ready_replicas),
             available_replicas,
-            unavailable_replicas: wanted.wrapping_sub(available_replicas).max(0),
+            unavailable_replicas: desired.wrapping_sub(available_replicas).max(0),
             terminating_replicas: self
                 .config
                 .terminating_replicas
@@ -159,7 +161,7 @@ impl Work<'_, '_> {
             conditions: self.facts.status.conditions.clone(),
         };
         let enough = available_replicas >= self.spec().replicas.wrapping_sub(self.budget().unavailable);
-        let (reason, holds, message) = if enough {
+        let (reason, condition_status, message) = if enough {
             (
                 "MinimumReplicasAvailable",
                 ConditionStatus::True,
@@ -172,19 +174,18 @@ impl Work<'_, '_> {
                 Message::NoMinimumAvailability,
             )
         };
-        let (kind, reason, now) = (
-            self.script.name("Available"),
-            self.script.name(reason),
-            self.script.now(),
-        );
+        let (kind, reason, now) = (self.cx.intern("Available"), self.cx.intern(reason), self.cx.now());
         let mut list: List<WorkloadCondition> = core::mem::take(&mut status.conditions);
-        conditions::set(&mut list, conditions::new(kind, holds, reason, message, now));
+        conditions::set(
+            &mut list,
+            conditions::new(kind, condition_status, reason, message, now),
+        );
         status.conditions = list;
         status
     }
 }
 
-/// The sum of what the ReplicaSets report; unknown if one that was synced does not report it.
+/// Sums `terminatingReplicas`. Returns `None` if a ReplicaSet that has been synced does not report it.
 fn terminating(old: &[Arc<Object>], new: Option<&Arc<Object>>) -> Option<i32> {
     let mut sum = 0_i32;
     for set in old.iter().chain(new) {
@@ -198,11 +199,11 @@ fn terminating(old: &[Arc<Object>], new: Option<&Arc<Object>>) -> Option<i32> {
     Some(sum)
 }
 
-/// Whether anything got better since the stored status (DP-12).
-fn progresses(stored: &DeploymentStatus, new: &DeploymentStatus) -> bool {
-    let left = |status: &DeploymentStatus| status.replicas.wrapping_sub(status.updated_replicas);
+/// `DeploymentProgressing` (DP-12): whether any replica count improved on the stored status.
+fn has_progressed(stored: &DeploymentStatus, new: &DeploymentStatus) -> bool {
+    let old_replicas = |status: &DeploymentStatus| status.replicas.wrapping_sub(status.updated_replicas);
     new.updated_replicas > stored.updated_replicas
-        || left(new) < left(stored)
+        || old_replicas(new) < old_replicas(stored)
         || new.ready_replicas > stored.ready_replicas
         || new.available_replicas > stored.available_replicas
 }

@@ -7,96 +7,99 @@ use crate::object::{
     ReplicaSetFacts, StrategyKind, SyncError,
 };
 use crate::sorted::sort_by;
-use crate::workloads::{Claimer, Script, Stop, controller_of, controller_reference, split_key};
+use crate::workloads::{Claimer, Stop, SyncContext, controller_of, controller_reference, split_key};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-/// What the caches held when a sync began.
+/// The cache contents that a sync captures when it starts.
 #[derive(Clone, Debug)]
-pub struct View {
-    /// The key, `namespace/name`.
+pub struct SyncInput {
+    /// `namespace/name`.
     pub key: Name,
-    /// The Deployment, if the cache has it.
+    /// The Deployment, if it is cached.
     pub deployment: Option<Arc<Object>>,
-    /// Its ReplicaSets and the ownerless ones of the namespace.
+    /// The Deployment's ReplicaSets and the orphaned ReplicaSets in its namespace.
     pub sets: Vec<Arc<Object>>,
-    /// The ReplicaSet that has the name of the new one (HS-9), whoever owns it.
+    /// The ReplicaSet that already has the name computed for the new ReplicaSet, regardless of its owner (HS-9).
     pub namesake: Option<Arc<Object>>,
-    /// Pods of those ReplicaSets, where the strategy is Recreate (DP-9).
+    /// The pods of `sets`. Empty unless the strategy is `Recreate` (DP-9).
     pub pods: Vec<Arc<Object>>,
 }
 
-/// What a sync does. The controller carries these out in order.
+/// A side effect of a sync other than an API request. The controller applies these in order.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Deed {
-    /// A name was computed for the new ReplicaSet (HS-7, HS-8).
+pub enum SyncAction {
+    /// Reports the name computed for the new ReplicaSet (HS-7, HS-8).
     Names {
-        /// The name.
         name: Name,
-        /// The collision count that went into it.
+        /// The collision count that was hashed into the name.
         collision_count: Option<i32>,
     },
-    /// The name is taken by another ReplicaSet (HS-9): the count goes up.
+    /// Reports that another ReplicaSet has the computed name (HS-9).
     Collides {
-        /// The name.
         name: Name,
-        /// The count from now on.
+        /// The incremented collision count.
         collision_count: i32,
     },
-    /// An Event about the Deployment.
+    /// Records an Event on the Deployment.
     Records(DeploymentEvent),
-    /// The key comes back after this time (DP-14).
+    /// Requeues the key after this delay (DP-14).
     EnqueuesAfter(Duration),
-    /// The key comes back with the limiter's delay (DP-14).
+    /// Requeues the key with rate limiting (DP-14).
     EnqueuesRateLimited,
-    /// The sync is over.
+    /// Ends the sync, with an error if it failed.
     Ends(Option<SyncError>),
 }
 
-/// A sync under way: the one copy of the Deployment that it works on, and the ReplicaSets as claimed (DP-1).
-pub(super) struct Work<'s, 'a> {
-    pub(super) script: &'s mut Script<'a, Deed>,
+/// The state of one run of `syncDeployment` (DP-1).
+pub(super) struct DeploymentSync<'s, 'a> {
+    pub(super) cx: &'s mut SyncContext<'a, SyncAction>,
     pub(super) config: &'s DeploymentConfig,
-    pub(super) view: &'s View,
-    /// The copy: what is set in its status and annotations stays there, its resourceVersion is the cached one.
+    pub(super) input: &'s SyncInput,
+    /// With `facts`, the working copy of the Deployment. Changes to its status and annotations last for the whole sync,
+    /// but it keeps the cached `resourceVersion`.
     pub(super) object: Object,
     pub(super) facts: DeploymentFacts,
     /// Claimed ReplicaSets, oldest first.
     pub(super) sets: Vec<Arc<Object>>,
 }
 
-/// `syncDeployment` (DP-1). Its end is a [`Deed::Ends`], unless it waits for answers.
-pub(super) fn sync(script: &mut Script<'_, Deed>, config: &DeploymentConfig, view: &View) {
-    let end = match steps(script, config, view) {
+/// `syncDeployment` (DP-1). Emits [`SyncAction::Ends`] last, unless it is waiting for responses.
+pub(super) fn sync(cx: &mut SyncContext<'_, SyncAction>, config: &DeploymentConfig, input: &SyncInput) {
+    let end = match try_sync(cx, config, input) {
         Ok(()) => None,
         Err(Stop::Failed(error)) => Some(error),
         Err(Stop::Pending) => return,
     };
-    script.does(Deed::Ends(end));
+    cx.emit(SyncAction::Ends(end));
 }
 
-fn steps(script: &mut Script<'_, Deed>, config: &DeploymentConfig, view: &View) -> Result<(), Stop> {
-    if split_key(script.cluster, view.key).is_none() {
-        return Err(SyncError::KeyFormat(view.key).into());
+fn try_sync(
+    cx: &mut SyncContext<'_, SyncAction>,
+    config: &DeploymentConfig,
+    input: &SyncInput,
+) -> Result<(), Stop> {
+    if split_key(cx.cluster, input.key).is_none() {
+        return Err(SyncError::KeyFormat(input.key).into());
     }
-    let Some(deployment) = &view.deployment else {
+    let Some(deployment) = &input.deployment else {
         return Ok(());
     };
     let Facts::Deployment(facts) = &deployment.facts else {
         return Ok(());
     };
-    let mut work = Work {
-        script,
+    let mut sync = DeploymentSync {
+        cx,
         config,
-        view,
+        input,
         object: Object::clone(deployment),
         facts: DeploymentFacts::clone(facts),
         sets: Vec::new(),
     };
     if facts.spec.selector.is_empty() {
-        return work.selects_all();
+        return sync.handle_empty_selector();
     }
     if let Some(expression) = facts.spec.selector.invalid() {
         return Err(SyncError::Selector {
@@ -107,43 +110,43 @@ fn steps(script: &mut Script<'_, Deed>, config: &DeploymentConfig, view: &View) 
         }
         .into());
     }
-    work.claim(deployment)?;
+    sync.claim(deployment)?;
     if deployment.meta.is_deleting() {
-        let (new, old) = work.find(false)?;
-        return work.write_status(&old, new.as_ref());
+        let (new, old) = sync.find(false)?;
+        return sync.write_status(&old, new.as_ref());
     }
-    work.check_paused()?;
+    sync.check_paused()?;
     if facts.spec.paused {
-        return work.scale_and_status();
+        return sync.scale_and_status();
     }
-    if work.rollback_to().is_some() {
-        return work.rollback();
+    if sync.rollback_to().is_some() {
+        return sync.rollback();
     }
-    if work.is_scaling()? {
-        return work.scale_and_status();
+    if sync.is_scaling()? {
+        return sync.scale_and_status();
     }
     match facts.spec.strategy.kind {
-        StrategyKind::RollingUpdate => work.rolling(),
-        StrategyKind::Recreate => work.recreate(),
-        StrategyKind::Other(word) => Err(SyncError::Strategy(word).into()),
+        StrategyKind::RollingUpdate => sync.rolling(),
+        StrategyKind::Recreate => sync.recreate(),
+        StrategyKind::Other(name) => Err(SyncError::Strategy(name).into()),
     }
 }
 
-impl Work<'_, '_> {
+impl DeploymentSync<'_, '_> {
     pub(super) fn spec(&self) -> &DeploymentSpec {
         &self.facts.spec
     }
 
     pub(super) fn budget(&self) -> Budget {
-        budget(&self.script.cluster.names, self.spec())
+        budget(&self.cx.cluster.names, self.spec())
     }
 
-    /// DP-1 (2).
-    fn selects_all(&mut self) -> Result<(), Stop> {
-        self.script.does(Deed::Records(DeploymentEvent::SelectingAll));
+    /// Warns about an empty selector and updates `observedGeneration` (DP-1 step 2).
+    fn handle_empty_selector(&mut self) -> Result<(), Stop> {
+        self.cx.emit(SyncAction::Records(DeploymentEvent::SelectingAll));
         if self.facts.status.observed_generation < self.object.meta.generation {
             self.facts.status.observed_generation = self.object.meta.generation;
-            match self.put_status() {
+            match self.update_status() {
                 Err(Stop::Pending) => return Err(Stop::Pending),
                 Ok(()) | Err(Stop::Failed(_)) => {}
             }
@@ -151,72 +154,73 @@ impl Work<'_, '_> {
         Ok(())
     }
 
-    /// DP-1 (3).
+    /// `getReplicaSetsForDeployment` (DP-1 step 3).
     fn claim(&mut self, deployment: &Arc<Object>) -> Result<(), Stop> {
         let selector = self.facts.spec.selector.clone();
         let claimer = Claimer {
             controller: deployment,
             selector: Some(&selector),
-            reference: controller_reference(self.script.cluster, deployment),
+            reference: controller_reference(self.cx.cluster, deployment),
             finalizers: List::EMPTY,
             rechecks: true,
         };
-        let sets = self.view.sets.iter().cloned();
-        let claimed = claimer.claim(self.script, sets, |_| true, |_| None)?;
+        let sets = self.input.sets.iter().cloned();
+        let claimed = claimer.claim(self.cx, sets, |_| true, |_| None)?;
         if !claimed.errors.is_empty() {
             return Err(SyncError::Claim(claimed.errors).into());
         }
         self.sets = claimed.owned;
-        let names = &self.script.cluster.names;
-        sort_by(&mut self.sets, |left, right| older(names, left, right));
+        let names = &self.cx.cluster.names;
+        sort_by(&mut self.sets, |left, right| by_creation_time(names, left, right));
         Ok(())
     }
 
-    /// DP-2.
+    /// `checkPausedConditions` (DP-2).
     fn check_paused(&mut self) -> Result<(), Stop> {
         if self.deadline().is_none() {
             return Ok(());
         }
-        let kind = self.script.name("Progressing");
+        let kind = self.cx.intern("Progressing");
         let (paused, resumed, exceeded) = (
-            self.script.name("DeploymentPaused"),
-            self.script.name("DeploymentResumed"),
-            self.script.name("ProgressDeadlineExceeded"),
+            self.cx.intern("DeploymentPaused"),
+            self.cx.intern("DeploymentResumed"),
+            self.cx.intern("ProgressDeadlineExceeded"),
         );
-        let known = conditions::get(&self.facts.status.conditions, kind).map(|condition| condition.reason);
-        let said_paused = known == Some(paused);
-        if known == Some(exceeded) || said_paused == self.spec().paused {
+        let current_reason =
+            conditions::get(&self.facts.status.conditions, kind).map(|condition| condition.reason);
+        let was_paused = current_reason == Some(paused);
+        if current_reason == Some(exceeded) || was_paused == self.spec().paused {
             return Ok(());
         }
-        let (reason, message) = if said_paused {
+        let (reason, message) = if was_paused {
             (resumed, Message::Resumed)
         } else {
             (paused, Message::Paused)
         };
-        let now = self.script.now();
+        let now = self.cx.now();
         conditions::set(
             &mut self.facts.status.conditions,
             conditions::new(kind, ConditionStatus::Unknown, reason, message, now),
         );
-        self.put_status()
+        self.update_status()
     }
 
-    /// DP-1 (7): an active ReplicaSet was made for another size.
+    /// `isScalingEvent` (DP-1 step 7): whether an active ReplicaSet was last scaled for a different `spec.replicas`.
     fn is_scaling(&mut self) -> Result<bool, Stop> {
         let (new, old) = self.find(false)?;
         let desired = self.spec().replicas;
-        let cluster = &*self.script.cluster;
+        let cluster = &*self.cx.cluster;
         let differs = |set: &Arc<Object>| {
             let facts = set_facts(set);
-            let noted = facts.and_then(|facts| {
+            let annotated = facts.and_then(|facts| {
                 annotations::count(cluster, &facts.annotations, annotations::DESIRED_REPLICAS)
             });
-            size(set) > 0 && noted.is_some_and(|noted| noted != desired)
+            size(set) > 0 && annotated.is_some_and(|annotated| annotated != desired)
         };
         Ok(old.iter().chain(&new).any(differs))
     }
 
-    /// DP-5.
+    /// Scales and updates the status without advancing the rollout (DP-5).
     fn scale_and_status(&mut self) -> Result<(), Stop> {
         let (new, old) = self.find(false)?;
         self.scale(new.as_ref(), &old)?;
@@ -226,17 +230,17 @@ impl Work<'_, '_> {
         self.write_status(&old, new.as_ref())
     }
 
-    /// Writes the status, with the annotations, of the copy. The copy keeps its resourceVersion (HS-10a).
-    pub(super) fn put_status(&mut self) -> Result<(), Stop> {
+    /// Writes the status and annotations of the working copy, which keeps its old `resourceVersion` (HS-10a).
+    pub(super) fn update_status(&mut self) -> Result<(), Stop> {
         let object = self.as_object();
         let (kind, meta) = (object.kind, &object.meta);
         let (namespace, name) = (meta.namespace, meta.name);
-        self.script
-            .ask(kind, namespace, name, || Verb::UpdateStatus(Box::new(object)))??;
+        self.cx
+            .call_for_object(kind, namespace, name, || Verb::UpdateStatus(Box::new(object)))??;
         Ok(())
     }
 
-    /// The copy as an object.
+    /// The working copy as a single object.
     pub(super) fn as_object(&self) -> Object {
         Object {
             facts: Facts::Deployment(Arc::new(self.facts.clone())),
@@ -244,7 +248,7 @@ impl Work<'_, '_> {
         }
     }
 
-    /// `progressDeadlineSeconds`, unless it is absent or stands for "none".
+    /// `progressDeadlineSeconds`. Returns `None` if it is unset or `i32::MAX`, which disables the deadline.
     pub(super) fn deadline(&self) -> Option<Duration> {
         let seconds = self
             .spec()
@@ -254,15 +258,14 @@ impl Work<'_, '_> {
     }
 }
 
-/// By age, oldest first, then by name.
-pub(super) fn older(names: &crate::object::Names, left: &Object, right: &Object) -> Ordering {
+/// Orders by creation time, oldest first, then by name.
+pub(super) fn by_creation_time(names: &crate::object::Names, left: &Object, right: &Object) -> Ordering {
     let created = |object: &Object| object.meta.creation_timestamp;
     created(left)
         .cmp(&created(right))
         .then_with(|| names.compare(left.meta.name, right.meta.name))
 }
 
-/// What is read of a ReplicaSet.
 pub(super) fn set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
     match &set.facts {
         Facts::ReplicaSet(facts) => Some(facts),
@@ -275,17 +278,16 @@ pub(super) fn size(set: &Object) -> i32 {
     set_facts(set).map_or(0, |facts| facts.spec.replicas)
 }
 
-/// `spec.replicas` of several.
+/// The sum of `spec.replicas`.
 pub(super) fn sizes<'s>(sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
     sets.into_iter().fold(0, |sum, set| sum.wrapping_add(size(set)))
 }
 
-/// `status.availableReplicas`.
+/// `status.availableReplicas` of a ReplicaSet.
 pub(super) fn available(set: &Object) -> i32 {
     set_facts(set).map_or(0, |facts| facts.status.available_replicas)
 }
 
-/// Whether the uid of the controller is this.
 pub(super) fn is_controlled_by(set: &Object, uid: Name) -> bool {
     controller_of(set).is_some_and(|owner| owner.uid == uid)
 }

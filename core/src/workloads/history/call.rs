@@ -1,3 +1,5 @@
+//! The API calls that the revision logic makes, and their results.
+
 use super::Revision;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -7,20 +9,10 @@ use alloc::vec::Vec;
 pub enum HistoryCall {
     /// GET of the StatefulSet or DaemonSet.
     GetParent,
-    /// PATCH that makes the parent a revision's controller.
-    Adopt {
-        /// Name of the revision.
-        name: String,
-        /// Its uid.
-        uid: String,
-    },
-    /// PATCH that takes the parent off a revision.
-    Release {
-        /// Name of the revision.
-        name: String,
-        /// Its uid.
-        uid: String,
-    },
+    /// PATCH that sets the parent as the controller of a revision.
+    Adopt { name: String, uid: String },
+    /// PATCH that removes the parent's owner reference from a revision.
+    Release { name: String, uid: String },
     /// POST of a revision.
     Create(Revision),
     /// GET of a revision.
@@ -29,14 +21,9 @@ pub enum HistoryCall {
     Update(Revision),
     /// DELETE of a revision.
     Delete(String),
-    /// PATCH of a pod's label `controller-revision-hash`.
-    LabelPod {
-        /// Name of the pod.
-        name: String,
-        /// The label's new value.
-        hash: String,
-    },
-    /// PUT of the live parent's status with this collisionCount.
+    /// PATCH that sets a pod's `controller-revision-hash` label.
+    LabelPod { name: String, hash: String },
+    /// PUT of the live parent's status with this `collisionCount`.
     WriteCount(i32),
     /// PUT of the status of a StatefulSet.
     WriteStatus {
@@ -49,141 +36,139 @@ pub enum HistoryCall {
     },
 }
 
-/// What the API server answered.
+/// The API server's response to a [`HistoryCall`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Answer {
-    /// It is done.
+pub enum HistoryResponse {
+    /// The call succeeded, and the response body is not needed.
     Done,
     /// The revision, as read or written.
     Revision(Revision),
-    /// The live parent.
+    /// The parent, as read.
     Parent(LiveParent),
-    /// It is refused.
-    Refused(Refusal),
+    /// The call failed.
+    Refused(FailureReason),
 }
 
-/// What a live look at the parent finds.
+/// The parent as read from the API server instead of the cache.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LiveParent {
-    /// Its uid.
     pub uid: String,
-    /// Its deletionTimestamp in seconds since 1970.
+    /// `metadata.deletionTimestamp` in Unix seconds.
     pub deleted_s: Option<i64>,
-    /// Its `status.collisionCount`.
     pub collision_count: Option<i32>,
 }
 
-/// Why a call is refused.
+/// The status reason of a failed call.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Refusal {
-    /// The name is taken.
+pub enum FailureReason {
     AlreadyExists,
-    /// The object has changed.
     Conflict,
-    /// There is no such object.
     NotFound,
-    /// The object is another one (422).
+    /// HTTP 422: the UID in a patch does not match the object.
     Invalid,
-    /// Anything else.
     Other,
 }
 
-/// Why a part of a sync ended.
+/// Why a step of a sync stopped early.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HistoryError {
-    /// It waits for the answer to its last call.
+    /// The sync is waiting for the response to its last call.
     Pending,
-    /// The call with this number was refused, counted from 0.
+    /// A call failed.
     Refused {
-        /// The call.
+        /// The index of the call within the sync.
         call: usize,
-        /// Why.
-        refusal: Refusal,
+        refusal: FailureReason,
     },
-    /// An update without a name, which no client sends (HS-24).
+    /// The client rejected an update of an object without a name (HS-24).
     NameMissing,
-    /// No revision may be adopted (CR-6).
+    /// The parent cannot adopt revisions (CR-6).
     CannotAdopt(CannotAdopt),
-    /// Several revisions could not be claimed.
+    /// One or more revisions could not be claimed.
     Claim(Vec<HistoryError>),
-    /// The live DaemonSet has another collisionCount than the cached one (HS-15).
+    /// The live DaemonSet's `collisionCount` differs from the cached one (HS-15).
     StaleCount,
 }
 
-/// Why no revision may be adopted.
+/// Why the parent cannot adopt revisions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CannotAdopt {
-    /// The parent is being deleted since then, in seconds since 1970.
+    /// The parent has this deletion timestamp, in Unix seconds.
     JustDeleted(i64),
-    /// The parent's name is taken by another one.
+    /// The parent was replaced by another object with the same name.
     Gone {
-        /// The uid that it has.
+        /// The UID of the live object.
         got: String,
-        /// The uid that was wanted.
+        /// The UID of the cached object.
         wanted: String,
     },
-    /// The parent could not be read: the call with this number.
+    /// Fetching the parent failed. Holds the index of the call within the sync.
     Get(usize),
 }
 
-/// The calls of one sync: it is run from its beginning each time an answer has come, and finds the answers to all that
-/// it asked before. So what it waits for is its inputs and the answers, and it reads top to bottom like the real one.
+/// Replays recorded responses to one run of a sync, and captures the first call that has no response yet.
+///
+/// The sync is rerun from the start after every response, as described at
+/// [`SyncContext`](crate::workloads::SyncContext).
 #[derive(Debug)]
-pub struct Calls<'a> {
-    answers: &'a [Answer],
+pub struct HistoryContext<'a> {
+    responses: &'a [HistoryResponse],
     next: usize,
-    wanted: Option<HistoryCall>,
+    pending: Option<HistoryCall>,
 }
 
-impl<'a> Calls<'a> {
-    /// A run of a sync that has got these answers.
-    pub fn new(answers: &'a [Answer]) -> Self {
-        Calls {
-            answers,
+impl<'a> HistoryContext<'a> {
+    /// Starts a run with the responses received so far.
+    pub fn new(responses: &'a [HistoryResponse]) -> Self {
+        HistoryContext {
+            responses,
             next: 0,
-            wanted: None,
+            pending: None,
         }
     }
 
-    /// The call that is to be answered before the next run.
-    pub fn wanted(self) -> Option<HistoryCall> {
-        self.wanted
+    /// The call that needs a response before the next run, or `None` if the sync has finished.
+    pub fn pending_call(self) -> Option<HistoryCall> {
+        self.pending
     }
 
-    /// Makes a call: its number with the answer, or the refusal.
-    pub(super) fn ask(
+    /// Makes a call. The outer error is always [`HistoryError::Pending`]; the inner one is an API error.
+    pub(super) fn try_call(
         &mut self,
         call: impl FnOnce() -> HistoryCall,
-    ) -> Result<Result<&'a Answer, Refused>, HistoryError> {
-        let Some(answer) = self.answers.get(self.next) else {
-            self.wanted = Some(call());
+    ) -> Result<Result<&'a HistoryResponse, FailedCall>, HistoryError> {
+        let Some(response) = self.responses.get(self.next) else {
+            self.pending = Some(call());
             return Err(HistoryError::Pending);
         };
         let call = self.next;
         self.next += 1;
-        Ok(match answer {
-            Answer::Refused(refusal) => Err(Refused {
+        Ok(match response {
+            HistoryResponse::Refused(reason) => Err(FailedCall {
                 call,
-                refusal: *refusal,
+                reason: *reason,
             }),
-            answer => Ok(answer),
+            response => Ok(response),
         })
     }
 
-    /// Makes a call whose refusal ends the sync.
-    pub(super) fn must(&mut self, call: impl FnOnce() -> HistoryCall) -> Result<&'a Answer, HistoryError> {
-        self.ask(call)?.map_err(HistoryError::from)
+    /// Makes a call and converts an API error into a [`HistoryError`].
+    pub(super) fn call(
+        &mut self,
+        call: impl FnOnce() -> HistoryCall,
+    ) -> Result<&'a HistoryResponse, HistoryError> {
+        self.try_call(call)?.map_err(HistoryError::from)
     }
 
-    /// Looks at the live parent before the first adoption (CR-6).
+    /// Checks against the API server that the parent still exists and is not being deleted (CR-6).
     pub(super) fn recheck(&mut self, uid: &str) -> Result<(), HistoryError> {
-        let cause = match self.ask(|| HistoryCall::GetParent)? {
-            Err(refused) => CannotAdopt::Get(refused.call),
-            Ok(Answer::Parent(live)) if live.uid != uid => CannotAdopt::Gone {
+        let cause = match self.try_call(|| HistoryCall::GetParent)? {
+            Err(failure) => CannotAdopt::Get(failure.call),
+            Ok(HistoryResponse::Parent(live)) if live.uid != uid => CannotAdopt::Gone {
                 got: live.uid.clone(),
                 wanted: String::from(uid),
             },
-            Ok(Answer::Parent(LiveParent {
+            Ok(HistoryResponse::Parent(LiveParent {
                 deleted_s: Some(at), ..
             })) => CannotAdopt::JustDeleted(*at),
             Ok(_) => return Ok(()),
@@ -192,18 +177,17 @@ impl<'a> Calls<'a> {
     }
 }
 
-/// A call that was refused.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Refused {
+pub(super) struct FailedCall {
     pub(super) call: usize,
-    pub(super) refusal: Refusal,
+    pub(super) reason: FailureReason,
 }
 
-impl From<Refused> for HistoryError {
-    fn from(refused: Refused) -> Self {
+impl From<FailedCall> for HistoryError {
+    fn from(failure: FailedCall) -> Self {
         HistoryError::Refused {
-            call: refused.call,
-            refusal: refused.refusal,
+            call: failure.call,
+            refusal: failure.reason,
         }
     }
 }

@@ -1,7 +1,7 @@
-use super::call::{Answer, Calls, HistoryCall, HistoryError};
+use super::call::{HistoryCall, HistoryContext, HistoryError, HistoryResponse};
+use super::convert::{self, KnownObjects};
 use super::revision::{LabelledPod, Parent, Revision};
-use super::stateful_set::{Chosen, adopt_orphans, choose, list, next_status, truncate};
-use super::translate::{self, Copies};
+use super::stateful_set::{SelectedRevisions, adopt_orphans, choose, list, next_status, truncate};
 use super::{clean_up, construct};
 use crate::informer::Delivery;
 use crate::model::{Change, Cluster, Request, Response};
@@ -14,53 +14,51 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What distinguishes the two controllers, and their versions.
+/// Selects the StatefulSet or DaemonSet controller, and its version-dependent behaviour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HistoryConfig {
-    /// Kind of StatefulSets or DaemonSets.
+    /// The kind StatefulSet or DaemonSet.
     pub sets: KindId,
-    /// Kind of ControllerRevisions.
+    /// The kind ControllerRevision.
     pub revisions: KindId,
-    /// Kind of pods.
     pub pods: KindId,
-    /// It is the DaemonSet controller.
+    /// Whether this is the DaemonSet controller.
     pub is_daemon: bool,
-    /// The latest revision may be equal by meaning (gate StatefulSetSemanticRevisionComparison).
+    /// The `StatefulSetSemanticRevisionComparison` feature gate: whether the latest revision is also compared with the
+    /// template after defaulting.
     pub by_meaning: bool,
 }
 
-/// What a handler or a worker did, for whoever shows it.
+/// An action of an event handler or a worker, reported to the caller for tracing.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Told {
+pub enum ControllerEvent {
     /// A key was added to the queue.
     Added(Name),
-    /// A key failed, why, after which delay it will be added again, and how often it has failed.
+    /// A sync failed. Holds the key, the error, the delay until the retry, and the key's failure count.
     Failed(Name, SyncError, Duration, u32),
-    /// A key's failures were forgotten.
+    /// A key's failure count was reset.
     Forgot(Name),
-    /// A deed of the sync of this key.
-    Did(Name, Deed),
+    /// A side effect of syncing the StatefulSet or DaemonSet with this key.
+    Did(Name, SyncAction),
 }
 
-/// What a sync does beside its calls.
+/// A side effect of a sync other than an API request.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Deed {
-    /// The revision of the template was found or made.
+pub enum SyncAction {
+    /// Reports the revision that was found or created for the current template.
     Chooses {
-        /// Its name.
         name: Name,
-        /// Its number.
+        /// The `revision` field.
         number: i64,
     },
-    /// The sync ends.
+    /// Ends the sync, with an error if it failed.
     Ends(Option<SyncError>),
 }
 
-/// The StatefulSet or the DaemonSet controller, as far as the history of revisions goes: it adopts, creates, numbers and
-/// deletes revisions, and writes what status says of them. It makes no pods.
+/// The part of the StatefulSet or DaemonSet controller that manages ControllerRevisions. It adopts, creates, renumbers
+/// and deletes them, and updates the related status fields. It does not create pods.
 #[derive(Clone, Debug)]
 pub struct HistoryController {
-    /// Its switches.
     pub config: HistoryConfig,
     queue: WorkQueue<Name>,
     attempts: SortedMap<u32, Attempt>,
@@ -70,19 +68,19 @@ pub struct HistoryController {
 #[derive(Clone, Debug)]
 struct Attempt {
     key: Name,
-    view: Option<View>,
-    answers: Vec<Answer>,
+    input: Option<SyncInput>,
+    responses: Vec<HistoryResponse>,
     errors: Vec<Option<ApiError>>,
     asked: Option<HistoryCall>,
     wanted: Option<Request>,
     /// The choice was told.
-    told: bool,
+    events: bool,
 }
 
-/// What the caches held when the sync began.
+/// The cache contents that a sync captures when it starts.
 #[derive(Clone, Debug)]
-struct View {
-    copies: Copies,
+struct SyncInput {
+    objects: KnownObjects,
     parent: Parent,
     revisions: Vec<Revision>,
     pods: Vec<LabelledPod>,
@@ -90,12 +88,11 @@ struct View {
     on_delete: bool,
     /// `currentRevision`, `updateRevision` and `collisionCount`.
     status: (String, String, Option<i32>),
-    /// The generation was observed.
+    /// Whether `status.observedGeneration` is up to date.
     observed: bool,
 }
 
 impl HistoryController {
-    /// A controller with an empty queue.
     pub fn new(config: HistoryConfig, queue: QueueConfig) -> Self {
         HistoryController {
             config,
@@ -104,27 +101,27 @@ impl HistoryController {
         }
     }
 
-    /// Its queue of `namespace/name` keys.
+    /// The work queue of `namespace/name` keys.
     pub fn queue(&self) -> &WorkQueue<Name> {
         &self.queue
     }
 
-    /// The queue, for whoever moves the clock.
+    /// The work queue, so that the caller can add delayed keys when they are due.
     pub fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
         &mut self.queue
     }
 
-    /// The call that the worker makes next.
+    /// The worker's next request.
     pub fn request(&self, worker: u32) -> Option<&Request> {
         self.attempts.get(&worker)?.wanted.as_ref()
     }
 
-    /// Adds the syncs under way to a digest.
+    /// Adds the in-flight syncs to a digest.
     pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::model::Digester) {
         for (&worker, attempt) in &self.attempts {
             digester.number(u64::from(worker));
             digester.name(names, attempt.key);
-            digester.number(attempt.answers.len() as u64);
+            digester.number(attempt.responses.len() as u64);
         }
     }
 
@@ -136,32 +133,42 @@ impl HistoryController {
         }
     }
 
-    /// Takes the head of the queue. `None`: nothing is listed.
-    pub fn take(&mut self, cluster: &mut Cluster, cache: &WorkloadCache, worker: u32) -> Option<Vec<Told>> {
+    /// Takes the head of the queue and starts syncing it. Returns `None` if the queue is empty.
+    pub fn take(
+        &mut self,
+        cluster: &mut Cluster,
+        cache: &WorkloadCache,
+        worker: u32,
+    ) -> Option<Vec<ControllerEvent>> {
         let key = self.queue.take()?;
-        let view = self.view(cluster, cache, key);
+        let input = self.read_input(cluster, cache, key);
         self.attempts.insert(
             worker,
             Attempt {
                 key,
-                view,
-                answers: Vec::new(),
+                input,
+                responses: Vec::new(),
                 errors: Vec::new(),
                 asked: None,
                 wanted: None,
-                told: false,
+                events: false,
             },
         );
         Some(self.run(cluster, worker))
     }
 
-    /// Gives the answer to the worker's call; the sync goes on.
-    pub fn respond(&mut self, cluster: &mut Cluster, worker: u32, response: &Response) -> Vec<Told> {
+    /// Delivers the response to the worker's request and resumes the sync.
+    pub fn respond(
+        &mut self,
+        cluster: &mut Cluster,
+        worker: u32,
+        response: &Response,
+    ) -> Vec<ControllerEvent> {
         let Some(attempt) = self.attempts.get_mut(&worker) else {
             return Vec::new();
         };
         let asked = attempt.asked.take().zip(attempt.wanted.take());
-        if let (Some((call, request)), Some(view)) = (asked, &mut attempt.view) {
+        if let (Some((call, request)), Some(input)) = (asked, &mut attempt.input) {
             let target = request.target;
             let name = match &call {
                 HistoryCall::Create(revision) => crate::workloads::key::intern(cluster, &revision.name),
@@ -170,84 +177,84 @@ impl HistoryController {
             attempt
                 .errors
                 .push(ApiError::of(response, target.kind, target.namespace, name));
-            let answer = translate::answer(cluster, &call, response, &mut view.copies);
-            attempt.answers.push(answer);
+            let answer = convert::response(cluster, &call, response, &mut input.objects);
+            attempt.responses.push(answer);
         }
         self.run(cluster, worker)
     }
 
-    /// How the worker's sync ended; the queue is told.
+    /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it.
     pub fn settle(
         &mut self,
         worker: u32,
         key: Name,
         error: Option<SyncError>,
         now: crate::object::Time,
-    ) -> Told {
+    ) -> ControllerEvent {
         self.attempts.remove(&worker);
-        let told = match error {
+        let events = match error {
             Some(error) => {
                 let limited = self.queue.add_rate_limited(key, now);
-                Told::Failed(key, error, limited.delay, limited.failures)
+                ControllerEvent::Failed(key, error, limited.delay, limited.failures)
             }
             None => {
                 self.queue.forget(key);
-                Told::Forgot(key)
+                ControllerEvent::Forgot(key)
             }
         };
         self.queue.done(key);
-        told
+        events
     }
 
-    fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<Told> {
+    fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
         let Some(attempt) = self.attempts.get_mut(&worker) else {
             return Vec::new();
         };
         let key = attempt.key;
-        let Some(view) = &attempt.view else {
-            return [Told::Did(key, Deed::Ends(None))].into();
+        let Some(input) = &attempt.input else {
+            return [ControllerEvent::Did(key, SyncAction::Ends(None))].into();
         };
-        let mut calls = Calls::new(&attempt.answers);
+        let mut cx = HistoryContext::new(&attempt.responses);
         let mut chosen = None;
         let outcome = if self.config.is_daemon {
-            daemon_set(view, &mut calls, &mut chosen)
+            daemon_set(input, &mut cx, &mut chosen)
         } else {
-            stateful_set(view, self.config.by_meaning, &mut calls, &mut chosen)
+            stateful_set(input, self.config.by_meaning, &mut cx, &mut chosen)
         };
-        let wanted = calls.wanted();
-        let mut told = Vec::new();
-        if let (Some(chosen), false) = (chosen, attempt.told) {
-            attempt.told = true;
+        let wanted = cx.pending_call();
+        let mut events = Vec::new();
+        if let (Some(chosen), false) = (chosen, attempt.events) {
+            attempt.events = true;
             let name = crate::workloads::key::intern(cluster, &chosen.name);
             let number = chosen.number;
-            told.push(Told::Did(key, Deed::Chooses { name, number }));
+            events.push(ControllerEvent::Did(key, SyncAction::Chooses { name, number }));
         }
         if let Some(call) = wanted {
-            attempt.wanted = Some(translate::request(cluster, self.config, &call, &view.copies));
+            attempt.wanted = Some(convert::request(cluster, self.config, &call, &input.objects));
             attempt.asked = Some(call);
-            return told;
+            return events;
         }
         let error = outcome
             .err()
-            .map(|error| sync_error(&attempt.errors, &view.copies, error));
-        told.push(Told::Did(key, Deed::Ends(error)));
-        told
+            .map(|error| sync_error(&attempt.errors, &input.objects, error));
+        events.push(ControllerEvent::Did(key, SyncAction::Ends(error)));
+        events
     }
 
-    /// Reads the caches. `None`: there is nothing to do for this key.
-    fn view(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> Option<View> {
+    /// Returns `None` if there is nothing to do for this key.
+    fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> Option<SyncInput> {
         let (namespace, name) = split_key(cluster, key)?;
         let set = self.sets(cache).get(namespace, name)?.clone();
         let Facts::RevisedSet(facts) = &set.facts else {
             return None;
         };
         let selector = &facts.spec.selector;
-        let rests = self.config.is_daemon && set.meta.is_deleting();
-        if rests || selector.is_empty() || selector.invalid().is_some() {
+        let is_deleted_daemon_set = self.config.is_daemon && set.meta.is_deleting();
+        if is_deleted_daemon_set || selector.is_empty() || selector.invalid().is_some() {
             return None;
         }
-        let parent = translate::parent(cluster, &set, facts);
-        // A history looks at labels only: what expressions exclude is kept from it.
+        let parent = convert::parent(cluster, &set, facts);
+        // The revision logic checks only `matchLabels`, so drop the revisions that `matchExpressions` exclude.
         let excluded = |object: &Object| {
             selector
                 .labels
@@ -257,7 +264,7 @@ impl HistoryController {
         };
         let revisions = cache.revisions.in_namespace(namespace);
         let revisions = revisions.filter(|revision| !excluded(revision));
-        let revisions = revisions.filter_map(|revision| translate::revision(cluster, revision));
+        let revisions = revisions.filter_map(|revision| convert::revision(cluster, revision));
         let revisions = revisions.collect();
         let pods: Vec<&Arc<Object>> = cache
             .pods
@@ -266,11 +273,11 @@ impl HistoryController {
             .collect();
         let text = |name: Name| String::from(cluster.names.text(name));
         let status = facts.status;
-        Some(View {
+        Some(SyncInput {
             parent,
             revisions,
-            all_ready: pods.iter().all(|pod| translate::is_ready(cluster, pod)),
-            pods: pods.iter().map(|pod| translate::pod(cluster, pod)).collect(),
+            all_ready: pods.iter().all(|pod| convert::is_ready(cluster, pod)),
+            pods: pods.iter().map(|pod| convert::pod(cluster, pod)).collect(),
             on_delete: facts.spec.on_delete,
             status: (
                 text(status.current_revision),
@@ -278,12 +285,17 @@ impl HistoryController {
                 status.collision_count,
             ),
             observed: status.observed_generation == set.meta.generation,
-            copies: Copies::new(&set, cache.revisions.in_namespace(namespace)),
+            objects: KnownObjects::new(&set, cache.revisions.in_namespace(namespace)),
         })
     }
 
-    /// Hands an event, which is in the caches, to the handlers.
-    pub fn observe(&mut self, cluster: &mut Cluster, cache: &WorkloadCache, event: &Delivery) -> Vec<Told> {
+    /// Handles an informer event that has already been applied to `cache`.
+    pub fn observe(
+        &mut self,
+        cluster: &mut Cluster,
+        cache: &WorkloadCache,
+        event: &Delivery,
+    ) -> Vec<ControllerEvent> {
         let (object, kind) = (&event.object, event.object.kind);
         let mut keys = Vec::new();
         if kind == self.config.sets {
@@ -292,14 +304,15 @@ impl HistoryController {
             // Only the DaemonSet controller watches revisions.
             let owner = |reference: &OwnerReference| self.resolve(cluster, cache, object, reference);
             let old = event.old.as_ref();
-            let (was, is) = (old.and_then(|old| controller_of(old)), controller_of(object));
-            if was != is {
-                keys.extend(was.and_then(owner));
+            let (old_owner, new_owner) = (old.and_then(|old| controller_of(old)), controller_of(object));
+            if old_owner != new_owner {
+                keys.extend(old_owner.and_then(owner));
             }
-            keys.extend(is.and_then(owner));
+            keys.extend(new_owner.and_then(owner));
             let gone = event.change == Change::Deleted || object.meta.is_deleting();
-            let relabelled = old.is_none_or(|old| was != is || old.meta.labels != object.meta.labels);
-            if kind == self.config.revisions && is.is_none() && !gone && relabelled {
+            let relabelled =
+                old.is_none_or(|old| old_owner != new_owner || old.meta.labels != object.meta.labels);
+            if kind == self.config.revisions && new_owner.is_none() && !gone && relabelled {
                 let selecting = self.sets(cache).in_namespace(object.meta.namespace);
                 let selecting = selecting.filter(|set| match &set.facts {
                     Facts::RevisedSet(facts) => {
@@ -311,16 +324,16 @@ impl HistoryController {
                 keys.extend(selecting.map(|set| (set.meta.namespace, set.meta.name)));
             }
         }
-        let mut told = Vec::new();
+        let mut events = Vec::new();
         for (namespace, name) in keys {
             let key = key_of(cluster, namespace, name);
             self.queue.add(key);
-            told.push(Told::Added(key));
+            events.push(ControllerEvent::Added(key));
         }
-        told
+        events
     }
 
-    /// The set that a reference means, if it is in the cache.
+    /// Returns the namespace and name of the cached set that `reference` points to.
     fn resolve(
         &self,
         cluster: &Cluster,
@@ -336,70 +349,78 @@ impl HistoryController {
     }
 }
 
-/// One sync of a StatefulSet (HS-22 to HS-26): status is written before the history is cut.
+/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated.
 fn stateful_set(
-    view: &View,
-    by_meaning: bool,
-    calls: &mut Calls<'_>,
-    told: &mut Option<Revision>,
+    input: &SyncInput,
+    semantic_comparison: bool,
+    cx: &mut HistoryContext<'_>,
+    selected: &mut Option<Revision>,
 ) -> Result<(), HistoryError> {
-    let parent = &view.parent;
-    let listed = list(parent, &view.revisions);
-    adopt_orphans(parent, &listed, calls)?;
-    let mut chosen = choose(parent, &listed, by_meaning, calls);
+    let parent = &input.parent;
+    let revisions = list(parent, &input.revisions);
+    adopt_orphans(parent, &revisions, cx)?;
+    let mut chosen = choose(parent, &revisions, semantic_comparison, cx);
     if let Err(HistoryError::Pending) = chosen {
         return Err(HistoryError::Pending);
     }
     if let Ok(choice) = &chosen {
-        *told = Some(choice.update.clone());
-        match write_status(view, choice, calls) {
+        *selected = Some(choice.update.clone());
+        match write_status(input, choice, cx) {
             Err(HistoryError::Pending) => return Err(HistoryError::Pending),
             Err(error) => chosen = Err(error),
             Ok(()) => {}
         }
     }
-    let cut = truncate(parent, &listed, chosen.as_ref().ok(), &view.pods, calls);
-    chosen.map(drop).and(cut)
+    let truncated = truncate(parent, &revisions, chosen.as_ref().ok(), &input.pods, cx);
+    chosen.map(drop).and(truncated)
 }
 
-fn write_status(view: &View, chosen: &Chosen, calls: &mut Calls<'_>) -> Result<(), HistoryError> {
-    let at_update = |pod: &LabelledPod| pod.hash.as_ref() == Some(&chosen.update.name);
-    let completes = !view.on_delete && view.all_ready && view.pods.iter().all(at_update);
-    let (current, update) = if completes {
+fn write_status(
+    input: &SyncInput,
+    chosen: &SelectedRevisions,
+    cx: &mut HistoryContext<'_>,
+) -> Result<(), HistoryError> {
+    let is_updated = |pod: &LabelledPod| pod.hash.as_ref() == Some(&chosen.update.name);
+    let is_complete = !input.on_delete && input.all_ready && input.pods.iter().all(is_updated);
+    let (current, update) = if is_complete {
         next_status(chosen)
     } else {
         (chosen.current.name.as_str(), chosen.update.name.as_str())
     };
     let count = chosen.collision_count;
-    let (known_current, known_update, known_count) = &view.status;
-    if view.observed && known_current == current && known_update == update && *known_count == Some(count) {
+    let (stored_current, stored_update, stored_count) = &input.status;
+    if input.observed && stored_current == current && stored_update == update && *stored_count == Some(count)
+    {
         return Ok(());
     }
     let (current, update) = (String::from(current), String::from(update));
-    calls
-        .must(|| HistoryCall::WriteStatus {
-            current,
-            update,
-            count,
-        })
-        .map(drop)
+    cx.call(|| HistoryCall::WriteStatus {
+        current,
+        update,
+        count,
+    })
+    .map(drop)
 }
 
-/// One sync of a DaemonSet (HS-13 to HS-16a).
-fn daemon_set(view: &View, calls: &mut Calls<'_>, told: &mut Option<Revision>) -> Result<(), HistoryError> {
-    let history = construct(&view.parent, &view.revisions, &view.pods, calls)?;
-    *told = Some(history.current);
-    clean_up(&view.parent, &history.old, &view.pods, calls)
+/// Syncs a DaemonSet's revisions (HS-13 to HS-16a).
+fn daemon_set(
+    input: &SyncInput,
+    cx: &mut HistoryContext<'_>,
+    selected: &mut Option<Revision>,
+) -> Result<(), HistoryError> {
+    let history = construct(&input.parent, &input.revisions, &input.pods, cx)?;
+    *selected = Some(history.current);
+    clean_up(&input.parent, &history.old, &input.pods, cx)
 }
 
-fn sync_error(answered: &[Option<ApiError>], copies: &Copies, error: HistoryError) -> SyncError {
-    use super::CannotAdopt as Why;
+fn sync_error(api_errors: &[Option<ApiError>], objects: &KnownObjects, error: HistoryError) -> SyncError {
+    use super::CannotAdopt as Cause;
     use crate::object::CannotAdopt;
-    let of_call = |call: usize| answered.get(call).cloned().flatten();
-    let set = &copies.set;
+    let api_error = |call: usize| api_errors.get(call).cloned().flatten();
+    let set = &objects.set;
     let meta = &set.meta;
     match error {
-        HistoryError::Refused { call, .. } => match of_call(call) {
+        HistoryError::Refused { call, .. } => match api_error(call) {
             Some(error) => error.into(),
             None => SyncError::RevisionNameMissing,
         },
@@ -407,25 +428,29 @@ fn sync_error(answered: &[Option<ApiError>], copies: &Copies, error: HistoryErro
         HistoryError::StaleCount => SyncError::StaleCollisionCount(meta.name),
         HistoryError::Claim(errors) => {
             let errors = errors.into_iter();
-            SyncError::Claim(errors.map(|error| sync_error(answered, copies, error)).collect())
+            SyncError::Claim(
+                errors
+                    .map(|error| sync_error(api_errors, objects, error))
+                    .collect(),
+            )
         }
-        HistoryError::CannotAdopt(why) => {
-            let live = copies.live.as_ref();
+        HistoryError::CannotAdopt(cause) => {
+            let live = objects.live.as_ref();
             let at = live.and_then(|live| live.meta.deletion_timestamp);
-            let cause = match why {
-                Why::JustDeleted(_) => CannotAdopt::JustDeleted {
+            let cause = match cause {
+                Cause::JustDeleted(_) => CannotAdopt::JustDeleted {
                     namespace: meta.namespace,
                     name: meta.name,
                     at: at.unwrap_or_default(),
                 },
-                Why::Gone { .. } => CannotAdopt::Gone {
+                Cause::Gone { .. } => CannotAdopt::Gone {
                     kind: set.kind,
                     namespace: meta.namespace,
                     name: meta.name,
                     got: live.map_or(Name::EMPTY, |live| live.meta.uid),
                     wanted: meta.uid,
                 },
-                Why::Get(call) => match of_call(call) {
+                Cause::Get(call) => match api_error(call) {
                     Some(error) => CannotAdopt::Get(error),
                     None => return SyncError::RevisionNameMissing,
                 },

@@ -1,6 +1,6 @@
 //! The revisions of a DaemonSet (HS-13 to HS-16a).
 
-use super::call::{Answer, Calls, HistoryCall, HistoryError, Refusal};
+use super::call::{FailureReason, HistoryCall, HistoryContext, HistoryError, HistoryResponse};
 use super::revision::{LabelledPod, Parent, Revision};
 use crate::hash::{CONTROLLER_REVISION_HASH_LABEL, DaemonSetCollision, daemon_set_collision};
 use crate::sorted::sort_by_key;
@@ -9,30 +9,30 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// What a sync goes by.
+/// The revisions of a DaemonSet.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DaemonSetHistory {
-    /// The revision of the template.
+    /// The revision that matches the template.
     pub current: Revision,
-    /// All others, in the order of the cache.
+    /// All other revisions, in cache order.
     pub old: Vec<Revision>,
 }
 
-/// Finds the revision of the template among the cached ones, or creates it (HS-14). `pods` are those of the DaemonSet.
+/// `constructHistory` (HS-14): finds or creates the revision for the template. `pods` are the DaemonSet's pods.
 ///
 /// # Errors
-/// Where a call is refused, or the live DaemonSet has another collisionCount.
+/// Fails if a call fails, or if the live DaemonSet's `collisionCount` differs from the cached one.
 pub fn construct(
     set: &Parent,
     cached: &[Revision],
     pods: &[LabelledPod],
-    calls: &mut Calls<'_>,
+    cx: &mut HistoryContext<'_>,
 ) -> Result<DaemonSetHistory, HistoryError> {
-    let (mut equal, mut old) = (Vec::new(), Vec::new());
-    for revision in claim(set, cached, calls)? {
-        let revision = with_hash_label(revision, calls)?;
+    let (mut matching, mut old) = (Vec::new(), Vec::new());
+    for revision in claim(set, cached, cx)? {
+        let revision = with_hash_label(revision, cx)?;
         if revision.data == set.data {
-            equal.push(revision);
+            matching.push(revision);
         } else {
             old.push(revision);
         }
@@ -44,26 +44,30 @@ pub fn construct(
         .unwrap_or(0)
         .max(0)
         + 1;
-    let current = match equal.len() {
-        0 => snapshot(set, next, calls)?,
+    let current = match matching.len() {
+        0 => snapshot(set, next, cx)?,
         _ => {
-            let kept = keep_one(set, equal, pods, calls)?;
+            let kept = deduplicate(set, matching, pods, cx)?;
             if kept.number < next {
-                let raised = Revision {
+                let renumbered = Revision {
                     number: next,
                     ..kept.clone()
                 };
-                calls.must(|| HistoryCall::Update(raised))?;
+                cx.call(|| HistoryCall::Update(renumbered))?;
             }
-            // The number in hand stays the old one for this sync.
+            // The rest of this sync still uses the old revision number.
             kept
         }
     };
     Ok(DaemonSetHistory { current, old })
 }
 
-/// Claims the revisions that the DaemonSet selects, and lets go of its own that it does not (CR-2 to CR-6).
-fn claim(set: &Parent, cached: &[Revision], calls: &mut Calls<'_>) -> Result<Vec<Revision>, HistoryError> {
+/// `controlledHistories`: adopts matching orphans and releases owned revisions that no longer match (CR-2 to CR-6).
+fn claim(
+    set: &Parent,
+    cached: &[Revision],
+    cx: &mut HistoryContext<'_>,
+) -> Result<Vec<Revision>, HistoryError> {
     let mut claimed = Vec::new();
     let mut errors = Vec::new();
     let mut may_adopt: Option<Result<(), HistoryError>> = None;
@@ -80,19 +84,19 @@ fn claim(set: &Parent, cached: &[Revision], calls: &mut Calls<'_>) -> Result<Vec
                     name,
                     uid: revision_uid,
                 };
-                if let Err(refused) = calls.ask(release)?
-                    && !matches!(refused.refusal, Refusal::NotFound | Refusal::Invalid)
+                if let Err(failure) = cx.try_call(release)?
+                    && !matches!(failure.reason, FailureReason::NotFound | FailureReason::Invalid)
                 {
-                    errors.push(refused.into());
+                    errors.push(failure.into());
                 }
             }
             None if !selected || set.is_deleting || revision.is_deleting => {}
             None => {
                 let allowed = match &may_adopt {
-                    Some(known) => known.clone(),
-                    None => match calls.recheck(&set.reference.uid) {
+                    Some(previous) => previous.clone(),
+                    None => match cx.recheck(&set.reference.uid) {
                         Err(HistoryError::Pending) => return Err(HistoryError::Pending),
-                        fresh => may_adopt.insert(fresh).clone(),
+                        result => may_adopt.insert(result).clone(),
                     },
                 };
                 if let Err(error) = allowed {
@@ -103,10 +107,10 @@ fn claim(set: &Parent, cached: &[Revision], calls: &mut Calls<'_>) -> Result<Vec
                     name,
                     uid: revision_uid,
                 };
-                match calls.ask(adopt)? {
+                match cx.try_call(adopt)? {
                     Ok(_) => claimed.push(revision.clone()),
-                    Err(refused) if refused.refusal == Refusal::NotFound => {}
-                    Err(refused) => errors.push(refused.into()),
+                    Err(failure) if failure.reason == FailureReason::NotFound => {}
+                    Err(failure) => errors.push(failure.into()),
                 }
             }
         }
@@ -118,8 +122,8 @@ fn claim(set: &Parent, cached: &[Revision], calls: &mut Calls<'_>) -> Result<Vec
     }
 }
 
-/// A revision without a hash label gets its own name as one; an empty label counts as there (HS-14).
-fn with_hash_label(mut revision: Revision, calls: &mut Calls<'_>) -> Result<Revision, HistoryError> {
+/// Sets a missing hash label to the revision's name. An empty label counts as present (HS-14).
+fn with_hash_label(mut revision: Revision, cx: &mut HistoryContext<'_>) -> Result<Revision, HistoryError> {
     if revision.labels.contains_key(CONTROLLER_REVISION_HASH_LABEL) {
         return Ok(revision);
     }
@@ -127,26 +131,26 @@ fn with_hash_label(mut revision: Revision, calls: &mut Calls<'_>) -> Result<Revi
     revision
         .labels
         .insert(String::from(CONTROLLER_REVISION_HASH_LABEL), name);
-    match calls.must(|| HistoryCall::Update(revision.clone()))? {
-        Answer::Revision(written) => Ok(written.clone()),
+    match cx.call(|| HistoryCall::Update(revision.clone()))? {
+        HistoryResponse::Revision(written) => Ok(written.clone()),
         _ => Ok(revision),
     }
 }
 
-/// Of several revisions of one template the highest stays, of equal numbers the last; pods get its hash, the others go
-/// (HS-14).
-fn keep_one(
+/// `dedupCurHistories` (HS-14): keeps the revision with the highest number (the last one on a tie), relabels the pods
+/// with its hash, and deletes the duplicates.
+fn deduplicate(
     set: &Parent,
-    mut equal: Vec<Revision>,
+    mut matching: Vec<Revision>,
     pods: &[LabelledPod],
-    calls: &mut Calls<'_>,
+    cx: &mut HistoryContext<'_>,
 ) -> Result<Revision, HistoryError> {
-    let highest = equal.iter().map(|revision| revision.number).max();
-    let place = equal
+    let highest = matching.iter().map(|revision| revision.number).max();
+    let index = matching
         .iter()
         .rposition(|revision| Some(revision.number) == highest);
-    let kept = equal.remove(place.unwrap_or(0));
-    if equal.is_empty() {
+    let kept = matching.remove(index.unwrap_or(0));
+    if matching.is_empty() {
         return Ok(kept);
     }
     let hash = kept
@@ -154,9 +158,9 @@ fn keep_one(
         .get(CONTROLLER_REVISION_HASH_LABEL)
         .cloned()
         .unwrap_or_default();
-    let relabel = |calls: &mut Calls<'_>| -> Result<(), HistoryError> {
+    let relabel = |cx: &mut HistoryContext<'_>| -> Result<(), HistoryError> {
         for pod in pods.iter().filter(|pod| pod.hash.as_ref() != Some(&hash)) {
-            calls.must(|| HistoryCall::LabelPod {
+            cx.call(|| HistoryCall::LabelPod {
                 name: pod.name.clone(),
                 hash: hash.clone(),
             })?;
@@ -165,20 +169,20 @@ fn keep_one(
     };
     let once = set.switches.has(Switch::DaemonsetRelabelOnce);
     if once {
-        relabel(calls)?;
+        relabel(cx)?;
     }
-    for surplus in &equal {
-        // The cache does not have the new labels yet, so they are written again.
+    for surplus in &matching {
+        // The cached pods still have the old label, so they are patched again for each duplicate.
         if !once {
-            relabel(calls)?;
+            relabel(cx)?;
         }
-        calls.must(|| HistoryCall::Delete(surplus.name.clone()))?;
+        cx.call(|| HistoryCall::Delete(surplus.name.clone()))?;
     }
     Ok(kept)
 }
 
-/// A new revision of the template (HS-13, HS-15).
-fn snapshot(set: &Parent, number: i64, calls: &mut Calls<'_>) -> Result<Revision, HistoryError> {
+/// `snapshot`: creates a revision for the template (HS-13, HS-15).
+fn snapshot(set: &Parent, number: i64, cx: &mut HistoryContext<'_>) -> Result<Revision, HistoryError> {
     let mut labels = set.template_labels.clone();
     labels.insert(
         String::from(CONTROLLER_REVISION_HASH_LABEL),
@@ -193,49 +197,49 @@ fn snapshot(set: &Parent, number: i64, calls: &mut Calls<'_>) -> Result<Revision
         number,
         ..Revision::default()
     };
-    let taken = match calls.ask(|| HistoryCall::Create(revision.clone()))? {
-        Ok(Answer::Revision(written)) => return Ok(written.clone()),
+    let already_exists = match cx.try_call(|| HistoryCall::Create(revision.clone()))? {
+        Ok(HistoryResponse::Revision(written)) => return Ok(written.clone()),
         Ok(_) => return Ok(revision),
-        Err(refused) if refused.refusal == Refusal::AlreadyExists => refused,
-        Err(refused) => return Err(refused.into()),
+        Err(failure) if failure.reason == FailureReason::AlreadyExists => failure,
+        Err(failure) => return Err(failure.into()),
     };
-    let there = match calls.must(|| HistoryCall::Get(revision.name.clone()))? {
-        Answer::Revision(there) => there,
-        _ => return Err(taken.into()),
+    let existing = match cx.call(|| HistoryCall::Get(revision.name.clone()))? {
+        HistoryResponse::Revision(existing) => existing,
+        _ => return Err(already_exists.into()),
     };
-    if there.data == set.data {
-        return Ok(there.clone());
+    if existing.data == set.data {
+        return Ok(existing.clone());
     }
-    let live = match calls.must(|| HistoryCall::GetParent)? {
-        Answer::Parent(live) => live.collision_count,
+    let live = match cx.call(|| HistoryCall::GetParent)? {
+        HistoryResponse::Parent(live) => live.collision_count,
         _ => None,
     };
     match daemon_set_collision(set.collision_count, live, false) {
-        DaemonSetCollision::Use => Ok(there.clone()),
+        DaemonSetCollision::Use => Ok(existing.clone()),
         DaemonSetCollision::Stale => Err(HistoryError::StaleCount),
         DaemonSetCollision::Count(count) => {
-            calls.must(|| HistoryCall::WriteCount(count))?;
-            Err(taken.into())
+            cx.call(|| HistoryCall::WriteCount(count))?;
+            Err(already_exists.into())
         }
     }
 }
 
-/// Deletes as many old revisions as the history limit leaves no room for, the lowest numbers first; those that pods carry
-/// are passed over, though they were counted (HS-16a).
+/// `cleanupHistory` (HS-16a): deletes the old revisions that exceed the history limit, lowest number first. Revisions
+/// that pods still use count towards the limit but are not deleted.
 ///
 /// # Errors
-/// The first refusal ends it.
+/// Stops at the first failed call.
 pub fn clean_up(
     set: &Parent,
     old: &[Revision],
     pods: &[LabelledPod],
-    calls: &mut Calls<'_>,
+    cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
     let limit = usize::try_from(set.history_limit).unwrap_or(0);
     let mut surplus = old.len().saturating_sub(limit);
     let mut sorted: Vec<&Revision> = old.iter().collect();
     sort_by_key(&mut sorted, |revision| revision.number);
-    let is_carried = |revision: &Revision| {
+    let is_in_use = |revision: &Revision| {
         let hash = revision.labels.get(CONTROLLER_REVISION_HASH_LABEL);
         hash.is_some() && pods.iter().any(|pod| pod.has_target && pod.hash.as_ref() == hash)
     };
@@ -243,10 +247,10 @@ pub fn clean_up(
         if surplus == 0 {
             break;
         }
-        if is_carried(revision) {
+        if is_in_use(revision) {
             continue;
         }
-        calls.must(|| HistoryCall::Delete(revision.name.clone()))?;
+        cx.call(|| HistoryCall::Delete(revision.name.clone()))?;
         surplus -= 1;
     }
     Ok(())

@@ -1,15 +1,20 @@
-//! The history of StatefulSets and DaemonSets: which revision is the current one, and what becomes of the others (HS-13 to
-//! HS-16a, HS-22 to HS-26). Plain data in, calls out: whoever runs it answers them.
+//! The ControllerRevisions of StatefulSets and DaemonSets (HS-13 to HS-16a, HS-22 to HS-26).
+//!
+//! The functions select the current revision and prune old ones. They work on plain data and make API calls through a
+//! [`HistoryContext`], for which the caller supplies the responses.
 
 mod call;
 mod controller;
+mod convert;
 mod daemon_set;
 mod revision;
 mod stateful_set;
-mod translate;
 
-pub use call::{Answer, Calls, CannotAdopt, HistoryCall, HistoryError, LiveParent, Refusal};
-pub use controller::{Deed, HistoryConfig, HistoryController, Told};
+pub use crate::compat::renamed::workloads::history::*;
+pub use call::{
+    CannotAdopt, FailureReason, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LiveParent,
+};
+pub use controller::{ControllerEvent, HistoryConfig, HistoryController, SyncAction};
 pub use daemon_set::{DaemonSetHistory, clean_up, construct};
 pub use revision::{Controller, LabelledPod, Parent, Revision};
-pub use stateful_set::{Chosen, adopt_orphans, choose, list, next_status, truncate};
+pub use stateful_set::{SelectedRevisions, adopt_orphans, choose, list, next_status, truncate};

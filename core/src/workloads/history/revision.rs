@@ -5,56 +5,49 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use core::cmp::Ordering;
 
-/// A ControllerRevision, as far as its controllers read it.
+/// The fields of a ControllerRevision that the controllers read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Revision {
-    /// `metadata.name`.
     pub name: String,
-    /// `metadata.uid`.
     pub uid: String,
-    /// `metadata.labels`.
     pub labels: BTreeMap<String, String>,
-    /// `metadata.annotations`.
     pub annotations: BTreeMap<String, String>,
-    /// The owner reference that is its controller's.
+    /// The owner reference with `controller: true`.
     pub controller: Option<Controller>,
-    /// `metadata.creationTimestamp` in seconds since 1970; one without is older than any.
+    /// `metadata.creationTimestamp` in Unix seconds. A revision without one sorts first.
     pub created_s: Option<i64>,
-    /// Whether it is being deleted.
     pub is_deleting: bool,
-    /// `data`, the exact bytes.
+    /// `data`, byte for byte.
     pub data: Arc<str>,
-    /// What `data` comes to when it is restored, defaulted and built anew; `None` where it is no such patch (HS-24).
+    /// `data` after applying it, defaulting the result and serializing it again. `None` if `data` is not a template
+    /// patch (HS-24).
     pub rebuilt: Option<Arc<str>>,
-    /// `revision`.
+    /// The `revision` field.
     pub number: i64,
 }
 
-/// Who controls an object.
+/// The identifying fields of a controller reference.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Controller {
-    /// Its kind.
     pub kind: String,
-    /// Its name.
     pub name: String,
-    /// Its uid.
     pub uid: String,
 }
 
-/// A StatefulSet or DaemonSet as its controller's cache has it.
+/// A cached StatefulSet or DaemonSet.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Parent {
-    /// Itself, as its revisions name it.
+    /// The controller reference that its revisions carry.
     pub reference: Controller,
-    /// The labels that it selects.
+    /// `spec.selector.matchLabels`.
     pub selector: BTreeMap<String, String>,
-    /// `metadata.annotations`, which new revisions get.
+    /// `metadata.annotations`, which are copied to new revisions.
     pub annotations: BTreeMap<String, String>,
-    /// The labels of its template, which new revisions get.
+    /// The template's labels, which are copied to new revisions.
     pub template_labels: BTreeMap<String, String>,
-    /// The data of a revision of its template.
+    /// The template, serialized as the `data` of a revision.
     pub data: Arc<str>,
-    /// The hash of its template with its collisionCount: what a DaemonSet's revision is named by (HS-13).
+    /// The hash of the template and `collisionCount`, which names a DaemonSet's revision (HS-13).
     pub template_hash: String,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,
@@ -62,25 +55,23 @@ pub struct Parent {
     pub current_revision: String,
     /// `spec.revisionHistoryLimit`, which the API server always sets.
     pub history_limit: i32,
-    /// Whether it is being deleted.
     pub is_deleting: bool,
-    /// What the version of its controller does.
+    /// The version-dependent behaviour of the controller.
     pub switches: Switches,
 }
 
 /// A pod of a StatefulSet or DaemonSet.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LabelledPod {
-    /// Its name.
     pub name: String,
-    /// Its label `controller-revision-hash`.
+    /// The `controller-revision-hash` label.
     pub hash: Option<String>,
-    /// Whether it has a node that it is meant for.
+    /// Whether the pod has a target node.
     pub has_target: bool,
 }
 
 impl Revision {
-    /// The order of a history: number, then age, then name (HS-25).
+    /// The history order: by revision number, then creation time, then name (HS-25).
     pub fn compare(&self, other: &Revision) -> Ordering {
         let key = |revision: &Revision| (revision.number, revision.created_s.unwrap_or(i64::MIN));
         key(self)
@@ -90,14 +81,14 @@ impl Revision {
 }
 
 impl Parent {
-    /// Whether it selects these labels.
     pub(super) fn selects(&self, labels: &BTreeMap<String, String>) -> bool {
         self.selector
             .iter()
             .all(|(key, value)| labels.get(key) == Some(value))
     }
 
-    /// Whether it controls a revision: by uid, and by kind and name too where they are looked up by these (HS-26).
+    /// Whether this is the revision's controller. Versions with an owner index compare kind and name as well as the UID
+    /// (HS-26).
     pub(super) fn owns(&self, revision: &Revision) -> bool {
         if self.switches.has(Switch::HistoryByOwnerIndex) {
             revision.controller.as_ref() == Some(&self.reference)
@@ -107,14 +98,14 @@ impl Parent {
         }
     }
 
-    /// Whether two revisions of these data and hash labels are equal (HS-23).
-    pub(super) fn calls_equal(&self, ours: (&str, Option<&String>), theirs: &Revision) -> bool {
-        let (data, label) = ours;
-        let apart = !self.switches.has(Switch::RevisionEqualityIgnoresLabels)
-            && match (label, theirs.labels.get(REVISION_HASH_LABEL)) {
-                (Some(ours), Some(theirs)) => labels_tell_apart(ours, theirs),
+    /// `EqualRevision` (HS-23). `candidate` is the data and the hash label of the other revision.
+    pub(super) fn revisions_equal(&self, candidate: (&str, Option<&String>), revision: &Revision) -> bool {
+        let (data, label) = candidate;
+        let labels_differ = !self.switches.has(Switch::RevisionEqualityIgnoresLabels)
+            && match (label, revision.labels.get(REVISION_HASH_LABEL)) {
+                (Some(left), Some(right)) => labels_tell_apart(left, right),
                 _ => false,
             };
-        !apart && *theirs.data == *data
+        !labels_differ && *revision.data == *data
     }
 }

@@ -1,6 +1,6 @@
 //! The revisions of a StatefulSet (HS-22 to HS-26).
 
-use super::call::{Answer, Calls, HistoryCall, HistoryError, Refusal};
+use super::call::{FailureReason, HistoryCall, HistoryContext, HistoryError, HistoryResponse};
 use super::revision::{LabelledPod, Parent, Revision};
 use crate::hash::{
     REVISION_HASH_LABEL, StatefulSetCollision, controller_revision_name, revision_hash,
@@ -10,39 +10,43 @@ use crate::sorted::sort_by;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// What a sync goes by.
+/// The revisions that a StatefulSet sync works with.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Chosen {
-    /// The revision that its pods are at.
+pub struct SelectedRevisions {
+    /// The revision named by `status.currentRevision`, or `update` if there is none.
     pub current: Revision,
-    /// The one that they go to.
+    /// The revision that pods are updated to.
     pub update: Revision,
-    /// What becomes `status.collisionCount`.
+    /// The new `status.collisionCount`.
     pub collision_count: i32,
 }
 
-/// The revisions of a set, in the order of its history: its own, and those that nobody controls (HS-26).
+/// `ListRevisions` (HS-26): the matching revisions that the set controls or that are orphans, in history order.
 pub fn list(set: &Parent, cached: &[Revision]) -> Vec<Revision> {
-    let is_its = |revision: &&Revision| {
+    let is_candidate = |revision: &&Revision| {
         set.selects(&revision.labels) && (revision.controller.is_none() || set.owns(revision))
     };
-    let mut listed: Vec<Revision> = cached.iter().filter(is_its).cloned().collect();
-    sort_by(&mut listed, Revision::compare);
-    listed
+    let mut revisions: Vec<Revision> = cached.iter().filter(is_candidate).cloned().collect();
+    sort_by(&mut revisions, Revision::compare);
+    revisions
 }
 
-/// Adopts the listed revisions that nobody controls, after one look at the live set (HS-26).
+/// `adoptOrphanRevisions` (HS-26). Fetches the live set once, before the first adoption.
 ///
 /// # Errors
-/// Where that look forbids it, or a patch is refused for whatever reason.
-pub fn adopt_orphans(set: &Parent, listed: &[Revision], calls: &mut Calls<'_>) -> Result<(), HistoryError> {
+/// Fails if the live set cannot adopt, or if a patch fails for any reason.
+pub fn adopt_orphans(
+    set: &Parent,
+    revisions: &[Revision],
+    cx: &mut HistoryContext<'_>,
+) -> Result<(), HistoryError> {
     let mut rechecked = false;
-    for orphan in listed.iter().filter(|revision| revision.controller.is_none()) {
+    for orphan in revisions.iter().filter(|revision| revision.controller.is_none()) {
         if !rechecked {
-            calls.recheck(&set.reference.uid)?;
+            cx.recheck(&set.reference.uid)?;
             rechecked = true;
         }
-        calls.must(|| HistoryCall::Adopt {
+        cx.call(|| HistoryCall::Adopt {
             name: orphan.name.clone(),
             uid: orphan.uid.clone(),
         })?;
@@ -50,66 +54,70 @@ pub fn adopt_orphans(set: &Parent, listed: &[Revision], calls: &mut Calls<'_>) -
     Ok(())
 }
 
-/// Chooses the revision that the set's pods go to: an equal one that is there, or a new one (HS-24). `by_meaning`:
-/// whether the latest one may also be equal by meaning.
+/// `getStatefulSetRevisions` (HS-24): reuses a revision that equals the template, or creates one. With
+/// `semantic_comparison`, the latest revision is also reused if it equals the template after defaulting.
 ///
 /// # Errors
-/// Where a call is refused.
+/// Fails if a call fails.
 pub fn choose(
     set: &Parent,
-    listed: &[Revision],
-    by_meaning: bool,
-    calls: &mut Calls<'_>,
-) -> Result<Chosen, HistoryError> {
+    revisions: &[Revision],
+    semantic_comparison: bool,
+    cx: &mut HistoryContext<'_>,
+) -> Result<SelectedRevisions, HistoryError> {
     let mut count = set.collision_count.unwrap_or(0);
-    let next = listed.last().map_or(1, |latest| latest.number + 1);
+    let next = revisions.last().map_or(1, |latest| latest.number + 1);
     let label = revision_hash(&set.data, Some(count));
-    let ours = (&*set.data, Some(&label));
-    let equal = listed.iter().rfind(|revision| set.calls_equal(ours, revision));
-    let latest = listed.last();
+    let desired = (&*set.data, Some(&label));
+    let equal = revisions
+        .iter()
+        .rfind(|revision| set.revisions_equal(desired, revision));
+    let latest = revisions.last();
     let is_equal_to = |equal: &Revision, latest: &Revision| {
-        set.calls_equal((&equal.data, equal.labels.get(REVISION_HASH_LABEL)), latest)
+        set.revisions_equal((&equal.data, equal.labels.get(REVISION_HASH_LABEL)), latest)
     };
     let update = match (equal, latest) {
         (Some(equal), Some(latest)) if is_equal_to(equal, latest) => latest.clone(),
-        (Some(equal), _) => raise(equal, next, calls)?,
-        (None, Some(latest)) if by_meaning && latest.rebuilt.as_ref() == Some(&set.data) => latest.clone(),
-        (None, _) => create(set, next, &mut count, calls)?,
+        (Some(equal), _) => renumber(equal, next, cx)?,
+        (None, Some(latest)) if semantic_comparison && latest.rebuilt.as_ref() == Some(&set.data) => {
+            latest.clone()
+        }
+        (None, _) => create(set, next, &mut count, cx)?,
     };
-    let current = listed
+    let current = revisions
         .iter()
         .find(|revision| revision.name == set.current_revision);
-    Ok(Chosen {
+    Ok(SelectedRevisions {
         current: current.unwrap_or(&update).clone(),
         update,
         collision_count: count,
     })
 }
 
-/// Gives a revision the next number. After a conflict the helper goes on with the empty object of the failed call, which
-/// the client refuses to send (HS-24).
-fn raise(revision: &Revision, number: i64, calls: &mut Calls<'_>) -> Result<Revision, HistoryError> {
-    let raised = Revision {
+/// Updates the number of a revision. After a conflict, upstream retries with the empty object that the failed call
+/// returned, which the client rejects because it has no name (HS-24).
+fn renumber(revision: &Revision, number: i64, cx: &mut HistoryContext<'_>) -> Result<Revision, HistoryError> {
+    let renumbered = Revision {
         number,
         ..revision.clone()
     };
-    match calls.ask(|| HistoryCall::Update(raised.clone()))? {
-        Err(refused) if refused.refusal == Refusal::Conflict => Err(HistoryError::NameMissing),
-        Err(refused) => Err(refused.into()),
-        Ok(Answer::Revision(written)) => Ok(written.clone()),
-        Ok(_) => Ok(raised),
+    match cx.try_call(|| HistoryCall::Update(renumbered.clone()))? {
+        Err(failure) if failure.reason == FailureReason::Conflict => Err(HistoryError::NameMissing),
+        Err(failure) => Err(failure.into()),
+        Ok(HistoryResponse::Revision(written)) => Ok(written.clone()),
+        Ok(_) => Ok(renumbered),
     }
 }
 
-/// Creates a revision, with another name as long as the one computed is taken by other data (HS-22).
+/// Creates a revision. While its name is taken by different data, retries with a higher collision count (HS-22).
 fn create(
     set: &Parent,
     number: i64,
     count: &mut i32,
-    calls: &mut Calls<'_>,
+    cx: &mut HistoryContext<'_>,
 ) -> Result<Revision, HistoryError> {
     let mut labels = set.template_labels.clone();
-    // The label keeps the first hash, whatever the name becomes (HS-18).
+    // The label keeps the first hash even if a collision changes the name (HS-18).
     labels.insert(
         String::from(REVISION_HASH_LABEL),
         revision_hash(&set.data, Some(*count)),
@@ -126,32 +134,32 @@ fn create(
             number,
             ..Revision::default()
         };
-        match calls.ask(|| HistoryCall::Create(revision.clone()))? {
-            Ok(Answer::Revision(written)) => return Ok(written.clone()),
+        match cx.try_call(|| HistoryCall::Create(revision.clone()))? {
+            Ok(HistoryResponse::Revision(written)) => return Ok(written.clone()),
             Ok(_) => return Ok(revision),
-            Err(refused) if refused.refusal != Refusal::AlreadyExists => return Err(refused.into()),
+            Err(failure) if failure.reason != FailureReason::AlreadyExists => return Err(failure.into()),
             Err(_) => {}
         }
-        if let Answer::Revision(there) = calls.must(|| HistoryCall::Get(name))? {
-            match stateful_set_collision(*count, there.data == set.data) {
-                StatefulSetCollision::Use => return Ok(there.clone()),
+        if let HistoryResponse::Revision(existing) = cx.call(|| HistoryCall::Get(name))? {
+            match stateful_set_collision(*count, existing.data == set.data) {
+                StatefulSetCollision::Use => return Ok(existing.clone()),
                 StatefulSetCollision::Again(next) => *count = next,
             }
         }
     }
 }
 
-/// Deletes what the history limit leaves no room for: of the revisions that are neither current, nor gone to, nor named
-/// by a pod, the lowest (HS-26). It also runs when choosing failed.
+/// `truncateHistory` (HS-26): deletes the oldest revisions that exceed the history limit. The current and update
+/// revisions and those that pods use are exempt. This also runs if [`choose`] failed, with `chosen` set to `None`.
 ///
 /// # Errors
-/// The first refusal ends it.
+/// Stops at the first failed call.
 pub fn truncate(
     set: &Parent,
-    listed: &[Revision],
-    chosen: Option<&Chosen>,
+    revisions: &[Revision],
+    chosen: Option<&SelectedRevisions>,
     pods: &[LabelledPod],
-    calls: &mut Calls<'_>,
+    cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
     let is_live = |revision: &Revision| {
         let is_chosen = chosen.is_some_and(|chosen| {
@@ -159,19 +167,18 @@ pub fn truncate(
         });
         is_chosen || pods.iter().any(|pod| pod.hash.as_ref() == Some(&revision.name))
     };
-    let history: Vec<&Revision> = listed.iter().filter(|revision| !is_live(revision)).collect();
+    let history: Vec<&Revision> = revisions.iter().filter(|revision| !is_live(revision)).collect();
     // A negative limit deletes nothing.
     let Ok(limit) = usize::try_from(set.history_limit) else {
         return Ok(());
     };
     for revision in &history[..history.len().saturating_sub(limit)] {
-        calls.must(|| HistoryCall::Delete(revision.name.clone()))?;
+        cx.call(|| HistoryCall::Delete(revision.name.clone()))?;
     }
     Ok(())
 }
 
-/// `currentRevision` and `updateRevision` of the status after a sync of a set without pods whose strategy is
-/// RollingUpdate: the rollout is complete, so both are the one that pods go to.
-pub fn next_status(chosen: &Chosen) -> (&str, &str) {
+/// Returns `currentRevision` and `updateRevision` for a completed rolling update: both name the update revision.
+pub fn next_status(chosen: &SelectedRevisions) -> (&str, &str) {
     (&chosen.update.name, &chosen.update.name)
 }

@@ -1,83 +1,78 @@
-use super::sync::{Deed, View, facts, sync};
+use super::sync::{SyncAction, SyncInput, facts, sync};
 use crate::Map;
 use crate::model::{Cluster, PodKey, Request, Response};
 use crate::object::{Duration, KindId, Name, Object, Stale, SyncError, Time};
 use crate::queue::{QueueConfig, WorkQueue};
 use crate::sorted::{SortedMap, sort_by_key};
 use crate::workloads::{
-    Answered, ConsistencyStore, Script, TrackingExpectations, WorkloadCache, controller_of, is_active,
-    key_of, split_key,
+    ConsistencyStore, ResponseBatch, SyncContext, TrackingExpectations, WorkloadCache, controller_of,
+    is_active, key_of, split_key,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Switches of the controller, by minor version and gate.
+/// The settings of the controller, most of which depend on the Kubernetes version and feature gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReplicaSetConfig {
-    /// Kind of pods.
     pub pods: KindId,
-    /// Kind of ReplicaSets.
     pub replica_sets: KindId,
-    /// Type of the condition Ready.
+    /// The interned condition type `Ready`.
     pub ready: Name,
-    /// Most creations or deletions of one sync (RS-14).
+    /// The maximum number of pods that one sync creates or deletes (`BurstReplicas`, RS-14).
     pub burst: u32,
-    /// Whether syncs wait for expectations at all; `false` shows what they are for.
+    /// Whether syncs wait for expectations. `false` demonstrates the problem that expectations solve.
     pub expectations: bool,
-    /// Gate StaleControllerConsistencyReplicaSet (1.36 and later).
+    /// The `StaleControllerConsistencyReplicaSet` feature gate (1.36 and later).
     pub consistency: bool,
-    /// Gate DeploymentReplicaSetTerminatingReplicas (1.35 and later).
+    /// The `DeploymentReplicaSetTerminatingReplicas` feature gate (1.35 and later).
     pub terminating_replicas: bool,
-    /// Gate PodDeletionCost.
+    /// The `PodDeletionCost` feature gate.
     pub deletion_cost: bool,
-    /// Restarts of sidecars break ties (1.32 and later).
+    /// Whether sidecar restarts break ties when ranking pods for deletion (1.32 and later).
     pub sidecar_restarts: bool,
-    /// The key comes back at the exact time of availability (1.34 and later).
+    /// Whether the key is requeued for the exact time at which a pod becomes available (1.34 and later).
     pub exact_availability: bool,
-    /// A pod is available at the exact instant (1.34 and later).
+    /// Whether a pod is available after exactly `minReadySeconds`, not only later (1.34 and later).
     pub available_at_boundary: bool,
-    /// Pods are the set's only if kind, name and uid of their controller reference fit (1.34 and later).
+    /// Whether a pod's controller reference must match by kind and name as well as by UID (1.34 and later).
     pub owner_index: bool,
 }
 
-/// What a handler or a worker did, for whoever shows it.
+/// An action of an event handler or a worker, reported to the caller for tracing.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Told {
+pub enum ControllerEvent {
     /// A key was added to the queue.
     Added(Name),
-    /// A key will be added.
+    /// A key will be added after this delay.
     AddedAfter(Name, Duration),
-    /// A key failed and will be added again.
+    /// A key was requeued with rate limiting after a failed sync.
     AddedRateLimited {
-        /// The key.
         key: Name,
-        /// After which delay.
         delay: Duration,
-        /// How often it has failed.
+        /// The key's failure count.
         failures: u32,
     },
-    /// A key's failures were forgotten.
+    /// A key's failure count was reset.
     Forgot(Name),
-    /// A creation was observed; the counters after it, if anything was expected (EX-12).
+    /// A pod creation was observed for this key (EX-12).
     CreationObserved(Name),
-    /// A deletion was observed; whether its key was tracked (EX-10).
+    /// A pod deletion was observed for this key. The flag says whether the deletion was expected (EX-10).
     DeletionObserved(Name, PodKey, bool),
     /// The expectations of a key were deleted (RS-2).
     ExpectationsDeleted(Name),
-    /// An error was reported.
+    /// An error was logged.
     Reported(SyncError),
-    /// An error was reported with the key that failed (RS-10).
+    /// The sync of this key failed (RS-10).
     Failed(Name, SyncError),
-    /// A deed of the sync of this key.
-    Did(Name, Deed),
+    /// A side effect of syncing the ReplicaSet with this key.
+    Did(Name, SyncAction),
 }
 
-/// The ReplicaSet controller. It sees what its informers deliver and the answers to its calls, nothing else.
+/// The ReplicaSet controller. Its only inputs are informer events and the responses to its requests.
 #[derive(Clone, Debug)]
 pub struct ReplicaSetController {
-    /// Its switches.
     pub config: ReplicaSetConfig,
-    /// Whether a terminating ReplicaSet counts its pods. That changes only its status, and takes quadratic time.
+    /// Whether a terminating ReplicaSet lists its pods. That only affects its status, and makes deletion take quadratic time.
     pub(crate) counts_while_terminating: bool,
     pub(super) queue: WorkQueue<Name>,
     pub(super) expectations: TrackingExpectations,
@@ -88,9 +83,9 @@ pub struct ReplicaSetController {
 /// A sync under way.
 #[derive(Clone, Debug)]
 struct Attempt {
-    view: View,
+    input: SyncInput,
     started: Time,
-    answers: Vec<Answered>,
+    answers: Vec<ResponseBatch>,
     /// How many of the sync's deeds were carried out.
     carried_out: usize,
     wanted: Vec<Request>,
@@ -98,7 +93,6 @@ struct Attempt {
 }
 
 impl ReplicaSetController {
-    /// A controller with an empty queue.
     pub fn new(config: ReplicaSetConfig, queue: QueueConfig) -> Self {
         ReplicaSetController {
             config,
@@ -110,44 +104,43 @@ impl ReplicaSetController {
         }
     }
 
-    /// Its queue of `namespace/name` keys.
+    /// The work queue of `namespace/name` keys.
     pub fn queue(&self) -> &WorkQueue<Name> {
         &self.queue
     }
 
-    /// The queue, for whoever moves the clock.
+    /// The work queue, so that the caller can add delayed keys when they are due.
     pub fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
         &mut self.queue
     }
 
-    /// The expectations.
     pub fn expectations(&self) -> &TrackingExpectations {
         &self.expectations
     }
 
-    /// The expectations, for whoever follows a recording.
+    /// The expectations, so that the replay of a recording can set them.
     pub fn expectations_mut(&mut self) -> &mut TrackingExpectations {
         &mut self.expectations
     }
 
-    /// What was written (RS-30).
+    /// The resource versions that the controller has written (RS-30).
     pub fn consistency(&self) -> &ConsistencyStore {
         &self.consistency
     }
 
-    /// Takes the head of the queue. `None`: nothing is listed.
+    /// Takes the head of the queue and starts syncing it. Returns `None` if the queue is empty.
     pub fn take(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         worker: u32,
         now: Time,
-    ) -> Option<(Name, Vec<Told>)> {
+    ) -> Option<(Name, Vec<ControllerEvent>)> {
         let key = self.queue.take()?;
         Some((key, self.start(cluster, cache, worker, key, now)))
     }
 
-    /// Begins the sync of `key` by `worker`, without the queue.
+    /// Starts syncing `key` on `worker` without taking it from the queue, and runs until the first request.
     pub fn start(
         &mut self,
         cluster: &mut Cluster,
@@ -155,12 +148,12 @@ impl ReplicaSetController {
         worker: u32,
         key: Name,
         now: Time,
-    ) -> Vec<Told> {
-        let view = self.view(cluster, cache, key, now);
+    ) -> Vec<ControllerEvent> {
+        let input = self.read_input(cluster, cache, key, now);
         self.attempts.insert(
             worker,
             Attempt {
-                view,
+                input,
                 started: now,
                 answers: Vec::new(),
                 carried_out: 0,
@@ -171,48 +164,48 @@ impl ReplicaSetController {
         self.run(cluster, worker)
     }
 
-    /// The call that the worker makes next.
+    /// The worker's next request.
     pub fn request(&self, worker: u32) -> Option<&Request> {
         let attempt = self.attempts.get(&worker)?;
         attempt.wanted.get(attempt.given.len())
     }
 
-    /// Whether the worker's next call is the first of those that are made at once.
-    pub fn begins_round(&self, worker: u32) -> bool {
+    /// Whether the worker's next request is the first of a concurrent batch.
+    pub fn is_first_in_batch(&self, worker: u32) -> bool {
         self.attempts
             .get(&worker)
             .is_none_or(|attempt| attempt.given.is_empty())
     }
 
-    /// Adds the syncs under way to a digest.
+    /// Adds the in-flight syncs to a digest.
     pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::model::Digester) {
         for (&worker, attempt) in &self.attempts {
             digester.number(u64::from(worker));
-            digester.name(names, attempt.view.key);
+            digester.name(names, attempt.input.key);
             digester.signed(attempt.started.0);
             digester.number(attempt.answers.len() as u64);
             digester.number(attempt.given.len() as u64);
         }
     }
 
-    /// The key that the worker works on.
+    /// The key that the worker is syncing.
     pub fn key(&self, worker: u32) -> Option<Name> {
-        self.attempts.get(&worker).map(|attempt| attempt.view.key)
+        self.attempts.get(&worker).map(|attempt| attempt.input.key)
     }
 
-    /// Whether the worker is in a sync.
+    /// Whether the worker has a sync in flight.
     pub fn is_working(&self, worker: u32) -> bool {
         self.attempts.contains_key(&worker)
     }
 
-    /// Gives the answer to the worker's call. Once all of the round are answered, the sync goes on.
+    /// Delivers the response to the worker's request. The sync resumes once the whole batch has responses.
     pub fn respond(
         &mut self,
         cluster: &mut Cluster,
         worker: u32,
         response: Response,
         now: Time,
-    ) -> Vec<Told> {
+    ) -> Vec<ControllerEvent> {
         let Some(attempt) = self.attempts.get_mut(&worker) else {
             return Vec::new();
         };
@@ -220,22 +213,28 @@ impl ReplicaSetController {
         if attempt.given.len() < attempt.wanted.len() {
             return Vec::new();
         }
-        attempt.answers.push(Answered {
+        attempt.answers.push(ResponseBatch {
             responses: core::mem::take(&mut attempt.given),
             at: now,
         });
         self.run(cluster, worker)
     }
 
-    /// How the worker's sync ended; the queue is told (RS-10).
-    pub fn settle(&mut self, worker: u32, key: Name, error: Option<SyncError>, now: Time) -> Vec<Told> {
+    /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it (RS-10).
+    pub fn settle(
+        &mut self,
+        worker: u32,
+        key: Name,
+        error: Option<SyncError>,
+        now: Time,
+    ) -> Vec<ControllerEvent> {
         self.attempts.remove(&worker);
-        let mut told = Vec::new();
+        let mut events = Vec::new();
         match error {
             Some(error) => {
-                told.push(Told::Failed(key, error));
+                events.push(ControllerEvent::Failed(key, error));
                 let limited = self.queue.add_rate_limited(key, now);
-                told.push(Told::AddedRateLimited {
+                events.push(ControllerEvent::AddedRateLimited {
                     key,
                     delay: limited.delay,
                     failures: limited.failures,
@@ -243,79 +242,85 @@ impl ReplicaSetController {
             }
             None => {
                 self.queue.forget(key);
-                told.push(Told::Forgot(key));
+                events.push(ControllerEvent::Forgot(key));
             }
         }
         self.queue.done(key);
-        told
+        events
     }
 
-    /// Gives up the worker's sync without telling the queue.
+    /// Discards the worker's sync without updating the queue.
     pub fn abandon(&mut self, worker: u32) {
         self.attempts.remove(&worker);
     }
 
-    fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<Told> {
+    fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
         let Some(attempt) = self.attempts.get_mut(&worker) else {
             return Vec::new();
         };
-        let mut script = Script::new(cluster, attempt.started, &attempt.answers);
-        sync(&mut script, &self.config, &attempt.view);
-        let now = script.now();
-        let run = script.finish();
+        let mut cx = SyncContext::new(cluster, attempt.started, &attempt.answers);
+        sync(&mut cx, &self.config, &attempt.input);
+        let now = cx.now();
+        let run = cx.finish();
         attempt.wanted = run.wanted;
-        let key = attempt.view.key;
-        let fresh: Vec<Deed> = run.deeds.into_iter().skip(attempt.carried_out).collect();
+        let key = attempt.input.key;
+        let fresh: Vec<SyncAction> = run.deeds.into_iter().skip(attempt.carried_out).collect();
         attempt.carried_out += fresh.len();
-        let mut told = Vec::new();
-        for deed in fresh {
-            self.carry_out(key, &deed, now);
-            told.push(Told::Did(key, deed));
+        let mut events = Vec::new();
+        for action in fresh {
+            self.carry_out(key, &action, now);
+            events.push(ControllerEvent::Did(key, action));
         }
-        told
+        events
     }
 
-    fn carry_out(&mut self, key: Name, deed: &Deed, now: Time) {
+    fn carry_out(&mut self, key: Name, action: &SyncAction, now: Time) {
         let counters = &mut self.expectations;
-        match deed {
-            Deed::ExpectsCreations(number) => {
+        match action {
+            SyncAction::ExpectsCreations(number) => {
                 counters
                     .counters_mut()
                     .expect_creations(key, i64::from(*number), now);
             }
-            Deed::ExpectsDeletions(pods) => {
+            SyncAction::ExpectsDeletions(pods) => {
                 counters.expect_deletions(key, pods.iter().copied(), now);
             }
-            Deed::Skips(number) => {
+            SyncAction::Skips(number) => {
                 counters.counters_mut().lower(key, i64::from(*number), 0);
             }
-            Deed::DeletionFailed(pod) => {
+            SyncAction::DeletionFailed(pod) => {
                 counters.deletion_observed(key, *pod);
             }
-            Deed::Wrote { kind, uid, version } => {
+            SyncAction::Wrote { kind, uid, version } => {
                 if self.config.consistency {
                     self.consistency.wrote(key, *uid, *kind, *version);
                 }
             }
-            Deed::Forgets => {
+            SyncAction::Forgets => {
                 self.consistency.clear(key, None);
                 counters.delete(key);
             }
-            Deed::EnqueuesAfter(delay) => {
+            SyncAction::EnqueuesAfter(delay) => {
                 self.queue.add_after(key, *delay, now);
             }
-            Deed::Gate(_)
-            | Deed::Reports(_)
-            | Deed::Counts { .. }
-            | Deed::StartsBatch { .. }
-            | Deed::Records(_)
-            | Deed::Ends(_) => {}
+            SyncAction::Gate(_)
+            | SyncAction::Reports(_)
+            | SyncAction::Counts { .. }
+            | SyncAction::StartsBatch { .. }
+            | SyncAction::Records(_)
+            | SyncAction::Ends(_) => {}
         }
     }
 
-    /// Reads the gates and the caches (RS-11 steps 2 to 6).
-    fn view(&mut self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name, now: Time) -> View {
-        let mut view = View {
+    /// Checks cache consistency and expectations, and reads the caches (RS-11 steps 2 to 6).
+    fn read_input(
+        &mut self,
+        cluster: &mut Cluster,
+        cache: &WorkloadCache,
+        key: Name,
+        now: Time,
+    ) -> SyncInput {
+        let mut input = SyncInput {
             key,
             stale: None,
             set: None,
@@ -324,27 +329,27 @@ impl ReplicaSetController {
             related: None,
         };
         let Some((namespace, name)) = split_key(cluster, key) else {
-            return view;
+            return input;
         };
-        view.stale = self.stale(cache, key);
-        if view.stale.is_some() {
-            return view;
+        input.stale = self.stale(cache, key);
+        if input.stale.is_some() {
+            return input;
         }
         let Some(set) = cache.replica_sets.get(namespace, name) else {
-            return view;
+            return input;
         };
-        view.set = Some(set.clone());
+        input.set = Some(set.clone());
         if self.config.expectations {
-            view.verdict = self.expectations.counters().verdict(key, now);
+            input.verdict = self.expectations.counters().verdict(key, now);
         }
         if self.counts_while_terminating || !set.meta.is_deleting() {
-            view.pods = self.pods_of(cluster, cache, set);
+            input.pods = self.pods_of(cluster, cache, set);
         }
         let desired = facts(set).map_or(0, |facts| i64::from(facts.spec.replicas));
-        if i64::try_from(view.pods.len()).unwrap_or(i64::MAX) > desired {
-            view.related = related(cache, set);
+        if i64::try_from(input.pods.len()).unwrap_or(i64::MAX) > desired {
+            input.related = related(cache, set);
         }
-        view
+        input
     }
 
     fn stale(&mut self, cache: &WorkloadCache, key: Name) -> Option<Stale> {
@@ -353,20 +358,20 @@ impl ReplicaSetController {
         }
         let (pods, sets) = (self.config.pods, self.config.replica_sets);
         self.consistency
-            .ready(key, |kind| cache.seen(kind, pods, sets))
+            .ready(key, |kind| cache.last_seen_version(kind, pods, sets))
             .err()
     }
 
-    /// RS-11 step 6.
+    /// Lists the ReplicaSet's pods and the orphaned pods in its namespace (RS-11 step 6).
     fn pods_of(&self, cluster: &Cluster, cache: &WorkloadCache, set: &Object) -> Vec<Arc<Object>> {
         let kind = cluster.kinds.get(set.kind).kind;
-        let fits = |pod: &&Arc<Object>| {
+        let is_owned = |pod: &&Arc<Object>| {
             let reference = controller_of(pod);
             pod.meta.namespace == set.meta.namespace
                 && (!self.config.owner_index
                     || reference.is_some_and(|owner| owner.kind == kind && owner.name == set.meta.name))
         };
-        let owned = cache.pods.controlled_by(set.meta.uid).filter(fits);
+        let owned = cache.pods.controlled_by(set.meta.uid).filter(is_owned);
         let mut pods: Vec<Arc<Object>> = owned
             .chain(cache.pods.orphans(set.meta.namespace))
             .cloned()
@@ -375,13 +380,12 @@ impl ReplicaSetController {
         pods
     }
 
-    /// The key of an object.
     pub(super) fn key_of(cluster: &mut Cluster, object: &Object) -> Name {
         key_of(cluster, object.meta.namespace, object.meta.name)
     }
 }
 
-/// How many active pods of ReplicaSets with the same controller are on which node (RS-21, RS-22).
+/// Counts, per node, the active pods of all ReplicaSets that have the same controller as `set` (RS-21, RS-22).
 fn related(cache: &WorkloadCache, set: &Object) -> Option<Map<Name, u32>> {
     let controller = controller_of(set)?.uid;
     let mut on_node: Map<Name, u32> = Map::default();

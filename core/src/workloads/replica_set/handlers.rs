@@ -1,4 +1,4 @@
-use super::controller::{ReplicaSetController, Told};
+use super::controller::{ControllerEvent, ReplicaSetController};
 use super::sync::facts;
 use crate::model::{Cluster, PodKey};
 use crate::object::{Duration, Name, Object, OwnerReference, SyncError, Time};
@@ -7,66 +7,66 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl ReplicaSetController {
-    /// A ReplicaSet appeared (RS-1).
-    pub fn set_added(&mut self, cluster: &mut Cluster, set: &Object) -> Vec<Told> {
-        let mut told = Vec::new();
-        self.enqueue(cluster, set, &mut told);
-        told
+    /// `addRS` (RS-1).
+    pub fn set_added(&mut self, cluster: &mut Cluster, set: &Object) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
+        self.enqueue(cluster, set, &mut events);
+        events
     }
 
-    /// A ReplicaSet changed (RS-1): another uid means that the old one went unnoticed.
-    pub fn set_updated(&mut self, cluster: &mut Cluster, old: &Object, new: &Object) -> Vec<Told> {
-        let mut told = Vec::new();
+    /// `updateRS` (RS-1). A changed UID means that the informer missed the deletion of the old object.
+    pub fn set_updated(&mut self, cluster: &mut Cluster, old: &Object, new: &Object) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         if old.meta.uid != new.meta.uid {
-            self.set_gone(cluster, old, &mut told);
+            self.set_gone(cluster, old, &mut events);
         }
-        self.enqueue(cluster, new, &mut told);
-        told
+        self.enqueue(cluster, new, &mut events);
+        events
     }
 
-    /// A ReplicaSet went (RS-2).
-    pub fn set_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<Told> {
-        let mut told = Vec::new();
+    /// `deleteRS` (RS-2).
+    pub fn set_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.set_gone(cluster, set, &mut told),
-            Err(error) => told.push(Told::Reported(error)),
+            Ok(set) => self.set_gone(cluster, set, &mut events),
+            Err(error) => events.push(ControllerEvent::Reported(error)),
         }
-        told
+        events
     }
 
-    fn set_gone(&mut self, cluster: &mut Cluster, set: &Object, told: &mut Vec<Told>) {
+    fn set_gone(&mut self, cluster: &mut Cluster, set: &Object, events: &mut Vec<ControllerEvent>) {
         let key = Self::key_of(cluster, set);
         self.consistency.clear(key, Some(set.meta.uid));
         if self.expectations.delete(key) {
-            told.push(Told::ExpectationsDeleted(key));
+            events.push(ControllerEvent::ExpectationsDeleted(key));
         }
-        self.enqueue(cluster, set, told);
+        self.enqueue(cluster, set, events);
     }
 
-    /// A pod appeared (RS-4, RS-5).
+    /// `addPod` (RS-4, RS-5).
     pub fn pod_added(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         pod: &Arc<Object>,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         if pod.meta.is_deleting() {
-            self.pod_gone(cluster, cache, pod, &mut told);
+            self.pod_gone(cluster, cache, pod, &mut events);
         } else if let Some(reference) = controller_of(pod) {
             if let Some(set) = self.resolve(cluster, cache, pod.meta.namespace, reference) {
                 let key = Self::key_of(cluster, &set);
                 self.expectations.counters_mut().creation_observed(key);
-                told.push(Told::CreationObserved(key));
-                self.enqueue(cluster, &set, &mut told);
+                events.push(ControllerEvent::CreationObserved(key));
+                self.enqueue(cluster, &set, &mut events);
             }
         } else {
-            self.enqueue_selecting(cluster, cache, pod, &mut told);
+            self.enqueue_selecting(cluster, cache, pod, &mut events);
         }
-        told
+        events
     }
 
-    /// A pod changed (RS-6).
+    /// `updatePod` (RS-6).
     pub fn pod_updated(
         &mut self,
         cluster: &mut Cluster,
@@ -74,32 +74,32 @@ impl ReplicaSetController {
         old: &Arc<Object>,
         new: &Arc<Object>,
         now: Time,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         if old.meta.resource_version == new.meta.resource_version {
-            return told;
+            return events;
         }
         let labels_changed = old.meta.labels != new.meta.labels;
         if new.meta.is_deleting() {
-            self.pod_gone(cluster, cache, new, &mut told);
+            self.pod_gone(cluster, cache, new, &mut events);
             if labels_changed {
-                self.pod_gone(cluster, cache, old, &mut told);
+                self.pod_gone(cluster, cache, old, &mut events);
             }
-            return told;
+            return events;
         }
-        let (was, is) = (controller_of(old), controller_of(new));
-        let owner_changed = was != is;
+        let (old_owner, new_owner) = (controller_of(old), controller_of(new));
+        let owner_changed = old_owner != new_owner;
         if owner_changed
-            && let Some(was) = was
-            && let Some(set) = self.resolve(cluster, cache, old.meta.namespace, was)
+            && let Some(old_owner) = old_owner
+            && let Some(set) = self.resolve(cluster, cache, old.meta.namespace, old_owner)
         {
-            self.enqueue(cluster, &set, &mut told);
+            self.enqueue(cluster, &set, &mut events);
         }
-        if let Some(is) = is {
-            let Some(set) = self.resolve(cluster, cache, new.meta.namespace, is) else {
-                return told;
+        if let Some(new_owner) = new_owner {
+            let Some(set) = self.resolve(cluster, cache, new.meta.namespace, new_owner) else {
+                return events;
             };
-            self.enqueue(cluster, &set, &mut told);
+            self.enqueue(cluster, &set, &mut events);
             let became_ready = ready_since(old, self.config.ready).is_none()
                 && ready_since(new, self.config.ready).is_some();
             let seconds = facts(&set).map_or(0, |facts| facts.spec.min_ready_seconds);
@@ -108,30 +108,36 @@ impl ReplicaSetController {
                 let delay = Duration::from_secs(i64::from(seconds) + extra);
                 let key = Self::key_of(cluster, &set);
                 self.queue.add_after(key, delay, now);
-                told.push(Told::AddedAfter(key, delay));
+                events.push(ControllerEvent::AddedAfter(key, delay));
             }
         } else if labels_changed || owner_changed {
-            self.enqueue_selecting(cluster, cache, new, &mut told);
+            self.enqueue_selecting(cluster, cache, new, &mut events);
         }
-        told
+        events
     }
 
-    /// A pod went (RS-7).
+    /// `deletePod` (RS-7).
     pub fn pod_deleted(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         payload: &Payload,
-    ) -> Vec<Told> {
-        let mut told = Vec::new();
+    ) -> Vec<ControllerEvent> {
+        let mut events = Vec::new();
         match payload.object(self.config.pods) {
-            Ok(pod) => self.pod_gone(cluster, cache, pod, &mut told),
-            Err(error) => told.push(Told::Reported(error)),
+            Ok(pod) => self.pod_gone(cluster, cache, pod, &mut events),
+            Err(error) => events.push(ControllerEvent::Reported(error)),
         }
-        told
+        events
     }
 
-    fn pod_gone(&mut self, cluster: &mut Cluster, cache: &WorkloadCache, pod: &Object, told: &mut Vec<Told>) {
+    fn pod_gone(
+        &mut self,
+        cluster: &mut Cluster,
+        cache: &WorkloadCache,
+        pod: &Object,
+        events: &mut Vec<ControllerEvent>,
+    ) {
         let Some(reference) = controller_of(pod) else {
             return;
         };
@@ -144,11 +150,11 @@ impl ReplicaSetController {
             name: pod.meta.name,
         };
         let was_tracked = self.expectations.deletion_observed(key, pod);
-        told.push(Told::DeletionObserved(key, pod, was_tracked));
-        self.enqueue(cluster, &set, told);
+        events.push(ControllerEvent::DeletionObserved(key, pod, was_tracked));
+        self.enqueue(cluster, &set, events);
     }
 
-    /// resolveControllerRef (RS-3): the kind's word, name and uid have to fit.
+    /// `resolveControllerRef` (RS-3): the kind, name and UID must all match.
     fn resolve(
         &self,
         cluster: &Cluster,
@@ -163,13 +169,13 @@ impl ReplicaSetController {
         (set.meta.uid == reference.uid).then(|| set.clone())
     }
 
-    /// RS-9: every set that selects an orphan is enqueued.
+    /// Enqueues every ReplicaSet whose selector matches an orphaned pod (RS-9).
     fn enqueue_selecting(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         pod: &Object,
-        told: &mut Vec<Told>,
+        events: &mut Vec<ControllerEvent>,
     ) {
         if pod.meta.labels.is_empty() {
             return;
@@ -184,19 +190,19 @@ impl ReplicaSetController {
             }
         }
         if sets.len() > 1 {
-            told.push(Told::Reported(SyncError::ManySelect {
+            events.push(ControllerEvent::Reported(SyncError::ManySelect {
                 kind: self.config.replica_sets,
                 labels: pod.meta.labels.clone(),
             }));
         }
         for set in sets {
-            self.enqueue(cluster, &set, told);
+            self.enqueue(cluster, &set, events);
         }
     }
 
-    fn enqueue(&mut self, cluster: &mut Cluster, set: &Object, told: &mut Vec<Told>) {
+    fn enqueue(&mut self, cluster: &mut Cluster, set: &Object, events: &mut Vec<ControllerEvent>) {
         let key = Self::key_of(cluster, set);
         self.queue.add(key);
-        told.push(Told::Added(key));
+        events.push(ControllerEvent::Added(key));
     }
 }

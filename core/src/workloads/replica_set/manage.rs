@@ -1,19 +1,21 @@
+//! Creates and deletes pods to reach `spec.replicas`.
+
 use super::ReplicaSetConfig;
-use super::sync::{Deed, View};
+use super::sync::{SyncAction, SyncInput};
 use crate::model::{Create, DeleteOptions, PodEvent, PodKey, Request, Target, Verb};
 use crate::object::{ApiError, Facts, List, Name, Object, ObjectMeta, Reason, ReplicaSetFacts, SyncError};
 use crate::workloads::{
-    RankedPod, Ranking, SLOW_START_INITIAL_BATCH, Script, SlowStart, Stop, controller_reference, sort,
+    RankedPod, Ranking, SLOW_START_INITIAL_BATCH, SlowStart, Stop, SyncContext, controller_reference, sort,
 };
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// manageReplicas (RS-14 to RS-17).
+/// `manageReplicas` (RS-14 to RS-17).
 pub(super) fn manage_replicas(
-    script: &mut Script<'_, Deed>,
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    view: &View,
+    input: &SyncInput,
     set: &Arc<Object>,
     facts: &ReplicaSetFacts,
     active: &[Arc<Object>],
@@ -22,41 +24,42 @@ pub(super) fn manage_replicas(
     let number = difference.unsigned_abs().min(u64::from(config.burst));
     let number = u32::try_from(number).unwrap_or(config.burst);
     if difference < 0 {
-        create(script, config, set, facts, number)
+        create_pods(cx, config, set, facts, number)
     } else if difference > 0 {
-        delete(script, config, view, set, active, number)
+        delete_pods(cx, config, input, set, active, number)
     } else {
         Ok(())
     }
 }
 
-/// RS-15: creations are expected before they are made; those not made are taken back afterwards.
-fn create(
-    script: &mut Script<'_, Deed>,
+/// Creates pods in slow-start batches (RS-15). Expectations are set first, and lowered afterwards for every creation
+/// that failed or was skipped.
+fn create_pods(
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     set: &Arc<Object>,
     facts: &ReplicaSetFacts,
     number: u32,
 ) -> Result<(), Stop> {
-    script.does(Deed::ExpectsCreations(number));
+    cx.emit(SyncAction::ExpectsCreations(number));
     let mut batches = SlowStart::new(number, SLOW_START_INITIAL_BATCH);
     let mut first_error = None;
     let mut batch_number = 0;
     while batches.batch() > 0 {
         let size = batches.batch();
         batch_number += 1;
-        script.does(Deed::StartsBatch {
+        cx.emit(SyncAction::StartsBatch {
             number: batch_number,
             size,
         });
         if facts.spec.template.labels.is_empty() {
-            // Neither call nor Event (RS-19a).
+            // This sends no request and records no Event (RS-19a).
             first_error.get_or_insert(SyncError::NoTemplateLabels);
             batches.batch_done(size);
             continue;
         }
-        let pod = new_pod(script, config, set, facts);
-        let responses = script.call_all(|cluster| {
+        let pod = new_pod(cx, config, set, facts);
+        let responses = cx.call_all(|cluster| {
             let request = Request {
                 target: Target {
                     kind: config.pods,
@@ -73,20 +76,22 @@ fn create(
             match ApiError::of(response, config.pods, set.meta.namespace, Name::EMPTY) {
                 None => {
                     if let Some(pod) = response.as_object() {
-                        script.does(Deed::Wrote {
+                        cx.emit(SyncAction::Wrote {
                             kind: config.pods,
                             uid: set.meta.uid,
                             version: pod.meta.resource_version,
                         });
-                        script.does(Deed::Records(PodEvent::Created(pod.meta.name)));
+                        cx.emit(SyncAction::Records(PodEvent::Created(pod.meta.name)));
                     }
                 }
-                // RS-15, RS-16: it counts as made, so what is expected stays expected.
+                // This counts as a success, so the expectations are not lowered (RS-15, RS-16).
                 Some(error) if error.is_namespace_terminating() => {}
                 Some(error) => {
                     let error = SyncError::from(error);
                     failures += 1;
-                    script.does(Deed::Records(PodEvent::CreateFailed(Arc::new(error.clone()))));
+                    cx.emit(SyncAction::Records(PodEvent::CreateFailed(Arc::new(
+                        error.clone(),
+                    ))));
                     first_error.get_or_insert(error);
                 }
             }
@@ -95,29 +100,29 @@ fn create(
     }
     let skipped = number - batches.successes();
     if skipped > 0 {
-        script.does(Deed::Skips(skipped));
+        cx.emit(SyncAction::Skips(skipped));
     }
     first_error.map_or(Ok(()), |error| Err(error.into()))
 }
 
-/// RS-19.
+/// Builds a pod from the template (RS-19).
 fn new_pod(
-    script: &mut Script<'_, Deed>,
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     set: &Object,
     facts: &ReplicaSetFacts,
 ) -> Create {
-    let prefix = crate::hash::pod_generate_name(script.cluster.names.text(set.meta.name));
+    let prefix = crate::hash::pod_generate_name(cx.cluster.names.text(set.meta.name));
     let template = &facts.spec.template;
     Create {
-        generate_name: script.name(&prefix),
+        generate_name: cx.intern(&prefix),
         ..Create::new(Object {
             kind: config.pods,
             meta: ObjectMeta {
                 namespace: set.meta.namespace,
                 labels: template.labels.clone(),
                 finalizers: template.finalizers.clone(),
-                owner_references: List::from(alloc::vec![controller_reference(script.cluster, set)]),
+                owner_references: List::from(alloc::vec![controller_reference(cx.cluster, set)]),
                 ..ObjectMeta::default()
             },
             facts: Facts::Pod(template.pod.clone()),
@@ -125,30 +130,30 @@ fn new_pod(
     }
 }
 
-/// RS-17: all at once; what could not be deleted is no longer expected.
-fn delete(
-    script: &mut Script<'_, Deed>,
+/// Deletes pods in one concurrent batch (RS-17). A failed deletion lowers the expectations.
+fn delete_pods(
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    view: &View,
+    input: &SyncInput,
     set: &Arc<Object>,
     active: &[Arc<Object>],
     number: u32,
 ) -> Result<(), Stop> {
-    if view.related.is_none() {
-        script.does(Deed::Reports(SyncError::NoController {
+    if input.related.is_none() {
+        cx.emit(SyncAction::Reports(SyncError::NoController {
             namespace: set.meta.namespace,
             name: set.meta.name,
         }));
     }
-    let chosen = choose(script, config, view, active, number as usize);
+    let to_delete = pods_to_delete(cx, config, input, active, number as usize);
     let key = |pod: &Object| PodKey {
         namespace: pod.meta.namespace,
         name: pod.meta.name,
     };
-    script.does(Deed::ExpectsDeletions(
-        chosen.iter().map(|pod| key(pod)).collect(),
+    cx.emit(SyncAction::ExpectsDeletions(
+        to_delete.iter().map(|pod| key(pod)).collect(),
     ));
-    let responses = script.call_all(|cluster| {
+    let responses = cx.call_all(|cluster| {
         let api_version = cluster.kinds.get(config.pods).preferred();
         let request = |pod: &Arc<Object>| Request {
             target: Target {
@@ -159,30 +164,30 @@ fn delete(
             },
             verb: Verb::Delete(DeleteOptions::default()),
         };
-        chosen.iter().map(request).collect()
+        to_delete.iter().map(request).collect()
     })?;
     let mut first_error = None;
-    for (pod, response) in chosen.iter().zip(responses) {
+    for (pod, response) in to_delete.iter().zip(responses) {
         let Some(error) = ApiError::of(response, config.pods, pod.meta.namespace, pod.meta.name) else {
-            script.does(Deed::Records(PodEvent::Deleted(pod.meta.name)));
+            cx.emit(SyncAction::Records(PodEvent::Deleted(pod.meta.name)));
             continue;
         };
-        script.does(Deed::DeletionFailed(key(pod)));
+        cx.emit(SyncAction::DeletionFailed(key(pod)));
         if error.is(Reason::NotFound) {
             continue;
         }
-        let plain = SyncError::from(error.clone());
-        script.does(Deed::Records(PodEvent::DeleteFailed(Arc::new(plain))));
+        let event_error = SyncError::from(error.clone());
+        cx.emit(SyncAction::Records(PodEvent::DeleteFailed(Arc::new(event_error))));
         first_error.get_or_insert(SyncError::Delete(Box::new(error)));
     }
     first_error.map_or(Ok(()), |error| Err(error.into()))
 }
 
-/// Which pods are deleted (RS-20): all, or the first ones of the ranking.
-fn choose(
-    script: &Script<'_, Deed>,
+/// `getPodsToDelete` (RS-20). The pods are ranked only if some of them remain.
+fn pods_to_delete(
+    cx: &SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    view: &View,
+    input: &SyncInput,
     active: &[Arc<Object>],
     number: usize,
 ) -> Vec<Arc<Object>> {
@@ -194,7 +199,7 @@ fn choose(
         _ => Name::EMPTY,
     };
     let rank = |pod: &Object| {
-        let related = view.related.as_ref()?;
+        let related = input.related.as_ref()?;
         related.get(&node(pod)).copied()
     };
     let mut ranked: Vec<RankedPod> = active
@@ -205,8 +210,8 @@ fn choose(
         })
         .collect();
     let ranking = Ranking {
-        names: &script.cluster.names,
-        now: Some(script.now()),
+        names: &cx.cluster.names,
+        now: Some(cx.now()),
         deletion_cost: config.deletion_cost,
         sidecar_restarts: config.sidecar_restarts,
         ready: config.ready,

@@ -6,6 +6,7 @@ mod manage;
 mod status;
 mod sync;
 
+pub use crate::compat::renamed::workloads::replica_set::*;
 pub use crate::model::PodEvent;
-pub use controller::{ReplicaSetConfig, ReplicaSetController, Told};
-pub use sync::{Deed, View};
+pub use controller::{ControllerEvent, ReplicaSetConfig, ReplicaSetController};
+pub use sync::{SyncAction, SyncInput};

@@ -1,22 +1,22 @@
 use super::ReplicaSetConfig;
-use super::sync::Deed;
+use super::sync::SyncAction;
 use crate::model::Verb;
 use crate::object::{
     ConditionStatus, Duration, Facts, List, Message, Object, ReplicaSetFacts, ReplicaSetStatus, SyncError,
     Time, WorkloadCondition,
 };
-use crate::workloads::{Script, Stop, ready_since};
+use crate::workloads::{Stop, SyncContext, ready_since};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// How often a status is written before the error is returned (RS-25).
+/// The number of attempts to write the status before the sync fails (RS-25).
 const ATTEMPTS: u32 = 2;
 
-/// Computes the status from the pods seen before anything was created or deleted (RS-13), and writes it if it differs
-/// (RS-25). Returns the object as stored, or the cached one if nothing was written.
+/// Computes the status from the pods listed before any creation or deletion (RS-13), and writes it if it changed
+/// (RS-25). Returns the stored object, or the cached one if nothing was written.
 pub(super) fn update_status(
-    script: &mut Script<'_, Deed>,
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     set: &Arc<Object>,
     facts: &ReplicaSetFacts,
@@ -24,7 +24,7 @@ pub(super) fn update_status(
     terminating: Option<usize>,
     failure: Option<&SyncError>,
 ) -> Result<Arc<Object>, Stop> {
-    let mut status = calculate(script, config, facts, active, terminating, failure);
+    let mut status = calculate_status(cx, config, facts, active, terminating, failure);
     let generation = set.meta.generation;
     if status == facts.status && generation == facts.status.observed_generation {
         return Ok(set.clone());
@@ -34,7 +34,7 @@ pub(super) fn update_status(
     let mut base = set.clone();
     let mut attempt = 1;
     loop {
-        let written = script.ask(set.kind, namespace, name, || {
+        let written = cx.call_for_object(set.kind, namespace, name, || {
             Verb::UpdateStatus(Box::new(with_status(&base, facts, status.clone())))
         })?;
         match written {
@@ -42,13 +42,12 @@ pub(super) fn update_status(
             Err(error) if attempt >= ATTEMPTS => return Err(error.into()),
             Err(_) => {
                 attempt += 1;
-                base = script.ask(set.kind, namespace, name, || Verb::Get)??;
+                base = cx.call_for_object(set.kind, namespace, name, || Verb::Get)??;
             }
         }
     }
 }
 
-/// `base` with another status.
 fn with_status(base: &Object, facts: &ReplicaSetFacts, status: ReplicaSetStatus) -> Object {
     let facts = match &base.facts {
         Facts::ReplicaSet(facts) => facts,
@@ -63,19 +62,19 @@ fn with_status(base: &Object, facts: &ReplicaSetFacts, status: ReplicaSetStatus)
     }
 }
 
-/// RS-23, RS-24.
-fn calculate(
-    script: &mut Script<'_, Deed>,
+/// `calculateStatus` (RS-23, RS-24).
+fn calculate_status(
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     facts: &ReplicaSetFacts,
     active: &[Arc<Object>],
     terminating: Option<usize>,
     failure: Option<&SyncError>,
 ) -> ReplicaSetStatus {
-    let now = script.now();
+    let now = cx.now();
     let mut status = ReplicaSetStatus {
-        replicas: number(active.len()),
-        terminating_replicas: terminating.map(number),
+        replicas: saturating_i32(active.len()),
+        terminating_replicas: terminating.map(saturating_i32),
         observed_generation: facts.status.observed_generation,
         conditions: facts.status.conditions.clone(),
         ..ReplicaSetStatus::default()
@@ -90,11 +89,11 @@ fn calculate(
             status.available_replicas += i32::from(available);
         }
     }
-    let kind = script.name("ReplicaFailure");
-    let known = status.conditions.iter().any(|condition| condition.kind == kind);
+    let kind = cx.intern("ReplicaFailure");
+    let has_condition = status.conditions.iter().any(|condition| condition.kind == kind);
     match failure {
-        Some(error) if !known => {
-            let reason = match number(active.len()).cmp(&facts.spec.replicas) {
+        Some(error) if !has_condition => {
+            let reason = match saturating_i32(active.len()).cmp(&facts.spec.replicas) {
                 core::cmp::Ordering::Less => "FailedCreate",
                 core::cmp::Ordering::Greater => "FailedDelete",
                 core::cmp::Ordering::Equal => "",
@@ -103,30 +102,30 @@ fn calculate(
             conditions.push(WorkloadCondition {
                 kind,
                 status: ConditionStatus::True,
-                reason: script.name(reason),
+                reason: cx.intern(reason),
                 message: Message::Error(Arc::new(error.clone())),
                 last_update: None,
                 last_transition: Some(now.as_stored()),
             });
             status.conditions = conditions.into();
         }
-        None if known => {
-            let kept = status
+        None if has_condition => {
+            let others = status
                 .conditions
                 .iter()
                 .filter(|condition| condition.kind != kind);
-            status.conditions = kept.cloned().collect::<List<_>>();
+            status.conditions = others.cloned().collect::<List<_>>();
         }
         Some(_) | None => {}
     }
     status
 }
 
-fn number(count: usize) -> i32 {
+fn saturating_i32(count: usize) -> i32 {
     i32::try_from(count).unwrap_or(i32::MAX)
 }
 
-/// RS-23: ready for `minReadySeconds`; up to 1.33 for longer than that.
+/// Whether the pod has been ready for at least `minReadySeconds` (RS-23). Up to 1.33, it must be strictly longer.
 fn is_available(config: &ReplicaSetConfig, pod: &Object, min_ready_seconds: i32, now: Time) -> bool {
     match ready_since(pod, config.ready) {
         None => false,
@@ -139,18 +138,18 @@ fn is_available(config: &ReplicaSetConfig, pod: &Object, min_ready_seconds: i32,
     }
 }
 
-/// RS-11 step 14: how long until the first ready pod becomes available.
+/// The time until the next ready pod becomes available (RS-11 step 14).
 pub(super) fn next_availability(
     config: &ReplicaSetConfig,
     active: &[Arc<Object>],
     min_ready_seconds: i32,
     now: Time,
 ) -> Option<Duration> {
-    let span = Duration::from_secs(i64::from(min_ready_seconds));
-    let rest = |pod: &Arc<Object>| Some(ready_since(pod, config.ready)?? + span - now);
+    let min_ready = Duration::from_secs(i64::from(min_ready_seconds));
+    let remaining = |pod: &Arc<Object>| Some(ready_since(pod, config.ready)?? + min_ready - now);
     active
         .iter()
-        .filter_map(rest)
-        .filter(|rest| *rest > Duration::ZERO)
+        .filter_map(remaining)
+        .filter(|remaining| *remaining > Duration::ZERO)
         .min()
 }

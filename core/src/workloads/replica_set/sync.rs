@@ -7,103 +7,107 @@ use crate::object::{
     Duration, Facts, KindId, LabelSelector, Name, Object, ReplicaSetFacts, Stale, SyncError,
 };
 use crate::workloads::{
-    Claimer, Script, Stop, controller_of, controller_reference, is_active, is_terminating, split_key,
+    Claimer, Stop, SyncContext, controller_of, controller_reference, is_active, is_terminating, split_key,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What the caches held when a sync began, and what the gates said.
+/// The cache contents and precondition checks that a sync captures when it starts.
 #[derive(Clone, Debug)]
-pub struct View {
-    /// The key, `namespace/name`.
+pub struct SyncInput {
+    /// `namespace/name`.
     pub key: Name,
-    /// What the consistency store misses (RS-30); then nothing else is looked at.
+    /// Set if the caches lag behind the controller's own writes (RS-30). The fields below are then not filled in.
     pub stale: Option<Stale>,
-    /// The ReplicaSet, if the cache has it.
+    /// The ReplicaSet, if it is cached.
     pub set: Option<Arc<Object>>,
-    /// The gate's verdict, read before any pod (RS-11 step 4).
+    /// The result of the expectations check, which happens before the pods are listed (RS-11 step 4).
     pub verdict: Verdict,
-    /// The set's pods and the ownerless ones of the namespace.
+    /// The ReplicaSet's pods and the orphaned pods in its namespace.
     pub pods: Vec<Arc<Object>>,
-    /// How many active related pods are on which node (RS-22); `None` where the set has no controller (RS-21).
+    /// The number of active related pods per node (RS-22). `None` if the ReplicaSet has no controller (RS-21) or no
+    /// surplus pods.
     pub related: Option<Map<Name, u32>>,
 }
 
-/// What a sync does. The controller carries these out in order.
+/// A side effect of a sync other than an API request. The controller applies these in order.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Deed {
-    /// The gate was read (RS-11 step 4).
+pub enum SyncAction {
+    /// Reports the result of the expectations check (RS-11 step 4).
     Gate(Verdict),
-    /// An error is reported, not returned.
+    /// Logs an error without failing the sync.
     Reports(SyncError),
-    /// The pods were claimed.
+    /// Reports the pod counts after claiming.
     Counts {
-        /// Active pods that are the set's.
+        /// Active pods that the ReplicaSet owns.
         active: u32,
         /// `spec.replicas`.
         desired: i32,
-        /// Pods that are being deleted.
         terminating: u32,
     },
-    /// So many creations are expected from now on (RS-15).
+    /// Sets the expectations to this number of creations (RS-15).
     ExpectsCreations(u32),
-    /// These deletions are expected from now on (RS-17).
+    /// Sets the expectations to the deletion of these pods (RS-17).
     ExpectsDeletions(Vec<PodKey>),
-    /// A batch of creations starts (RS-18).
+    /// Starts a slow-start batch of creations (RS-18).
     StartsBatch {
-        /// Its number, from 1.
+        /// The position of the batch, starting at 1.
         number: u32,
-        /// How many calls it makes.
+        /// The number of requests.
         size: u32,
     },
-    /// Creations that were not made, or failed, are no longer expected (RS-15).
+    /// Lowers the expectations by this number of skipped or failed creations (RS-15).
     Skips(u32),
-    /// A deletion that failed is no longer expected (RS-17).
+    /// Stops expecting the deletion of this pod, because the request failed (RS-17).
     DeletionFailed(PodKey),
-    /// An Event about the set.
+    /// Records an Event on the ReplicaSet.
     Records(PodEvent),
-    /// The consistency store remembers a version (RS-31).
+    /// Records a write in the consistency store (RS-31).
     Wrote {
-        /// Of which kind.
+        /// The kind of the written object.
         kind: KindId,
-        /// Under which owner's uid.
+        /// The UID of the ReplicaSet.
         uid: Name,
-        /// Which version.
+        /// The resource version of the written object.
         version: u64,
     },
-    /// The set is gone: its expectations and its record go too (RS-11 step 3).
+    /// Clears the expectations and the consistency record of a ReplicaSet that no longer exists (RS-11 step 3).
     Forgets,
-    /// The key comes back after this time (RS-11 step 14).
+    /// Requeues the key after this delay (RS-11 step 14).
     EnqueuesAfter(Duration),
-    /// The sync is over.
+    /// Ends the sync, with an error if it failed.
     Ends(Option<SyncError>),
 }
 
-/// `syncReplicaSet` (RS-11). Its end is a [`Deed::Ends`], unless it waits for answers.
-pub(super) fn sync(script: &mut Script<'_, Deed>, config: &ReplicaSetConfig, view: &View) {
-    let end = match steps(script, config, view) {
+/// `syncReplicaSet` (RS-11). Emits [`SyncAction::Ends`] last, unless it is waiting for responses.
+pub(super) fn sync(cx: &mut SyncContext<'_, SyncAction>, config: &ReplicaSetConfig, input: &SyncInput) {
+    let end = match try_sync(cx, config, input) {
         Ok(()) => None,
         Err(Stop::Failed(error)) => Some(error),
         Err(Stop::Pending) => return,
     };
-    script.does(Deed::Ends(end));
+    cx.emit(SyncAction::Ends(end));
 }
 
-fn steps(script: &mut Script<'_, Deed>, config: &ReplicaSetConfig, view: &View) -> Result<(), Stop> {
-    if split_key(script.cluster, view.key).is_none() {
-        return Err(SyncError::KeyFormat(view.key).into());
+fn try_sync(
+    cx: &mut SyncContext<'_, SyncAction>,
+    config: &ReplicaSetConfig,
+    input: &SyncInput,
+) -> Result<(), Stop> {
+    if split_key(cx.cluster, input.key).is_none() {
+        return Err(SyncError::KeyFormat(input.key).into());
     }
-    if let Some(stale) = view.stale {
+    if let Some(stale) = input.stale {
         return Err(SyncError::Stale(stale).into());
     }
-    let Some(set) = &view.set else {
-        script.does(Deed::Forgets);
+    let Some(set) = &input.set else {
+        cx.emit(SyncAction::Forgets);
         return Ok(());
     };
-    script.does(Deed::Gate(view.verdict));
+    cx.emit(SyncAction::Gate(input.verdict));
     let Some(facts) = facts(set) else { return Ok(()) };
     if let Some(expression) = facts.spec.selector.as_deref().and_then(LabelSelector::invalid) {
-        script.does(Deed::Reports(SyncError::Selector {
+        cx.emit(SyncAction::Reports(SyncError::Selector {
             kind: set.kind,
             namespace: set.meta.namespace,
             name: set.meta.name,
@@ -112,29 +116,29 @@ fn steps(script: &mut Script<'_, Deed>, config: &ReplicaSetConfig, view: &View) 
         return Ok(());
     }
     let selector = facts.spec.selector.as_deref();
-    let active = claim(script, config, set, selector, &view.pods)?;
+    let active = claim(cx, config, set, selector, &input.pods)?;
     let terminating = config.terminating_replicas.then(|| {
         let selected = |pod: &Object| selector.is_some_and(|selector| selector.matches(&pod.meta.labels));
-        let ours = |pod: &Object| controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid);
-        let counted = |pod: &&Arc<Object>| is_terminating(pod) && ours(pod) && selected(pod);
-        view.pods.iter().filter(counted).count()
+        let is_owned = |pod: &Object| controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid);
+        let counted = |pod: &&Arc<Object>| is_terminating(pod) && is_owned(pod) && selected(pod);
+        input.pods.iter().filter(counted).count()
     });
-    script.does(Deed::Counts {
+    cx.emit(SyncAction::Counts {
         active: u32::try_from(active.len()).unwrap_or(u32::MAX),
         desired: facts.spec.replicas,
         terminating: u32::try_from(terminating.unwrap_or(0)).unwrap_or(u32::MAX),
     });
     let mut managed = Ok(());
-    if view.verdict.is_satisfied() && !set.meta.is_deleting() {
-        managed = match manage_replicas(script, config, view, set, facts, &active) {
+    if input.verdict.is_satisfied() && !set.meta.is_deleting() {
+        managed = match manage_replicas(cx, config, input, set, facts, &active) {
             Err(Stop::Pending) => return Err(Stop::Pending),
             Err(Stop::Failed(error)) => Err(error),
             Ok(()) => Ok(()),
         };
     }
-    let now = script.now();
+    let now = cx.now();
     let updated = update_status(
-        script,
+        cx,
         config,
         set,
         facts,
@@ -142,7 +146,7 @@ fn steps(script: &mut Script<'_, Deed>, config: &ReplicaSetConfig, view: &View) 
         terminating,
         managed.as_ref().err(),
     )?;
-    script.does(Deed::Wrote {
+    cx.emit(SyncAction::Wrote {
         kind: set.kind,
         uid: set.meta.uid,
         version: updated.meta.resource_version,
@@ -152,23 +156,23 @@ fn steps(script: &mut Script<'_, Deed>, config: &ReplicaSetConfig, view: &View) 
     let updated = self::facts(&updated).unwrap_or(facts);
     let (spec, status) = (&updated.spec, &updated.status);
     if spec.min_ready_seconds > 0 {
-        let whole = Duration::from_secs(i64::from(spec.min_ready_seconds));
+        let min_ready = Duration::from_secs(i64::from(spec.min_ready_seconds));
         if exact && status.ready_replicas != status.available_replicas {
-            let rest = next_availability(config, &active, spec.min_ready_seconds, now);
-            script.does(Deed::EnqueuesAfter(rest.unwrap_or(whole)));
+            let remaining = next_availability(config, &active, spec.min_ready_seconds, now);
+            cx.emit(SyncAction::EnqueuesAfter(remaining.unwrap_or(min_ready)));
         } else if !exact
             && status.ready_replicas == spec.replicas
             && status.available_replicas != spec.replicas
         {
-            script.does(Deed::EnqueuesAfter(whole));
+            cx.emit(SyncAction::EnqueuesAfter(min_ready));
         }
     }
     Ok(())
 }
 
-/// RS-11 step 7: active pods alone are claimed (CR-8).
+/// `claimPods` (RS-11 step 7). Only active pods are claimed (CR-8).
 fn claim(
-    script: &mut Script<'_, Deed>,
+    cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     set: &Arc<Object>,
     selector: Option<&LabelSelector>,
@@ -177,19 +181,19 @@ fn claim(
     let claimer = Claimer {
         controller: set,
         selector,
-        reference: controller_reference(script.cluster, set),
+        reference: controller_reference(cx.cluster, set),
         finalizers: crate::object::List::EMPTY,
         rechecks: true,
     };
     let active = pods.iter().filter(|pod| is_active(pod)).cloned();
     let (kind, uid) = (config.pods, set.meta.uid);
     let claimed = claimer.claim(
-        script,
+        cx,
         active,
         |_| true,
         |pod| {
             let version = pod.meta.resource_version;
-            Some(Deed::Wrote { kind, uid, version })
+            Some(SyncAction::Wrote { kind, uid, version })
         },
     )?;
     if claimed.errors.is_empty() {
@@ -199,7 +203,6 @@ fn claim(
     }
 }
 
-/// What is read of a ReplicaSet.
 pub(super) fn facts(set: &Object) -> Option<&ReplicaSetFacts> {
     match &set.facts {
         Facts::ReplicaSet(facts) => Some(facts),

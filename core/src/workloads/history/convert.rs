@@ -1,6 +1,6 @@
-//! Between what a history speaks of and the requests and objects of the simulated cluster.
+//! Converts between the plain data of the revision logic and the simulated cluster's objects and requests.
 
-use super::call::{Answer, HistoryCall, LiveParent, Refusal};
+use super::call::{FailureReason, HistoryCall, HistoryResponse, LiveParent};
 use super::controller::HistoryConfig;
 use super::revision::{Controller, LabelledPod, Parent, Revision};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
@@ -21,33 +21,34 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The objects as last seen by a sync, which its writes go by. What an adoption answers is not among them: the real
-/// controllers go on with what their caches hold.
+/// The object versions on which a sync bases its writes. Responses to adoption patches are not stored, because upstream
+/// continues with the cached objects.
 #[derive(Clone, Debug)]
-pub(super) struct Copies {
-    /// The set as the cache has it.
+pub(super) struct KnownObjects {
+    /// The cached StatefulSet or DaemonSet.
     pub(super) set: Arc<Object>,
+    /// The revisions that the API server returned during this sync, by name.
     revisions: BTreeMap<String, Arc<Object>>,
-    known: Vec<Arc<Object>>,
-    /// The live set, once it was read.
+    cached: Vec<Arc<Object>>,
+    /// The set as read from the API server, if it has been.
     pub(super) live: Option<Arc<Object>>,
 }
 
-impl Copies {
+impl KnownObjects {
     pub(super) fn new<'a>(set: &Arc<Object>, revisions: impl Iterator<Item = &'a Arc<Object>>) -> Self {
-        Copies {
+        KnownObjects {
             set: set.clone(),
             revisions: BTreeMap::new(),
-            known: revisions.cloned().collect(),
+            cached: revisions.cloned().collect(),
             live: None,
         }
     }
 
     fn revision(&self, cluster: &Cluster, name: &str) -> Option<&Arc<Object>> {
         self.revisions.get(name).or_else(|| {
-            self.known
+            self.cached
                 .iter()
-                .find(|known| cluster.names.text(known.meta.name) == name)
+                .find(|cached| cluster.names.text(cached.meta.name) == name)
         })
     }
 }
@@ -56,7 +57,7 @@ fn seconds(time: Time) -> i64 {
     time.0.div_euclid(1_000_000_000)
 }
 
-fn texts(cluster: &Cluster, pairs: &List<(Name, Name)>) -> BTreeMap<String, String> {
+fn string_map(cluster: &Cluster, pairs: &List<(Name, Name)>) -> BTreeMap<String, String> {
     let text = |name: Name| String::from(cluster.names.text(name));
     pairs
         .iter()
@@ -64,15 +65,15 @@ fn texts(cluster: &Cluster, pairs: &List<(Name, Name)>) -> BTreeMap<String, Stri
         .collect()
 }
 
-fn labels(cluster: &mut Cluster, texts: &BTreeMap<String, String>) -> List<(Name, Name)> {
+fn labels(cluster: &mut Cluster, string_map: &BTreeMap<String, String>) -> List<(Name, Name)> {
     let mut name = |text: &str| intern(cluster, text);
-    texts
+    string_map
         .iter()
         .map(|(key, value)| (name(key), name(value)))
         .collect()
 }
 
-/// A revision as a history reads it; `None` for an object that is none.
+/// Returns `None` if the object is not a ControllerRevision.
 pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
     let Facts::Revision(facts) = &object.facts else {
         return None;
@@ -81,7 +82,7 @@ pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
     Some(Revision {
         name: text(meta.name),
         uid: text(meta.uid),
-        labels: texts(cluster, &meta.labels),
+        labels: string_map(cluster, &meta.labels),
         annotations: BTreeMap::new(),
         controller: controller_of(object).map(|reference| Controller {
             kind: text(reference.kind),
@@ -96,7 +97,6 @@ pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
     })
 }
 
-/// A set as its history reads it.
 pub(super) fn parent(cluster: &Cluster, set: &Object, facts: &RevisedSetFacts) -> Parent {
     let (meta, spec, status) = (&set.meta, &facts.spec, &facts.status);
     let text = |name: Name| String::from(cluster.names.text(name));
@@ -106,9 +106,9 @@ pub(super) fn parent(cluster: &Cluster, set: &Object, facts: &RevisedSetFacts) -
             name: text(meta.name),
             uid: text(meta.uid),
         },
-        selector: texts(cluster, &spec.selector.labels),
+        selector: string_map(cluster, &spec.selector.labels),
         annotations: BTreeMap::new(),
-        template_labels: texts(cluster, &spec.template_labels),
+        template_labels: string_map(cluster, &spec.template_labels),
         data: spec.data.clone(),
         template_hash: pod_template_hash(spec.hash_state, status.collision_count),
         collision_count: status.collision_count,
@@ -119,16 +119,14 @@ pub(super) fn parent(cluster: &Cluster, set: &Object, facts: &RevisedSetFacts) -
     }
 }
 
-/// A pod as a history reads it.
 pub(super) fn pod(cluster: &Cluster, pod: &Object) -> LabelledPod {
     LabelledPod {
         name: String::from(cluster.names.text(pod.meta.name)),
-        hash: texts(cluster, &pod.meta.labels).remove(CONTROLLER_REVISION_HASH_LABEL),
+        hash: string_map(cluster, &pod.meta.labels).remove(CONTROLLER_REVISION_HASH_LABEL),
         has_target: matches!(&pod.facts, Facts::Pod(facts) if facts.node != Name::EMPTY),
     }
 }
 
-/// Whether a pod's condition Ready is true.
 pub(super) fn is_ready(cluster: &Cluster, pod: &Object) -> bool {
     let Facts::Pod(facts) = &pod.facts else {
         return false;
@@ -138,21 +136,20 @@ pub(super) fn is_ready(cluster: &Cluster, pod: &Object) -> bool {
     ready.any(|condition| condition.status == ConditionStatus::True)
 }
 
-/// The request that a call is.
 pub(super) fn request(
     cluster: &mut Cluster,
     config: HistoryConfig,
     call: &HistoryCall,
-    copies: &Copies,
+    objects: &KnownObjects,
 ) -> Request {
-    let set = &*copies.set;
+    let set = &*objects.set;
     let meta = &set.meta;
     let (kind, name, verb) = match call {
         HistoryCall::GetParent => (config.sets, meta.name, Verb::Get),
         HistoryCall::WriteCount(count) => {
-            let live = copies.live.as_deref().unwrap_or(set);
+            let live = objects.live.as_deref().unwrap_or(set);
             let status = |status: &mut RevisedSetStatus| status.collision_count = Some(*count);
-            (config.sets, meta.name, status_of(live, status))
+            (config.sets, meta.name, status_update(live, status))
         }
         HistoryCall::WriteStatus {
             current,
@@ -168,7 +165,7 @@ pub(super) fn request(
                     collision_count: Some(*count),
                 };
             };
-            (config.sets, meta.name, status_of(set, status))
+            (config.sets, meta.name, status_update(set, status))
         }
         HistoryCall::Adopt { name, uid } => {
             let reference = controller_reference(cluster, set);
@@ -217,7 +214,7 @@ pub(super) fn request(
                 },
                 facts: facts_of(revision),
             };
-            // The path of a creation has no name.
+            // The URL of a POST contains no name.
             (
                 config.revisions,
                 Name::EMPTY,
@@ -226,13 +223,13 @@ pub(super) fn request(
         }
         HistoryCall::Update(revision) => {
             let name = intern(cluster, &revision.name);
-            let known = copies.revision(cluster, &revision.name).cloned();
-            let known = known.map_or_else(ObjectMeta::default, |known| known.meta.clone());
+            let cached = objects.revision(cluster, &revision.name).cloned();
+            let cached = cached.map_or_else(ObjectMeta::default, |cached| cached.meta.clone());
             let object = Object {
                 kind: config.revisions,
                 meta: ObjectMeta {
                     labels: labels(cluster, &revision.labels),
-                    ..known
+                    ..cached
                 },
                 facts: facts_of(revision),
             };
@@ -251,13 +248,13 @@ pub(super) fn request(
 fn facts_of(revision: &Revision) -> Facts {
     Facts::Revision(Arc::new(RevisionFacts {
         data: revision.data.clone(),
-        // What is built from a stored template comes to itself.
+        // Data built from a stored template is already defaulted, so rebuilding it changes nothing.
         rebuilt: revision.rebuilt.clone().or_else(|| Some(revision.data.clone())),
         number: revision.number,
     }))
 }
 
-fn status_of(set: &Object, change: impl FnOnce(&mut RevisedSetStatus)) -> Verb {
+fn status_update(set: &Object, change: impl FnOnce(&mut RevisedSetStatus)) -> Verb {
     let mut object = set.clone();
     if let Facts::RevisedSet(facts) = &mut object.facts {
         change(&mut Arc::make_mut(facts).status);
@@ -265,30 +262,30 @@ fn status_of(set: &Object, change: impl FnOnce(&mut RevisedSetStatus)) -> Verb {
     Verb::UpdateStatus(Box::new(object))
 }
 
-/// What an answer says to a history.
-pub(super) fn answer(
+/// Converts a response, and stores the returned object in `objects` if later writes need it.
+pub(super) fn response(
     cluster: &Cluster,
     call: &HistoryCall,
     response: &Response,
-    copies: &mut Copies,
-) -> Answer {
+    objects: &mut KnownObjects,
+) -> HistoryResponse {
     if !response.is_success() {
         let reason = response.as_status().and_then(|status| status.reason);
-        return Answer::Refused(match reason {
-            Some(Reason::AlreadyExists) => Refusal::AlreadyExists,
-            Some(Reason::Conflict) => Refusal::Conflict,
-            Some(Reason::NotFound) => Refusal::NotFound,
-            Some(Reason::Invalid) => Refusal::Invalid,
-            _ => Refusal::Other,
+        return HistoryResponse::Refused(match reason {
+            Some(Reason::AlreadyExists) => FailureReason::AlreadyExists,
+            Some(Reason::Conflict) => FailureReason::Conflict,
+            Some(Reason::NotFound) => FailureReason::NotFound,
+            Some(Reason::Invalid) => FailureReason::Invalid,
+            _ => FailureReason::Other,
         });
     }
     let Some(object) = response.as_object() else {
-        return Answer::Done;
+        return HistoryResponse::Done;
     };
     match call {
         HistoryCall::GetParent => {
-            copies.live = Some(object.clone());
-            Answer::Parent(LiveParent {
+            objects.live = Some(object.clone());
+            HistoryResponse::Parent(LiveParent {
                 uid: String::from(cluster.names.text(object.meta.uid)),
                 deleted_s: object.meta.deletion_timestamp.map(seconds),
                 collision_count: match &object.facts {
@@ -300,12 +297,12 @@ pub(super) fn answer(
         HistoryCall::Create(_) | HistoryCall::Get(_) | HistoryCall::Update(_) => {
             match revision(cluster, object) {
                 Some(revision) => {
-                    copies.revisions.insert(revision.name.clone(), object.clone());
-                    Answer::Revision(revision)
+                    objects.revisions.insert(revision.name.clone(), object.clone());
+                    HistoryResponse::Revision(revision)
                 }
-                None => Answer::Done,
+                None => HistoryResponse::Done,
             }
         }
-        _ => Answer::Done,
+        _ => HistoryResponse::Done,
     }
 }

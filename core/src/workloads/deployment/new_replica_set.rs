@@ -1,6 +1,8 @@
+//! Finds, updates or creates the new ReplicaSet: the one that has the Deployment's current template.
+
 use super::budget::new_replicas;
 use super::names::{pod_template_hash, replica_set_name};
-use super::sync::{Deed, Work, is_controlled_by, set_facts, sizes};
+use super::sync::{DeploymentSync, SyncAction, is_controlled_by, set_facts, sizes};
 use super::{annotations, conditions};
 use crate::model::{Create, DeploymentEvent, Verb};
 use crate::object::{
@@ -17,60 +19,61 @@ use alloc::vec::Vec;
 pub(super) use crate::hash::HASH_LABEL;
 
 /// The new ReplicaSet, and the old ones, oldest first.
-pub(super) type Found = (Option<Arc<Object>>, Vec<Arc<Object>>);
+pub(super) type NewAndOldSets = (Option<Arc<Object>>, Vec<Arc<Object>>);
 
-impl Work<'_, '_> {
-    /// *Find* (DP-3): the ReplicaSet of the template, made if it is not there and `create` says so.
-    pub(super) fn find(&mut self, create: bool) -> Result<Found, Stop> {
+impl DeploymentSync<'_, '_> {
+    /// `getAllReplicaSetsAndSyncRevision` (DP-3). A missing new ReplicaSet is created only if `create` is true.
+    pub(super) fn find(&mut self, create: bool) -> Result<NewAndOldSets, Stop> {
         let new = self.new_set();
         let is_old = |set: &&Arc<Object>| new.as_ref().is_none_or(|new| new.meta.uid != set.meta.uid);
         let old: Vec<Arc<Object>> = self.sets.iter().filter(is_old).cloned().collect();
-        let next = 1 + self.highest_revision(&old);
+        let next_revision = 1 + self.highest_revision(&old);
         let new = match new {
-            Some(new) => Some(self.update_new(&new, next)?),
-            None if create => Some(self.create_new(&old, next)?),
+            Some(new) => Some(self.update_new(&new, next_revision)?),
+            None if create => Some(self.create_new(&old, next_revision)?),
             None => None,
         };
         Ok((new, old))
     }
 
-    /// HS-5: the oldest one whose template is the Deployment's.
+    /// `FindNewReplicaSet` (HS-5): the oldest ReplicaSet with the Deployment's template.
     fn new_set(&mut self) -> Option<Arc<Object>> {
-        let label = self.script.name(HASH_LABEL);
+        let label = self.cx.intern(HASH_LABEL);
         let template = &self.facts.spec.template;
-        let fits = |set: &&Arc<Object>| {
+        let has_template = |set: &&Arc<Object>| {
             set_facts(set).is_some_and(|facts| facts.spec.template.equals_ignoring(template, label))
         };
-        self.sets.iter().find(fits).cloned()
+        self.sets.iter().find(has_template).cloned()
     }
 
     fn highest_revision(&self, sets: &[Arc<Object>]) -> i64 {
-        let cluster = &*self.script.cluster;
+        let cluster = &*self.cx.cluster;
         let revision = |set: &Arc<Object>| annotations::revision(cluster, &set_facts(set)?.annotations);
         sets.iter().filter_map(revision).fold(0, i64::max)
     }
 
-    /// The new ReplicaSet is there: its annotations, or the Deployment's revision and condition, are brought up to date.
-    fn update_new(&mut self, new: &Arc<Object>, next: i64) -> Result<Arc<Object>, Stop> {
-        let Some(known) = set_facts(new) else {
+    /// Updates the annotations of an existing new ReplicaSet or, if they are current, the Deployment's revision and
+    /// `Progressing` condition.
+    fn update_new(&mut self, new: &Arc<Object>, next_revision: i64) -> Result<Arc<Object>, Stop> {
+        let Some(current) = set_facts(new) else {
             return Ok(new.clone());
         };
-        let mut facts = known.clone();
-        let changed = annotations::set_new(
-            self.script.cluster,
+        let mut facts = current.clone();
+        let changed = annotations::update_for_new_set(
+            self.cx.cluster,
             &self.facts.annotations,
             &mut facts.annotations,
-            next,
+            next_revision,
             None,
         );
         if changed || facts.spec.min_ready_seconds != self.spec().min_ready_seconds {
             facts.spec.min_ready_seconds = self.spec().min_ready_seconds;
-            return self.put_set(new, facts);
+            return self.update_set(new, facts);
         }
-        let text = annotations::get(self.script.cluster, &facts.annotations, annotations::REVISION);
+        let text = annotations::get(self.cx.cluster, &facts.annotations, annotations::REVISION);
         let text = text.unwrap_or_default().to_string();
         let mut needs_write = self.set_revision(&text);
-        let kind = self.script.name("Progressing");
+        let kind = self.cx.intern("Progressing");
         if self.deadline().is_some() && conditions::get(&self.facts.status.conditions, kind).is_none() {
             self.set_progress(
                 "FoundNewReplicaSet",
@@ -80,55 +83,55 @@ impl Work<'_, '_> {
             needs_write = true;
         }
         if needs_write {
-            self.put_status()?;
+            self.update_status()?;
         }
-        // What was copied without counting as a change is only in the copy at hand.
+        // Annotations that were copied without triggering a write exist only in this local copy.
         Ok(Arc::new(with_facts(new, facts)))
     }
 
-    /// Writes a ReplicaSet, and returns what the API answered.
-    pub(super) fn put_set(&mut self, set: &Object, facts: ReplicaSetFacts) -> Result<Arc<Object>, Stop> {
+    /// Updates a ReplicaSet and returns the stored object.
+    pub(super) fn update_set(&mut self, set: &Object, facts: ReplicaSetFacts) -> Result<Arc<Object>, Stop> {
         let object = with_facts(set, facts);
         let (kind, namespace, name) = (set.kind, set.meta.namespace, set.meta.name);
         Ok(self
-            .script
-            .ask(kind, namespace, name, || Verb::Update(Box::new(object)))??)
+            .cx
+            .call_for_object(kind, namespace, name, || Verb::Update(Box::new(object)))??)
     }
 
-    /// HS-7 to HS-10.
-    fn create_new(&mut self, old: &[Arc<Object>], next: i64) -> Result<Arc<Object>, Stop> {
-        let wanted = self.wanted_set(old, next)?;
-        let (name, replicas) = (wanted.meta.name, super::sync::size(&wanted));
-        self.script.does(Deed::Names {
+    /// Creates the new ReplicaSet (HS-7 to HS-10).
+    fn create_new(&mut self, old: &[Arc<Object>], next_revision: i64) -> Result<Arc<Object>, Stop> {
+        let new_set = self.build_new_set(old, next_revision)?;
+        let (name, replicas) = (new_set.meta.name, super::sync::size(&new_set));
+        self.cx.emit(SyncAction::Names {
             name,
             collision_count: self.facts.status.collision_count,
         });
-        let (kind, namespace) = (wanted.kind, wanted.meta.namespace);
-        let created = self.script.ask(kind, namespace, name, || {
-            Verb::Create(Box::new(Create::new(wanted)))
+        let (kind, namespace) = (new_set.kind, new_set.meta.namespace);
+        let created = self.cx.call_for_object(kind, namespace, name, || {
+            Verb::Create(Box::new(Create::new(new_set)))
         })?;
-        let mut made = true;
+        let mut was_created = true;
         let set = match created {
             Ok(created) => created,
             Err(error) if error.is(Reason::AlreadyExists) => {
-                made = false;
-                match self.own_namesake(name)? {
-                    Some(own) => own,
-                    None => return Err(self.collide(name, error.into())),
+                was_created = false;
+                match self.reusable_set(name)? {
+                    Some(existing) => existing,
+                    None => return Err(self.handle_collision(name, error.into())),
                 }
             }
             Err(error) if error.is_namespace_terminating() => return Err(error.into()),
             Err(error) => return Err(self.creation_failed(name, error.into())),
         };
-        if made && replicas > 0 {
-            self.script.does(Deed::Records(DeploymentEvent::Scaled {
+        if was_created && replicas > 0 {
+            self.cx.emit(SyncAction::Records(DeploymentEvent::Scaled {
                 set: name,
                 from: 0,
                 to: replicas,
             }));
         }
-        let mut needs_write = self.set_revision(&next.to_string());
-        if made && self.deadline().is_some() {
+        let mut needs_write = self.set_revision(&next_revision.to_string());
+        if was_created && self.deadline().is_some() {
             self.set_progress(
                 "NewReplicaSetCreated",
                 ConditionStatus::True,
@@ -137,22 +140,22 @@ impl Work<'_, '_> {
             needs_write = true;
         }
         if needs_write {
-            self.put_status()?;
+            self.update_status()?;
         }
         Ok(set)
     }
 
-    fn wanted_set(&mut self, old: &[Arc<Object>], next: i64) -> Result<Object, Stop> {
+    fn build_new_set(&mut self, old: &[Arc<Object>], next_revision: i64) -> Result<Object, Stop> {
         let hash = pod_template_hash(self.spec().template.hash_state, self.facts.status.collision_count);
-        let deployment = self.script.cluster.names.text(self.object.meta.name);
+        let deployment = self.cx.cluster.names.text(self.object.meta.name);
         let name = replica_set_name(deployment, &hash, self.config.cut_names);
         let (name, hash, label) = (
-            self.script.name(&name),
-            self.script.name(&hash),
-            self.script.name(HASH_LABEL),
+            self.cx.intern(&name),
+            self.cx.intern(&hash),
+            self.cx.intern(HASH_LABEL),
         );
         let spec = self.spec();
-        let names = &self.script.cluster.names;
+        let names = &self.cx.cluster.names;
         let template = PodTemplate {
             labels: with_label(names, &spec.template.labels, label, hash),
             ..PodTemplate::clone(&spec.template)
@@ -162,16 +165,16 @@ impl Work<'_, '_> {
             expressions: spec.selector.expressions.clone(),
         };
         let replicas = new_replicas(names, spec, 0, sizes(old))?;
-        let (desired, most) = (spec.replicas, spec.replicas.wrapping_add(self.budget().surge));
+        let (desired, max_replicas) = (spec.replicas, spec.replicas.wrapping_add(self.budget().surge));
         let labels = template.labels.clone();
         let min_ready_seconds = spec.min_ready_seconds;
         let mut set_annotations = List::EMPTY;
-        annotations::set_new(
-            self.script.cluster,
+        annotations::update_for_new_set(
+            self.cx.cluster,
             &self.facts.annotations,
             &mut set_annotations,
-            next,
-            Some((desired, most)),
+            next_revision,
+            Some((desired, max_replicas)),
         );
         Ok(Object {
             kind: self.config.replica_sets,
@@ -180,7 +183,7 @@ impl Work<'_, '_> {
                 namespace: self.object.meta.namespace,
                 labels,
                 owner_references: List::from(alloc::vec![controller_reference(
-                    self.script.cluster,
+                    self.cx.cluster,
                     &self.object
                 )]),
                 ..ObjectMeta::default()
@@ -198,15 +201,10 @@ impl Work<'_, '_> {
         })
     }
 
-    /// HS-9: the ReplicaSet of that name in the cache, if it is this Deployment's and has its template.
-    fn own_namesake(&mut self, name: Name) -> Result<Option<Arc<Object>>, Stop> {
-        let label = self.script.name(HASH_LABEL);
-        let Some(namesake) = self
-            .view
-            .namesake
-            .as_ref()
-            .filter(|namesake| namesake.meta.name == name)
-        else {
+    /// Returns the cached ReplicaSet with this name if this Deployment controls it and the templates match (HS-9).
+    fn reusable_set(&mut self, name: Name) -> Result<Option<Arc<Object>>, Stop> {
+        let label = self.cx.intern(HASH_LABEL);
+        let Some(existing) = self.input.namesake.as_ref().filter(|set| set.meta.name == name) else {
             return Err(SyncError::NotCached {
                 kind: self.config.replica_sets,
                 name,
@@ -214,52 +212,49 @@ impl Work<'_, '_> {
             .into());
         };
         let template = &self.facts.spec.template;
-        let fits =
-            set_facts(namesake).is_some_and(|facts| facts.spec.template.equals_ignoring(template, label));
-        let ours = is_controlled_by(namesake, self.object.meta.uid) && fits;
-        Ok(ours.then(|| namesake.clone()))
+        let has_template =
+            set_facts(existing).is_some_and(|facts| facts.spec.template.equals_ignoring(template, label));
+        let is_reusable = is_controlled_by(existing, self.object.meta.uid) && has_template;
+        Ok(is_reusable.then(|| existing.clone()))
     }
 
-    /// HS-9: the name belongs to somebody else. A failing write loses the count, and the sync ends all the same.
-    fn collide(&mut self, name: Name, error: SyncError) -> Stop {
+    /// Increments `collisionCount` (HS-9). If the status update fails, the increment is lost. The sync fails with
+    /// `error` in either case.
+    fn handle_collision(&mut self, name: Name, error: SyncError) -> Stop {
         let count = self.facts.status.collision_count.unwrap_or(0).wrapping_add(1);
         self.facts.status.collision_count = Some(count);
-        self.script.does(Deed::Collides {
+        self.cx.emit(SyncAction::Collides {
             name,
             collision_count: count,
         });
-        match self.put_status() {
+        match self.update_status() {
             Err(Stop::Pending) => Stop::Pending,
             Ok(()) | Err(Stop::Failed(_)) => error.into(),
         }
     }
 
-    /// HS-10.
+    /// Reports a failed creation as a condition and an Event (HS-10).
     fn creation_failed(&mut self, name: Name, error: SyncError) -> Stop {
         let shared = Arc::new(error.clone());
         if self.deadline().is_some() {
             let message = Message::FailedToCreate(name, shared.clone());
             self.set_progress("ReplicaSetCreateError", ConditionStatus::False, message);
-            if self.put_status() == Err(Stop::Pending) {
+            if self.update_status() == Err(Stop::Pending) {
                 return Stop::Pending;
             }
         }
-        self.script
-            .does(Deed::Records(DeploymentEvent::CreateFailed(name, shared)));
+        self.cx
+            .emit(SyncAction::Records(DeploymentEvent::CreateFailed(name, shared)));
         error.into()
     }
 
     fn set_revision(&mut self, text: &str) -> bool {
-        let known = annotations::get(
-            self.script.cluster,
-            &self.facts.annotations,
-            annotations::REVISION,
-        );
-        if known.unwrap_or_default() == text {
+        let current = annotations::get(self.cx.cluster, &self.facts.annotations, annotations::REVISION);
+        if current.unwrap_or_default() == text {
             return false;
         }
         annotations::set(
-            self.script.cluster,
+            self.cx.cluster,
             &mut self.facts.annotations,
             annotations::REVISION,
             text,
@@ -268,9 +263,9 @@ impl Work<'_, '_> {
 
     pub(super) fn set_progress(&mut self, reason: &str, status: ConditionStatus, message: Message) {
         let (kind, reason, now) = (
-            self.script.name("Progressing"),
-            self.script.name(reason),
-            self.script.now(),
+            self.cx.intern("Progressing"),
+            self.cx.intern(reason),
+            self.cx.now(),
         );
         conditions::set(
             &mut self.facts.status.conditions,
@@ -279,7 +274,6 @@ impl Work<'_, '_> {
     }
 }
 
-/// `set` with other facts.
 fn with_facts(set: &Object, facts: ReplicaSetFacts) -> Object {
     Object {
         facts: Facts::ReplicaSet(Arc::new(facts)),
