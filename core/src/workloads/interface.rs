@@ -1,3 +1,6 @@
+//! Implements the world's controller traits for [`Workloads`].
+
+use super::driver::actor_of;
 use super::{WorkloadContext, Workloads};
 use crate::informer::Delivery;
 use crate::interface::{Context, Controller, Workers};
@@ -40,7 +43,7 @@ impl Controller for Workloads {
     }
 
     fn is_quiescent(&self, _: Time, futile: &dyn Fn(&Item) -> bool) -> bool {
-        // A key that is delayed without a failure waits for a deadline, so time still changes it.
+        // A delayed key without failures is waiting for a deadline, so its next sync can still change the cluster.
         self.delayed().all(|(queue, delayed)| {
             delayed.failures > 0
                 && futile(&Item::Key {
@@ -53,12 +56,7 @@ impl Controller for Workloads {
 
 impl Workers for Workloads {
     fn actor(&self, queue: QueueName) -> Actor {
-        match queue {
-            QueueName::Deployment => Actor::DeploymentController,
-            QueueName::StatefulSet => Actor::StatefulSetController,
-            QueueName::DaemonSet => Actor::DaemonSetController,
-            _ => Actor::ReplicaSetController,
-        }
+        actor_of(queue)
     }
 
     fn concurrency(&self, queue: QueueName, config: &Config) -> u32 {

@@ -5,17 +5,19 @@ mod cache;
 mod claim;
 mod consistency;
 pub mod deployment;
+mod driver;
 mod expectations;
 pub mod history;
 mod interface;
 mod key;
+mod manager;
 mod payload;
 mod ranking;
 pub mod replica_set;
+mod setup;
 mod slow_start;
 mod sync_context;
-#[expect(clippy::module_inception, reason = "the room's noun")]
-mod workloads;
+mod sync_queue;
 
 pub use crate::compat::renamed::workloads::root::*;
 pub use crate::model::{
@@ -27,8 +29,8 @@ pub use claim::{Claim, Claimed, Claimer, controller_of, controller_reference, re
 pub use consistency::{ConsistencyStore, WriteRecord};
 pub use expectations::{Expectations, TrackingExpectations};
 pub use key::{key_of, split_key};
+pub use manager::{QUEUES, WorkloadContext, Workloads};
 pub use payload::Payload;
 pub use ranking::{RankedPod, Ranking, bucket, is_active, is_terminating, ranks, ready_since, sort};
 pub use slow_start::{SLOW_START_INITIAL_BATCH, SlowStart};
 pub use sync_context::{Pending, ResponseBatch, Stop, SyncContext, SyncOutput};
-pub use workloads::{QUEUES, WorkloadContext, Workloads};

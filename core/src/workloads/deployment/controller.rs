@@ -1,12 +1,14 @@
 use super::names::{pod_template_hash, replica_set_name};
 use super::sync::{SyncAction, SyncInput, sync};
-use crate::model::{Cluster, Request, Response};
-use crate::object::{Duration, Facts, KindId, Name, Object, StrategyKind, SyncError, Time};
-use crate::queue::{QueueConfig, WorkQueue};
-use crate::sorted::{SortedMap, sort_by_key};
+use crate::model::{Cluster, Digester, Request, Response};
+use crate::object::{Duration, Facts, KindId, Name, Names, Object, StrategyKind, SyncError, Time};
+use crate::queue::{QueueConfig, RateLimited, WorkQueue};
+use crate::sorted::sort_by_key;
 use crate::workloads::key::intern;
-use crate::workloads::{ResponseBatch, SyncContext, WorkloadCache, key_of, split_key};
+use crate::workloads::sync_queue::{Replay, SyncQueue};
+use crate::workloads::{WorkloadCache, key_of, split_key};
 use alloc::sync::Arc;
+use alloc::vec;
 use alloc::vec::Vec;
 
 /// The number of times that a failing key is retried before it is dropped (DP-15).
@@ -52,38 +54,25 @@ pub enum ControllerEvent {
 #[derive(Clone, Debug)]
 pub struct DeploymentController {
     pub config: DeploymentConfig,
-    pub(super) queue: WorkQueue<Name>,
-    attempts: SortedMap<u32, Attempt>,
-}
-
-/// A sync under way.
-#[derive(Clone, Debug)]
-struct Attempt {
-    input: SyncInput,
-    started: Time,
-    answers: Vec<ResponseBatch>,
-    /// How many of the sync's deeds were carried out.
-    carried_out: usize,
-    wanted: Vec<Request>,
+    pub(super) syncs: SyncQueue<Replay<SyncInput>>,
 }
 
 impl DeploymentController {
     pub fn new(config: DeploymentConfig, queue: QueueConfig) -> Self {
         DeploymentController {
             config,
-            queue: WorkQueue::new(queue),
-            attempts: SortedMap::new(),
+            syncs: SyncQueue::new(queue),
         }
     }
 
     /// The work queue of `namespace/name` keys.
     pub fn queue(&self) -> &WorkQueue<Name> {
-        &self.queue
+        &self.syncs.queue
     }
 
     /// The work queue, so that the caller can add delayed keys when they are due.
     pub fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
-        &mut self.queue
+        &mut self.syncs.queue
     }
 
     /// Takes the head of the queue and starts syncing it. Returns `None` if the queue is empty.
@@ -94,7 +83,7 @@ impl DeploymentController {
         worker: u32,
         now: Time,
     ) -> Option<(Name, Vec<ControllerEvent>)> {
-        let key = self.queue.take()?;
+        let key = self.syncs.queue.take()?;
         Some((key, self.start(cluster, cache, worker, key, now)))
     }
 
@@ -108,37 +97,24 @@ impl DeploymentController {
         now: Time,
     ) -> Vec<ControllerEvent> {
         let input = self.read_input(cluster, cache, key);
-        self.attempts.insert(
-            worker,
-            Attempt {
-                input,
-                started: now,
-                answers: Vec::new(),
-                carried_out: 0,
-                wanted: Vec::new(),
-            },
-        );
+        self.syncs.start(worker, key, Replay::new(input, now));
         self.run(cluster, worker)
     }
 
     /// The worker's next request.
     pub fn request(&self, worker: u32) -> Option<&Request> {
-        self.attempts.get(&worker)?.wanted.first()
+        self.syncs.request(worker)
     }
 
     /// Adds the in-flight syncs to a digest.
-    pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::model::Digester) {
-        for (&worker, attempt) in &self.attempts {
-            digester.number(u64::from(worker));
-            digester.name(names, attempt.input.key);
-            digester.signed(attempt.started.0);
-            digester.number(attempt.answers.len() as u64);
-        }
+    pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
+        self.syncs
+            .digest_in_flight(names, digester, |sync, digester| sync.state.digest(digester));
     }
 
     /// The key that the worker is syncing.
     pub fn key(&self, worker: u32) -> Option<Name> {
-        self.attempts.get(&worker).map(|attempt| attempt.input.key)
+        self.syncs.key(worker)
     }
 
     /// Delivers the response to the worker's request and resumes the sync.
@@ -149,13 +125,9 @@ impl DeploymentController {
         response: Response,
         now: Time,
     ) -> Vec<ControllerEvent> {
-        let Some(attempt) = self.attempts.get_mut(&worker) else {
+        if !self.syncs.receive(worker, response, now) {
             return Vec::new();
-        };
-        attempt.answers.push(ResponseBatch {
-            responses: alloc::vec![response],
-            at: now,
-        });
+        }
         self.run(cluster, worker)
     }
 
@@ -168,66 +140,58 @@ impl DeploymentController {
         error: Option<SyncError>,
         now: Time,
     ) -> Vec<ControllerEvent> {
-        self.attempts.remove(&worker);
-        let mut events = Vec::new();
-        let hopeless =
-            |error: &SyncError| matches!(error, SyncError::Api(error) if error.is_namespace_terminating());
+        let error =
+            error.filter(|error| !matches!(error, SyncError::Api(error) if error.is_namespace_terminating()));
         match error {
-            Some(error) if !hopeless(&error) && self.queue.failures(key) < MAX_RETRIES => {
-                events.push(ControllerEvent::Failed(key, error));
-                let limited = self.queue.add_rate_limited(key, now);
-                events.push(ControllerEvent::AddedRateLimited {
-                    key,
-                    delay: limited.delay,
-                    failures: limited.failures,
-                });
+            Some(error) if self.syncs.queue.failures(key) < MAX_RETRIES => {
+                let RateLimited { delay, failures, .. } = self.syncs.retry(worker, key, now);
+                vec![
+                    ControllerEvent::Failed(key, error),
+                    ControllerEvent::AddedRateLimited { key, delay, failures },
+                ]
             }
-            other => {
-                if let Some(error) = other.filter(|error| !hopeless(error)) {
-                    events.push(ControllerEvent::Reported(error));
-                }
-                self.queue.forget(key);
-                events.push(ControllerEvent::Forgot(key));
+            error => {
+                self.syncs.forget(worker, key);
+                let reported = error.map(ControllerEvent::Reported);
+                reported
+                    .into_iter()
+                    .chain([ControllerEvent::Forgot(key)])
+                    .collect()
             }
         }
-        self.queue.done(key);
-        events
     }
 
     /// Discards the worker's sync without updating the queue.
     pub fn abandon(&mut self, worker: u32) {
-        self.attempts.remove(&worker);
+        self.syncs.in_flight.remove(&worker);
     }
 
     fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
-        let Some(attempt) = self.attempts.get_mut(&worker) else {
+        let config = &self.config;
+        let Some((key, now, actions)) = self
+            .syncs
+            .run(cluster, worker, |cx, input| sync(cx, config, input))
+        else {
             return Vec::new();
         };
-        let mut cx = SyncContext::new(cluster, attempt.started, &attempt.answers);
-        sync(&mut cx, &self.config, &attempt.input);
-        let now = cx.now();
-        let run = cx.finish();
-        attempt.wanted = run.wanted;
-        let key = attempt.input.key;
-        let fresh: Vec<SyncAction> = run.deeds.into_iter().skip(attempt.carried_out).collect();
-        attempt.carried_out += fresh.len();
-        let mut events = Vec::new();
-        for action in fresh {
+        for action in &actions {
             match action {
                 SyncAction::EnqueuesAfter(delay) => {
-                    self.queue.add_after(key, delay, now);
+                    self.syncs.queue.add_after(key, *delay, now);
                 }
                 SyncAction::EnqueuesRateLimited => {
-                    self.queue.add_rate_limited(key, now);
+                    self.syncs.queue.add_rate_limited(key, now);
                 }
                 SyncAction::Names { .. }
                 | SyncAction::Collides { .. }
                 | SyncAction::Records(_)
                 | SyncAction::Ends(_) => {}
             }
-            events.push(ControllerEvent::Did(key, action));
         }
-        events
+        actions
+            .into_iter()
+            .map(|action| ControllerEvent::Did(key, action))
+            .collect()
     }
 
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> SyncInput {

@@ -201,7 +201,7 @@ impl DeploymentController {
 
     fn enqueue(&mut self, cluster: &mut Cluster, deployment: &Object, events: &mut Vec<ControllerEvent>) {
         let key = Self::key_of(cluster, deployment);
-        self.queue.add(key);
+        self.syncs.queue.add(key);
         events.push(ControllerEvent::Added(key));
     }
 }

@@ -5,6 +5,7 @@ mod budget;
 mod clean_up;
 mod conditions;
 mod controller;
+mod driver;
 mod handlers;
 mod names;
 mod new_replica_set;

@@ -1,15 +1,15 @@
-use super::call::{HistoryCall, HistoryContext, HistoryError, HistoryResponse};
+use super::call::{HistoryCall, HistoryContext, HistoryResponse};
 use super::convert::{self, KnownObjects};
-use super::revision::{LabelledPod, Parent, Revision};
-use super::stateful_set::{SelectedRevisions, adopt_orphans, choose, list, next_status, truncate};
-use super::{clean_up, construct};
+use super::sync::{SyncInput, sync_daemon_set, sync_error, sync_stateful_set};
 use crate::informer::Delivery;
-use crate::model::{Change, Cluster, Request, Response};
-use crate::object::{ApiError, Duration, Facts, KindId, Name, Object, OwnerReference, SyncError};
+use crate::model::{Change, Cluster, Digester, Request, Response};
+use crate::object::{
+    ApiError, Duration, Facts, KindId, Name, Names, Object, OwnerReference, SyncError, Time,
+};
 use crate::queue::{QueueConfig, WorkQueue};
-use crate::sorted::SortedMap;
+use crate::workloads::key::intern;
+use crate::workloads::sync_queue::SyncQueue;
 use crate::workloads::{Collection, WorkloadCache, controller_of, key_of, split_key};
-use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -60,69 +60,50 @@ pub enum SyncAction {
 #[derive(Clone, Debug)]
 pub struct HistoryController {
     pub config: HistoryConfig,
-    queue: WorkQueue<Name>,
-    attempts: SortedMap<u32, Attempt>,
+    syncs: SyncQueue<SyncState>,
 }
 
-/// A sync under way.
-#[derive(Clone, Debug)]
-struct Attempt {
-    key: Name,
+#[derive(Clone, Debug, Default)]
+struct SyncState {
+    /// `None` if there is nothing to do for the key.
     input: Option<SyncInput>,
     responses: Vec<HistoryResponse>,
+    /// The full API error, if any, for each of `responses`.
     errors: Vec<Option<ApiError>>,
-    asked: Option<HistoryCall>,
-    wanted: Option<Request>,
-    /// The choice was told.
-    events: bool,
-}
-
-/// The cache contents that a sync captures when it starts.
-#[derive(Clone, Debug)]
-struct SyncInput {
-    objects: KnownObjects,
-    parent: Parent,
-    revisions: Vec<Revision>,
-    pods: Vec<LabelledPod>,
-    all_ready: bool,
-    on_delete: bool,
-    /// `currentRevision`, `updateRevision` and `collisionCount`.
-    status: (String, String, Option<i32>),
-    /// Whether `status.observedGeneration` is up to date.
-    observed: bool,
+    /// The call that the current request was built from.
+    pending_call: Option<HistoryCall>,
+    /// Whether an earlier run emitted [`SyncAction::Chooses`].
+    revision_reported: bool,
 }
 
 impl HistoryController {
     pub fn new(config: HistoryConfig, queue: QueueConfig) -> Self {
         HistoryController {
             config,
-            queue: WorkQueue::new(queue),
-            attempts: SortedMap::new(),
+            syncs: SyncQueue::new(queue),
         }
     }
 
     /// The work queue of `namespace/name` keys.
     pub fn queue(&self) -> &WorkQueue<Name> {
-        &self.queue
+        &self.syncs.queue
     }
 
     /// The work queue, so that the caller can add delayed keys when they are due.
     pub fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
-        &mut self.queue
+        &mut self.syncs.queue
     }
 
     /// The worker's next request.
     pub fn request(&self, worker: u32) -> Option<&Request> {
-        self.attempts.get(&worker)?.wanted.as_ref()
+        self.syncs.request(worker)
     }
 
     /// Adds the in-flight syncs to a digest.
-    pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::model::Digester) {
-        for (&worker, attempt) in &self.attempts {
-            digester.number(u64::from(worker));
-            digester.name(names, attempt.key);
-            digester.number(attempt.responses.len() as u64);
-        }
+    pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
+        self.syncs.digest_in_flight(names, digester, |sync, digester| {
+            digester.number(sync.state.responses.len() as u64);
+        });
     }
 
     fn sets<'c>(&self, cache: &'c WorkloadCache) -> &'c Collection {
@@ -140,20 +121,12 @@ impl HistoryController {
         cache: &WorkloadCache,
         worker: u32,
     ) -> Option<Vec<ControllerEvent>> {
-        let key = self.queue.take()?;
-        let input = self.read_input(cluster, cache, key);
-        self.attempts.insert(
-            worker,
-            Attempt {
-                key,
-                input,
-                responses: Vec::new(),
-                errors: Vec::new(),
-                asked: None,
-                wanted: None,
-                events: false,
-            },
-        );
+        let key = self.syncs.queue.take()?;
+        let state = SyncState {
+            input: self.read_input(cluster, cache, key),
+            ..SyncState::default()
+        };
+        self.syncs.start(worker, key, state);
         Some(self.run(cluster, worker))
     }
 
@@ -164,79 +137,68 @@ impl HistoryController {
         worker: u32,
         response: &Response,
     ) -> Vec<ControllerEvent> {
-        let Some(attempt) = self.attempts.get_mut(&worker) else {
+        let Some(sync) = self.syncs.in_flight.get_mut(&worker) else {
             return Vec::new();
         };
-        let asked = attempt.asked.take().zip(attempt.wanted.take());
-        if let (Some((call, request)), Some(input)) = (asked, &mut attempt.input) {
+        let state = &mut sync.state;
+        let pending = state.pending_call.take().zip(sync.requests.pop());
+        if let (Some((call, request)), Some(input)) = (pending, &mut state.input) {
             let target = request.target;
             let name = match &call {
-                HistoryCall::Create(revision) => crate::workloads::key::intern(cluster, &revision.name),
+                HistoryCall::Create(revision) => intern(cluster, &revision.name),
                 _ => target.name,
             };
-            attempt
+            state
                 .errors
                 .push(ApiError::of(response, target.kind, target.namespace, name));
-            let answer = convert::response(cluster, &call, response, &mut input.objects);
-            attempt.responses.push(answer);
+            let response = convert::response(cluster, &call, response, &mut input.objects);
+            state.responses.push(response);
         }
         self.run(cluster, worker)
     }
 
     /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it.
-    pub fn settle(
-        &mut self,
-        worker: u32,
-        key: Name,
-        error: Option<SyncError>,
-        now: crate::object::Time,
-    ) -> ControllerEvent {
-        self.attempts.remove(&worker);
-        let events = match error {
-            Some(error) => {
-                let limited = self.queue.add_rate_limited(key, now);
-                ControllerEvent::Failed(key, error, limited.delay, limited.failures)
-            }
-            None => {
-                self.queue.forget(key);
-                ControllerEvent::Forgot(key)
-            }
+    pub fn settle(&mut self, worker: u32, key: Name, error: Option<SyncError>, now: Time) -> ControllerEvent {
+        let Some(error) = error else {
+            self.syncs.forget(worker, key);
+            return ControllerEvent::Forgot(key);
         };
-        self.queue.done(key);
-        events
+        let limited = self.syncs.retry(worker, key, now);
+        ControllerEvent::Failed(key, error, limited.delay, limited.failures)
     }
 
     fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
-        let Some(attempt) = self.attempts.get_mut(&worker) else {
+        let Some(sync) = self.syncs.in_flight.get_mut(&worker) else {
             return Vec::new();
         };
-        let key = attempt.key;
-        let Some(input) = &attempt.input else {
+        let state = &mut sync.state;
+        let key = sync.key;
+        let Some(input) = &state.input else {
             return [ControllerEvent::Did(key, SyncAction::Ends(None))].into();
         };
-        let mut cx = HistoryContext::new(&attempt.responses);
+        let mut cx = HistoryContext::new(&state.responses);
         let mut chosen = None;
         let outcome = if self.config.is_daemon {
-            daemon_set(input, &mut cx, &mut chosen)
+            sync_daemon_set(input, &mut cx, &mut chosen)
         } else {
-            stateful_set(input, self.config.by_meaning, &mut cx, &mut chosen)
+            sync_stateful_set(input, self.config.by_meaning, &mut cx, &mut chosen)
         };
-        let wanted = cx.pending_call();
+        let pending_call = cx.pending_call();
         let mut events = Vec::new();
-        if let (Some(chosen), false) = (chosen, attempt.events) {
-            attempt.events = true;
-            let name = crate::workloads::key::intern(cluster, &chosen.name);
+        if let (Some(chosen), false) = (chosen, state.revision_reported) {
+            state.revision_reported = true;
+            let name = intern(cluster, &chosen.name);
             let number = chosen.number;
             events.push(ControllerEvent::Did(key, SyncAction::Chooses { name, number }));
         }
-        if let Some(call) = wanted {
-            attempt.wanted = Some(convert::request(cluster, self.config, &call, &input.objects));
-            attempt.asked = Some(call);
+        if let Some(call) = pending_call {
+            sync.requests = [convert::request(cluster, self.config, &call, &input.objects)].into();
+            state.pending_call = Some(call);
             return events;
         }
         let error = outcome
             .err()
-            .map(|error| sync_error(&attempt.errors, &input.objects, error));
+            .map(|error| sync_error(&state.errors, &input.objects, error));
         events.push(ControllerEvent::Did(key, SyncAction::Ends(error)));
         events
     }
@@ -327,7 +289,7 @@ impl HistoryController {
         let mut events = Vec::new();
         for (namespace, name) in keys {
             let key = key_of(cluster, namespace, name);
-            self.queue.add(key);
+            self.syncs.queue.add(key);
             events.push(ControllerEvent::Added(key));
         }
         events
@@ -346,116 +308,5 @@ impl HistoryController {
         }
         let set = self.sets(cache).get(object.meta.namespace, reference.name)?;
         (set.meta.uid == reference.uid).then_some((set.meta.namespace, set.meta.name))
-    }
-}
-
-/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated.
-fn stateful_set(
-    input: &SyncInput,
-    semantic_comparison: bool,
-    cx: &mut HistoryContext<'_>,
-    selected: &mut Option<Revision>,
-) -> Result<(), HistoryError> {
-    let parent = &input.parent;
-    let revisions = list(parent, &input.revisions);
-    adopt_orphans(parent, &revisions, cx)?;
-    let mut chosen = choose(parent, &revisions, semantic_comparison, cx);
-    if let Err(HistoryError::Pending) = chosen {
-        return Err(HistoryError::Pending);
-    }
-    if let Ok(choice) = &chosen {
-        *selected = Some(choice.update.clone());
-        match write_status(input, choice, cx) {
-            Err(HistoryError::Pending) => return Err(HistoryError::Pending),
-            Err(error) => chosen = Err(error),
-            Ok(()) => {}
-        }
-    }
-    let truncated = truncate(parent, &revisions, chosen.as_ref().ok(), &input.pods, cx);
-    chosen.map(drop).and(truncated)
-}
-
-fn write_status(
-    input: &SyncInput,
-    chosen: &SelectedRevisions,
-    cx: &mut HistoryContext<'_>,
-) -> Result<(), HistoryError> {
-    let is_updated = |pod: &LabelledPod| pod.hash.as_ref() == Some(&chosen.update.name);
-    let is_complete = !input.on_delete && input.all_ready && input.pods.iter().all(is_updated);
-    let (current, update) = if is_complete {
-        next_status(chosen)
-    } else {
-        (chosen.current.name.as_str(), chosen.update.name.as_str())
-    };
-    let count = chosen.collision_count;
-    let (stored_current, stored_update, stored_count) = &input.status;
-    if input.observed && stored_current == current && stored_update == update && *stored_count == Some(count)
-    {
-        return Ok(());
-    }
-    let (current, update) = (String::from(current), String::from(update));
-    cx.call(|| HistoryCall::WriteStatus {
-        current,
-        update,
-        count,
-    })
-    .map(drop)
-}
-
-/// Syncs a DaemonSet's revisions (HS-13 to HS-16a).
-fn daemon_set(
-    input: &SyncInput,
-    cx: &mut HistoryContext<'_>,
-    selected: &mut Option<Revision>,
-) -> Result<(), HistoryError> {
-    let history = construct(&input.parent, &input.revisions, &input.pods, cx)?;
-    *selected = Some(history.current);
-    clean_up(&input.parent, &history.old, &input.pods, cx)
-}
-
-fn sync_error(api_errors: &[Option<ApiError>], objects: &KnownObjects, error: HistoryError) -> SyncError {
-    use super::CannotAdopt as Cause;
-    use crate::object::CannotAdopt;
-    let api_error = |call: usize| api_errors.get(call).cloned().flatten();
-    let set = &objects.set;
-    let meta = &set.meta;
-    match error {
-        HistoryError::Refused { call, .. } => match api_error(call) {
-            Some(error) => error.into(),
-            None => SyncError::RevisionNameMissing,
-        },
-        HistoryError::Pending | HistoryError::NameMissing => SyncError::RevisionNameMissing,
-        HistoryError::StaleCount => SyncError::StaleCollisionCount(meta.name),
-        HistoryError::Claim(errors) => {
-            let errors = errors.into_iter();
-            SyncError::Claim(
-                errors
-                    .map(|error| sync_error(api_errors, objects, error))
-                    .collect(),
-            )
-        }
-        HistoryError::CannotAdopt(cause) => {
-            let live = objects.live.as_ref();
-            let at = live.and_then(|live| live.meta.deletion_timestamp);
-            let cause = match cause {
-                Cause::JustDeleted(_) => CannotAdopt::JustDeleted {
-                    namespace: meta.namespace,
-                    name: meta.name,
-                    at: at.unwrap_or_default(),
-                },
-                Cause::Gone { .. } => CannotAdopt::Gone {
-                    kind: set.kind,
-                    namespace: meta.namespace,
-                    name: meta.name,
-                    got: live.map_or(Name::EMPTY, |live| live.meta.uid),
-                    wanted: meta.uid,
-                },
-                Cause::Get(call) => match api_error(call) {
-                    Some(error) => CannotAdopt::Get(error),
-                    None => return SyncError::RevisionNameMissing,
-                },
-            };
-            SyncError::CannotAdoptRevisions(Box::new(cause))
-        }
     }
 }

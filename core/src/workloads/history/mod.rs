@@ -7,8 +7,10 @@ mod call;
 mod controller;
 mod convert;
 mod daemon_set;
+mod driver;
 mod revision;
 mod stateful_set;
+mod sync;
 
 pub use crate::compat::renamed::workloads::history::*;
 pub use call::{

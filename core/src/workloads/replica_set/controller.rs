@@ -1,14 +1,15 @@
 use super::sync::{SyncAction, SyncInput, facts, sync};
 use crate::Map;
-use crate::model::{Cluster, PodKey, Request, Response};
-use crate::object::{Duration, KindId, Name, Object, Stale, SyncError, Time};
-use crate::queue::{QueueConfig, WorkQueue};
-use crate::sorted::{SortedMap, sort_by_key};
+use crate::model::{Cluster, Digester, PodKey, Request, Response};
+use crate::object::{Duration, KindId, Name, Names, Object, Stale, SyncError, Time};
+use crate::queue::{QueueConfig, RateLimited, WorkQueue};
+use crate::sorted::sort_by_key;
+use crate::workloads::sync_queue::{Replay, SyncQueue};
 use crate::workloads::{
-    ConsistencyStore, ResponseBatch, SyncContext, TrackingExpectations, WorkloadCache, controller_of,
-    is_active, key_of, split_key,
+    ConsistencyStore, TrackingExpectations, WorkloadCache, controller_of, is_active, key_of, split_key,
 };
 use alloc::sync::Arc;
+use alloc::vec;
 use alloc::vec::Vec;
 
 /// The settings of the controller, most of which depend on the Kubernetes version and feature gates.
@@ -72,24 +73,11 @@ pub enum ControllerEvent {
 #[derive(Clone, Debug)]
 pub struct ReplicaSetController {
     pub config: ReplicaSetConfig,
-    /// Whether a terminating ReplicaSet lists its pods. That only affects its status, and makes deletion take quadratic time.
+    /// Whether a terminating ReplicaSet lists its pods. That only affects its status, and takes quadratic time.
     pub(crate) counts_while_terminating: bool,
-    pub(super) queue: WorkQueue<Name>,
+    pub(super) syncs: SyncQueue<Replay<SyncInput>>,
     pub(super) expectations: TrackingExpectations,
     pub(super) consistency: ConsistencyStore,
-    attempts: SortedMap<u32, Attempt>,
-}
-
-/// A sync under way.
-#[derive(Clone, Debug)]
-struct Attempt {
-    input: SyncInput,
-    started: Time,
-    answers: Vec<ResponseBatch>,
-    /// How many of the sync's deeds were carried out.
-    carried_out: usize,
-    wanted: Vec<Request>,
-    given: Vec<Response>,
 }
 
 impl ReplicaSetController {
@@ -97,21 +85,20 @@ impl ReplicaSetController {
         ReplicaSetController {
             config,
             counts_while_terminating: true,
-            queue: WorkQueue::new(queue),
+            syncs: SyncQueue::new(queue),
             expectations: TrackingExpectations::default(),
             consistency: ConsistencyStore::default(),
-            attempts: SortedMap::new(),
         }
     }
 
     /// The work queue of `namespace/name` keys.
     pub fn queue(&self) -> &WorkQueue<Name> {
-        &self.queue
+        &self.syncs.queue
     }
 
     /// The work queue, so that the caller can add delayed keys when they are due.
     pub fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
-        &mut self.queue
+        &mut self.syncs.queue
     }
 
     pub fn expectations(&self) -> &TrackingExpectations {
@@ -136,7 +123,7 @@ impl ReplicaSetController {
         worker: u32,
         now: Time,
     ) -> Option<(Name, Vec<ControllerEvent>)> {
-        let key = self.queue.take()?;
+        let key = self.syncs.queue.take()?;
         Some((key, self.start(cluster, cache, worker, key, now)))
     }
 
@@ -150,52 +137,37 @@ impl ReplicaSetController {
         now: Time,
     ) -> Vec<ControllerEvent> {
         let input = self.read_input(cluster, cache, key, now);
-        self.attempts.insert(
-            worker,
-            Attempt {
-                input,
-                started: now,
-                answers: Vec::new(),
-                carried_out: 0,
-                wanted: Vec::new(),
-                given: Vec::new(),
-            },
-        );
+        self.syncs.start(worker, key, Replay::new(input, now));
         self.run(cluster, worker)
     }
 
     /// The worker's next request.
     pub fn request(&self, worker: u32) -> Option<&Request> {
-        let attempt = self.attempts.get(&worker)?;
-        attempt.wanted.get(attempt.given.len())
+        self.syncs.request(worker)
     }
 
     /// Whether the worker's next request is the first of a concurrent batch.
     pub fn is_first_in_batch(&self, worker: u32) -> bool {
-        self.attempts
-            .get(&worker)
-            .is_none_or(|attempt| attempt.given.is_empty())
+        let sync = self.syncs.in_flight.get(&worker);
+        sync.is_none_or(|sync| sync.responses.is_empty())
     }
 
     /// Adds the in-flight syncs to a digest.
-    pub fn digest_attempts(&self, names: &crate::object::Names, digester: &mut crate::model::Digester) {
-        for (&worker, attempt) in &self.attempts {
-            digester.number(u64::from(worker));
-            digester.name(names, attempt.input.key);
-            digester.signed(attempt.started.0);
-            digester.number(attempt.answers.len() as u64);
-            digester.number(attempt.given.len() as u64);
-        }
+    pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
+        self.syncs.digest_in_flight(names, digester, |sync, digester| {
+            sync.state.digest(digester);
+            digester.number(sync.responses.len() as u64);
+        });
     }
 
     /// The key that the worker is syncing.
     pub fn key(&self, worker: u32) -> Option<Name> {
-        self.attempts.get(&worker).map(|attempt| attempt.input.key)
+        self.syncs.key(worker)
     }
 
     /// Whether the worker has a sync in flight.
     pub fn is_working(&self, worker: u32) -> bool {
-        self.attempts.contains_key(&worker)
+        self.syncs.in_flight.contains_key(&worker)
     }
 
     /// Delivers the response to the worker's request. The sync resumes once the whole batch has responses.
@@ -206,21 +178,14 @@ impl ReplicaSetController {
         response: Response,
         now: Time,
     ) -> Vec<ControllerEvent> {
-        let Some(attempt) = self.attempts.get_mut(&worker) else {
-            return Vec::new();
-        };
-        attempt.given.push(response);
-        if attempt.given.len() < attempt.wanted.len() {
+        if !self.syncs.receive(worker, response, now) {
             return Vec::new();
         }
-        attempt.answers.push(ResponseBatch {
-            responses: core::mem::take(&mut attempt.given),
-            at: now,
-        });
         self.run(cluster, worker)
     }
 
-    /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it (RS-10).
+    /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it
+    /// (RS-10).
     pub fn settle(
         &mut self,
         worker: u32,
@@ -228,68 +193,55 @@ impl ReplicaSetController {
         error: Option<SyncError>,
         now: Time,
     ) -> Vec<ControllerEvent> {
-        self.attempts.remove(&worker);
-        let mut events = Vec::new();
-        match error {
-            Some(error) => {
-                events.push(ControllerEvent::Failed(key, error));
-                let limited = self.queue.add_rate_limited(key, now);
-                events.push(ControllerEvent::AddedRateLimited {
-                    key,
-                    delay: limited.delay,
-                    failures: limited.failures,
-                });
-            }
-            None => {
-                self.queue.forget(key);
-                events.push(ControllerEvent::Forgot(key));
-            }
-        }
-        self.queue.done(key);
-        events
+        let Some(error) = error else {
+            self.syncs.forget(worker, key);
+            return vec![ControllerEvent::Forgot(key)];
+        };
+        let RateLimited { delay, failures, .. } = self.syncs.retry(worker, key, now);
+        vec![
+            ControllerEvent::Failed(key, error),
+            ControllerEvent::AddedRateLimited { key, delay, failures },
+        ]
     }
 
     /// Discards the worker's sync without updating the queue.
     pub fn abandon(&mut self, worker: u32) {
-        self.attempts.remove(&worker);
+        self.syncs.in_flight.remove(&worker);
     }
 
     fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
-        let Some(attempt) = self.attempts.get_mut(&worker) else {
+        let config = &self.config;
+        let Some((key, now, actions)) = self
+            .syncs
+            .run(cluster, worker, |cx, input| sync(cx, config, input))
+        else {
             return Vec::new();
         };
-        let mut cx = SyncContext::new(cluster, attempt.started, &attempt.answers);
-        sync(&mut cx, &self.config, &attempt.input);
-        let now = cx.now();
-        let run = cx.finish();
-        attempt.wanted = run.wanted;
-        let key = attempt.input.key;
-        let fresh: Vec<SyncAction> = run.deeds.into_iter().skip(attempt.carried_out).collect();
-        attempt.carried_out += fresh.len();
-        let mut events = Vec::new();
-        for action in fresh {
-            self.carry_out(key, &action, now);
-            events.push(ControllerEvent::Did(key, action));
+        for action in &actions {
+            self.apply(key, action, now);
         }
-        events
+        actions
+            .into_iter()
+            .map(|action| ControllerEvent::Did(key, action))
+            .collect()
     }
 
-    fn carry_out(&mut self, key: Name, action: &SyncAction, now: Time) {
-        let counters = &mut self.expectations;
+    fn apply(&mut self, key: Name, action: &SyncAction, now: Time) {
+        let expectations = &mut self.expectations;
         match action {
             SyncAction::ExpectsCreations(number) => {
-                counters
+                expectations
                     .counters_mut()
                     .expect_creations(key, i64::from(*number), now);
             }
             SyncAction::ExpectsDeletions(pods) => {
-                counters.expect_deletions(key, pods.iter().copied(), now);
+                expectations.expect_deletions(key, pods.iter().copied(), now);
             }
             SyncAction::Skips(number) => {
-                counters.counters_mut().lower(key, i64::from(*number), 0);
+                expectations.counters_mut().lower(key, i64::from(*number), 0);
             }
             SyncAction::DeletionFailed(pod) => {
-                counters.deletion_observed(key, *pod);
+                expectations.deletion_observed(key, *pod);
             }
             SyncAction::Wrote { kind, uid, version } => {
                 if self.config.consistency {
@@ -298,10 +250,10 @@ impl ReplicaSetController {
             }
             SyncAction::Forgets => {
                 self.consistency.clear(key, None);
-                counters.delete(key);
+                expectations.delete(key);
             }
             SyncAction::EnqueuesAfter(delay) => {
-                self.queue.add_after(key, *delay, now);
+                self.syncs.queue.add_after(key, *delay, now);
             }
             SyncAction::Gate(_)
             | SyncAction::Reports(_)

@@ -107,7 +107,7 @@ impl ReplicaSetController {
                 let extra = i64::from(!self.config.exact_availability);
                 let delay = Duration::from_secs(i64::from(seconds) + extra);
                 let key = Self::key_of(cluster, &set);
-                self.queue.add_after(key, delay, now);
+                self.syncs.queue.add_after(key, delay, now);
                 events.push(ControllerEvent::AddedAfter(key, delay));
             }
         } else if labels_changed || owner_changed {
@@ -202,7 +202,7 @@ impl ReplicaSetController {
 
     fn enqueue(&mut self, cluster: &mut Cluster, set: &Object, events: &mut Vec<ControllerEvent>) {
         let key = Self::key_of(cluster, set);
-        self.queue.add(key);
+        self.syncs.queue.add(key);
         events.push(ControllerEvent::Added(key));
     }
 }

@@ -1,6 +1,7 @@
 //! The ReplicaSet controller.
 
 mod controller;
+mod driver;
 mod handlers;
 mod manage;
 mod status;

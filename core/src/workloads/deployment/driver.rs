@@ -1,0 +1,111 @@
+//! Routes informer events and responses to the Deployment controller, and converts its events into effects.
+
+use super::{ControllerEvent, DeploymentController, SyncAction};
+use crate::informer::Delivery;
+use crate::model::{Change, Request, Response, Rule, Why, WorkloadEvent, WorkloadWhat};
+use crate::object::{Duration, Name};
+use crate::queue::WorkQueue;
+use crate::workloads::Payload;
+use crate::workloads::driver::{Driver, DriverContext};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+impl Driver for DeploymentController {
+    fn work_queue(&self) -> &WorkQueue<Name> {
+        self.queue()
+    }
+
+    fn work_queue_mut(&mut self) -> &mut WorkQueue<Name> {
+        self.queue_mut()
+    }
+
+    fn next_request(&self, worker: u32) -> Option<&Request> {
+        self.request(worker)
+    }
+
+    fn handle_event(&mut self, delivery: &Delivery, payload: &Payload, cx: &mut DriverContext<'_>) {
+        let (cluster, object) = (&mut *cx.cluster, &delivery.object);
+        let is_pod = object.kind == self.config.pods;
+        let is_set = object.kind == self.config.replica_sets;
+        let events = match (delivery.change, &delivery.old) {
+            (Change::Deleted, _) if is_pod => self.pod_deleted(cluster, cx.cache, payload),
+            _ if is_pod => return,
+            (Change::Deleted, _) if is_set => self.set_deleted(cluster, cx.cache, payload),
+            (_, Some(old)) if is_set => self.set_updated(cluster, cx.cache, old, object),
+            (_, None) if is_set => self.set_added(cluster, cx.cache, object),
+            (Change::Deleted, _) => self.deployment_deleted(cluster, payload),
+            _ => self.deployment_changed(cluster, object),
+        };
+        report(events, cx);
+    }
+
+    fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>) {
+        let mut events = match response {
+            Some(response) => self.respond(cx.cluster, worker, response.clone(), cx.now),
+            None => {
+                self.take(cx.cluster, cx.cache, worker, cx.now)
+                    .unwrap_or_default()
+                    .1
+            }
+        };
+        if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
+            events.extend(self.settle(worker, *key, error.clone(), cx.now));
+        }
+        report(events, cx);
+    }
+}
+
+fn report(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
+    use WorkloadWhat as What;
+    let rule = Rule("DP-15");
+    for event in events {
+        match event {
+            ControllerEvent::Added(key) => cx.report_add(key, Rule("DP-16")),
+            ControllerEvent::AddedRateLimited { key, delay, failures } => {
+                cx.report_retry(key, delay, failures, rule);
+            }
+            ControllerEvent::Forgot(key) => cx.report_forget(key, rule),
+            ControllerEvent::Reported(error) => cx.report(Name::EMPTY, What::Reported(Arc::new(error)), rule),
+            ControllerEvent::Failed(key, error) => cx.report(key, What::Failed(Arc::new(error)), rule),
+            ControllerEvent::Did(key, action) => report_action(key, action, cx),
+        }
+    }
+}
+
+fn report_action(key: Name, action: SyncAction, cx: &mut DriverContext<'_>) {
+    use WorkloadWhat as What;
+    let why = Why::ProgressDeadline;
+    match action {
+        SyncAction::Names {
+            name,
+            collision_count,
+        } => cx.report(
+            key,
+            What::Named {
+                name,
+                collision_count,
+            },
+            Rule("HS-7"),
+        ),
+        SyncAction::Collides {
+            name,
+            collision_count,
+        } => cx.report(
+            key,
+            What::Collided {
+                name,
+                collision_count,
+            },
+            Rule("HS-9"),
+        ),
+        SyncAction::Records(event) => {
+            cx.report(key, What::Event(WorkloadEvent::Deployment(event)), Rule("DP-3"))
+        }
+        SyncAction::EnqueuesAfter(delay) => cx.report_enqueued(key, Some(delay), None, why, Rule("DP-14")),
+        SyncAction::EnqueuesRateLimited => {
+            cx.report_enqueued(key, Some(Duration::ZERO), Some(1), why, Rule("DP-14"));
+        }
+        // The end of a sync is reported as a queue operation.
+        SyncAction::Ends(_) => {}
+    }
+}

@@ -1,0 +1,142 @@
+//! The steps of one sync, for StatefulSets and for DaemonSets.
+
+use super::call::{HistoryCall, HistoryContext, HistoryError};
+use super::convert::KnownObjects;
+use super::daemon_set::{clean_up, construct};
+use super::revision::{LabelledPod, Parent, Revision};
+use super::stateful_set::{SelectedRevisions, adopt_orphans, choose, list, next_status, truncate};
+use crate::object::{ApiError, Name, SyncError};
+use alloc::boxed::Box;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The cache contents that a sync captures when it starts.
+#[derive(Clone, Debug)]
+pub(super) struct SyncInput {
+    pub(super) objects: KnownObjects,
+    pub(super) parent: Parent,
+    pub(super) revisions: Vec<Revision>,
+    pub(super) pods: Vec<LabelledPod>,
+    pub(super) all_ready: bool,
+    pub(super) on_delete: bool,
+    /// `currentRevision`, `updateRevision` and `collisionCount`.
+    pub(super) status: (String, String, Option<i32>),
+    /// Whether `status.observedGeneration` is up to date.
+    pub(super) observed: bool,
+}
+
+/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated.
+pub(super) fn sync_stateful_set(
+    input: &SyncInput,
+    semantic_comparison: bool,
+    cx: &mut HistoryContext<'_>,
+    selected: &mut Option<Revision>,
+) -> Result<(), HistoryError> {
+    let parent = &input.parent;
+    let revisions = list(parent, &input.revisions);
+    adopt_orphans(parent, &revisions, cx)?;
+    let mut chosen = choose(parent, &revisions, semantic_comparison, cx);
+    if let Err(HistoryError::Pending) = chosen {
+        return Err(HistoryError::Pending);
+    }
+    if let Ok(choice) = &chosen {
+        *selected = Some(choice.update.clone());
+        match write_status(input, choice, cx) {
+            Err(HistoryError::Pending) => return Err(HistoryError::Pending),
+            Err(error) => chosen = Err(error),
+            Ok(()) => {}
+        }
+    }
+    let truncated = truncate(parent, &revisions, chosen.as_ref().ok(), &input.pods, cx);
+    chosen.map(drop).and(truncated)
+}
+
+fn write_status(
+    input: &SyncInput,
+    chosen: &SelectedRevisions,
+    cx: &mut HistoryContext<'_>,
+) -> Result<(), HistoryError> {
+    let is_updated = |pod: &LabelledPod| pod.hash.as_ref() == Some(&chosen.update.name);
+    let is_complete = !input.on_delete && input.all_ready && input.pods.iter().all(is_updated);
+    let (current, update) = if is_complete {
+        next_status(chosen)
+    } else {
+        (chosen.current.name.as_str(), chosen.update.name.as_str())
+    };
+    let count = chosen.collision_count;
+    let (stored_current, stored_update, stored_count) = &input.status;
+    if input.observed && stored_current == current && stored_update == update && *stored_count == Some(count)
+    {
+        return Ok(());
+    }
+    let (current, update) = (String::from(current), String::from(update));
+    cx.call(|| HistoryCall::WriteStatus {
+        current,
+        update,
+        count,
+    })
+    .map(drop)
+}
+
+/// Syncs a DaemonSet's revisions (HS-13 to HS-16a).
+pub(super) fn sync_daemon_set(
+    input: &SyncInput,
+    cx: &mut HistoryContext<'_>,
+    selected: &mut Option<Revision>,
+) -> Result<(), HistoryError> {
+    let history = construct(&input.parent, &input.revisions, &input.pods, cx)?;
+    *selected = Some(history.current);
+    clean_up(&input.parent, &history.old, &input.pods, cx)
+}
+
+/// Converts an error of the revision logic. `api_errors` has one entry per call.
+pub(super) fn sync_error(
+    api_errors: &[Option<ApiError>],
+    objects: &KnownObjects,
+    error: HistoryError,
+) -> SyncError {
+    use super::CannotAdopt as Cause;
+    use crate::object::CannotAdopt;
+    let api_error = |call: usize| api_errors.get(call).cloned().flatten();
+    let set = &objects.set;
+    let meta = &set.meta;
+    match error {
+        HistoryError::Refused { call, .. } => match api_error(call) {
+            Some(error) => error.into(),
+            None => SyncError::RevisionNameMissing,
+        },
+        HistoryError::Pending | HistoryError::NameMissing => SyncError::RevisionNameMissing,
+        HistoryError::StaleCount => SyncError::StaleCollisionCount(meta.name),
+        HistoryError::Claim(errors) => {
+            let errors = errors.into_iter();
+            SyncError::Claim(
+                errors
+                    .map(|error| sync_error(api_errors, objects, error))
+                    .collect(),
+            )
+        }
+        HistoryError::CannotAdopt(cause) => {
+            let live = objects.live.as_ref();
+            let at = live.and_then(|live| live.meta.deletion_timestamp);
+            let cause = match cause {
+                Cause::JustDeleted(_) => CannotAdopt::JustDeleted {
+                    namespace: meta.namespace,
+                    name: meta.name,
+                    at: at.unwrap_or_default(),
+                },
+                Cause::Gone { .. } => CannotAdopt::Gone {
+                    kind: set.kind,
+                    namespace: meta.namespace,
+                    name: meta.name,
+                    got: live.map_or(Name::EMPTY, |live| live.meta.uid),
+                    wanted: meta.uid,
+                },
+                Cause::Get(call) => match api_error(call) {
+                    Some(error) => CannotAdopt::Get(error),
+                    None => return SyncError::RevisionNameMissing,
+                },
+            };
+            SyncError::CannotAdoptRevisions(Box::new(cause))
+        }
+    }
+}

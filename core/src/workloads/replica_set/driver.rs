@@ -1,0 +1,134 @@
+//! Routes informer events and responses to the ReplicaSet controller, and converts its events into effects.
+
+use super::{ControllerEvent, ReplicaSetController, SyncAction};
+use crate::informer::Delivery;
+use crate::model::{Change, Expected, Request, Response, Rule, Why, WorkloadEvent, WorkloadWhat};
+use crate::object::Name;
+use crate::queue::WorkQueue;
+use crate::workloads::Payload;
+use crate::workloads::driver::{Driver, DriverContext};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+impl Driver for ReplicaSetController {
+    fn work_queue(&self) -> &WorkQueue<Name> {
+        self.queue()
+    }
+
+    fn work_queue_mut(&mut self) -> &mut WorkQueue<Name> {
+        self.queue_mut()
+    }
+
+    fn next_request(&self, worker: u32) -> Option<&Request> {
+        self.request(worker)
+    }
+
+    fn handle_event(&mut self, delivery: &Delivery, payload: &Payload, cx: &mut DriverContext<'_>) {
+        let (cluster, object) = (&mut *cx.cluster, &delivery.object);
+        let is_pod = object.kind == self.config.pods;
+        if !is_pod && object.kind != self.config.replica_sets {
+            return;
+        }
+        let events = match (delivery.change, &delivery.old) {
+            (Change::Deleted, _) if is_pod => self.pod_deleted(cluster, cx.cache, payload),
+            (Change::Deleted, _) => self.set_deleted(cluster, payload),
+            (_, Some(old)) if is_pod => self.pod_updated(cluster, cx.cache, old, object, cx.now),
+            (_, Some(old)) => self.set_updated(cluster, old, object),
+            (_, None) if is_pod => self.pod_added(cluster, cx.cache, object),
+            (_, None) => self.set_added(cluster, object),
+        };
+        report(self, events, cx);
+    }
+
+    fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>) {
+        let mut events = match response {
+            Some(response) => self.respond(cx.cluster, worker, response.clone(), cx.now),
+            None => {
+                self.take(cx.cluster, cx.cache, worker, cx.now)
+                    .unwrap_or_default()
+                    .1
+            }
+        };
+        if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
+            events.extend(self.settle(worker, *key, error.clone(), cx.now));
+        }
+        report(self, events, cx);
+    }
+}
+
+fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
+    use WorkloadWhat as What;
+    if !cx.fx.is_on() {
+        return;
+    }
+    let remaining = |key| controller.expectations.counters().get(key).copied();
+    for event in events {
+        match event {
+            ControllerEvent::Added(key) => cx.report_add(key, Rule("RS-6")),
+            ControllerEvent::AddedAfter(key, delay) => {
+                cx.report_enqueued(key, Some(delay), None, Why::Availability, Rule("RS-6"));
+            }
+            ControllerEvent::AddedRateLimited { key, delay, failures } => {
+                cx.report_retry(key, delay, failures, Rule("RS-10"));
+            }
+            ControllerEvent::Forgot(key) => cx.report_forget(key, Rule("RS-10")),
+            ControllerEvent::CreationObserved(key) => {
+                cx.report(key, What::CreationObserved { left: remaining(key) }, Rule("RS-5"));
+            }
+            ControllerEvent::DeletionObserved(key, pod, tracked) => {
+                let left = remaining(key);
+                cx.report(key, What::DeletionObserved { pod, tracked, left }, Rule("RS-7"));
+            }
+            ControllerEvent::ExpectationsDeleted(key) => {
+                cx.report(key, What::ExpectationsDeleted, Rule("RS-2"))
+            }
+            ControllerEvent::Reported(error) => {
+                cx.report(Name::EMPTY, What::Reported(Arc::new(error)), Rule("RS-9"))
+            }
+            ControllerEvent::Failed(key, error) => {
+                cx.report(key, What::Failed(Arc::new(error)), Rule("RS-10"))
+            }
+            ControllerEvent::Did(key, action) => report_action(key, action, remaining(key), cx),
+        }
+    }
+}
+
+/// `left` is the key's expectations after the action was applied.
+fn report_action(key: Name, action: SyncAction, left: Option<Expected>, cx: &mut DriverContext<'_>) {
+    use WorkloadWhat as What;
+    let (what, rule) = match action {
+        SyncAction::Gate(verdict) => (
+            What::Gate {
+                verdict,
+                expected: left,
+            },
+            Rule("EX-7"),
+        ),
+        SyncAction::Reports(error) => (What::Reported(Arc::new(error)), Rule("RS-21")),
+        SyncAction::Counts {
+            active,
+            desired,
+            terminating,
+        } => (
+            What::Pods {
+                active,
+                desired,
+                terminating,
+            },
+            Rule("RS-14"),
+        ),
+        SyncAction::ExpectsCreations(number) => (What::ExpectsCreations(number), Rule("RS-15")),
+        SyncAction::ExpectsDeletions(pods) => (What::ExpectsDeletions(pods), Rule("RS-17")),
+        SyncAction::StartsBatch { number, size } => (What::Batch { number, size }, Rule("RS-18")),
+        SyncAction::Skips(number) => (What::Skipped { number, left }, Rule("RS-15")),
+        SyncAction::DeletionFailed(pod) => (What::DeletionFailed { pod, left }, Rule("RS-17")),
+        SyncAction::Records(event) => (What::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
+        SyncAction::Forgets => (What::ExpectationsDeleted, Rule("RS-11")),
+        SyncAction::EnqueuesAfter(delay) => {
+            return cx.report_enqueued(key, Some(delay), None, Why::Availability, Rule("RS-11"));
+        }
+        // A write is already reported as a request, and the end of a sync as a queue operation.
+        SyncAction::Wrote { .. } | SyncAction::Ends(_) => return,
+    };
+    cx.report(key, what, rule);
+}

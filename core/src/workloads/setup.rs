@@ -1,0 +1,121 @@
+//! Builds the workload controllers from the configuration and the cluster's Kubernetes version.
+
+use super::Workloads;
+use super::deployment::{DeploymentConfig, DeploymentController};
+use super::history::{HistoryConfig, HistoryController};
+use super::manager::Kinds;
+use super::replica_set::{ReplicaSetConfig, ReplicaSetController};
+use crate::model::{Cluster, Config};
+use crate::object::{KindId, Name};
+use crate::queue::QueueConfig;
+use crate::versions::Switch;
+use alloc::sync::Arc;
+
+/// The maximum number of pods that one sync creates or deletes (`BurstReplicas`, RS-14).
+const BURST: u32 = 500;
+
+impl Workloads {
+    /// Creates the controllers that `config` enables.
+    pub fn new(config: &Config, cluster: &mut Cluster) -> Self {
+        if !config.runs_workloads() {
+            return Workloads::default();
+        }
+        let find = |group: &str, kind: &str| {
+            let names = &cluster.names;
+            cluster.kinds.of_group(names.find(group)?, names.find(kind)?)
+        };
+        let found = find("", "Pod")
+            .zip(find("apps", "ReplicaSet"))
+            .zip(find("apps", "Deployment"))
+            .zip(find("apps", "StatefulSet").zip(find("apps", "DaemonSet")))
+            .zip(find("apps", "ControllerRevision"));
+        let Some(((((pods, replica_sets), deployments), (stateful_sets, daemon_sets)), revisions)) = found
+        else {
+            return Workloads::default();
+        };
+        let queue = QueueConfig::CONTROLLER;
+        let has = |switch| cluster.has(switch);
+        let terminating_replicas = has(Switch::RsTerminatingReplicas);
+        let replica_set_config = ReplicaSetConfig {
+            pods,
+            replica_sets,
+            ready: Name::EMPTY,
+            burst: BURST,
+            expectations: config.expectations,
+            consistency: has(Switch::RsConsistencyStore),
+            terminating_replicas,
+            deletion_cost: true,
+            sidecar_restarts: has(Switch::RankingSidecarRestarts),
+            exact_availability: has(Switch::RsExactAvailabilityRequeue),
+            available_at_boundary: has(Switch::PodAvailableAtBoundary),
+            owner_index: has(Switch::RsPodsByOwnerIndex),
+        };
+        let deployment_config = DeploymentConfig {
+            deployments,
+            replica_sets,
+            pods,
+            cut_names: has(Switch::DeploymentNameCut),
+            terminating_replicas,
+            pod_deletion_enqueues: has(Switch::DeploymentRecreateAlwaysEnqueues),
+        };
+        let semantic_comparison = has(Switch::StatefulsetSemanticRevisionComparison);
+        let history = |is_enabled: bool, sets: KindId, is_daemon: bool| {
+            let config = HistoryConfig {
+                sets,
+                revisions,
+                pods,
+                is_daemon,
+                by_meaning: semantic_comparison,
+            };
+            is_enabled.then(|| HistoryController::new(config, queue))
+        };
+        let histories = [
+            history(config.stateful_set_controller, stateful_sets, false),
+            history(config.daemon_set_controller, daemon_sets, true),
+        ];
+        let replica_set_config = ReplicaSetConfig {
+            ready: super::key::intern(cluster, "Ready"),
+            ..replica_set_config
+        };
+        Workloads {
+            cache: Arc::default(),
+            kinds: Some(Kinds {
+                pods,
+                replica_sets,
+                deployments,
+                stateful_sets,
+                daemon_sets,
+                revisions,
+            }),
+            histories,
+            replica_sets: config.replica_set_controller.then(|| {
+                let mut controller = ReplicaSetController::new(replica_set_config, queue);
+                controller.counts_while_terminating = !config.is_snapshot();
+                controller
+            }),
+            deployments: config
+                .deployment_controller
+                .then(|| DeploymentController::new(deployment_config, queue)),
+        }
+    }
+
+    /// The kinds that the enabled controllers watch.
+    pub fn watched(&self) -> impl Iterator<Item = KindId> + use<> {
+        let manages_pods = self.replica_sets.is_some() || self.deployments.is_some();
+        let histories = [0, 1].map(|history: usize| self.histories[history].is_some());
+        let kinds = self.kinds.map(|kinds| {
+            [
+                (true, kinds.pods),
+                (manages_pods, kinds.replica_sets),
+                (manages_pods, kinds.deployments),
+                (histories[0], kinds.stateful_sets),
+                (histories[1], kinds.daemon_sets),
+                (histories[0] || histories[1], kinds.revisions),
+            ]
+        });
+        let watched = kinds.into_iter().flatten();
+        watched
+            .filter(|(is_enabled, _)| *is_enabled)
+            .map(|(_, kind)| kind)
+    }
+}
