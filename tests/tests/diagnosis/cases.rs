@@ -1,7 +1,7 @@
 //! Diagnoses of the cases in `tests/cases` and of dumps of real clusters.
 
 use super::DiagnosedWorld;
-use crate::support::data_path;
+use crate::support::{data_path, read_data};
 use expect_test::expect_file;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Config;
@@ -9,22 +9,15 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::Forecaster;
-use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::collections::{BTreeMap, BTreeSet};
 
-fn case_paths() -> Vec<PathBuf> {
-    let directory = data_path("cases");
-    let mut paths: Vec<PathBuf> = std::fs::read_dir(directory)
-        .expect("the directory is readable")
-        .map(|entry| entry.expect("the entry is readable").path())
-        .collect();
-    paths.sort();
-    paths
-}
+const ANSWERS: &str = "diagnosis/answers.txt";
 
-fn is_scenario(path: &Path) -> bool {
-    path.to_string_lossy().ends_with(".scenario.yaml")
-}
+/// The answer for a case that has no diagnosis. It also covers the case's scenarios.
+const NOT_DIAGNOSED: &str = "not diagnosed";
+
+/// Starts a line that says why the diagnosis differs from the rest of the answer.
+const KNOWN_FAILURE: &str = "known failure: ";
 
 /// Cases that describe a deletion which no scenario performs: file, target and minor version.
 const DELETIONS: [(&str, &str, u32); 3] = [
@@ -41,64 +34,143 @@ const DELETIONS: [(&str, &str, u32); 3] = [
     ),
 ];
 
-/// Every garbage collector and namespace case, both as written and at the end of its scenarios.
-fn diagnosed_cases() -> Vec<DiagnosedWorld> {
-    let mut diagnosed_cases = Vec::new();
-    for path in case_paths() {
-        let name = path
-            .file_name()
-            .unwrap_or_default()
-            .to_string_lossy()
-            .into_owned();
-        if name.as_str() > "33" {
-            break;
+/// The lines of each entry in [`ANSWERS`], by state id.
+fn answers() -> BTreeMap<String, BTreeSet<String>> {
+    let text = String::from_utf8(read_data(ANSWERS)).expect("the answers are UTF-8");
+    let mut answers = BTreeMap::new();
+    for entry in text.split("\n== ").skip(1) {
+        let (ids, body) = entry.split_once('\n').expect("an entry has an answer");
+        let lines = body
+            .lines()
+            .filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let lines: BTreeSet<String> = lines.map(str::to_owned).collect();
+        for id in ids.split(' ') {
+            let earlier = answers.insert(id.to_owned(), lines.clone());
+            assert!(earlier.is_none(), "{ANSWERS} has two entries for {id}");
         }
-        if is_scenario(&path) {
-            diagnosed_cases.push(DiagnosedWorld::after_scenario(&path));
-        } else if name.ends_with(".yaml") {
-            diagnosed_cases.push(DiagnosedWorld {
-                name: name.clone(),
-                ..DiagnosedWorld::from_file(&format!("cases/{name}"))
-            });
+    }
+    answers
+}
+
+/// The file names in `tests/cases`, by case number.
+fn case_files() -> BTreeMap<String, Vec<String>> {
+    let mut cases: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for entry in std::fs::read_dir(data_path("cases")).expect("the directory is readable") {
+        let name = entry.expect("the entry is readable").file_name();
+        let name = name.to_string_lossy();
+        if name.starts_with(|first: char| first.is_ascii_digit()) {
+            let number = case_number(&name).to_owned();
+            cases.entry(number).or_default().push(name.into_owned());
+        }
+    }
+    cases
+}
+
+fn case_number(file: &str) -> &str {
+    file.split_once('-').map_or(file, |(number, _)| number)
+}
+
+/// The states of every case that has a diagnosis, by id: its dump, and the end of its scenarios and deletions.
+fn diagnosed_cases() -> BTreeMap<String, DiagnosedWorld> {
+    let answers = answers();
+    let mut states = BTreeMap::new();
+    for (number, files) in case_files() {
+        let Some(answer) = answers.get(&number) else {
+            panic!("case {number} has no entry in tests/{ANSWERS}");
+        };
+        if answer.contains(NOT_DIAGNOSED) {
+            continue;
+        }
+        for name in files {
+            let path = format!("cases/{name}");
+            let (id, diagnosed) = if let Some(stem) = name.strip_suffix(".scenario.yaml") {
+                let (_, letter) = stem.rsplit_once('.').expect("a scenario has a letter");
+                let diagnosed = DiagnosedWorld::after_scenario(&data_path(&path));
+                (format!("{number}.{letter}"), diagnosed)
+            } else if name.contains(".expect.") {
+                continue;
+            } else {
+                (number.clone(), DiagnosedWorld::from_file(&path))
+            };
+            assert!(states.insert(id, diagnosed).is_none(), "{name} repeats an id");
         }
     }
     for (name, target, minor) in DELETIONS {
-        let bytes = std::fs::read(data_path("cases").join(name)).expect(name);
-        let config = Config {
-            minor,
-            ..Config::default()
-        };
-        let source = Source { name, bytes: &bytes };
-        let forecaster = Forecaster::read(&[source], config, &Options::default()).expect(name);
-        let key = forecaster.object(target, None).expect(target);
-        let run = forecaster.run(&[key], Cascade::Background);
-        diagnosed_cases.push(DiagnosedWorld {
-            name: format!("{name}, after the deletion of {target} in 1.{minor}"),
-            world: run.world().clone(),
-            findings: Findings::of_world(run.world()),
-        });
+        let id = format!("{}@1.{minor}", case_number(name));
+        states.insert(id, after_deletion(name, target, minor));
     }
-    diagnosed_cases
+    states
+}
+
+fn after_deletion(name: &str, target: &str, minor: u32) -> DiagnosedWorld {
+    let bytes = read_data(&format!("cases/{name}"));
+    let config = Config {
+        minor,
+        ..Config::default()
+    };
+    let source = Source { name, bytes: &bytes };
+    let forecaster = Forecaster::read(&[source], config, &Options::default()).expect(name);
+    let key = forecaster.object(target, None).expect(target);
+    let run = forecaster.run(&[key], Cascade::Background);
+    DiagnosedWorld {
+        name: format!("{name}, after the deletion of {target} in 1.{minor}"),
+        world: run.world().clone(),
+        findings: Findings::of_world(run.world()),
+    }
+}
+
+/// One line for each resource that the collector waits for, then one for each finding.
+fn summary_lines(diagnosed: &DiagnosedWorld) -> impl Iterator<Item = String> {
+    let resources = diagnosed.report().collector_waits_for.into_iter();
+    resources
+        .map(|resource| format!("the collector waits for {resource}"))
+        .chain(diagnosed.lines())
 }
 
 fn summarize(worlds: &[DiagnosedWorld]) -> String {
     let mut text = String::new();
     for diagnosed in worlds {
         text.push_str(&format!("== {}\n", diagnosed.name));
-        for resource in diagnosed.report().collector_waits_for {
-            text.push_str(&format!("the collector waits for {resource}\n"));
-        }
-        for line in diagnosed.lines() {
-            text.push_str(&format!("{line}\n"));
-        }
+        text.extend(summary_lines(diagnosed).map(|line| line + "\n"));
     }
     text
 }
 
-/// The lines in `tests/diagnosis/cases.txt` were compared with each case's `.expect.txt`.
 #[test]
-fn diagnoses_of_cases_match_expected_file() {
-    expect_file!["../../diagnosis/cases.txt"].assert_eq(&summarize(&diagnosed_cases()));
+fn each_case_has_the_findings_in_its_answer() {
+    let mut answers = answers();
+    let mut failures = Vec::new();
+    for (id, diagnosed) in diagnosed_cases() {
+        let mut actual: BTreeSet<String> = summary_lines(&diagnosed).collect();
+        if actual.is_empty() {
+            actual.insert("no findings".to_owned());
+        }
+        match answers.remove(&id) {
+            None => failures.push(format!("{id} has no entry")),
+            Some(mut expected) if expected.iter().any(|line| line.starts_with(KNOWN_FAILURE)) => {
+                expected.retain(|line| !line.starts_with(KNOWN_FAILURE));
+                if actual == expected {
+                    failures.push(format!("{id} now matches; remove its known failure"));
+                }
+            }
+            Some(expected) => {
+                failures.extend(
+                    expected
+                        .difference(&actual)
+                        .map(|line| format!("{id} lacks: {line}")),
+                );
+                failures.extend(
+                    actual
+                        .difference(&expected)
+                        .map(|line| format!("{id} also has: {line}")),
+                );
+            }
+        }
+    }
+    let cases = case_files();
+    answers.retain(|id, answer| !(cases.contains_key(id) && answer.contains(NOT_DIAGNOSED)));
+    failures.extend(answers.keys().map(|id| format!("{id} names no diagnosed state")));
+    assert!(failures.is_empty(), "tests/{ANSWERS}:\n{}", failures.join("\n"));
 }
 
 #[test]
@@ -209,7 +281,7 @@ fn every_fix_achieves_its_aim() {
     ] {
         fixes += DiagnosedWorld::from_file(file).check_fixes();
     }
-    for diagnosed in diagnosed_cases() {
+    for diagnosed in diagnosed_cases().values() {
         fixes += diagnosed.check_fixes();
     }
     assert!(fixes > 100, "{fixes}");
