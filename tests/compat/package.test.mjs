@@ -1,31 +1,58 @@
-// The npm package keeps the exports, CLI flags, exit codes, JSON keys and scenario results of release 0.1.0.
+// The npm package keeps the exports, CLI flags, exit codes, JSON keys, events and scenario results of each release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { frozen } from "./helpers/fixtures.mjs";
-import { probes } from "./helpers/package-probes.mjs";
+import { figureState } from "./helpers/app-state.mjs";
+import { mount } from "./helpers/element-page.mjs";
+import { FIGURE_VIEWS } from "./helpers/element-probes.mjs";
+import { frozen, RELEASES } from "./helpers/fixtures.mjs";
+import { probesOf } from "./helpers/package-probes.mjs";
 import { removed, shape } from "./helpers/shape.mjs";
 
-/** Arrays that are now empty, because the release's result was wrong. Other probes cover their elements. */
+/** Arrays that are now empty, because the result of v0.1.0 was wrong. Other probes cover their elements. */
 const EMPTIED = [
-  // The release noted that StatefulSets and DaemonSets create no pods.
-  [/^run\(\) of scenario-sets/, ".notes[]: string"],
-  // The release assumed that an owner created during the run was absent.
-  [/^run\(\) of scenario-rollout/, ".objects[].assumes[]: string"],
-  // The release reported orphaning as stuck in a dump without Namespaces.
-  [/no-namespaces.*--cascade orphan/, ".forecasts[].objects[].waitsFor[]: string"],
+  // It noted that StatefulSets and DaemonSets create no pods.
+  [/^v0.1.0: run\(\) of scenario-sets/, ".notes[]: string"],
+  // It assumed that an owner created during the run was absent.
+  [/^v0.1.0: run\(\) of scenario-rollout/, ".objects[].assumes[]: string"],
+  // It reported orphaning as stuck in a dump without Namespaces.
+  [/^v0.1.0: .*no-namespaces.*--cascade orphan/, ".forecasts[].objects[].waitsFor[]: string"],
 ];
 
-/** The release created no pods for StatefulSets and DaemonSets. Every other object keeps its fate, but not its time. */
+/** v0.1.0 created no pods for StatefulSets and DaemonSets. Every other object keeps its fate, but not its time. */
 const withoutPods = ({ objects }) =>
   new Set(objects.filter((line) => !line.startsWith("Pod ")).map((line) => line.replace(/#\S+| \S+$/g, "")));
 
-for (const [name, release] of Object.entries(frozen("probes.json"))) {
-  test(`compatible with 0.1.0: ${name}`, async () => {
-    const current = await probes[name]();
-    const compared = name === "run() of scenario-sets.yaml" ? withoutPods : (exact) => exact;
-    assert.deepEqual(compared(current.exact), compared(release.exact));
-    const emptied = EMPTIED.filter(([probe]) => probe.test(name)).map(([, path]) => path);
-    assert.deepEqual(removed(release.names, current.names), emptied);
+const probes = probesOf(RELEASES.at(-1));
+const results = {};
+
+for (const release of RELEASES) {
+  for (const [name, recorded] of Object.entries(frozen("probes.json", release))) {
+    const title = `${release}: ${name}`;
+    test(title, async (t) => {
+      results[name] ??= probes[name](t);
+      const { exact, names = [] } = await results[name];
+      if (recorded.exact !== undefined) {
+        const compared = title === "v0.1.0: run() of scenario-sets.yaml" ? withoutPods : (whole) => whole;
+        assert.deepEqual(compared(exact), compared(recorded.exact));
+      }
+      const emptied = EMPTIED.filter(([probe]) => probe.test(title)).map(([, path]) => path);
+      assert.deepEqual(removed(recorded.names ?? [], names), emptied);
+    });
+  }
+}
+
+for (const view of FIGURE_VIEWS) {
+  test(`ff55295: the element shows each frame of the ${view} frame file`, async () => {
+    const { frames, wide } = frozen(`figures/${view}.json`, "ff55295");
+    const { element, call, event } = await mount({ controls: "figure", src: `/compat/ff55295/figures/${view}.json` });
+    for (const [step, { caption, seconds }] of frames.entries()) {
+      const detail = await event("step", { step });
+      assert.deepEqual([detail.steps, detail.seconds], [frames.length - 1, seconds]);
+      const shapes = wide.frames[step].flatMap((group) => wide.groups[group].shapes);
+      const texts = shapes.filter(({ type }) => type === "text").map(({ text }) => text);
+      assert.deepEqual(await figureState(element), { caption, shapes: shapes.length, texts });
+      await call("step");
+    }
   });
 }
 

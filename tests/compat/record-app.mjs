@@ -1,225 +1,181 @@
-// Records links, exported scenarios and browser storage by operating the released app. See README.md.
+// Records links, exported scenarios, browser storage and lessons by operating a released app. See README.md.
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { extname } from "node:path";
 import { after, test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { isDeepStrictEqual } from "node:util";
-import { APP_URL, copied, openApp } from "../e2e/helpers/app.mjs";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { copied, openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
-import { appState, idle, openFile, restoreStorage, settingsState, VIEWPORT } from "./helpers/app-state.mjs";
+import { openFile, openLessonFile, openSourceDialog, settingsState, VIEWPORT } from "./helpers/app-state.mjs";
 import { frozen, frozenPath } from "./helpers/fixtures.mjs";
+import { navigate, visit } from "./helpers/visit.mjs";
+import { chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
+import { DELETION_CASES, draw } from "./record/deletion.mjs";
+import { path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
+import { VIEW_CASES } from "./record/views.mjs";
+
+/**
+ * `prepare` operates the app, starting at `route`. Each case is recorded as a link; also as a scenario file if it is
+ * `exported`, and as browser storage if it is `stored`.
+ */
+const CASES = { ...DELETION_CASES, ...(since("ff55295") ? VIEW_CASES : {}) };
 
 const browser = await startBrowser(after);
-const OPTIONS = { viewport: VIEWPORT, permissions: ["clipboard-read", "clipboard-write"] };
-const recorded = frozen("app.json");
-after(() => writeFileSync(frozenPath("app.json"), `${JSON.stringify(recorded, null, 2)}\n`));
+const recorded = existsSync(frozenPath("app.json", RELEASE))
+  ? frozen("app.json", RELEASE)
+  : { links: {}, scenarios: {}, storage: {} };
+after(() => writeJson("app.json", recorded));
 
-const path = (name) => fileURLToPath(new URL(name, import.meta.url));
-const click = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
-const storageOf = (page) => page.evaluate(() => ({ local: { ...localStorage }, session: { ...sessionStorage } }));
-
-async function stableState(page) {
-  for (;;) {
-    await idle(page);
-    const state = await appState(page);
-    await page.waitForTimeout(400);
-    if (!state.busy && isDeepStrictEqual(state, await appState(page))) {
-      assert.equal(state.error, null);
-      return state;
-    }
-  }
-}
-
-async function forward(page, steps) {
-  const from = Number((await stableState(page)).position.step);
-  for (let step = from + 1; step <= from + steps; step += 1) {
-    await page.locator(".stage").press("ArrowRight");
-    await page.locator(`.transport[data-step="${step}"]`).waitFor();
-  }
-}
-
-async function watch(page, steps) {
+async function open(t, hash = WORKBENCH, expected = undefined) {
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const page = await openApp(browser, t, { viewport: VIEWPORT, permissions, hash, expected });
   await stableState(page);
-  await page.keyboard.press("w");
-  await click(page, "Pause");
-  await page.keyboard.press("Home");
-  await forward(page, steps);
+  return page;
 }
 
-/** Takes the last action on offer. Its index depends on the number and order of all the others. */
-async function branch(page) {
-  await page.getByRole("radio", { name: "I choose" }).click();
-  await stableState(page);
-  await page.locator(".choices button").last().click();
-  await stableState(page);
-  await page.getByRole("radio", { name: "Fair" }).click();
-  await forward(page, 2);
+/** Adds the state in which the release opens a link or browser storage. */
+async function withState(t, start) {
+  const page = await open(t, "#/hash");
+  await visit(page, start);
+  const state = await stableState(page);
+  await page.close();
+  return { ...start, state };
 }
 
-async function draw(page) {
-  await page.locator("button.source").click();
-  await page.locator(".draw-blank").click();
-  for (const [kind, name] of [
-    ["Deployment", "web"],
-    ["ConfigMap", "settings"],
-  ]) {
-    await page.getByRole("button", { name: "Add object" }).click();
-    await page.getByRole("combobox", { name: /Search kinds/ }).fill(kind);
-    await page.keyboard.press("Enter");
-    await page.locator(".add-sheet").getByLabel("Name", { exact: true }).fill(name);
-    await page.locator(".add-sheet button[type=submit]").click();
-    await stableState(page);
-  }
-  await page.locator("#add-owner").fill("web");
-  await page.keyboard.press("Enter");
-  await stableState(page);
-  await page.locator(".inspector").getByLabel("Finalizers").fill("example.com/hold");
-  await page.locator(".inspector").getByLabel("Finalizers").blur();
+/** Calls `reload`, and returns the route and what was stored before the app started again and removed entries. */
+async function storedOver(page, reload = () => page.reload()) {
+  await page.addInitScript(() => {
+    globalThis.stored = {
+      hash: location.hash,
+      storage: { local: { ...localStorage }, session: { ...sessionStorage } },
+    };
+  });
+  await Promise.all([page.waitForEvent("load"), reload()]);
+  return page.evaluate(() => globalThis.stored);
 }
 
-async function deleteWeb(page) {
-  await stableState(page);
-  await page.locator('.nodes .node:has(title:text-is("web"))').click();
-  await page.getByRole("button", { name: "What if I delete this?" }).click();
-  await page.locator('[role="radio"]:has([data-policy="foreground"])').click();
+async function recordExport(t, page, name, route) {
+  const [download] = await Promise.all([page.waitForEvent("download"), click(page, LABELS.export)]);
+  const file = `scenarios/${name}${extname(download.suggestedFilename())}`;
+  writeFixture(file, readFileSync(await download.path()));
+  const fresh = await open(t, route);
+  await openFile(fresh, frozenPath(file, RELEASE));
+  recorded.scenarios[file] = await stableState(fresh);
 }
 
-async function chooseVersion(page, name) {
-  await page.locator(".version-button").click();
-  await page.getByRole("radio", { name }).click();
-  await page.keyboard.press("Escape");
-  await stableState(page);
-}
-
-const branchedScenario = (file) => async (page) => {
-  await openFile(page, path(file));
-  await page.locator("section.script").waitFor();
-  await forward(page, 8);
-  await branch(page);
-};
-
-const LINKS = {
-  forecast: (page) => page.locator('[role="radio"]:has([data-policy="orphan"])').click(),
-  plain: (page) => watch(page, 12),
-  async random(page) {
-    await watch(page, 0);
-    await page.getByRole("radio", { name: "Random" }).click();
-    await forward(page, 12);
-  },
-  async branched(page) {
-    await watch(page, 5);
-    await branch(page);
-  },
-  async fix(page) {
-    await page.locator("button.source").click();
-    await page.getByRole("button", { name: /stuck-cluster/ }).click();
-    await page
-      .locator(".finding", { hasText: /ConfigMap\s*team-x\/\s*held/ })
-      .first()
-      .click();
-    await click(page, "Apply and watch");
-    await page.locator('.transport[data-complete="true"]').waitFor();
-    await page.getByRole("button", { name: "To the end" }).click();
-  },
-  async drawn(page) {
-    await draw(page);
-    await deleteWeb(page);
-    await watch(page, 6);
-  },
-  async request(page) {
-    await draw(page);
-    await stableState(page);
-    await page.locator(".deed-panel").getByRole("button", { name: "Delete" }).click();
-    await page.getByRole("button", { name: "Force off: example.com/hold" }).click();
-    await page.getByRole("button", { name: "To the end" }).click();
-  },
-  "scenario-default": branchedScenario("../../www/samples/lessons/foreground.yaml"),
-  "scenario-rollout": branchedScenario("../../www/samples/lessons/rollout.yaml"),
-  "scenario-outage": branchedScenario("../../www/samples/lessons/outage.yaml"),
-  "scenario-sets": branchedScenario("inputs/sets.yaml"),
-  async "no-namespaces-1.34"(page) {
-    await chooseVersion(page, "1.34");
-    await openFile(page, path("inputs/no-namespaces.json"));
-    await deleteWeb(page);
-    await watch(page, 4);
-    await branch(page);
-  },
-};
-
-/** Links whose export would repeat another link's objects, or would have no actions. */
-const NOT_EXPORTED = new Set(["forecast", "random", "branched", "request", "fix"]);
-
-for (const [name, prepare] of Object.entries(LINKS)) {
+for (const [name, { route, prepare, exported, stored }] of Object.entries(CASES)) {
   test(name, async (t) => {
-    const page = await openApp(browser, t, OPTIONS);
-    await stableState(page);
+    const page = await open(t, route);
+    const initial = await stableState(page);
     await prepare(page);
     const sender = await stableState(page);
+    assert.notDeepEqual(sender, initial, "An app that ignores this link would pass the test.");
     await click(page, "Share");
-    await click(page, "Copy the link");
-    await page.getByRole("button", { name: "Copied" }).waitFor();
-    const { hash } = new URL(await copied(page, /#v1\//));
-    const state = await stableState(await openApp(browser, t, { ...OPTIONS, hash }));
-    assert.equal(state.position?.step, sender.position?.step);
-    if (!isDeepStrictEqual(state, sender)) {
-      t.diagnostic(`The sender saw ${JSON.stringify(sender)}, the recipient ${JSON.stringify(state)}.`);
+    for (const consent of await page.getByLabel("Include all open pod templates").all()) {
+      await consent.check();
     }
-    recorded.links[name] = { hash, state };
-    if (!NOT_EXPORTED.has(name)) {
-      const [download] = await Promise.all([page.waitForEvent("download"), click(page, /^(JSON|YAML)$/)]);
-      const file = `scenarios/${name}${extname(download.suggestedFilename())}`;
-      await download.saveAs(frozenPath(file));
-      const fresh = await openApp(browser, t, OPTIONS);
-      await openFile(fresh, frozenPath(file));
-      recorded.scenarios[file] = await stableState(fresh);
+    await click(page, LABELS.copyLink);
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    const link = await withState(t, { hash: new URL(await copied(page, /#v\d\//)).hash });
+    assert.equal(link.state.position?.step, sender.position?.step);
+    if (!isDeepStrictEqual(link.state, sender)) {
+      t.diagnostic(`The sender saw ${JSON.stringify(sender)}, the recipient ${JSON.stringify(link.state)}.`);
+    }
+    recorded.links[name] = link;
+    if (exported) {
+      await recordExport(t, page, name, route);
+    }
+    if (stored) {
+      // An export marks a drawing as saved, so this needs a second page.
+      const second = await open(t, route);
+      await prepare(second);
+      const state = await stableState(second);
+      recorded.storage[name] = await withState(t, await storedOver(second));
+      assert.deepEqual(recorded.storage[name].state, state);
     }
   });
-}
-
-async function recordStorage(t, name, storage) {
-  const page = await openApp(browser, t, OPTIONS);
-  await restoreStorage(page, storage);
-  recorded.storage[name] = { storage, state: await stableState(page) };
 }
 
 test("unsaved drawing", async (t) => {
-  const page = await openApp(browser, t, OPTIONS);
-  await stableState(page);
+  const page = await open(t);
   await draw(page);
   await stableState(page);
-  await recordStorage(t, "unsaved drawing", await storageOf(page));
+  // Only the drawing is stored until the page is hidden.
+  const storage = await page.evaluate(() => ({ local: { ...localStorage }, session: { ...sessionStorage } }));
+  recorded.storage["unsaved drawing"] = await withState(t, { storage });
 });
 
 test("crash recovery", async (t) => {
-  const page = await browser.newPage(OPTIONS);
-  await page.goto(`${APP_URL}/${recorded.links.drawn.hash}`);
-  await stableState(page);
-  // The app removes the entry when it starts, so copy it first.
-  await page.addInitScript(() => {
-    globalThis.initialSession = { ...sessionStorage };
+  const page = await open(t, recorded.links.drawn.hash);
+  await page.evaluate(() => {
+    dispatchEvent(new ErrorEvent("error", { error: new WebAssembly.RuntimeError("unreachable") }));
   });
-  await page.evaluate(() => reportError(new WebAssembly.RuntimeError("unreachable")));
-  await Promise.all([page.waitForEvent("load"), page.locator("#crash .primary").click()]);
-  await recordStorage(t, "crash recovery", {
-    local: {},
-    session: await page.evaluate(() => globalThis.initialSession),
-  });
+  const { storage } = await storedOver(page, () => page.locator("#crash .primary").click());
+  recorded.storage["crash recovery"] = await withState(t, { storage });
 });
 
 test("settings", async (t) => {
-  const page = await openApp(browser, t, { ...OPTIONS, expected: /404/ });
-  await stableState(page);
+  const page = await open(t, WORKBENCH, /404/);
   await chooseVersion(page, "1.32");
   await click(page, /^Theme/);
   await click(page, /^Theme/);
-  await page.locator("button.source").click();
+  await openSourceDialog(page);
   await page.locator("#cluster-base").fill("/cluster/");
   await page.locator("#cluster-namespace").fill("shop");
   await click(page, "Read this cluster");
   await page.locator("button.language").click();
-  await page.reload();
-  await idle(page);
-  await page.locator("button.source").click();
-  recorded.settings = { storage: await storageOf(page), state: await settingsState(page) };
+  const storage = { local: (await storedOver(page)).storage.local, session: {} };
+  await visit(page, { hash: WORKBENCH, storage });
+  await openSourceDialog(page);
+  recorded.settings = { storage, state: await settingsState(page) };
 });
+
+if (since("ff55295")) {
+  // No release wrote `#v2/`. Its content is that of `#v3/` for a dump, without `minor` and with every field of `place`.
+  test("v2", async (t) => {
+    const packed = Buffer.from(recorded.links["no-namespaces-1.34"].hash.slice("#v3/".length), "base64url");
+    const { scenario, epoch, place } = JSON.parse(inflateRawSync(packed));
+    const content = { scenario, epoch, place: { schedule: "fair", deletes: true, chosen: [], ...place } };
+    const hash = `#v2/${deflateRawSync(JSON.stringify(content)).toString("base64url")}`;
+    recorded.links.v2 = await withState(t, { hash });
+  });
+
+  test("lesson link", async (t) => {
+    const page = await open(t, "#/learn");
+    await openLessonFile(page, path("tests/compat/inputs/lesson.yaml"));
+    await click(page, LABELS.copyLink);
+    recorded.links.lesson = await withState(t, { hash: new URL(await copied(page, /#\/learn\/file\/./)).hash });
+  });
+
+  test("lesson progress", async (t) => {
+    const page = await open(t, "#/learn/owners");
+    await press(page, "End");
+    const owner = { apiVersion: "apps/v1", kind: "Deployment", name: "web", uid: "f58b" };
+    const patch = JSON.stringify({ metadata: { ownerReferences: [owner] } });
+    await page.locator(".lesson .prompt input").fill(`kubectl patch configmap settings -p '${patch}'`);
+    await page.keyboard.press("Enter");
+    await page.locator('.lesson-feedback[data-result="right"]').waitFor();
+    await navigate(page, "#/learn/cascade");
+    await press(page, "ArrowRight");
+    const storage = { local: (await storedOver(page)).storage.local, session: {} };
+    recorded.storage["completed lesson"] = await withState(t, { hash: "#/learn", storage });
+    recorded.storage["started lesson"] = await withState(t, { hash: "#/learn/cascade", storage });
+    // A built-in lesson can gain or lose pages.
+    delete recorded.storage["started lesson"].state.pages;
+  });
+
+  test("lessons", async (t) => {
+    const page = await open(t, "#/learn");
+    const routes = await page.locator(".lesson-list li a").evaluateAll((links) => links.map(({ hash }) => hash));
+    const names = readdirSync(path("www/lessons")).filter((name) => name.endsWith(".yaml"));
+    recorded.lessons = {};
+    for (const [index, name] of names.sort().entries()) {
+      const file = `lessons/${name}`;
+      writeFixture(file, readFileSync(path(`www/${file}`)));
+      await navigate(page, "#/learn");
+      await openLessonFile(page, frozenPath(file, RELEASE));
+      recorded.lessons[file] = { route: routes[index], state: await stableState(page) };
+    }
+  });
+}

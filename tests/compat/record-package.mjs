@@ -1,15 +1,60 @@
-// Records the probes' results and the type declarations from the released npm package. See README.md.
-import { cpSync, readdirSync, writeFileSync } from "node:fs";
-import { frozenPath } from "./helpers/fixtures.mjs";
-import { probes } from "./helpers/package-probes.mjs";
+// Records frame files, the probes' results and the type declarations from a released npm package. See README.md.
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
+import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
+import { frozen, frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
+import { probesOf } from "./helpers/package-probes.mjs";
+import { path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
 
-const recorded = {};
-for (const [name, probe] of Object.entries(probes)) {
-  recorded[name] = await probe();
-}
-writeFileSync(frozenPath("probes.json"), `${JSON.stringify(recorded, null, 2)}\n`);
+/** The scenario of each view's frame file. */
+const FIGURES = {
+  deletion: "www/samples/lessons/finalizer.yaml",
+  nodes: "tests/compat/ff55295/scenarios/nodes-changed.json",
+  expectations: "www/samples/expectations/restart.json",
+  hash: "www/samples/hash/collision.yaml",
+};
 
-const dist = new URL("../../web/npm/dist/", import.meta.url);
-for (const file of readdirSync(dist).filter((name) => name.endsWith(".d.ts"))) {
-  cpSync(new URL(file, dist), frozenPath(`types/${file}`));
+if (since("ff55295")) {
+  for (const name of ["lost-add.json", "lost-deletion.json"]) {
+    writeFixture(`scenarios/${name}`, readFileSync(path(`www/samples/expectations/${name}`)));
+  }
+  for (const [view, scenario] of Object.entries(FIGURES)) {
+    const output = frozenPath(`figures/${view}.json`, RELEASE);
+    const { code, stderr } = await kubeloupe(["figure", path(scenario), "--lens", view, "-o", output]);
+    assert.equal(code, 0, stderr);
+  }
 }
+
+const earlier = RELEASES.filter((other) => !isAtLeast(other, RELEASE)).map((other) => frozen("probes.json", other));
+const recorded = existsSync(frozenPath("probes.json", RELEASE)) ? frozen("probes.json", RELEASE) : {};
+after(() => writeJson("probes.json", recorded));
+
+for (const [name, probe] of Object.entries(probesOf(RELEASE))) {
+  test(name, async (t) => {
+    const { exact, names = [] } = await probe(t);
+    // What an earlier release recorded is not repeated.
+    const known = earlier.flatMap((probes) => probes[name] ?? []);
+    const added = {
+      exact: known.some((old) => isDeepStrictEqual(old.exact, exact)) ? undefined : exact,
+      names: names.filter((entry) => !known.some((old) => old.names.includes(entry))),
+    };
+    if (known.length === 0 || added.exact !== undefined || added.names.length > 0) {
+      recorded[name] = added;
+    }
+  });
+}
+
+test("type declarations", () => {
+  const { exports } = JSON.parse(readFileSync(path("web/npm/package.json")));
+  const modules = new Set(Object.values(exports).flatMap(({ types }) => types?.match(/[\w-]+(?=\.d\.ts$)/) ?? []));
+  // Iterating over a set also visits the entries that are added meanwhile.
+  for (const name of modules) {
+    const text = readFileSync(path(`web/npm/dist/${name}.d.ts`), "utf8");
+    writeFixture(`types/${name}.d.ts`, text);
+    for (const [, imported] of text.matchAll(/"\.\/([\w-]+)\.js"/g)) {
+      modules.add(imported);
+    }
+  }
+});

@@ -1,8 +1,9 @@
-// Reads the app's state without depending on its wording. Update the selectors here when the markup changes.
+// Reads the state of the app and the element without depending on their wording. The tests have no other selectors, so
+// only this file changes with the markup.
 
 export const VIEWPORT = { width: 1440, height: 900 };
 
-/** The simulation state, and the number of objects per fate under each propagation policy. */
+/** The Deletion view: the simulation state, and the number of objects per fate under each propagation policy. */
 export const appState = (page) =>
   page.evaluate(() => {
     const { step, steps, time, digest } = document.querySelector(".transport")?.dataset ?? {};
@@ -26,6 +27,89 @@ export const appState = (page) =>
     };
   });
 
+const nodesState = (page) =>
+  page.evaluate(() => {
+    const all = (selector) => [...document.querySelectorAll(`.nodes-lens ${selector}`)];
+    const { cursor, until } = all(".nodes-time")[0]?.dataset ?? {};
+    return {
+      position: { time: cursor, until },
+      faults: all(".faults .fault").length,
+      runs: all(".outcome").map((run) => {
+        const [notReady, tainted, evicted] = [...run.querySelectorAll("dd b")].map((count) =>
+          Number(count.textContent),
+        );
+        const shown = run.querySelector('.side[aria-pressed="false"]') === null;
+        return { complete: run.dataset.complete === "true", shown, notReady, tainted, evicted };
+      }),
+      zones: all(".zone").map(({ dataset }) => `${dataset.zone} ${dataset.state}`),
+    };
+  });
+
+const expectationsState = (page) =>
+  page.evaluate(() => {
+    const all = (selector) => [...document.querySelectorAll(`.expectations-lens ${selector}`)];
+    const { step, steps, time, complete } = all(".transport")[0]?.dataset ?? {};
+    return {
+      position: { step, steps, time },
+      runs: all(".ex-world").map((run) => ({
+        complete: complete === "true",
+        replicaSets: run.querySelectorAll(".ex-set").length,
+        storedPods: Number(run.dataset.active),
+        cachedPods: Number(run.dataset.observed),
+      })),
+    };
+  });
+
+/** The tabs of the Hash view, in the order shown. */
+const HASH_TABS = ["overview", "input", "compare", "identify", "collision", "encoding"];
+
+const hashState = (page) =>
+  page.evaluate((names) => {
+    const all = (selector) => [...document.querySelectorAll(`.hash-lens ${selector}`)];
+    const [template, version, other] = all(".hash-question select");
+    const tabs = all('.hash-stage-tools [role="radiogroup"]')[0]?.querySelectorAll('[role="radio"]') ?? [];
+    return {
+      template: template?.selectedIndex,
+      hashedFor: version?.selectedOptions[0]?.textContent.match(/1\.\d+/)?.[0],
+      collisionCount: all(".hash-count input")[0]?.value,
+      comparedWith: other?.value,
+      tab: names[[...tabs].findIndex((tab) => tab.ariaChecked === "true")],
+      hash: all('[aria-busy="false"] .hash-row[aria-current] b')[0]?.textContent,
+    };
+  }, HASH_TABS);
+
+const lessonState = (page) =>
+  page.evaluate(() => {
+    const { page, pages } = document.querySelector(".lesson")?.dataset ?? {};
+    return { page: Number(page), pages: Number(pages) };
+  });
+
+const lessonListState = (page) =>
+  page.evaluate(() => ({
+    completed: [...document.querySelectorAll(".lesson-list .completed a")].map(({ hash }) => hash).sort(),
+  }));
+
+/** The screen that is shown: `home`, `lessons`, `lesson`, or the name of a view. */
+export const screenName = (page) =>
+  page.evaluate(() => {
+    const screens = { home: ".home", lessons: ".lesson-list", lesson: ".lesson" };
+    const [name] = Object.entries(screens).find(([, selector]) => document.querySelector(selector) !== null) ?? [];
+    return name ?? document.querySelector('.lenses [aria-current="page"]')?.hash.slice("#/".length);
+  });
+
+/** The state of whichever screen is shown. */
+export async function screenState(page) {
+  const screen = await screenName(page);
+  const state = await appState(page);
+  const { error, kubernetes } = state;
+  const view = { nodes: nodesState, expectations: expectationsState, hash: hashState }[screen];
+  const learn = { lesson: lessonState, lessons: lessonListState }[screen];
+  if (view !== undefined) {
+    return { screen, error, kubernetes, ...(await view(page)) };
+  }
+  return screen === "deletion" ? state : { screen, error, ...(await learn?.(page)) };
+}
+
 /** The settings that persist between visits. The dialog for opening a source must be open. */
 export const settingsState = (page) =>
   page.evaluate(() => ({
@@ -42,17 +126,36 @@ export const idle = (page) =>
     () => document.querySelector(".source span") !== null && document.querySelector(".busy").dataset.busy === "false",
   );
 
-export async function openFile(page, path) {
+/** Opens the dialog for opening a source. */
+export async function openSourceDialog(page) {
   await idle(page);
   await page.locator("button.source").click();
+}
+
+export async function openFile(page, path) {
+  await openSourceDialog(page);
   await page.locator('input[type="file"]').first().setInputFiles(path);
 }
 
-/** Reloads the page with the given contents of `localStorage` and `sessionStorage`. */
-export async function restoreStorage(page, storage) {
-  await page.addInitScript(({ local, session }) => {
-    Object.assign(localStorage, local);
-    Object.assign(sessionStorage, session);
-  }, storage);
-  await page.reload();
-}
+/** Opens a lesson file from the lesson list. */
+export const openLessonFile = (page, path) => page.locator('.lesson-list input[type="file"]').setInputFiles(path);
+
+/** The caption of the figure in a `<kube-loupe>`, and the number of shapes and the texts in its picture. */
+export const figureState = (element) =>
+  element.evaluate(({ shadowRoot }) => ({
+    caption: shadowRoot.querySelector('[part="caption"]')?.textContent,
+    shapes: shadowRoot.querySelectorAll('[part="picture"] :is(rect, path, text)').length,
+    texts: [...shadowRoot.querySelectorAll('[part="picture"] text')].map(({ textContent }) => textContent),
+  }));
+
+/** The parts of a `<kube-loupe>`, such as `::part(caption)`. */
+export const partNames = (element) =>
+  element.evaluate(({ shadowRoot }) =>
+    [...shadowRoot.querySelectorAll("[part]")].flatMap(({ part }) => [...part].map((name) => `::part(${name})`)),
+  );
+
+/** Opens a figure's scenario in the player. */
+export const tryFigure = (element) => element.locator("button.try").click();
+
+/** Waits until a `<kube-loupe>` shows a lesson. */
+export const lessonShown = (element) => element.locator(".lesson").waitFor();

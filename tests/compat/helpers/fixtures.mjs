@@ -1,8 +1,15 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-/** The path of a file recorded from the release. */
-export const frozenPath = (name) => fileURLToPath(new URL(`../v0.1.0/${name}`, import.meta.url));
+/** The fixture folders, oldest first. */
+export const RELEASES = ["v0.1.0", "ff55295"];
 
-/** The content of a JSON file recorded from the release. */
-export const frozen = (name) => JSON.parse(readFileSync(frozenPath(name), "utf8"));
+/** The path of a file recorded from a release. */
+export const frozenPath = (name, release = RELEASES[0]) =>
+  fileURLToPath(new URL(`../${release}/${name}`, import.meta.url));
+
+/** The content of a JSON file recorded from a release. */
+export const frozen = (name, release) => JSON.parse(readFileSync(frozenPath(name, release), "utf8"));
+
+/** Whether `release` is `first` or a later release. */
+export const isAtLeast = (release, first) => RELEASES.indexOf(release) >= RELEASES.indexOf(first);

@@ -1,51 +1,23 @@
 // Each probe observes one part of the built npm package and returns `exact`, a value that must not change, and
-// `names`, a list that may only grow.
-import { readdirSync, readFileSync } from "node:fs";
-import { fixture, kubeloupe } from "../../../web/npm/test/helpers/cli.mjs";
-import { frozenPath } from "./fixtures.mjs";
+// `names`, a list that may only grow. It is called with the test's context.
+import { createReadStream, readdirSync, readFileSync } from "node:fs";
+import { fixture } from "../../../web/npm/test/helpers/cli.mjs";
+import { cliProbes, SHOP, STUCK, VOLUME } from "./cli-probes.mjs";
+import { elementProbes } from "./element-probes.mjs";
+import { frozenPath, isAtLeast, RELEASES } from "./fixtures.mjs";
 import { shape } from "./shape.mjs";
 
 const PACKAGE = new URL("../../../web/npm/", import.meta.url);
 const manifest = JSON.parse(readFileSync(new URL("package.json", PACKAGE), "utf8"));
 const entry = (name) => import(new URL(manifest.exports[name].default, PACKAGE));
 
-/** Command lines that use every flag of the release. Paths are relative to `tests/`. */
-const VERSION =
-  "--kubernetes 1.33 --switch namespace_pods_first=on --feature-gate OrderedNamespaceDeletion=true --lang zh";
-const SHOP = "dumps/shop-cluster/everything.json";
-const STUCK = "dumps/stuck-cluster/everything.json";
-const SMALL = "compat/inputs/no-namespaces.json";
-const SCENARIO = "compat/v0.1.0/scenarios/drawn.json";
-const COMMAND_LINES = [
-  "--version",
-  "--help",
-  `forecast ${SHOP} --delete deployment/shop/web --json`,
-  `forecast ${SMALL} --delete deploy/web rs/web-1 --delete pod/web-1-a -n store --cascade orphan ${VERSION} --json`,
-  `forecast ${SMALL} --delete deployment.apps/web --namespace store --cascade default --markdown`,
-  `forecast ${SMALL} --delete deployment/store/absent`,
-  `diagnose ${STUCK} --json`,
-  `diagnose ${SMALL} ${VERSION} --markdown`,
-  `run ${SCENARIO} --trace --seed 7 --schedule random --any-files ${VERSION} --json`,
-  `run ${SCENARIO} --markdown`,
-  `run ${SMALL}`,
-  `graph ${SMALL} --form upstream ${VERSION}`,
-  `graph ${SMALL} --compare compat/inputs/empty.dot --json`,
-  "hash dumps/shop-cluster/apps.json --json",
-  "hash compat/inputs/deployment.yaml --kubernetes all --collision-count 1 --explain --json",
-  "hash compat/inputs/deployment.yaml --find-collision nginx:2 --json",
-  "hash compat/inputs/deployment.yaml --lang zh --markdown",
-  "hash --encode 12345 --json",
-  "hash --decode 58c44d967 --json",
-  "versions --json",
-  "versions 1.32 1.37 --lang zh --json",
-];
-
 const VIEWS =
   "enabled objects queues graph absentOwners informers zones nodes evictions expectations metrics calls events nextDue".split(
     " ",
   );
 
-export const probes = {
+const original = {
+  ...cliProbes["v0.1.0"],
   "package.json": () => ({ names: shape({ exports: manifest.exports, bin: manifest.bin }) }),
   "element attributes": async () => ({ names: (await entry("./define")).KubeLoupe.observedAttributes }),
   async "forecast()"() {
@@ -66,49 +38,143 @@ function methods(prototype) {
 }
 
 /** Methods that exist at run time but are not public in the declarations. */
-const INTERNAL = new Set(["constructor", "call", "diagnosed"]);
+const INTERNAL = new Set(["constructor", "call", "diagnosed", "withForecast"]);
 
-for (const name of [".", "./define", "./inline", "./worker"]) {
-  probes[`exports of ${name}`] = async () => ({
-    names: Object.entries(await entry(name)).flatMap(([key, value]) => [
-      `${key}: ${typeof value}`,
-      ...methods(value.prototype)
-        .filter((method) => !INTERNAL.has(method))
-        .map((method) => `${key}.${method}`),
+const exportProbes = (...entryPoints) =>
+  Object.fromEntries(
+    entryPoints.map((name) => [
+      `exports of ${name}`,
+      async () => ({
+        names: Object.entries(await entry(name)).flatMap(([key, value]) => [
+          `${key}: ${typeof value}`,
+          ...methods(value.prototype)
+            .filter((method) => !INTERNAL.has(method))
+            .map((method) => `${key}.${method}`),
+        ]),
+      }),
     ]),
-  });
+  );
+
+const scenarioProbes = (release) =>
+  Object.fromEntries(
+    readdirSync(frozenPath("scenarios", release)).map((file) => [
+      `run() of ${release === "v0.1.0" ? "" : `${release}/`}${file}`,
+      async () => {
+        const result = await (await entry(".")).run(readFileSync(frozenPath(`scenarios/${file}`, release)));
+        const { kubernetes, quiescent, time, steps, digest } = result;
+        const objects = result.objects.map(({ ref, fate, at }) => `${ref} ${fate} ${at}`);
+        // For ff55295, the lessons cover the shape of a result.
+        const names = release === "v0.1.0" ? shape(result) : [];
+        return { exact: { kubernetes, quiescent, time, steps, digest, objects }, names };
+      },
+    ]),
+  );
+
+/** Takes up to `limit` steps and frees the simulation. Returns each step with the given views after it. */
+function stepThrough(simulation, limit, views = []) {
+  const samples = [];
+  for (let step = simulation.step(); step !== undefined && simulation.position < limit; step = simulation.step()) {
+    samples.push({ step, ...Object.fromEntries(views.map((view) => [view, simulation[view]()])) });
+  }
+  simulation.free();
+  return samples;
 }
 
-for (const line of COMMAND_LINES) {
-  probes[`kubeloupe ${line}`] = async () => {
-    const { code, stdout } = await kubeloupe(line.split(" "), { cwd: fixture("") });
-    return { exact: { code }, names: line.endsWith("--json") && stdout !== "" ? shape(JSON.parse(stdout)) : [] };
-  };
+async function simulateFrozen(file, release) {
+  return (await entry(".")).simulate(readFileSync(frozenPath(`scenarios/${file}`, release)));
 }
 
-for (const file of readdirSync(frozenPath("scenarios"))) {
-  const scenario = readFileSync(frozenPath(`scenarios/${file}`));
-  probes[`run() of ${file}`] = async () => {
-    const result = await (await entry(".")).run(scenario);
-    const { kubernetes, quiescent, time, steps, digest } = result;
-    const objects = result.objects.map(({ ref, fate, at }) => `${ref} ${fate} ${at}`);
-    return { exact: { kubernetes, quiescent, time, steps, digest, objects }, names: shape(result) };
-  };
-}
-
-probes["Simulation views and action ids"] = async () => {
-  const { simulate } = await entry(".");
+original["Simulation views and action ids"] = async () => {
   const samples = [];
   const actions = {};
   for (const file of ["drawn.json", "scenario-rollout.yaml", "scenario-outage.yaml"]) {
-    const simulation = await simulate(readFileSync(frozenPath(`scenarios/${file}`)));
-    const ids = new Set();
-    for (let step = simulation.step(); step !== undefined && simulation.position < 300; step = simulation.step()) {
-      ids.add(step.action.id);
-      samples.push({ step, ...Object.fromEntries(VIEWS.map((view) => [view, simulation[view]()])) });
-    }
-    actions[file] = [...ids];
-    simulation.free();
+    const taken = stepThrough(await simulateFrozen(file), 300, VIEWS);
+    samples.push(...taken);
+    actions[file] = [...new Set(taken.map(({ step }) => step.action.id))];
   }
   return { exact: actions, names: shape(samples) };
 };
+
+/** Each distinct value of `key` in the actions of `samples`, with its path, such as `.fault.count = 3`. */
+function valuesOf(key, samples) {
+  const visit = (value, path) =>
+    Object.entries(value ?? {}).flatMap(([name, item]) => {
+      if (typeof item === "object") {
+        return visit(item, `${path}.${name}`);
+      }
+      return name === key ? [`${path}.${name} = ${JSON.stringify(item)}`] : [];
+    });
+  return [...new Set(samples.flatMap(({ step }) => visit(step.action, "")))].sort();
+}
+
+/** The count of a `loseEvents` fault also encodes which event is lost. */
+const lostEvent = (file) => async () => {
+  const samples = stepThrough(await simulateFrozen(file, "ff55295"), 200);
+  const actions = samples.map(({ step }) => step.action);
+  return { exact: valuesOf("count", samples), names: shape(actions) };
+};
+
+const FENCE_OPTIONS = "lens=deletion lang=zh step=1 theme=dark";
+const figureScenario = () => readFileSync(frozenPath("scenarios/scenario-default.yaml"), "utf8");
+
+const ff55295 = {
+  ...cliProbes.ff55295,
+  ...elementProbes,
+  ...exportProbes("./figure", "./remark", "./markdown-it"),
+  "encoded count of loseNextAdd": lostEvent("lost-add.json"),
+  "encoded count of loseNextDeletion": lostEvent("lost-deletion.json"),
+  // The `finalizer` of an agent also encodes the name of a built-in controller.
+  async "encoded finalizer of a built-in controller"() {
+    const dump = await (await entry(".")).load(createReadStream(fixture(VOLUME)));
+    const simulation = await dump.simulate();
+    await simulation.run();
+    simulation.apply({ delete: { kind: "PersistentVolumeClaim", namespace: "db", name: "data" } });
+    const samples = stepThrough(simulation, Number.POSITIVE_INFINITY, VIEWS);
+    dump.free();
+    return { names: [...valuesOf("finalizer", samples), ...shape(samples)] };
+  },
+  async errors() {
+    const { forecast, KubeloupeError } = await entry(".");
+    const dump = readFileSync(fixture(VOLUME));
+    const errors = [
+      await forecast("kind: [", { delete: "pvc/data" }).catch((error) => error),
+      await forecast(dump, { delete: "pvc/absent" }).catch((error) => error),
+      await forecast(dump, { delete: "pvc/data", cascade: "sideways" }).catch((error) => error),
+    ];
+    return {
+      exact: errors.map((error) => [error instanceof KubeloupeError, error.name, error.code]),
+      names: shape(errors[0].place),
+    };
+  },
+  async "figure()"() {
+    const result = (await entry("./figure")).figure(figureScenario());
+    // Which shapes a picture uses may change.
+    const frames = JSON.parse(result.frames, (key, value) => (key === "groups" ? [] : value));
+    return { names: shape({ ...result, frames }) };
+  },
+  async "remark plugin"() {
+    const tree = { children: [{ type: "code", lang: "kubeloupe", meta: FENCE_OPTIONS, value: figureScenario() }] };
+    (await entry("./remark")).default()(tree, {});
+    return { exact: tree.children[0].data.hName, names: shape(tree) };
+  },
+  async "markdown-it plugin"() {
+    const token = { type: "fence", info: `kubeloupe ${FENCE_OPTIONS}`, content: figureScenario(), map: null };
+    const ruler = { push: (_, rule) => rule({ tokens: [token] }) };
+    (await entry("./markdown-it")).default({ core: { ruler } });
+    return { exact: { type: token.type, tag: token.content.match(/^<([\w-]+)/)?.[1] } };
+  },
+};
+
+/** The probes that each release adds to those of earlier ones. They are functions, because some list fixtures. */
+const ADDED = {
+  "v0.1.0": () => ({
+    ...original,
+    ...exportProbes(".", "./define", "./inline", "./worker"),
+    ...scenarioProbes("v0.1.0"),
+  }),
+  ff55295: () => ({ ...ff55295, ...scenarioProbes("ff55295") }),
+};
+
+/** The probes that apply to a release, by name. */
+export const probesOf = (release) =>
+  Object.assign({}, ...RELEASES.filter((first) => isAtLeast(release, first)).map((first) => ADDED[first]()));

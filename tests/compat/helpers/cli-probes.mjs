@@ -1,0 +1,136 @@
+// The probes of `kubeloupe` and `kubectl loupe`: the exit code of each command line, and the shape of its JSON.
+import { execFile } from "node:child_process";
+import { readdirSync } from "node:fs";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { fixture, kubeloupe } from "../../../web/npm/test/helpers/cli.mjs";
+import { startCluster } from "../../e2e/helpers/cluster.mjs";
+import { frozenPath } from "./fixtures.mjs";
+import { shape } from "./shape.mjs";
+
+// Paths are relative to `tests/`.
+export const SHOP = "dumps/shop-cluster/everything.json";
+export const STUCK = "dumps/stuck-cluster/everything.json";
+export const VOLUME = "compat/inputs/volume.json";
+const SMALL = "compat/inputs/no-namespaces.json";
+const SCENARIO = "compat/v0.1.0/scenarios/drawn.json";
+const VERSION =
+  "--kubernetes 1.33 --switch namespace_pods_first=on --feature-gate OrderedNamespaceDeletion=true --lang zh";
+
+/** Command lines that use every command and flag that a release added. */
+const COMMAND_LINES = {
+  "v0.1.0": [
+    "--version",
+    "--help",
+    `forecast ${SHOP} --delete deployment/shop/web --json`,
+    `forecast ${SMALL} --delete deploy/web rs/web-1 --delete pod/web-1-a -n store --cascade orphan ${VERSION} --json`,
+    `forecast ${SMALL} --delete deployment.apps/web --namespace store --cascade default --markdown`,
+    `forecast ${SMALL} --delete deployment/store/absent`,
+    `diagnose ${STUCK} --json`,
+    `diagnose ${SMALL} ${VERSION} --markdown`,
+    `run ${SCENARIO} --trace --seed 7 --schedule random --any-files ${VERSION} --json`,
+    `run ${SCENARIO} --markdown`,
+    `run ${SMALL}`,
+    `graph ${SMALL} --form upstream ${VERSION}`,
+    `graph ${SMALL} --compare compat/inputs/empty.dot --json`,
+    "hash dumps/shop-cluster/apps.json --json",
+    "hash compat/inputs/deployment.yaml --kubernetes all --collision-count 1 --explain --json",
+    "hash compat/inputs/deployment.yaml --find-collision nginx:2 --json",
+    "hash compat/inputs/deployment.yaml --lang zh --markdown",
+    "hash --encode 12345 --json",
+    "hash --decode 58c44d967 --json",
+    "versions --json",
+    "versions 1.32 1.37 --lang zh --json",
+  ],
+  ff55295: [
+    `forecast ${VOLUME} pvc data -A --cascade background --fail-on data-loss -o json`,
+    `forecast ${VOLUME} cm,pvc -l app=held --all-namespaces --fail-on stuck --output json`,
+    `forecast ${VOLUME} compat/inputs/empty.dot cm --selector app=held --now 2030-01-01T00:00:00Z -o json`,
+    `forecast ${SMALL} -f compat/inputs/deployment.yaml --filename ${SMALL} --ignore-not-found --fail-on data-loss,stuck`,
+    `forecast ${SMALL} deploy/web --controllers garbagecollector,kubelet -o markdown`,
+    `diagnose ${VOLUME} -n db --now 2030-01-01T00:00:00Z --controllers * -o text`,
+    `diagnose dumps/stuck-states/stuck.json.gz -A -o json`,
+    "hash cases/84-why-a-new-replicaset-from-a-dump.yaml --explain -o json",
+    "run compat/inputs/lesson.yaml --events",
+    "--lang zh explain GC-39 --json",
+    "explain XX-1",
+    "help figure",
+    "hash -h",
+    "-V",
+  ],
+};
+
+const PLUGIN_COMMAND_LINES = [
+  "forecast deploy/web --context shop --kubeconfig config --as jane --as-group dev --skip-secrets --cascade background -o json",
+  "diagnose --namespace shop --all-namespaces -o json",
+  `diagnose ${SMALL}`,
+];
+
+const observe = (line, { code, stdout }) => ({
+  exact: { code },
+  names: /[ -]json$/.test(line) && stdout !== "" ? shape(JSON.parse(stdout)) : [],
+});
+
+const run = (args) => kubeloupe(args, { cwd: fixture("") });
+
+async function temporaryFolder(t) {
+  const folder = await mkdtemp(join(tmpdir(), "kubeloupe-compat-"));
+  t.after(() => rm(folder, { recursive: true }));
+  return folder;
+}
+
+/** Runs the plugin against a mock API server, as a user who can read one namespace. A mock kubectl is all of its PATH. */
+async function runPlugin(t, args) {
+  const packaged = (name) => fileURLToPath(new URL(`../../../web/npm/${name}`, import.meta.url));
+  const { url } = await startCluster(t, { dump: "shop-cluster/everything.json", role: "shop" });
+  const folder = await temporaryFolder(t);
+  const script = `#!/bin/sh\nexec "${process.execPath}" "${packaged("test/helpers/kubectl.mjs")}" "$@"\n`;
+  await writeFile(join(folder, "kubectl"), script, { mode: 0o755 });
+  const env = { PATH: folder, KUBECTL_LOG: join(folder, "log"), KUBECTL_API_PORT: new URL(url).port };
+  return new Promise((resolve) => {
+    execFile(process.execPath, [packaged("dist/kubectl-loupe.js"), ...args], { env }, (error, stdout) =>
+      resolve({ code: error?.code ?? 0, stdout }),
+    );
+  });
+}
+
+const lineProbes = (program, lines, execute) =>
+  Object.fromEntries(
+    lines.map((line) => [`${program} ${line}`, async (t) => observe(line, await execute(t, line.split(" ")))]),
+  );
+
+const commandProbes = (release) => lineProbes("kubeloupe", COMMAND_LINES[release], (_, args) => run(args));
+
+export const cliProbes = {
+  "v0.1.0": commandProbes("v0.1.0"),
+  ff55295: {
+    ...commandProbes("ff55295"),
+    ...lineProbes("kubectl loupe", PLUGIN_COMMAND_LINES, runPlugin),
+    async "kubeloupe figure"(t) {
+      const folder = await temporaryFolder(t);
+      const outputs = ["-o", join(folder, "figure.json"), "--output", join(folder, "figure.svg")];
+      const { code } = await run([
+        "figure",
+        SCENARIO,
+        ...outputs,
+        ..."--lens deletion --step 1 --theme dark".split(" "),
+      ]);
+      return { exact: { code, files: (await readdir(folder)).sort() } };
+    },
+    async "rule ids"() {
+      return { names: JSON.parse((await run(["explain", "--json"])).stdout).map(({ id }) => id) };
+    },
+    async "kubeloupe run of each lesson"() {
+      const files = readdirSync(frozenPath("lessons", "ff55295")).sort();
+      const { code, stdout } = await run(["run", ...files.map((file) => `compat/ff55295/lessons/${file}`)]);
+      const results = stdout.trim().split("\n").map(JSON.parse);
+      const lessons = results.map(({ steps, digest, lesson }, index) => [
+        files[index],
+        { steps, digest, passed: lesson?.checks.length > 0 && lesson.checks.every(({ ok }) => ok) },
+      ]);
+      return { exact: { code, ...Object.fromEntries(lessons) }, names: shape(results) };
+    },
+  },
+};

@@ -1,0 +1,57 @@
+// Operates the released app. The labels and selectors in this folder are those of the releases, so they never change.
+import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
+import { screenState } from "../helpers/app-state.mjs";
+import { RELEASE } from "./release.mjs";
+
+export const LABELS = {
+  "v0.1.0": {
+    copyLink: "Copy the link",
+    manual: "I choose",
+    preview: "What if I delete this?",
+    applyFix: "Apply and watch",
+    removeFinalizer: "Force off: example.com/hold",
+    export: /^(JSON|YAML)$/,
+  },
+  ff55295: {
+    copyLink: "Copy link",
+    manual: "Manual",
+    preview: "Preview deletion",
+    applyFix: "Simulate this fix",
+    removeFinalizer: "Remove finalizer: example.com/hold",
+    export: /^(JSON|YAML|Save scenario)$/,
+  },
+}[RELEASE];
+
+export const click = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
+
+/** Waits until the state is complete and has stopped changing. */
+export async function stableState(page) {
+  for (let attempt = 0; attempt < 100; attempt += 1) {
+    const state = await screenState(page);
+    await page.waitForTimeout(1000);
+    assert.equal(state.error, null);
+    const parts = [state, state.position ?? {}, ...(state.runs ?? [])].flatMap(Object.entries);
+    const isPending = parts.some(([key, value]) => value === undefined || (key === "complete" && !value));
+    if (!isPending && !state.busy && isDeepStrictEqual(state, await screenState(page))) {
+      return state;
+    }
+  }
+  assert.fail(`The state does not settle: ${JSON.stringify(await screenState(page))}`);
+}
+
+/** Presses keys while no control has the focus. */
+export async function press(page, ...keys) {
+  for (const key of keys) {
+    await stableState(page);
+    await page.evaluate(() => document.activeElement.blur());
+    await page.keyboard.press(key);
+  }
+}
+
+export async function chooseVersion(page, name) {
+  await page.locator(".version-button").click();
+  await page.getByRole("radio", { name }).click();
+  await page.keyboard.press("Escape");
+  await stableState(page);
+}

@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
+import { frozenPath, isAtLeast, RELEASES } from "../helpers/fixtures.mjs";
+
+/** The release that is being recorded. */
+export const RELEASE = process.env.KUBELOUPE_RELEASE;
+assert.ok(RELEASES.includes(RELEASE), `Set KUBELOUPE_RELEASE to one of ${RELEASES.join(", ")}.`);
+
+/** Whether the release is `first` or a later one. */
+export const since = (first) => isAtLeast(RELEASE, first);
+
+/** A path relative to the root of the checkout. */
+export const path = (name) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
+
+export function writeFixture(name, content) {
+  const path = frozenPath(name, RELEASE);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content);
+}
+
+export const writeJson = (name, value) => writeFixture(name, `${JSON.stringify(value, null, 2)}\n`);
