@@ -1,6 +1,6 @@
-//! Generates the JavaScript beside a module: `bindgen MODULE.wasm OUT_DIR OUT_NAME [restartable]`.
+//! Generates JavaScript bindings: `bindgen MODULE.wasm OUT_DIR OUT_NAME [restartable]`.
 //!
-//! The result is an ES module whose `init` wants to be told where the module is, so the same file serves pages, workers and Node.
+//! The result is an ES module whose `init` takes the WebAssembly module or its URL, so it works in pages, workers and Node.
 
 use std::{env, process::ExitCode};
 
@@ -10,7 +10,7 @@ fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
     let (input, out_dir, out_name, restartable) = match args.as_slice() {
         [input, out_dir, out_name] => (input, out_dir, out_name, false),
-        [input, out_dir, out_name, word] if word == "restartable" => (input, out_dir, out_name, true),
+        [input, out_dir, out_name, flag] if flag == "restartable" => (input, out_dir, out_name, true),
         _ => {
             eprintln!("usage: bindgen MODULE.wasm OUT_DIR OUT_NAME [restartable]");
             return ExitCode::from(2);

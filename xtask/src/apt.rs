@@ -7,7 +7,7 @@ use crate::{Outcome, process};
 /// Installs `packages`. Fails with the message `unavailable` if apt-get is missing or needs a password.
 pub(crate) fn install(packages: &[&str], unavailable: &str) -> Outcome {
     process::read(&mut apt_get(&["--version"])).map_err(|_| unavailable)?;
-    process::say(
+    process::status(
         "Installing",
         &format!("{} with apt-get (about a minute)", packages.join(" and ")),
     );

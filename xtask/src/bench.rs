@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::Command};
 
-use crate::{Outcome, chromium::Chromium, dist, npm, process, workspace::Workspace};
+use crate::{Outcome, chromium::Chromium, dist, modules::Profile, npm, process, workspace::Workspace};
 
 /// Sections in `tests/bench`, which measure the npm package and its peers.
 const NODE: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
@@ -30,15 +30,15 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         ));
     }
     let [node, native] = [&NODE[..], &NATIVE].map(|sections| {
-        let wanted = |section: &&str| names.is_empty() || names.contains(section);
-        sections.iter().copied().filter(wanted).collect::<Vec<_>>()
+        let is_selected = |section: &&str| names.is_empty() || names.contains(section);
+        sections.iter().copied().filter(is_selected).collect::<Vec<_>>()
     });
     if !node.is_empty() {
         in_node(workspace, other_build, &node)?;
     }
     if !native.is_empty() {
-        let how = ["run", "--quiet", "--release", "--package", "kubeloupe-tests"];
-        let mut cargo = process::cargo(workspace, &how);
+        let args = ["run", "--quiet", "--release", "--package", "kubeloupe-tests"];
+        let mut cargo = process::cargo(workspace, &args);
         process::run(cargo.args(["--bin", "bench", "--"]).args(native))?;
     }
     if names.contains(&FIGURES) {
@@ -46,22 +46,22 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     }
     if names.contains(&TAB) {
         dist::app_and_tarball(workspace)?;
-        npm::ready(&workspace.browser_tests())?;
-        Chromium::ready()?;
-        in_node(workspace, Some(workspace.engine_package().join("dist")), &[TAB])?;
+        npm::install(&workspace.browser_tests())?;
+        Chromium::find_or_install()?;
+        in_node(workspace, Some(workspace.npm_package().join("dist")), &[TAB])?;
     }
     Ok(())
 }
 
 fn in_node(workspace: &Workspace, other_build: Option<PathBuf>, sections: &[&str]) -> Outcome {
     if other_build.is_none() {
-        dist::package(workspace)?;
+        dist::package(workspace, Profile::Optimised)?;
     }
     let (source, work) = (workspace.path("tests/bench"), workspace.target().join("bench"));
-    npm::ready(&source)?;
-    npm::ready(&workspace.engine_package())?;
+    npm::install(&source)?;
+    npm::install(&workspace.npm_package())?;
     process::run(
-        Command::new(npm::bin(&workspace.engine_package(), "esbuild"))
+        Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
             .current_dir(source)
             .args(["main.ts", "programs/*.ts", "--bundle", "--platform=node"])
             .args(["--format=esm", "--out-extension:.js=.mjs", "--log-level=warning"])
@@ -73,18 +73,18 @@ fn in_node(workspace: &Workspace, other_build: Option<PathBuf>, sections: &[&str
         Command::new(npm::node()?)
             .arg(work.join("main.mjs"))
             .arg(workspace.root())
-            .arg(other_build.unwrap_or_else(|| workspace.engine_package().join("dist")))
+            .arg(other_build.unwrap_or_else(|| workspace.npm_package().join("dist")))
             .args(sections),
     )
 }
 
 /// Measures how the example article's figures load over a slow connection.
 fn figures(workspace: &Workspace) -> Outcome {
-    dist::package(workspace)?;
-    npm::ready(&workspace.browser_tests())?;
+    dist::package(workspace, Profile::Optimised)?;
+    npm::install(&workspace.browser_tests())?;
     process::run(
         Command::new(npm::node()?)
             .arg(workspace.path("tests/bench/figures.mjs"))
-            .env("KUBELOUPE_CHROMIUM", Chromium::ready()?.browser),
+            .env("KUBELOUPE_CHROMIUM", Chromium::find_or_install()?.browser),
     )
 }

@@ -1,3 +1,5 @@
+//! Generates JavaScript bindings with wasm-bindgen.
+
 use std::{
     path::{Path, PathBuf},
     process::Command,
@@ -5,22 +7,21 @@ use std::{
 
 use crate::{
     Outcome,
-    process::{self, say},
+    process::{self, status},
     tools,
     workspace::Workspace,
 };
 
-/// What generates the JavaScript beside a module.
 pub(crate) enum Bindgen {
-    /// The command line of wasm-bindgen, found at the locked version.
+    /// The wasm-bindgen CLI, at the version in `Cargo.lock`.
     Installed(PathBuf),
-    /// The library, compiled as a program of this package.
-    Own(PathBuf),
+    /// This package's `bindgen` binary, which wraps the library.
+    Built(PathBuf),
 }
 
 impl Bindgen {
-    /// Uses the command line when it is there; otherwise compiles the library, which takes half a minute once.
-    pub(crate) fn ready(workspace: &Workspace) -> Outcome<Self> {
+    /// Prefers an installed CLI. The library compiles several times faster than the CLI.
+    pub(crate) fn find_or_build(workspace: &Workspace) -> Outcome<Self> {
         let version = workspace.locked_version("wasm-bindgen")?;
         if let Some(path) = tools::find(workspace, "wasm-bindgen", &version) {
             return Ok(Self::Installed(path));
@@ -29,9 +30,9 @@ impl Bindgen {
             .target()
             .join(format!("tool/bindgen{}", std::env::consts::EXE_SUFFIX));
         if !program.is_file() {
-            say(
+            status(
                 "Compiling",
-                &format!("the bindings' generator {version} (about half a minute, once)"),
+                &format!("wasm-bindgen {version} (about half a minute, once)"),
             );
         }
         let args = [
@@ -47,11 +48,11 @@ impl Bindgen {
             "tool",
         ];
         process::run_quietly(&mut process::cargo(workspace, &args))?;
-        Ok(Self::Own(program))
+        Ok(Self::Built(program))
     }
 
-    /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` into a folder. A `restartable` module can be begun anew in the same
-    /// page, after a failure.
+    /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` to `folder`. A `restartable` module can be reinitialised after a
+    /// panic, without reloading the page.
     pub(crate) fn generate(&self, module: &Path, folder: &Path, name: &str, restartable: bool) -> Outcome {
         let mut command = match self {
             Self::Installed(path) => {
@@ -65,7 +66,7 @@ impl Bindgen {
                 command.arg("--out-dir").arg(folder).args(["--out-name", name]);
                 command
             }
-            Self::Own(path) => {
+            Self::Built(path) => {
                 let mut command = Command::new(path);
                 command.arg(module).arg(folder).arg(name);
                 if restartable {

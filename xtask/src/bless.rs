@@ -1,13 +1,13 @@
 use crate::{
     Outcome,
-    process::{self, say},
+    process::{self, status},
     workspace::Workspace,
 };
 
-/// Runs the tests and accepts what they print as expected; the difference is for review.
+/// Runs the native tests with `UPDATE_EXPECT`, which overwrites generated files and expected output.
 pub(crate) fn run(workspace: &Workspace, filters: &[&str]) -> Outcome {
     let mut tests = process::cargo(workspace, &["test", "--workspace", "--no-fail-fast", "--"]);
     process::run(tests.args(filters).env("UPDATE_EXPECT", "1"))?;
-    say("Blessed", "see `git diff` for what has changed");
+    status("Blessed", "see `git diff` for what has changed");
     Ok(())
 }

@@ -1,8 +1,8 @@
 use std::{env, path::PathBuf};
 
-use crate::{Outcome, apt, site, tools, workspace::Workspace};
+use crate::{Outcome, apt, files, tools, workspace::Workspace};
 
-/// The system's Chromium and the driver that belongs to it.
+/// The system's Chromium and its matching chromedriver.
 pub(crate) struct Chromium {
     pub(crate) browser: PathBuf,
     pub(crate) driver: PathBuf,
@@ -28,7 +28,7 @@ Set KUBELOUPE_CHROMIUM and CHROMEDRIVER to their paths, or install them:
 
 impl Chromium {
     /// Finds both, or installs them if apt-get can run without a password.
-    pub(crate) fn ready() -> Outcome<Self> {
+    pub(crate) fn find_or_install() -> Outcome<Self> {
         if let Some(found) = Self::find()? {
             return Ok(found);
         }
@@ -54,10 +54,10 @@ impl Chromium {
             r#""binary": {:?}, "args": [{sandbox}"#,
             self.browser.to_string_lossy()
         );
-        let text = String::from_utf8_lossy(&site::read(&workspace.path("webdriver.json"))?)
+        let text = String::from_utf8_lossy(&files::read(&workspace.path("webdriver.json"))?)
             .replace(r#""args": ["#, &options);
         let copy = workspace.target().join("webdriver.json");
-        site::write(&copy, text.as_bytes())?;
+        files::write(&copy, text.as_bytes())?;
         Ok(copy)
     }
 }

@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_names_and_contents_of_sources_count() {
+    fn fingerprint_depends_only_on_source_names_and_contents() {
         let source = ("core/src/lib.rs", "1");
         let origin = fingerprint("origin", &[source]);
         assert_eq!(

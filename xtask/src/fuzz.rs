@@ -9,7 +9,7 @@ use std::{
 
 use crate::{
     Outcome,
-    process::{self, say},
+    process::{self, status},
     tools,
     workspace::Workspace,
 };
@@ -59,7 +59,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     let mut findings = Vec::new();
     for (name, max_len, program) in built.collect::<Outcome<Vec<_>>>()? {
         let folder = workspace.target().join("fuzz").join(name);
-        say(
+        status(
             "Fuzzing",
             &format!("{name} for {seconds} s in {}", folder.display()),
         );
@@ -88,10 +88,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
 }
 
 fn build(workspace: &Workspace, name: &str) -> Outcome<PathBuf> {
-    let find = || tools::find(workspace, "cargo-fuzz", CARGO_FUZZ);
-    if find().is_none() {
-        tools::install(workspace, "cargo-fuzz", CARGO_FUZZ, &["--locked"])?;
-    }
+    let cargo_fuzz = tools::cargo_tool(workspace, "cargo-fuzz", CARGO_FUZZ)?;
     // The fuzz crate has no lock file in Git. It starts from the workspace's, to test the same dependencies.
     fs::copy(workspace.path("Cargo.lock"), workspace.path("fuzz/Cargo.lock"))
         .map_err(|error| format!("cannot copy Cargo.lock: {error}"))?;
@@ -99,7 +96,7 @@ fn build(workspace: &Workspace, name: &str) -> Outcome<PathBuf> {
     let target = workspace.target().join("fuzz/build");
     // The crates forbid unsafe code, so no sanitizer is needed, and stable Rust is enough.
     process::run(
-        Command::new(find().ok_or("cargo-fuzz is installed, but does not start")?)
+        Command::new(cargo_fuzz)
             .args([
                 "build",
                 name,

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::{Outcome, dist, npm, process, setup, suite, workspace::Workspace};
+use crate::{Outcome, dist, modules::Profile, npm, process, setup, suite, workspace::Workspace};
 
 pub(crate) const SUITE: &str = "tests/limits";
 
@@ -12,8 +12,8 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     let (build, filters) = match options {
         ["--dist", folder, filters @ ..] => (workspace.path(folder), filters),
         filters => {
-            dist::package(workspace)?;
-            (workspace.engine_package().join("dist"), filters)
+            dist::package(workspace, Profile::Optimised)?;
+            (workspace.npm_package().join("dist"), filters)
         }
     };
     let cli = build.join("cli.js");

@@ -1,11 +1,9 @@
-//! The tasks of the project: `cargo xtask <command>`.
+//! The project's build and test commands: `cargo xtask <command>`.
 //!
-//! Only the standard library is used, because everybody waits for this program to compile.
-#![allow(
-    clippy::disallowed_types,
-    reason = "the tasks run on the developer's machine, where clocks and hash maps are welcome"
-)]
+//! This crate uses only the standard library, because every command waits for it to compile.
+#![allow(clippy::disallowed_types, reason = "build tools need not be deterministic")]
 
+mod api;
 mod apt;
 mod bench;
 mod bindgen;
@@ -13,14 +11,18 @@ mod bless;
 mod chromium;
 mod conformance;
 mod dist;
+mod files;
 mod fingerprint;
 mod fuzz;
 mod limits;
+mod modules;
+mod node_tests;
 mod npm;
 mod page;
 mod process;
 mod recipes;
 mod replay;
+mod runner;
 mod schema;
 mod serve;
 mod server;
@@ -30,20 +32,23 @@ mod sizes;
 mod stage;
 mod suite;
 mod tally;
-mod test;
 mod tools;
 mod trunk;
+mod wasm_tests;
 mod workspace;
 
 use std::{env, process::ExitCode};
 
+use modules::Profile;
+use stage::Stage;
 use workspace::Workspace;
 
 const HELP: &str = "\
 cargo xtask <command>
 
-  serve [--port N] [--open] [--watch]   build the visualizer and serve it at http://127.0.0.1:8080
-  test [--keep-going] [filter…]         every test, browser ones too; a filter is a stage's name or part of a test's name
+  serve [--port N] [--open] [--watch]   build the app and serve it at http://127.0.0.1:8080
+  test [--keep-going] [filter…]         run the lints and all test suites; a filter is a stage or part of a test's name
+  release [--keep-going] [stage…]       check the optimised build, its size, the Rust API and the recipes
   dist                                  the npm package and its tarball, the hosted app in dist/app, and their sizes
   package                               only the npm package, in web/npm/dist
   recipes [case…]                       test the site generators, Firefox and both ways to install
@@ -53,12 +58,12 @@ cargo xtask <command>
   bench [--dist FOLDER] [section…]      measure speed and memory, and print Markdown tables
   fuzz [--seconds N] [target…]          fuzz the readers, for ten minutes each
   limits [--dist FOLDER] [filter…]      try the CLI at and above each input limit
-  bless                                 run the tests and accept what they print as expected
-  setup                                 find or install what serve, test and dist need
+  bless                                 update generated files and expected output
+  setup                                 find or install the tools that serve, test and dist need
 
 Each command sets up what it needs by itself.";
 
-/// What a task ends with: nothing, or a sentence for the developer.
+/// The result of a task. An error is a message for the developer.
 type Outcome<T = ()> = Result<T, String>;
 
 fn main() -> ExitCode {
@@ -78,9 +83,10 @@ fn run(args: &[&str]) -> Outcome {
     match args {
         ["setup"] => setup::run(&workspace),
         ["serve", options @ ..] => serve::run(&workspace, options),
-        ["test", options @ ..] => test::run(&workspace, options),
+        ["test", options @ ..] => runner::run(&workspace, &Stage::TEST, options),
+        ["release", options @ ..] => runner::run(&workspace, &Stage::RELEASE, options),
         ["dist"] => dist::run(&workspace),
-        ["package"] => dist::package(&workspace).map(drop),
+        ["package"] => dist::package(&workspace, Profile::Optimised).map(drop),
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),

@@ -6,32 +6,32 @@ use std::{
 
 use crate::{
     Outcome,
-    process::{self, say},
+    process::{self, status},
     tools,
 };
 
-/// The oldest Node whose test runner and WebAssembly do what the project needs.
-const OLDEST_NODE: u32 = 20;
+/// Older versions lack features of the test runner and of WebAssembly.
+const MIN_NODE_MAJOR: u32 = 20;
 
-/// A copy of the lock file beside the installed packages; when it differs from the lock file, they are stale.
+/// A copy of the lock file from the last installation.
 const INSTALLED: &str = "node_modules/.kubeloupe-installed.json";
 
-/// Node, at a version that will do.
+/// Finds Node and checks its version.
 pub(crate) fn node() -> Outcome<PathBuf> {
-    let wanted = format!(
-        "Node {OLDEST_NODE} or newer with npm is needed; install it from nodejs.org or the system's packages (Debian: `apt-get install nodejs npm`)"
+    let remedy = format!(
+        "Node {MIN_NODE_MAJOR} or newer with npm is needed; install it from nodejs.org or the system's packages (Debian: `apt-get install nodejs npm`)"
     );
-    let node = tools::on_path("node").ok_or_else(|| format!("there is no node on the PATH. {wanted}"))?;
-    tools::on_path("npm").ok_or_else(|| format!("there is no npm on the PATH. {wanted}"))?;
+    let node = tools::on_path("node").ok_or_else(|| format!("there is no node on the PATH. {remedy}"))?;
+    tools::on_path("npm").ok_or_else(|| format!("there is no npm on the PATH. {remedy}"))?;
     let version = process::read(Command::new(&node).arg("--version"))?;
-    if major(&version).is_none_or(|major| major < OLDEST_NODE) {
-        return Err(format!("node is version {}. {wanted}", version.trim()));
+    if major(&version).is_none_or(|major| major < MIN_NODE_MAJOR) {
+        return Err(format!("node is version {}. {remedy}", version.trim()));
     }
     Ok(node)
 }
 
-/// Installs what the lock file of a package names, if that is not what is there.
-pub(crate) fn ready(package: &Path) -> Outcome {
+/// Runs `npm ci` in `package`, unless its lock file is unchanged since the last installation.
+pub(crate) fn install(package: &Path) -> Outcome {
     let lock = fs::read(package.join("package-lock.json"))
         .map_err(|error| format!("cannot read package-lock.json in {}: {error}", package.display()))?;
     let installed = package.join(INSTALLED);
@@ -42,7 +42,7 @@ pub(crate) fn ready(package: &Path) -> Outcome {
     let name = package
         .strip_prefix(std::env::current_dir().unwrap_or_default())
         .unwrap_or(package);
-    say(
+    status(
         "Installing",
         &format!("the npm packages of {} (a few seconds)", name.display()),
     );
@@ -61,7 +61,7 @@ pub(crate) fn ready(package: &Path) -> Outcome {
     fs::write(&installed, lock).map_err(|error| format!("cannot write {}: {error}", installed.display()))
 }
 
-/// A program that a package of npm brings.
+/// The path of a binary from one of `package`'s dependencies.
 pub(crate) fn bin(package: &Path, name: &str) -> PathBuf {
     package.join("node_modules/.bin").join(name)
 }
@@ -75,7 +75,7 @@ mod tests {
     use super::major;
 
     #[test]
-    fn the_major_version_is_read_from_what_node_prints() {
+    fn major_version_is_parsed_from_node_output() {
         assert_eq!(major("v20.20.2\n"), Some(20));
         assert_eq!(major("20.20.2"), None);
     }

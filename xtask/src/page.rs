@@ -2,7 +2,7 @@ use std::{fs, ops::Range};
 
 use crate::{Outcome, workspace::Workspace};
 
-/// The page of the visualizer, as Trunk reads it: tags marked `data-trunk` name what has to be built or copied.
+/// `index.html` in Trunk's format: tags with `data-trunk` name the assets to build or copy.
 pub(crate) struct Page {
     pub(crate) html: String,
     pub(crate) assets: Vec<Asset>,
@@ -12,13 +12,12 @@ pub(crate) struct Page {
 #[derive(Debug, PartialEq)]
 pub(crate) struct Asset {
     pub(crate) kind: AssetKind,
-    /// The file it names, relative to the workspace.
+    /// Relative to the workspace root.
     pub(crate) file: String,
-    /// Where the tag stands in the page.
+    /// The tag's byte range in the HTML.
     pub(crate) span: Range<usize>,
 }
 
-/// What a marked tag asks for.
 #[derive(Debug, PartialEq, Clone, Copy)]
 pub(crate) enum AssetKind {
     Css,
@@ -35,7 +34,7 @@ impl Page {
         Ok(Self { html, assets })
     }
 
-    /// The page with each marked tag replaced; `tag` sees the assets in their order.
+    /// The HTML with each asset's tag replaced by the result of `tag`.
     pub(crate) fn with_tags(&self, mut tag: impl FnMut(&Asset) -> Outcome<String>) -> Outcome<String> {
         let mut html = String::new();
         let mut end = 0;
@@ -94,7 +93,7 @@ fn assets(html: &str) -> Outcome<Vec<Asset>> {
     Ok(assets)
 }
 
-/// The value of an attribute; the page writes all of them in double quotes.
+/// The value of an attribute, which must be in double quotes.
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     let (_, after) = tag.split_once(&format!(" {name}=\""))?;
     after.split_once('"').map(|(value, _)| value)
@@ -116,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn marked_tags_are_found_and_others_left_alone() {
+    fn only_data_trunk_tags_are_replaced() {
         let html = r#"<link rel="x" href="y"><link data-trunk rel="css" href="a.css" /><script data-trunk src="b.js"></script><p>"#;
         let page = Page {
             html: html.to_owned(),
@@ -129,12 +128,12 @@ mod tests {
     }
 
     #[test]
-    fn an_asset_that_only_trunk_knows_is_an_error() {
+    fn unsupported_asset_kind_is_an_error() {
         assert!(assets(r#"<link data-trunk rel="sass" href="a.scss">"#).is_err());
     }
 
     #[test]
-    fn the_page_names_files_that_exist_and_every_style_sheet() {
+    fn assets_exist_and_include_every_style_sheet() {
         let workspace = Workspace::find().unwrap();
         let page = Page::read(&workspace).unwrap();
         for asset in &page.assets {
@@ -152,7 +151,7 @@ mod tests {
                 linked.contains(&file.as_str()),
                 "{file} is not linked from index.html"
             );
-            // Trunk copies a style sheet by itself, so what it imports would be missing beside it.
+            // Trunk does not follow imports, so an imported file would be missing.
             let css = fs::read_to_string(workspace.path(&file)).unwrap();
             assert!(
                 !css.contains("@import"),
@@ -177,7 +176,7 @@ mod tests {
         let version = workspace.locked_version("wasm-bindgen").unwrap();
         assert!(
             trunk.contains(&format!("wasm_bindgen = \"{version}\"")),
-            "Trunk.toml wants another wasm-bindgen than Cargo.lock"
+            "Trunk.toml and Cargo.lock have different versions of wasm-bindgen"
         );
         // The boot script names the module, so Trunk must not put a hash into that name.
         assert!(trunk.contains("filehash = false"));

@@ -7,7 +7,7 @@ use std::{
 
 use crate::{Outcome, workspace::Workspace};
 
-/// A cargo command in the workspace, with the cargo that runs this program.
+/// A cargo command in the workspace. It uses the same cargo binary that started xtask.
 pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let mut command = Command::new(cargo);
@@ -15,7 +15,7 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
         .args(args)
         .current_dir(workspace.root())
         .env("CARGO_TARGET_DIR", workspace.target());
-    // These describe this program's own package; a build script or test must not take them for its own.
+    // These describe xtask's package, and must not leak into build scripts or tests.
     for name in [
         "CARGO_MANIFEST_DIR",
         "CARGO_MANIFEST_PATH",
@@ -27,7 +27,7 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     command
 }
 
-/// Runs a command with its output shown; a failure names the command.
+/// Runs a command with inherited output.
 pub(crate) fn run(command: &mut Command) -> Outcome {
     let status = command
         .stdin(Stdio::null())
@@ -36,7 +36,7 @@ pub(crate) fn run(command: &mut Command) -> Outcome {
     if status.success() {
         Ok(())
     } else {
-        Err(format!("`{}` failed ({status})", shown(command)))
+        Err(format!("`{}` failed ({status})", command_line(command)))
     }
 }
 
@@ -52,14 +52,14 @@ pub(crate) fn read(command: &mut Command) -> Outcome<String> {
         let stderr = String::from_utf8_lossy(&output.stderr);
         Err(format!(
             "`{}` failed ({})\n{}",
-            shown(command),
+            command_line(command),
             output.status,
             stderr.trim_end()
         ))
     }
 }
 
-/// Runs a command with its output shown line by line, and hands each line of standard output to `observe` too.
+/// Like [`run`], and passes each line of standard output to `observe`.
 pub(crate) fn run_observed(command: &mut Command, mut observe: impl FnMut(&str)) -> Outcome {
     if std::io::stdout().is_terminal() {
         command.env("CARGO_TERM_COLOR", "always");
@@ -72,8 +72,8 @@ pub(crate) fn run_observed(command: &mut Command, mut observe: impl FnMut(&str))
         .map_err(|error| cannot_start(command, &error))?;
     if let Some(stdout) = child.stdout.take() {
         for line in BufReader::new(stdout).split(b'\n') {
-            let line =
-                line.map_err(|error| format!("cannot read what `{}` prints: {error}", shown(command)))?;
+            let line = line
+                .map_err(|error| format!("cannot read what `{}` prints: {error}", command_line(command)))?;
             let line = String::from_utf8_lossy(&line);
             println!("{line}");
             observe(&line);
@@ -81,15 +81,15 @@ pub(crate) fn run_observed(command: &mut Command, mut observe: impl FnMut(&str))
     }
     let status = child
         .wait()
-        .map_err(|error| format!("cannot wait for `{}`: {error}", shown(command)))?;
+        .map_err(|error| format!("cannot wait for `{}`: {error}", command_line(command)))?;
     if status.success() {
         Ok(())
     } else {
-        Err(format!("`{}` failed ({status})", shown(command)))
+        Err(format!("`{}` failed ({status})", command_line(command)))
     }
 }
 
-/// Runs a command in the background of another one: its output is shown only if it fails.
+/// Runs a command, and prints its standard error only if it fails.
 pub(crate) fn run_quietly(command: &mut Command) -> Outcome {
     let mut child = command
         .stdin(Stdio::null())
@@ -105,25 +105,25 @@ pub(crate) fn run_quietly(command: &mut Command) -> Outcome {
     });
     let status = child
         .wait()
-        .map_err(|error| format!("cannot wait for `{}`: {error}", shown(command)))?;
+        .map_err(|error| format!("cannot wait for `{}`: {error}", command_line(command)))?;
     let text = reader.join().unwrap_or_default();
     if status.success() {
         return Ok(());
     }
     let _ = std::io::stderr().write_all(&text);
-    Err(format!("`{}` failed ({status})", shown(command)))
+    Err(format!("`{}` failed ({status})", command_line(command)))
 }
 
-/// A line that says what is being done, in the place where cargo would say it.
-pub(crate) fn say(what: &str, detail: &str) {
-    eprintln!("{what:>12} {detail}");
+/// Prints a progress line in cargo's format.
+pub(crate) fn status(verb: &str, detail: &str) {
+    eprintln!("{verb:>12} {detail}");
 }
 
 fn cannot_start(command: &Command, error: &std::io::Error) -> String {
-    format!("cannot start `{}`: {error}", shown(command))
+    format!("cannot start `{}`: {error}", command_line(command))
 }
 
-fn shown(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let program = Path::new(command.get_program())
         .file_name()
         .unwrap_or_default()

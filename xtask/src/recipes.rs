@@ -4,12 +4,10 @@ use std::{
     env, fs,
     path::{Path, PathBuf},
     process::Command,
-    thread,
 };
 
 use crate::{
-    Outcome, apt, chromium::Chromium, dist, npm, process, server::Server, site, stage, tools,
-    workspace::Workspace,
+    Outcome, apt, dist, files, node_tests, npm, process, server::Server, tools, workspace::Workspace,
 };
 
 /// The title of each test starts with one of these names and a colon.
@@ -37,9 +35,9 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> Outcome {
     let cases = if cases.is_empty() { &CASES } else { cases };
     let suite = workspace.path("tests/recipes");
     // One file at a time, because a build alongside a browser test can make it time out.
-    let mut tests = stage::node_tests(&suite, &suite, &[&format!("^({}):", cases.join("|"))], 1)?;
-    npm::ready(&suite)?;
-    tests.env("KUBELOUPE_CHROMIUM", Chromium::ready()?.browser);
+    let pattern = format!("^({}):", cases.join("|"));
+    let mut tests = node_tests::command(&suite, &node_tests::test_files(&suite)?, &[&pattern], 1)?;
+    npm::install(&suite)?;
     for &case in cases {
         let variable = format!("KUBELOUPE_{}", case.to_uppercase());
         let program = match case {
@@ -53,9 +51,7 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> Outcome {
         tests.env(variable, program);
     }
     tests.env("KUBELOUPE_TARBALL_PATH", dist::app_and_tarball(workspace)?);
-    let server = Server::bind(0, &workspace.path("dist/app"))?;
-    tests.env("KUBELOUPE_URL", server.url()?);
-    thread::spawn(move || server.run());
+    tests.env("KUBELOUPE_URL", Server::spawn(&workspace.path("dist/app"))?);
     process::run(tests.env("CARGO_TARGET_DIR", workspace.target()))
 }
 
@@ -75,9 +71,9 @@ fn system_program(name: &str, package: &str, variable: &str) -> Outcome<PathBuf>
 fn mkdocs(workspace: &Workspace, suite: &Path) -> Outcome<PathBuf> {
     let environment = workspace.tools().join("mkdocs");
     let [requirements, installed] = [suite, &environment].map(|folder| folder.join("requirements.txt"));
-    let wanted = site::read(&requirements)?;
-    if !fs::read(&installed).is_ok_and(|installed| installed == wanted) {
-        process::say("Installing", "MkDocs into target/tools");
+    let required = files::read(&requirements)?;
+    if !fs::read(&installed).is_ok_and(|installed| installed == required) {
+        process::status("Installing", "MkDocs into target/tools");
         process::run(
             Command::new("python3")
                 .args(["-m", "venv", "--clear"])
@@ -94,7 +90,7 @@ fn mkdocs(workspace: &Workspace, suite: &Path) -> Outcome<PathBuf> {
                 ])
                 .arg(requirements),
         )?;
-        site::write(&installed, &wanted)?;
+        files::write(&installed, &required)?;
     }
     Ok(environment.join("bin/mkdocs"))
 }

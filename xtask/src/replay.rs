@@ -18,8 +18,9 @@ pub(crate) fn run(workspace: &Workspace, paths: &[&str]) -> Outcome {
             "--",
         ],
     );
-    // Paths are meant as the developer wrote them, from where the command was given.
-    let here = std::env::current_dir().map_err(|error| format!("cannot tell the current folder: {error}"))?;
-    replay.args(paths.iter().map(|path| here.join(path)));
+    // Cargo runs in the workspace root, but the paths are relative to the current directory.
+    let current =
+        std::env::current_dir().map_err(|error| format!("cannot get the current folder: {error}"))?;
+    replay.args(paths.iter().map(|path| current.join(path)));
     process::run(&mut replay)
 }

@@ -1,6 +1,6 @@
 use crate::{Outcome, process, workspace::Workspace};
 
-/// Writes the core's table of Go types from the tables of every version.
+/// Generates `core/src/hash/schema/table.rs` from the per-version tables in `tests/schema`.
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
     let package = ["--package", "kubeloupe-tests", "--bin", "schema"];
     process::run(process::cargo(workspace, &["run", "--quiet"]).args(package))

@@ -1,25 +1,23 @@
+//! Builds the app and serves it during development.
+
 use std::{
     fs,
-    path::{Path, PathBuf},
+    path::Path,
     process::Command,
     thread,
     time::{Duration, Instant, SystemTime},
 };
 
 use crate::{
-    Outcome,
-    bindgen::Bindgen,
-    process::{self, say},
+    Outcome, files, modules,
+    process::{self, status},
     server::Server,
-    site::{self, Names},
-    tools::{self, WASM},
+    site::{self, FileNames},
+    tools,
     workspace::Workspace,
 };
 
-/// Quick to compile, and quick enough to use.
-const PROFILE: &str = "serve";
-
-/// What the visualizer is made of.
+/// The paths that `--watch` polls.
 const SOURCES: [&str; 10] = [
     "locales",
     "engine",
@@ -39,17 +37,16 @@ struct Options {
     watch: bool,
 }
 
-/// Builds the visualizer and serves it until the developer stops it.
+/// Runs until the process is interrupted.
 pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
     let options = parse(args)?;
     let start = Instant::now();
     let folder = workspace.target().join("site/served");
-    // The port is taken first: a developer should not wait for a build to hear that it is not free.
+    // Bind first, so that a port conflict is reported before the build.
     let server = Server::bind(options.port, &folder)?;
     let url = server.url()?;
-    tools::rust_targets(&[WASM])?;
-    build(workspace, &folder, Names::Plain)?;
-    say(
+    build(workspace, &folder)?;
+    status(
         "Serving",
         &format!(
             "{url} (ready after {:.1} s; Ctrl-C stops)",
@@ -68,56 +65,50 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
     }
 }
 
-/// Builds the visualizer into a folder.
-pub(crate) fn build(workspace: &Workspace, folder: &Path, names: Names) -> Outcome {
-    // The two compilations share nothing but the processors, and each has a tail that keeps only one of them busy.
-    let (bindgen, compiled) = thread::scope(|scope| {
-        let bindgen = scope.spawn(|| Bindgen::ready(workspace));
-        let compiled = site::compile(workspace, PROFILE);
-        (bindgen.join(), compiled)
-    });
-    let bindgen = bindgen.map_err(|_| "the build of the bindings' generator has panicked")??;
-    compiled?;
-    let bindings = site::bind(workspace, &bindgen, PROFILE)?;
-    site::assemble(workspace, &bindings, folder, names)
+fn build(workspace: &Workspace, folder: &Path) -> Outcome {
+    site::assemble(
+        workspace,
+        &modules::build_app(workspace)?,
+        folder,
+        FileNames::Plain,
+    )
 }
 
-/// Builds again whenever a source is newer than the last build.
+/// Rebuilds whenever a source is newer than the last build.
 fn watch(workspace: &Workspace, folder: &Path) -> Outcome {
     let mut built = SystemTime::now();
     loop {
         thread::sleep(Duration::from_millis(400));
         let newest = SOURCES
             .iter()
-            .filter_map(|source| newest(&workspace.path(source)))
+            .filter_map(|source| last_modified(&workspace.path(source)))
             .max();
         if newest.is_some_and(|newest| newest > built) {
             built = SystemTime::now();
-            match build(workspace, folder, Names::Plain) {
-                Ok(()) => say("Rebuilt", "reload the page to see it"),
-                Err(message) => say("Failed", &message),
+            match build(workspace, folder) {
+                Ok(()) => status("Rebuilt", "reload the page to see it"),
+                Err(message) => status("Failed", &message),
             }
         }
     }
 }
 
-fn newest(path: &Path) -> Option<SystemTime> {
+fn last_modified(path: &Path) -> Option<SystemTime> {
     if !path.is_dir() {
         return fs::metadata(path).and_then(|metadata| metadata.modified()).ok();
     }
-    let entries: Vec<PathBuf> = fs::read_dir(path)
+    files::list(path)
         .ok()?
-        .flatten()
-        .map(|entry| entry.path())
-        .collect();
-    entries.iter().filter_map(|entry| newest(entry)).max()
+        .iter()
+        .filter_map(|entry| last_modified(entry))
+        .max()
 }
 
 fn open(url: &str) {
     let opener = ["xdg-open", "open"].into_iter().find_map(tools::on_path);
     let opened = opener.is_some_and(|opener| process::run_quietly(Command::new(opener).arg(url)).is_ok());
     if !opened {
-        say(
+        status(
             "Note",
             &format!("no browser could be started; open {url} yourself"),
         );
@@ -136,14 +127,14 @@ fn parse(args: &[&str]) -> Outcome<Options> {
             "--open" => options.open = true,
             "--watch" => options.watch = true,
             "--port" => {
-                let port = args.next().ok_or("--port wants a number")?;
+                let port = args.next().ok_or("--port takes a number")?;
                 options.port = port
                     .parse()
-                    .map_err(|_| format!("--port wants a number up to 65535, not `{port}`"))?;
+                    .map_err(|_| format!("--port takes a number up to 65535, not `{port}`"))?;
             }
             other => {
                 return Err(format!(
-                    "serve does not know `{other}`; it knows --port N, --open and --watch"
+                    "unknown option `{other}`; the options are --port N, --open and --watch"
                 ));
             }
         }

@@ -9,21 +9,21 @@ use std::{
 
 use crate::Outcome;
 
-/// What the hosted app may do: run its own code, and reach nobody else.
-pub(crate) const POLICY: &str =
+/// The Content-Security-Policy header, which restricts the app to its own origin.
+pub(crate) const CONTENT_SECURITY_POLICY: &str =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; img-src 'self' blob:";
 
-/// The longest head of a request that is read; more is not a browser asking for a file.
+/// The limit for the request line and headers together.
 const MAX_HEAD_BYTES: u64 = 64 * 1024;
 
-/// Serves the files of a folder to this machine only.
+/// A static file server on the loopback interface.
 pub(crate) struct Server {
     listener: TcpListener,
     folder: PathBuf,
 }
 
 impl Server {
-    /// Takes a port of the loopback interface; port 0 takes any free one.
+    /// Port 0 selects any free port.
     pub(crate) fn bind(port: u16, folder: &Path) -> Outcome<Self> {
         let listener =
             TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| match error.kind() {
@@ -36,20 +36,28 @@ impl Server {
         })
     }
 
+    /// Serves `folder` on a free port until the process ends, and returns the URL.
+    pub(crate) fn spawn(folder: &Path) -> Outcome<String> {
+        let server = Self::bind(0, folder)?;
+        let url = server.url()?;
+        thread::spawn(move || server.run());
+        Ok(url)
+    }
+
     pub(crate) fn url(&self) -> Outcome<String> {
         let address = self
             .listener
             .local_addr()
-            .map_err(|error| format!("cannot tell the address of the server: {error}"))?;
+            .map_err(|error| format!("cannot get the address of the server: {error}"))?;
         Ok(format!("http://{address}"))
     }
 
-    /// Answers requests until the program ends.
+    /// Serves requests until the process ends.
     pub(crate) fn run(self) {
         for stream in self.listener.incoming().flatten() {
             let folder = self.folder.clone();
             thread::spawn(move || {
-                // A browser that goes away in the middle of an answer is no fault of the server.
+                // Browsers may close a connection at any time.
                 let _ = serve_connection(&stream, &folder);
             });
         }
@@ -61,23 +69,23 @@ fn serve_connection(stream: &TcpStream, folder: &Path) -> std::io::Result<()> {
     stream.set_nodelay(true)?;
     let mut reader = BufReader::new(stream);
     loop {
-        let mut first = String::new();
+        let mut request_line = String::new();
         let mut head = reader.by_ref().take(MAX_HEAD_BYTES);
-        if head.read_line(&mut first)? == 0 {
+        if head.read_line(&mut request_line)? == 0 {
             return Ok(());
         }
         let mut line = String::new();
         while head.read_line(&mut line)? > 2 {
             line.clear();
         }
-        respond(stream, folder, &first)?;
+        respond(stream, folder, &request_line)?;
     }
 }
 
 fn respond(mut stream: &TcpStream, folder: &Path, request: &str) -> std::io::Result<()> {
     let mut words = request.split_whitespace();
     let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let (status, kind, body) = match (method, file(folder, target)) {
+    let (status, kind, body) = match (method, resolve_path(folder, target)) {
         ("GET" | "HEAD", Some(path)) => match fs::read(&path) {
             Ok(body) => ("200 OK", mime(&path), body),
             Err(_) => (
@@ -98,7 +106,7 @@ fn respond(mut stream: &TcpStream, folder: &Path, request: &str) -> std::io::Res
         ),
     };
     let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nContent-Security-Policy: {POLICY}\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nContent-Security-Policy: {CONTENT_SECURITY_POLICY}\r\n\
          X-Content-Type-Options: nosniff\r\nReferrer-Policy: no-referrer\r\nCache-Control: no-cache\r\n\r\n",
         body.len()
     );
@@ -109,8 +117,8 @@ fn respond(mut stream: &TcpStream, folder: &Path, request: &str) -> std::io::Res
     stream.flush()
 }
 
-/// The file a request names, never one outside of the folder.
-fn file(folder: &Path, target: &str) -> Option<PathBuf> {
+/// The file for a request target, or `None` if it would be outside `folder`.
+fn resolve_path(folder: &Path, target: &str) -> Option<PathBuf> {
     let path = target.split(['?', '#']).next()?.strip_prefix('/')?;
     let path = Path::new(if path.is_empty() { "index.html" } else { path });
     path.components()
@@ -141,20 +149,20 @@ fn mime(path: &Path) -> &'static str {
 mod tests {
     use std::path::Path;
 
-    use super::{file, mime};
+    use super::{mime, resolve_path};
 
     #[test]
-    fn a_request_cannot_leave_the_folder() {
+    fn request_cannot_leave_the_folder() {
         let folder = Path::new("site");
-        assert_eq!(file(folder, "/"), Some(folder.join("index.html")));
-        assert_eq!(file(folder, "/a/b.js?x=1"), Some(folder.join("a/b.js")));
+        assert_eq!(resolve_path(folder, "/"), Some(folder.join("index.html")));
+        assert_eq!(resolve_path(folder, "/a/b.js?x=1"), Some(folder.join("a/b.js")));
         for target in ["/../secret", "/a/../../secret", "//etc/passwd", "secret", ""] {
-            assert_eq!(file(folder, target), None, "{target}");
+            assert_eq!(resolve_path(folder, target), None, "{target}");
         }
     }
 
     #[test]
-    fn a_module_has_the_type_that_streaming_wants() {
+    fn modules_have_the_mime_types_that_browsers_require() {
         assert_eq!(mime(Path::new("a_bg.wasm")), "application/wasm");
         assert_eq!(mime(Path::new("a.js")), "text/javascript; charset=utf-8");
     }

@@ -1,27 +1,26 @@
+//! Installs the tools ahead of time.
+
 use std::time::Instant;
 
-use crate::{Outcome, bindgen::Bindgen, chromium::Chromium, npm, process::say, tools, workspace::Workspace};
+use crate::{Outcome, npm, process::status, stage::Stage, tools, trunk, workspace::Workspace};
 
-/// A target without a standard library, which shows that `core` needs none.
+/// A target that has no standard library.
 pub(crate) const NO_STD: &str = "wasm32v1-none";
 
-/// Finds or installs everything that any task needs.
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
     let start = Instant::now();
-    tools::rust_targets(&[tools::WASM, NO_STD])?;
-    packages(workspace)?;
-    npm::ready(&workspace.lint_package())?;
+    Stage::ALL
+        .iter()
+        .try_for_each(|stage| stage.install_tools(workspace))?;
     tools::test_runner(workspace)?;
-    Bindgen::ready(workspace)?;
-    Chromium::ready()?;
-    crate::trunk::ready(workspace)?;
-    say("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
+    trunk::find_or_install(workspace)?;
+    status("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())
 }
 
-/// Node and the npm packages of the engine and of the browser tests.
+/// Installs the dependencies of the npm package and of the browser tests.
 pub(crate) fn packages(workspace: &Workspace) -> Outcome {
     npm::node()?;
-    npm::ready(&workspace.engine_package())?;
-    npm::ready(&workspace.browser_tests())
+    npm::install(&workspace.npm_package())?;
+    npm::install(&workspace.browser_tests())
 }

@@ -11,34 +11,34 @@ const MEASURE: &str = "\
     console.log(String(paths.reduce((sum, path) => sum + encode[encoding](readFileSync(path)).length, 0)));";
 
 /// Files that a page loads together.
-pub(crate) struct Shipped {
-    pub(crate) what: &'static str,
+pub(crate) struct Artifact {
+    pub(crate) name: &'static str,
     pub(crate) files: Vec<PathBuf>,
     /// The largest size allowed after gzip, in thousands of bytes.
     pub(crate) ceiling_kb: Option<u64>,
 }
 
-impl Shipped {
+impl Artifact {
     /// The error message, if this size exceeds the ceiling.
     fn violation(&self, gzip_bytes: u64) -> Option<String> {
         let ceiling = self.ceiling_kb.filter(|ceiling| gzip_bytes > ceiling * 1000)?;
         Some(format!(
             "{} is {} kB after gzip, above its ceiling of {ceiling} kB",
-            self.what,
+            self.name,
             kb(gzip_bytes)
         ))
     }
 }
 
 /// Prints a table of raw sizes and sizes in `encodings`. Fails if a gzip size exceeds its ceiling.
-pub(crate) fn report(shipped: &[Shipped], encodings: &[&str]) -> Outcome {
+pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> Outcome {
     let columns = [&["raw"], encodings].concat();
     let mut table = format!("{:<34}", "size in kB");
     table.extend(columns.iter().map(|encoding| format!("{encoding:>12}")));
     table.push_str("  gzip ceiling\n");
     let mut violations = Vec::new();
-    for part in shipped {
-        table += &format!("{:<34}", part.what);
+    for part in artifacts {
+        table += &format!("{:<34}", part.name);
         for &encoding in &columns {
             let bytes = measure(&part.files, encoding)?;
             table += &format!("{:>12}", kb(bytes));
@@ -79,30 +79,30 @@ fn kb(bytes: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Shipped, kb, report};
+    use super::{Artifact, kb, report};
 
-    fn part(ceiling_kb: Option<u64>) -> Shipped {
-        Shipped {
-            what: "lock file",
+    fn part(ceiling_kb: Option<u64>) -> Artifact {
+        Artifact {
+            name: "lock file",
             files: vec![concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.lock").into()],
             ceiling_kb,
         }
     }
 
     #[test]
-    fn sizes_are_thousands_of_bytes() {
+    fn kb_is_a_thousand_bytes() {
         assert_eq!(kb(141_000), "141.0");
         assert_eq!(kb(12_345), "12.3");
     }
 
     #[test]
-    fn a_ceiling_has_no_tolerance() {
+    fn ceiling_has_no_tolerance() {
         assert!(part(Some(100)).violation(100_000).is_none());
         assert!(part(Some(100)).violation(100_001).is_some());
     }
 
     #[test]
-    fn a_file_above_its_ceiling_fails_the_report() {
+    fn file_above_its_ceiling_fails_the_report() {
         assert_eq!(report(&[part(None)], &["gzip", "brotli"]), Ok(()));
         let message = report(&[part(Some(1))], &["gzip"]).unwrap_err();
         assert!(message.contains("above its ceiling of 1 kB"), "{message}");

@@ -1,4 +1,4 @@
-//! TypeScript test suites that run outside the gate. Each is a folder with a `main.ts`.
+//! Test suites that are TypeScript programs. Each is a folder with a `main.ts`.
 
 use std::{path::PathBuf, process::Command};
 
@@ -9,7 +9,7 @@ pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> Outcome<PathBuf> {
     let name = suite.trim_start_matches("tests/");
     let bundle = workspace.target().join(name).join("suite.cjs");
     process::run(
-        Command::new(npm::bin(&workspace.engine_package(), "esbuild"))
+        Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
             .arg(workspace.path(suite).join("main.ts"))
             .args([
                 "--bundle",
@@ -22,8 +22,8 @@ pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> Outcome<PathBuf> {
     Ok(bundle)
 }
 
-/// Type-checks a suite, so that the gate covers it without running it.
+/// Type-checks a suite, without running it.
 pub(crate) fn type_check(workspace: &Workspace, suite: &str) -> Outcome {
-    let tsc = npm::bin(&workspace.engine_package(), "tsc");
+    let tsc = npm::bin(&workspace.npm_package(), "tsc");
     process::run(Command::new(tsc).arg("--project").arg(workspace.path(suite)))
 }

@@ -1,10 +1,10 @@
-/// What the runners of one stage have said about their tests.
+/// Test counts, parsed from the output of a stage's test runners.
 #[derive(Default)]
 pub(crate) struct Tally {
     pub(crate) passed: u64,
     pub(crate) failed: u64,
-    /// The lines with which the runners closed, to be shown again at the end.
-    pub(crate) closing: Vec<String>,
+    /// The runners' summary lines, which are repeated at the end of the run.
+    pub(crate) summary_lines: Vec<String>,
 }
 
 impl Tally {
@@ -16,7 +16,7 @@ impl Tally {
             let (passed, failed) = (count_before(counts, " passed"), count_before(counts, " failed"));
             self.add(passed, failed);
             if passed + failed > 0 {
-                self.closing.push(line.to_owned());
+                self.summary_lines.push(line.to_owned());
             }
         } else if let Some(counts) = line.strip_prefix("ℹ ") {
             let mut words = counts.split_whitespace();
@@ -27,7 +27,7 @@ impl Tally {
                 Some("tests" | "skipped" | "todo") => {}
                 _ => return,
             }
-            self.closing.push(line.to_owned());
+            self.summary_lines.push(line.to_owned());
         }
     }
 
@@ -63,7 +63,7 @@ mod tests {
     fn tally(lines: &[&str]) -> (u64, u64, usize) {
         let mut tally = Tally::default();
         lines.iter().for_each(|line| tally.observe(line));
-        (tally.passed, tally.failed, tally.closing.len())
+        (tally.passed, tally.failed, tally.summary_lines.len())
     }
 
     #[test]

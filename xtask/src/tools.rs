@@ -6,14 +6,13 @@ use std::{
 
 use crate::{
     Outcome,
-    process::{self, say},
+    process::{self, status},
     workspace::Workspace,
 };
 
-/// The target of everything that runs in browsers and Node.
+/// The compilation target for browsers and Node.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// The program of this name on the PATH.
 pub(crate) fn on_path(name: &str) -> Option<PathBuf> {
     let paths = env::var_os("PATH")?;
     env::split_paths(&paths)
@@ -21,7 +20,7 @@ pub(crate) fn on_path(name: &str) -> Option<PathBuf> {
         .find(|path| path.is_file())
 }
 
-/// A PATH on which the project's own tools come first, for programs that look for them there.
+/// The PATH with `folders` prepended.
 pub(crate) fn path_with(folders: &[PathBuf]) -> Outcome<std::ffi::OsString> {
     let rest = env::var_os("PATH").unwrap_or_default();
     env::join_paths(folders.iter().cloned().chain(env::split_paths(&rest)))
@@ -30,17 +29,17 @@ pub(crate) fn path_with(folders: &[PathBuf]) -> Outcome<std::ffi::OsString> {
 
 /// The tool of this version from `target/tools`, or else from the PATH.
 pub(crate) fn find(workspace: &Workspace, name: &str, version: &str) -> Option<PathBuf> {
-    let own = workspace
+    let local = workspace
         .tools()
         .join("bin")
         .join(format!("{name}{}", env::consts::EXE_SUFFIX));
-    [Some(own), on_path(name)]
+    [Some(local), on_path(name)]
         .into_iter()
         .flatten()
         .find(|path| path.is_file() && has_version(path, version))
 }
 
-/// Finds the runner of browser tests at the version of the bindings, or installs it.
+/// Finds or installs the version of wasm-bindgen-test-runner that matches `Cargo.lock`.
 pub(crate) fn test_runner(workspace: &Workspace) -> Outcome<PathBuf> {
     let version = workspace.locked_version("wasm-bindgen")?;
     let name = "wasm-bindgen-test-runner";
@@ -67,7 +66,7 @@ pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -
     if installed().is_none()
         && let Some(micromamba) = on_path("micromamba")
     {
-        say(
+        status(
             "Installing",
             &format!("{name} {version} from conda-forge into target/tools"),
         );
@@ -82,17 +81,22 @@ pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -
             "--prefix",
         ]);
         if let Err(error) = process::run(create.arg(&environment).arg(format!("{name}={version}"))) {
-            say("Warning", &error);
+            status("Warning", &error);
         }
     }
-    if installed().is_none() {
+    installed().map_or_else(|| cargo_tool(workspace, name, version), Ok)
+}
+
+/// Finds or installs a Rust program that has the name of its crate.
+pub(crate) fn cargo_tool(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
+    if find(workspace, name, version).is_none() {
         // Newer versions of dependencies can conflict, as Trunk's do.
         install(workspace, name, version, &["--locked"])?;
     }
-    installed().ok_or_else(|| format!("{name} {version} is installed, but does not start"))
+    find(workspace, name, version).ok_or_else(|| format!("{name} {version} is installed, but does not start"))
 }
 
-/// Adds what is missing of the Rust targets.
+/// Installs the missing `targets` with rustup.
 pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
     let sysroot = process::read(Command::new("rustc").args(["--print", "sysroot"]))?;
     let installed = Path::new(sysroot.trim()).join("lib/rustlib");
@@ -106,40 +110,40 @@ pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
     }
     if on_path("rustup").is_none() {
         return Err(format!(
-            "the Rust targets {} are missing; without rustup they come with the system's packages of Rust",
+            "the Rust targets {} are missing; install rustup, or your system's packages for these targets",
             missing.join(", ")
         ));
     }
-    say(
+    status(
         "Installing",
         &format!("Rust targets {} (about 10 s)", missing.join(", ")),
     );
     process::run(Command::new("rustup").args(["target", "add"]).args(&missing))
 }
 
-/// Installs programs of a crate into `target/tools`: as a ready binary where `cargo binstall` is present, else from source.
-pub(crate) fn install(workspace: &Workspace, package: &str, version: &str, flags: &[&str]) -> Outcome {
+/// Installs a crate's binaries into `target/tools`, with `cargo binstall` if it is present and otherwise from source.
+fn install(workspace: &Workspace, package: &str, version: &str, flags: &[&str]) -> Outcome {
     let tools = workspace.tools();
     if on_path("cargo-binstall").is_some() {
-        say(
+        status(
             "Installing",
-            &format!("{package} {version} into target/tools (a ready binary)"),
+            &format!("{package} {version} into target/tools (prebuilt)"),
         );
         let mut binstall = process::cargo(workspace, &["binstall", "--no-confirm", "--force", "--root"]);
         binstall.arg(&tools).arg(format!("{package}@{version}"));
         if process::run(&mut binstall).is_ok() {
             return Ok(());
         }
-        say(
+        status(
             "Warning",
             "cargo binstall has failed, so the source is compiled instead",
         );
     }
-    say(
+    status(
         "Installing",
         &format!("{package} {version} into target/tools (compiles for a few minutes)"),
     );
-    let scratch = workspace.target().join("tools-build");
+    let scratch = workspace.target().join(format!("tools-build-{package}"));
     let mut install = process::cargo(
         workspace,
         &["install", package, "--version", version, "--force", "--root"],
@@ -151,7 +155,7 @@ pub(crate) fn install(workspace: &Workspace, package: &str, version: &str, flags
     install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
     install.env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256");
     process::run(&mut install)?;
-    // Hundreds of megabytes that nothing uses again.
+    // The build directory has hundreds of megabytes and is never reused.
     fs::remove_dir_all(&scratch).map_err(|error| format!("cannot remove {}: {error}", scratch.display()))
 }
 

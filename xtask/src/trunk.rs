@@ -6,24 +6,24 @@ use crate::{Outcome, process, tools, workspace::Workspace};
 
 const VERSION: &str = "0.21.14";
 
-/// Finds Trunk or installs it.
-pub(crate) fn ready(workspace: &Workspace) -> Outcome<PathBuf> {
+pub(crate) fn find_or_install(workspace: &Workspace) -> Outcome<PathBuf> {
     tools::conda_or_cargo(workspace, "trunk", VERSION)
 }
 
 pub(crate) fn check(workspace: &Workspace) -> Outcome {
     let path = tools::path_with(&[
         workspace.tools().join("bin"),
-        workspace.engine_package().join("node_modules/.bin"),
+        workspace.npm_package().join("node_modules/.bin"),
     ])?;
-    let trunk = ready(workspace)?;
-    // Trunk looks for wasm-bindgen on the PATH, where the runner's installation has put it.
+    let trunk = find_or_install(workspace)?;
+    // Trunk looks for wasm-bindgen on the PATH, and it is installed together with the test runner.
     tools::test_runner(workspace)?;
     let mut build = Command::new(trunk);
     build
         .args(["build", "--offline", "--color", "never", "--cargo-profile", "dev"])
-        // These settings reuse what the wasm stage has compiled.
+        // Nothing runs this build, so it need not be optimised.
         .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
+        .env("CARGO_PROFILE_DEV_DEBUG", "false")
         .current_dir(workspace.root());
     build
         .env("PATH", path)

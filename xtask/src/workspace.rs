@@ -5,13 +5,13 @@ use std::{
 
 use crate::Outcome;
 
-/// The checked-out repository and the places in it.
+/// The paths of the checkout.
 pub(crate) struct Workspace {
     root: PathBuf,
 }
 
 impl Workspace {
-    /// Finds the repository from the manifest that cargo names, or from where this program was compiled.
+    /// Locates the checkout from `CARGO_MANIFEST_DIR`, at run time or else at compile time.
     pub(crate) fn find() -> Outcome<Self> {
         let manifest = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
@@ -30,7 +30,7 @@ impl Workspace {
         self.root.join(relative)
     }
 
-    /// The one target directory that every build shares.
+    /// Cargo's target directory.
     pub(crate) fn target(&self) -> PathBuf {
         match env::var_os("CARGO_TARGET_DIR") {
             Some(target) => self.root.join(target),
@@ -38,12 +38,12 @@ impl Workspace {
         }
     }
 
-    /// Where cargo tools of the project are installed, so that nothing on the developer's system changes.
+    /// Where tools are installed, to leave the developer's system unchanged.
     pub(crate) fn tools(&self) -> PathBuf {
         self.target().join("tools")
     }
 
-    pub(crate) fn engine_package(&self) -> PathBuf {
+    pub(crate) fn npm_package(&self) -> PathBuf {
         self.path("web/npm")
     }
 
@@ -75,7 +75,7 @@ mod tests {
     use super::version_in_lock;
 
     #[test]
-    fn a_locked_version_is_found_by_the_whole_name() {
+    fn locked_version_matches_the_whole_package_name() {
         let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"1.0.0\"\n\n[[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.130\"\n";
         assert_eq!(version_in_lock(lock, "wasm-bindgen").as_deref(), Some("0.2.130"));
         assert_eq!(version_in_lock(lock, "wasm"), None);

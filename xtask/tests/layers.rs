@@ -2,7 +2,7 @@
 //!
 //! Every path counts, including those in macro arguments. Test code and exported macros do not.
 //! A `pub use` counts only if the crate itself uses the re-exported path, so an item that moves can
-//! keep its released path.
+//! keep its released path. The deprecated aliases in `compat::renamed` do not count either.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -104,6 +104,9 @@ impl Scanner<'_> {
                 {
                     item_length(rest)
                 }
+                [Ident(keyword), Ident(name), ..] if keyword == "mod" && name == "renamed" => {
+                    item_length(rest)
+                }
                 [Ident(keyword), Ident(name), body, ..] if keyword == "mod" => {
                     let module = child(module, &name.to_string());
                     let path = PathBuf::from_iter(&module);
@@ -116,6 +119,9 @@ impl Scanner<'_> {
                 [Ident(keyword), tree @ ..] if keyword == "use" && !is(tree.first(), "<") => {
                     let length = tree.iter().take_while(|token| !is(Some(token), ";")).count();
                     for (name, target) in flatten(&tree[..length], module) {
+                        if target.iter().any(|segment| segment == "renamed") {
+                            continue;
+                        }
                         if !is(previous, "pub") || name == "*" {
                             self.references.push(reference(target.clone()));
                         }

@@ -1,6 +1,6 @@
 //! Components and hooks that all lenses share. They know nothing about the app's state.
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod browser_tests;
 pub mod chart;
 mod figure;

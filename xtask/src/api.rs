@@ -1,0 +1,137 @@
+//! Checks the public Rust API against each release; see "Rust API" in `tests/compat/README.md`.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use crate::{
+    Outcome, files, npm,
+    process::{self, status},
+    suite, tools,
+    workspace::Workspace,
+};
+
+pub(crate) const SUITE: &str = "tests/api";
+
+const SEMVER_CHECKS: &str = "cargo-semver-checks";
+const SEMVER_CHECKS_VERSION: &str = "0.51.0";
+
+/// The folders of the library crates. Each package is named `kubeloupe-FOLDER`.
+const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
+
+/// The commits of the releases.
+const RELEASES: [&str; 2] = ["0a554b4", "ff55295"];
+
+pub(crate) fn check(workspace: &Workspace) -> Outcome {
+    let work = workspace.target().join("api");
+    let current = work.join("current");
+    document(workspace, workspace.root(), &current)?;
+    let releases = RELEASES
+        .iter()
+        .map(|commit| release(workspace, commit))
+        .collect::<Outcome<Vec<_>>>()?;
+
+    let checker = suite::bundle(workspace, SUITE)?;
+    process::run(
+        Command::new(npm::node()?)
+            .args(["--test", "--test-reporter=spec"])
+            .arg(workspace.path(SUITE).join("main.test.mjs"))
+            .env("KUBELOUPE_API_CHECKER", &checker),
+    )?;
+    process::run(
+        Command::new(npm::node()?)
+            .arg(&checker)
+            .arg(&current)
+            .args(&releases),
+    )?;
+
+    let semver_checks = tools::cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
+    for (commit, release) in RELEASES.iter().zip(&releases) {
+        for baseline in files::list(release)? {
+            let file = baseline.file_name().unwrap_or_default();
+            status("Comparing", &format!("{} with {commit}", file.display()));
+            process::run(
+                Command::new(&semver_checks)
+                    .args(["semver-checks", "--release-type", "minor", "--baseline-rustdoc"])
+                    .arg(&baseline)
+                    .arg("--current-rustdoc")
+                    .arg(current.join("unhidden").join(file)),
+            )?;
+        }
+    }
+    Ok(())
+}
+
+/// The folder with the rustdoc JSON of a release. It is generated once for each compiler version.
+fn release(workspace: &Workspace, commit: &str) -> Outcome<PathBuf> {
+    let work = workspace.target().join("api");
+    let compiler = process::read(Command::new("rustc").arg("--version"))?;
+    let folder = work.join(format!(
+        "{commit}-{}",
+        compiler.split(' ').nth(1).unwrap_or_default()
+    ));
+    if folder.is_dir() {
+        return Ok(folder);
+    }
+    status("Documenting", &format!("release {commit}"));
+    // This is outside the checkout, so that cargo does not take it for part of the workspace.
+    let sources = std::env::temp_dir().join(format!("kubeloupe-{commit}-{}", std::process::id()));
+    files::recreate_folder(&sources)?;
+    let archive = sources.join("sources.tar");
+    process::run(
+        Command::new("git")
+            .args(["archive", commit, "--output"])
+            .arg(&archive)
+            .current_dir(workspace.root()),
+    )
+    .map_err(|error| format!("{error}; in a shallow clone, run `git fetch --unshallow` first"))?;
+    process::run(Command::new("tar").arg("-xf").arg(&archive).current_dir(&sources))?;
+    let partial = work.join("partial");
+    document(workspace, &sources, &partial)?;
+    fs::remove_dir_all(&sources)
+        .and_then(|()| fs::rename(&partial, &folder))
+        .map_err(|error| format!("cannot store the API of {commit}: {error}"))?;
+    Ok(folder)
+}
+
+/// Writes the rustdoc JSON of each library in the checkout `root` to `out`.
+fn document(workspace: &Workspace, root: &Path, out: &Path) -> Outcome {
+    let build = workspace.target().join("api/build");
+    let libraries: Vec<&str> = LIBRARIES
+        .into_iter()
+        .filter(|name| root.join(name).is_dir())
+        .collect();
+    let cargo = |args: &[&str]| {
+        let mut command = process::cargo(workspace, args);
+        command
+            .args(libraries.iter().map(|name| format!("--package=kubeloupe-{name}")))
+            .current_dir(root)
+            .env("CARGO_TARGET_DIR", &build)
+            .env("CARGO_INCREMENTAL", "0")
+            // JSON output is unstable. cargo-semver-checks enables it in the same way.
+            .env("RUSTC_BOOTSTRAP", "1")
+            .env(
+                "RUSTDOCFLAGS",
+                "-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow",
+            );
+        process::run(&mut command)
+    };
+    // All checkouts share compiled dependencies, but cargo would also reuse one checkout's libraries for the next.
+    cargo(&["clean", "--quiet"])?;
+    files::recreate_folder(&build.join("doc"))?;
+    cargo(&[
+        "doc",
+        "--quiet",
+        "--locked",
+        "--lib",
+        "--no-deps",
+        "--all-features",
+    ])?;
+    files::recreate_folder(out)?;
+    libraries.iter().try_for_each(|name| {
+        let file = format!("kubeloupe_{name}.json");
+        files::write(&out.join(&file), &files::read(&build.join("doc").join(&file))?)
+    })
+}

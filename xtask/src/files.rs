@@ -1,0 +1,54 @@
+//! File operations whose errors name the path.
+
+use std::{fs, path::Path};
+
+use crate::Outcome;
+
+pub(crate) fn read(path: &Path) -> Outcome<Vec<u8>> {
+    fs::read(path).map_err(|error| format!("cannot read {}: {error}", path.display()))
+}
+
+pub(crate) fn read_text(path: &Path) -> Outcome<String> {
+    String::from_utf8(read(path)?).map_err(|_| format!("{} is not UTF-8", path.display()))
+}
+
+pub(crate) fn write(path: &Path, bytes: &[u8]) -> Outcome {
+    fs::write(path, bytes).map_err(|error| format!("cannot write {}: {error}", path.display()))
+}
+
+/// The paths of a folder's entries, sorted.
+pub(crate) fn list(folder: &Path) -> Outcome<Vec<std::path::PathBuf>> {
+    let entries =
+        fs::read_dir(folder).map_err(|error| format!("cannot read {}: {error}", folder.display()))?;
+    let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
+    paths.sort();
+    Ok(paths)
+}
+
+/// Empties a folder, or creates it.
+pub(crate) fn recreate_folder(folder: &Path) -> Outcome {
+    if folder.exists() {
+        fs::remove_dir_all(folder).map_err(|error| format!("cannot empty {}: {error}", folder.display()))?;
+    }
+    fs::create_dir_all(folder).map_err(|error| format!("cannot create {}: {error}", folder.display()))
+}
+
+/// Replaces `to` with a copy of `from`.
+pub(crate) fn copy_folder(from: &Path, to: &Path) -> Outcome {
+    recreate_folder(to)?;
+    for source in list(from)? {
+        let target = to.join(source.file_name().unwrap_or_default());
+        if source.is_dir() {
+            copy_folder(&source, &target)?;
+        } else {
+            write(&target, &read(&source)?)?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether both files exist, and `output` was modified after `input`.
+pub(crate) fn is_newer(output: &Path, input: &Path) -> bool {
+    let [output, input] = [output, input].map(|path| fs::metadata(path).and_then(|file| file.modified()));
+    matches!((output, input), (Ok(output), Ok(input)) if output > input)
+}

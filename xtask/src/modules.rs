@@ -1,0 +1,175 @@
+//! Compiles the WebAssembly modules and generates their JavaScript bindings.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+    thread,
+};
+
+use crate::{
+    Outcome,
+    bindgen::Bindgen,
+    files, fingerprint, npm,
+    process::{self, status},
+    tools::{self, WASM},
+    workspace::Workspace,
+};
+
+/// The app's module. `www/boot.js` imports it by this name.
+pub(crate) const APP: &str = "kubeloupe-www";
+/// The YAML parser's module, which `www/boot.js` imports too.
+pub(crate) const YAML: &str = "kubeloupe-yaml";
+/// The npm package's module, without a UI.
+pub(crate) const ENGINE: &str = "kubeloupe_web";
+
+/// Older versions of wasm-opt reject the compiler's output.
+const WASM_OPT_VERSION: &str = "132";
+
+/// Inlining functions that have one caller makes a module 2% smaller, but 8% larger after compression, so it is off.
+const WASM_OPT_FLAGS: [&str; 3] = ["-Os", "--one-caller-inline-max-function-size", "0"];
+
+/// The WebAssembly features that the compiler uses.
+const WASM_FEATURES: [&str; 8] = [
+    "--enable-bulk-memory",
+    "--enable-bulk-memory-opt",
+    "--enable-multivalue",
+    "--enable-mutable-globals",
+    "--enable-nontrapping-float-to-int",
+    "--enable-reference-types",
+    "--enable-sign-ext",
+    "--enable-simd",
+];
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Profile {
+    /// Compiles quickly. `serve` and `test` share this build.
+    Quick,
+    /// The build that is shipped.
+    Optimised,
+}
+
+impl Profile {
+    fn cargo_name(self) -> &'static str {
+        match self {
+            Self::Quick => "serve",
+            Self::Optimised => "wasm",
+        }
+    }
+
+    /// A cargo command for WebAssembly. It always selects the same packages, because the selection decides the features
+    /// of dependencies, and other features would compile them again.
+    pub(crate) fn cargo(self, workspace: &Workspace, subcommand: &str) -> Command {
+        let mut command = process::cargo(
+            workspace,
+            &[subcommand, "--target", WASM, "--profile", self.cargo_name()],
+        );
+        for package in ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"] {
+            command.args(["--package", package]);
+        }
+        command
+    }
+
+    fn compiled_module(self, workspace: &Workspace, name: &str) -> PathBuf {
+        workspace
+            .target()
+            .join(WASM)
+            .join(self.cargo_name())
+            .join(format!("{name}.wasm"))
+    }
+
+    fn bindings_folder(self, workspace: &Workspace) -> PathBuf {
+        workspace.target().join("site").join(self.cargo_name())
+    }
+}
+
+/// Builds all modules, and returns the folder with `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` for each.
+pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
+    match profile {
+        Profile::Quick => compile(workspace, profile, &[APP, YAML, ENGINE]),
+        Profile::Optimised => build_optimised(workspace),
+    }
+}
+
+/// Like [`build_all`] with [`Profile::Quick`], for only the modules that the app loads.
+pub(crate) fn build_app(workspace: &Workspace) -> Outcome<PathBuf> {
+    compile(workspace, Profile::Quick, &[APP, YAML])
+}
+
+fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<PathBuf> {
+    tools::rust_targets(&[WASM])?;
+    let mut build = profile.cargo(workspace, "build");
+    build.arg("--bins");
+    if names.contains(&ENGINE) {
+        build.arg("--lib");
+    }
+    if profile == Profile::Quick {
+        // These packages have no examples. The flag makes cargo resolve features as it does for `cargo test`, so that
+        // the tests in WebAssembly reuse this build.
+        build.arg("--examples");
+    }
+    // Both compilations end with a long single-threaded phase, so they run side by side.
+    let bindgen = thread::scope(|scope| {
+        let bindgen = scope.spawn(|| Bindgen::find_or_build(workspace));
+        process::run(&mut build)?;
+        bindgen.join().map_err(|_| "the build of wasm-bindgen panicked")?
+    })?;
+    let folder = profile.bindings_folder(workspace);
+    for &name in names {
+        let module = profile.compiled_module(workspace, name);
+        // wasm-opt rewrites the optimised output, so only the quick output can be reused.
+        if profile == Profile::Quick && files::is_newer(&folder.join(format!("{name}_bg.wasm")), &module) {
+            continue;
+        }
+        // All elements on a page share the app's module, so it must be able to restart after a panic.
+        bindgen.generate(&module, &folder, name, name == APP)?;
+    }
+    Ok(folder)
+}
+
+/// This takes minutes, so the result is reused while the sources have the same fingerprint.
+fn build_optimised(workspace: &Workspace) -> Outcome<PathBuf> {
+    let folder = Profile::Optimised.bindings_folder(workspace);
+    let stamp = folder.join("fingerprint");
+    let sources = fingerprint::of_build(workspace)?;
+    if fs::read_to_string(&stamp).is_ok_and(|built| built == sources) {
+        status("Fresh", &format!("WebAssembly modules of sources {sources}"));
+        return Ok(folder);
+    }
+    status("Building", &format!("WebAssembly modules of sources {sources}"));
+    // An interrupted build must leave no stamp.
+    files::recreate_folder(&folder)?;
+    compile(workspace, Profile::Optimised, &[APP, YAML, ENGINE])?;
+    let optimise = |name: &str| optimise(workspace, &folder.join(format!("{name}_bg.wasm")));
+    thread::scope(|scope| {
+        let app = scope.spawn(|| optimise(APP));
+        optimise(ENGINE)?;
+        optimise(YAML)?;
+        app.join().map_err(|_| "wasm-opt panicked")?
+    })?;
+    // A file that was edited during the build may or may not be in the modules.
+    if fingerprint::of_build(workspace)? == sources {
+        files::write(&stamp, sources.as_bytes())?;
+    }
+    Ok(folder)
+}
+
+/// Runs wasm-opt on `module`, in place.
+fn optimise(workspace: &Workspace, module: &Path) -> Outcome {
+    let program = tools::find(workspace, "wasm-opt", WASM_OPT_VERSION)
+        .unwrap_or_else(|| npm::bin(&workspace.npm_package(), "wasm-opt"));
+    status(
+        "Optimising",
+        &module.file_name().unwrap_or_default().to_string_lossy(),
+    );
+    let output = module.with_extension("optimised");
+    process::run(
+        Command::new(program)
+            .args(WASM_OPT_FLAGS)
+            .args(WASM_FEATURES)
+            .arg(module)
+            .arg("-o")
+            .arg(&output),
+    )?;
+    fs::rename(&output, module).map_err(|error| format!("cannot replace {}: {error}", module.display()))
+}

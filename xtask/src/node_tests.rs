@@ -1,0 +1,121 @@
+//! Runs the test suites that use Node's test runner.
+
+use std::{
+    path::{Path, PathBuf},
+    process::Command,
+    thread,
+};
+
+use crate::{
+    Outcome, api,
+    chromium::Chromium,
+    conformance, dist, files, limits,
+    modules::{self, Profile},
+    npm, process,
+    server::Server,
+    site::{self, FileNames},
+    stage::Context,
+    suite,
+    tally::Tally,
+};
+
+const PACKAGE_COMPAT: [&str; 2] = ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"];
+const APP_COMPAT: &str = "tests/compat/app.test.mjs";
+
+/// The tests that also run on the optimised build. Together they load each module and entry point, and compare
+/// digests with the native build and with earlier releases.
+const SMOKE: [&str; 6] = [
+    "tests/compat/package.test.mjs",
+    "tests/e2e/robust.test.mjs",
+    "web/npm/test/digest.test.mjs",
+    "web/npm/test/examples.test.mjs",
+    "web/npm/test/pack.test.mjs",
+    "web/npm/test/viewer.test.mjs",
+];
+
+/// Builds and tests the npm package.
+pub(crate) fn package(context: &Context, tally: &mut Tally) -> Outcome {
+    let workspace = context.workspace;
+    for suite in [api::SUITE, conformance::SUITE, limits::SUITE] {
+        suite::type_check(workspace, suite)?;
+    }
+    dist::package(workspace, context.profile)?;
+    let mut tests = test_files(&workspace.npm_package().join("test"))?;
+    tests.extend(PACKAGE_COMPAT.map(|file| workspace.path(file)));
+    run(context, &workspace.npm_package(), &tests, None, tally)
+}
+
+/// Builds and tests the app.
+pub(crate) fn app(context: &Context, tally: &mut Tally) -> Outcome {
+    let workspace = context.workspace;
+    let bindings = match context.profile {
+        Profile::Quick => modules::build_app(workspace)?,
+        Profile::Optimised => modules::build_all(workspace, Profile::Optimised)?,
+    };
+    let site = workspace.target().join("site/tested");
+    site::assemble(workspace, &bindings, &site, FileNames::Hashed)?;
+    let mut tests = test_files(&workspace.browser_tests())?;
+    tests.push(workspace.path(APP_COMPAT));
+    run(context, &workspace.browser_tests(), &tests, Some(&site), tally)
+}
+
+/// Tests the files that are shipped.
+pub(crate) fn smoke(context: &Context, tally: &mut Tally) -> Outcome {
+    let workspace = context.workspace;
+    dist::app_and_tarball(workspace)?;
+    let tests = SMOKE.map(|file| workspace.path(file));
+    run(
+        context,
+        &workspace.npm_package(),
+        &tests,
+        Some(&workspace.path("dist/app")),
+        tally,
+    )
+}
+
+/// Runs `tests` from `folder`, and serves `site` for them.
+fn run(
+    context: &Context,
+    folder: &Path,
+    tests: &[PathBuf],
+    site: Option<&Path>,
+    tally: &mut Tally,
+) -> Outcome {
+    let concurrency = thread::available_parallelism().map_or(1, usize::from);
+    let mut runner = command(folder, tests, &context.test_names, concurrency)?;
+    if let Some(site) = site {
+        runner.env("KUBELOUPE_URL", Server::spawn(site)?);
+    }
+    process::run_observed(&mut runner, |line| tally.observe(line))
+}
+
+pub(crate) fn test_files(folder: &Path) -> Outcome<Vec<PathBuf>> {
+    let mut tests = files::list(folder)?;
+    tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
+    if tests.is_empty() {
+        return Err(format!("there are no tests in {}", folder.display()));
+    }
+    Ok(tests)
+}
+
+/// `node --test` for the tests whose names match one of `patterns`, or for all tests if there are none.
+pub(crate) fn command(
+    folder: &Path,
+    tests: &[PathBuf],
+    patterns: &[&str],
+    concurrency: usize,
+) -> Outcome<Command> {
+    let mut command = Command::new(npm::node()?);
+    command
+        .args(["--test", "--test-reporter=spec"])
+        .arg(format!("--test-concurrency={concurrency}"))
+        .args(
+            patterns
+                .iter()
+                .map(|pattern| format!("--test-name-pattern={pattern}")),
+        )
+        .args(tests)
+        .env("KUBELOUPE_CHROMIUM", Chromium::find_or_install()?.browser)
+        .current_dir(folder);
+    Ok(command)
+}

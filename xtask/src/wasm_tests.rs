@@ -1,0 +1,44 @@
+//! Runs the `wasm-bindgen-test` tests in Chromium.
+
+use crate::{
+    Outcome,
+    chromium::Chromium,
+    modules::{APP, Profile},
+    process,
+    stage::Context,
+    tally::Tally,
+    tools,
+};
+
+pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
+    if context.test_names.is_empty() {
+        return run_filtered(context, None, tally);
+    }
+    // The runner accepts only one filter.
+    context
+        .test_names
+        .iter()
+        .try_for_each(|name| run_filtered(context, Some(name), tally))
+}
+
+fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> Outcome {
+    let workspace = context.workspace;
+    let chromium = Chromium::find_or_install()?;
+    let mut tests = Profile::Quick.cargo(workspace, "test");
+    tests
+        .args(["--bin", APP, "--test", "*", "--no-fail-fast", "--"])
+        .args(filter)
+        .env(
+            "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
+            tools::test_runner(workspace)?,
+        )
+        .env("CHROMEDRIVER", &chromium.driver)
+        .env(
+            "WASM_BINDGEN_TEST_WEBDRIVER_JSON",
+            chromium.webdriver_config(workspace)?,
+        )
+        .env("WASM_BINDGEN_USE_BROWSER", "1")
+        // The default of 20 seconds leaves little margin for unoptimised code on a busy machine.
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "120");
+    process::run_observed(&mut tests, |line| tally.observe(line))
+}
