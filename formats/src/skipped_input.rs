@@ -2,7 +2,8 @@
 
 use crate::catalogue::Lang;
 use crate::dump::Note;
-use crate::error::issue::Issue;
+use crate::dump::NoteKind;
+use crate::error::Issue;
 use crate::error::message::describe_error;
 use crate::json::to_json;
 use crate::text::describe_note;
@@ -74,9 +75,9 @@ impl SkippedInput {
                 ..entry_at(place, why.word(), 1)
             },
             Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
-            Note::FileSkipped(error) if note.is_warning() => match note.issue() {
-                Some(Issue::WatchEvents) => return None,
-                Some(Issue::DuplicateKey) => entry_at(&error.place, "duplicateKey", 1),
+            Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
+                Issue::WatchEvents => return None,
+                Issue::DuplicateKey(_) => entry_at(&error.place, "duplicateKey", 1),
                 _ => entry_at(&error.place, "missing", 1),
             },
             Note::NotRead { .. } => entry_at(&unknown_place, "missing", 1),

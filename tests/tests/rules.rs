@@ -59,7 +59,7 @@ fn every_cited_id_has_an_entry() {
             let calls = text
                 .split("Rule(\"")
                 .skip(1)
-                .chain(text.split(".tell(\"").skip(1));
+                .chain(text.split(".report(\"").skip(1));
             cited.extend(calls.filter_map(|call| Some((call.split('"').next()?, path))));
         }
     }

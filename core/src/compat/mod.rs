@@ -1,3 +1,11 @@
-//! Keeps released names and encodings working.
+//! Keeps released programs working.
+//!
+//! Released enums such as [`Action`](crate::sim::Action) are exhaustive, so newer values are encoded in their existing
+//! variants. Only this module knows the encodings. Other code matches on [`ActionKind`].
 
+mod action;
 pub(crate) mod renamed;
+mod request_fields;
+
+pub use action::{ActionKind, ExtendedAction, reconciler_of};
+pub use request_fields::{attach_fields, attach_patch_fields, detach_fields};

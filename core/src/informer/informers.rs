@@ -252,13 +252,15 @@ impl Informers {
         }
     }
 
-    /// Makes an informer lose its next `count` events. A reserved `count` selects an [`EventLoss`] instead.
-    pub fn lose_next(&mut self, id: InformerId, count: u32) {
+    pub(crate) fn lose_events(&mut self, id: InformerId, count: u32) {
         if let Some(&position) = self.index.get(&id) {
-            match EventLoss::from_count(count) {
-                Some(loss) => self.informers[position].filter.waiting.push(loss),
-                None => self.informers[position].events_to_drop = count,
-            }
+            self.informers[position].events_to_drop = count;
+        }
+    }
+
+    pub(crate) fn lose_matching_events(&mut self, id: InformerId, loss: EventLoss) {
+        if let Some(&position) = self.index.get(&id) {
+            self.informers[position].filter.waiting.push(loss);
         }
     }
 

@@ -1,12 +1,12 @@
 //! Drops watch events by type.
 
-use crate::model::{Change, Digester, Fault, WatchEvent};
-use crate::object::{KindId, Name, Names};
+use crate::model::{Change, Digester, WatchEvent};
+use crate::object::{Name, Names};
 use alloc::vec::Vec;
 
 /// Watch events that an informer of the workload controllers will not receive.
 ///
-/// [`Fault`] cannot gain variants, so each discriminant is a reserved `count` of [`Fault::LoseEvents`].
+/// Inject a loss with [`EventLoss::fault`]. The discriminants are part of the public API.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 #[repr(u32)]
@@ -15,21 +15,6 @@ pub enum EventLoss {
     Add = u32::MAX - 1,
     /// Every event of the next object to be deleted, from its deletion timestamp to its removal.
     Deletion = u32::MAX - 2,
-}
-
-impl EventLoss {
-    /// The fault that causes this loss.
-    pub fn fault(self, kind: KindId) -> Fault {
-        let count = self as u32;
-        Fault::LoseEvents { kind, count }
-    }
-
-    /// Decodes a reserved `count` of [`Fault::LoseEvents`]. Returns `None` for an ordinary count.
-    pub fn from_count(count: u32) -> Option<Self> {
-        [Self::Add, Self::Deletion]
-            .into_iter()
-            .find(|loss| *loss as u32 == count)
-    }
 }
 
 /// The outstanding losses of one informer.

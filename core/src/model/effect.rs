@@ -251,6 +251,8 @@ pub enum EventReason {
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     list: Vec<Effect>,
+    /// The details of the current step, each with an index into `list`.
+    pub(crate) details: Vec<(usize, super::EffectDetail)>,
     off: bool,
 }
 
@@ -258,8 +260,8 @@ impl Effects {
     /// Creates a collector that discards all effects.
     pub fn off() -> Self {
         Effects {
-            list: Vec::new(),
             off: true,
+            ..Self::default()
         }
     }
 
@@ -273,6 +275,13 @@ impl Effects {
     pub fn push(&mut self, make: impl FnOnce() -> Effect) {
         if !self.off {
             self.list.push(make());
+        }
+    }
+
+    /// Attaches `detail` to the effect that is pushed next.
+    pub(crate) fn push_detail(&mut self, detail: super::EffectDetail) {
+        if !self.off {
+            self.details.push((self.list.len(), detail));
         }
     }
 

@@ -9,6 +9,7 @@ mod digest_facts;
 mod digest_workloads;
 mod due;
 mod effect;
+mod effect_detail;
 mod gc;
 mod nodes;
 mod queue;
@@ -27,6 +28,7 @@ pub use decision::{ClassReason, Decision, NamespaceDecision, ReferenceClass};
 pub use digest::Digester;
 pub use due::DueReason;
 pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
+pub use effect_detail::EffectDetail;
 pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
 pub use nodes::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,

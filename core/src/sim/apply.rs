@@ -1,7 +1,8 @@
 //! Applies an [`Action`] to the world.
 
+use super::workloads::informer_of;
 use super::{
-    Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
+    Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
 };
 use crate::model::{GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
@@ -29,6 +30,28 @@ impl World {
 
     /// Like [`World::apply`], but appends the effects to `fx`.
     pub fn apply_with(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
+        let first_effect = fx.as_slice().len();
+        match action.kind(&self.cluster.names) {
+            ActionKind::Sync { controller, key } => self.reconcile(controller, key, fx).ok_or(Rejected::AgentIdle)?,
+            ActionKind::LoseNext { kind, loss } => self.informers.lose_matching_events(informer_of(kind), loss),
+            // The API server refuses an extended action that was not resolved.
+            ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, fx)?,
+        }
+        self.update_discovery(fx);
+        self.schedule_reconcilers(fx);
+        self.steps += 1;
+        let details = fx.details.drain(..);
+        self.last_details = details.map(|(index, detail)| (index - first_effect, detail)).collect();
+        Ok(())
+    }
+
+    /// More information about the effects of the last step, each with the index of its effect within that step.
+    /// Empty if the step collected no effects.
+    pub fn last_details(&self) -> &[(usize, EffectDetail)] {
+        &self.last_details
+    }
+
+    fn apply_basic(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
         match action {
             Action::Client(request) => {
                 self.client_request((**request).clone(), fx);
@@ -67,9 +90,6 @@ impl World {
             }
             Action::Fault(Fault::Monitor { kind, fails }) => self.set_monitor(*kind, *fails, fx),
         }
-        self.update_discovery(fx);
-        self.schedule_reconcilers(fx);
-        self.steps += 1;
         Ok(())
     }
 
@@ -157,9 +177,6 @@ impl World {
     }
 
     fn wake(&mut self, agent: Agent, fx: &mut Effects) -> Result<(), Rejected> {
-        if self.reconcile(agent, fx).is_some() {
-            return Ok(());
-        }
         if !self
             .controllers
             .agents

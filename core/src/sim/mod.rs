@@ -16,6 +16,7 @@ mod workloads;
 mod world;
 
 pub use crate::compat::renamed::sim::*;
+pub use crate::compat::{ActionKind, ExtendedAction};
 pub use crate::model::*;
 pub use discovery_state::DiscoveryState;
 pub use history::{BranchId, History, HistoryError, HistoryLimits};

@@ -1,10 +1,11 @@
 //! Carries out the plans of reconcilers.
 
-use super::{Actor, Agent, Effect, Effects, World};
+use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
-use crate::controllers::{Gaps, Sync, detach_fields, kinds};
+use crate::compat::detach_fields;
+use crate::controllers::{Gaps, Sync, kinds};
 use crate::model::{Request, Verb};
-use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object, merge_fields};
+use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object, ObjectKey, merge_fields};
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -79,10 +80,10 @@ impl World {
         }
     }
 
-    /// Runs the reconciler sync that `agent` encodes. Returns `None` if it is not a sync, or is not due.
-    pub(super) fn reconcile(&mut self, agent: Agent, fx: &mut Effects) -> Option<()> {
+    /// Runs the sync of `key` by `controller`. Returns `None` if it is not due.
+    pub(super) fn reconcile(&mut self, controller: &'static str, key: ObjectKey, fx: &mut Effects) -> Option<()> {
         let (controllers, mut cx) = self.split(fx);
-        let (by, plan, subject) = controllers.reconcilers.take(agent, &mut cx)?;
+        let (by, plan, subject) = controllers.reconcilers.take(controller, key, &mut cx)?;
         for (key, fields) in plan.statuses {
             controllers.reconcilers.set_fields(key, fields, &mut cx);
         }
@@ -106,6 +107,9 @@ impl World {
                             .entry(after.meta.uid)
                             .or_insert(subject);
                     }
+                }
+                if matches!(effect, Effect::Call(_)) {
+                    fx.push_detail(EffectDetail::Caller(controller));
                 }
                 fx.push(|| effect);
             }

@@ -31,7 +31,7 @@ impl World {
     pub(super) fn workload_fault(&mut self, fault: &Fault) {
         match *fault {
             Fault::Lag { kind, by } => self.informers.set_lag(informer_of(kind), by),
-            Fault::LoseEvents { kind, count } => self.informers.lose_next(informer_of(kind), count),
+            Fault::LoseEvents { kind, count } => self.informers.lose_events(informer_of(kind), count),
             Fault::Relist(kind) => {
                 let listed = self
                     .api
@@ -56,7 +56,7 @@ impl World {
     }
 }
 
-fn informer_of(kind: KindId) -> InformerId {
+pub(super) fn informer_of(kind: KindId) -> InformerId {
     InformerId {
         watcher: Watcher::Workloads,
         kind,

@@ -46,6 +46,7 @@ pub struct World {
     /// The attempts with a pending request: the item, its key, and the value of `changes` when the attempt began.
     pub(super) in_flight: SortedMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
+    pub(super) last_details: Vec<(usize, crate::model::EffectDetail)>,
 }
 
 /// Identifies the subject of an attempt, to recognize a repeated one.
@@ -82,6 +83,7 @@ impl World {
             informers: Informers::new(Intake::new(switches)),
             seed,
             steps: 0,
+            last_details: Vec::new(),
             busy: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,

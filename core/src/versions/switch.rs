@@ -234,21 +234,21 @@ switches! {
 
     /// A ReplicaSet finds its pods by the kind, name and UID in their controller reference.
     RsPodsByOwnerIndex = Row::new("rs_pods_by_owner_index", Since(34), Requests, Workloads, &["RS-11", "CR-2"])
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// A ReplicaSet is requeued exactly when its next pod becomes available.
     RsExactAvailabilityRequeue = Row::new("rs_exact_availability_requeue", Since(34), Outcome, Workloads, &["RS-6", "RS-11"])
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// A pod is available at exactly `minReadySeconds`, instead of only after that.
     PodAvailableAtBoundary = Row::new("pod_available_at_boundary", Since(34), Requests, Workloads, &["RS-23"])
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// A ReplicaSet reports `status.terminatingReplicas`.
     RsTerminatingReplicas = Row::new("rs_terminating_replicas", Since(35), Requests, Workloads, &["RS-11", "RS-23", "RS-25"])
         .gate(Gate::DeploymentReplicaSetTerminatingReplicas)
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// The ReplicaSet controller waits until its caches reflect its own writes.
     RsConsistencyStore = Row::new("rs_consistency_store", Since(36), Outcome, Workloads, &["RS-2", "RS-11", "RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyReplicaSet)
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// The DaemonSet controller waits until its caches reflect its own writes.
     DsConsistencyStore = Row::new("ds_consistency_store", Since(36), Outcome, Workloads, &["RS-30", "RS-31", "RS-32"])
         .gate(Gate::StaleControllerConsistencyDaemonSet);
@@ -260,13 +260,13 @@ switches! {
         .gate(Gate::StaleControllerConsistencyJob);
     /// Sidecar restarts break ties when ranking pods for deletion.
     RankingSidecarRestarts = Row::new("ranking_sidecar_restarts", Since(32), Outcome, Workloads, &["RS-20"])
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// A long Deployment name is truncated so that the ReplicaSet name is valid.
     DeploymentNameCut = Row::new("deployment_name_cut", Since(34), Outcome, Workloads, &["HS-8", "HS-10"])
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// A Deployment with the Recreate strategy is requeued whenever one of its pods is deleted.
     DeploymentRecreateAlwaysEnqueues = Row::new("deployment_recreate_always_enqueues", Since(37), Requests, Workloads, &[])
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// Scaling events use the wording "from M to N".
     DeploymentScalingTextsFromTo = Row::new("deployment_scaling_texts_from_to", Since(32), Requests, Workloads, &[]);
     /// If several revisions match, a DaemonSet relabels its pods only once.
@@ -281,7 +281,7 @@ switches! {
     StatefulsetSemanticRevisionComparison = Row::new("statefulset_semantic_revision_comparison", Since(34), Outcome, Workloads, &["HS-24"])
         .gate(Gate::StatefulSetSemanticRevisionComparison)
         .patch("1.34.2")
-        .read_in("core/src/workloads/workloads.rs");
+        .read_in("core/src/workloads/setup.rs");
     /// A negative `revisionHistoryLimit` keeps all revisions. When off, the controller crashes.
     StatefulsetNegativeHistoryLimitOk = Row::new("statefulset_negative_history_limit_ok", Since(30), Requests, Workloads, &["HS-26"])
         .patch("1.30.9");

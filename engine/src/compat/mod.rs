@@ -1,3 +1,6 @@
 //! Keeps released names and encodings working.
 
+mod encoded_views;
 pub(crate) mod renamed;
+
+pub(crate) use encoded_views::{serialize_finalizer_agent, serialize_lose_events};

@@ -85,8 +85,11 @@ enum_view! {
     Agent(sim::Agent, cx) {
         /// The kubelet removes a Pod whose grace period has ended.
         Kubelet(r#ref) => "kubelet" { r#ref: String }
-        /// The controller that owns a finalizer.
-        Finalizer { key, finalizer } => "finalizer" { r#ref: String = key, finalizer: String }
+        /// The controller that owns `finalizer` or, if `controller` is set, that built-in controller syncs the object.
+        Finalizer { key, finalizer } =>
+            #[serde(serialize_with = "crate::compat::serialize_finalizer_agent")]
+            #[cfg_attr(test, ts(type = "{ ref: string, finalizer: string, controller?: string }"))]
+            "finalizer" { r#ref: String = key, finalizer: String }
         /// The API server deletes the custom resources of a CRD.
         CrdCleanup(r#ref) => "cleanup" { r#ref: String }
         /// The scheduler and kubelet start a Pod.
@@ -112,8 +115,11 @@ enum_view! {
         Monitor { kind, fails } => "monitor" { kind: String, fails: bool }
         /// The workload controllers receive a resource's watch events with extra delay.
         Lag { kind, by } => "lag" { kind: String, by: String }
-        /// The workload controllers lose a resource's next watch events.
-        LoseEvents { kind, count } => "loseEvents" { kind: String, count: u32 }
+        /// The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
+        LoseEvents { kind, count } =>
+            #[serde(serialize_with = "crate::compat::serialize_lose_events")]
+            #[cfg_attr(test, ts(type = r#"{ kind: string, count: number, next?: "add" | "deletion" }"#))]
+            "loseEvents" { kind: String, count: u32 }
         /// The workload controllers' informer relists a resource.
         Relist(kind) => "relist" { kind: String }
         /// Sets or removes a namespace's quota of non-terminal Pods.

@@ -39,7 +39,7 @@ macro_rules! enum_view {
         enum_view! { $(#[$meta])* $name[source: $type => source, $type, $context] $variants }
     };
     ($(#[$meta:meta])* $name:ident[$source:ident: $type:ty => $matched:expr, $enum:ty, $context:ident] {
-        $(#[doc = $doc:literal] $variant:ident $({ $($named:tt)* })? $(($($unnamed:tt)*))? => $tag:literal {
+        $(#[doc = $doc:literal] $variant:ident $({ $($named:tt)* })? $(($($unnamed:tt)*))? => $(#[$attribute:meta])* $tag:literal {
             $($field:ident: $view:ty $(= $value:expr)?),* $(,)?
         })+
     }) => {
@@ -48,7 +48,7 @@ macro_rules! enum_view {
             // Editors do not show comments on the members of a TypeScript union.
             $(#[doc = concat!(" - `", $tag, "`:", $doc)])+
             #[serde(tag = "type", rename_all_fields = "camelCase")]
-            pub enum $name { $(#[serde(rename = $tag)] $variant { $($field: $view),* }),+ }
+            pub enum $name { $(#[serde(rename = $tag)] $(#[$attribute])* $variant { $($field: $view),* }),+ }
         }
         impl ToView<$name> for $type {
             fn to_view(&self, $context: &Context<'_>) -> $name {

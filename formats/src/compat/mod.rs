@@ -1,3 +1,11 @@
-//! Keeps released names and encodings working.
+//! Keeps released programs working.
+//!
+//! Released enums such as [`Problem`](crate::Problem) are exhaustive, so newer values are encoded in their existing
+//! variants. Only this module knows the encodings. Other code matches on [`ProblemKind`](crate::error::ProblemKind).
 
+mod action;
+mod problem;
 pub(crate) mod renamed;
+
+pub use action::as_scale;
+pub(crate) use action::lose_events;

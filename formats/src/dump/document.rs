@@ -7,7 +7,7 @@ use super::metadata::Metadata;
 use super::note::Skipped;
 use super::parts::{KindClass, Parts};
 use super::watch::WatchEvent;
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
@@ -359,9 +359,9 @@ impl PartialDocument {
         if context.yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
             // A scenario may list a file that was written by hand in this form.
             if collector.repairs_uids {
-                return Err(context.fail(Issue::ListCutOff.with("")));
+                return Err(context.fail(Issue::ListCutOff.into()));
             }
-            collector.aside(0, Aside::Issue(Issue::ListMayBeCutOff, String::new()));
+            collector.aside(0, Aside::Issue(Issue::ListMayBeCutOff));
         }
         let is_list = !named && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
         if is_list {

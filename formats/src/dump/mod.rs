@@ -29,6 +29,7 @@ pub use crate::compat::renamed::dump::*;
 pub use crate::epoch::Epoch;
 pub use crate::input::source::FileSkipReason;
 pub use collector::Graph;
+pub(crate) use note::NoteKind;
 pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 

@@ -1,4 +1,4 @@
-use crate::error::issue::Issue;
+use crate::error::{Issue, ProblemKind};
 use crate::error::{LoadError, Place, Problem};
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::object::{KindId, Name, ObjectKey};
@@ -136,33 +136,33 @@ pub enum Note {
 }
 
 impl Note {
-    /// The value of [`Note::FlagWithoutEffect`] that reports a `patch` action with `spec` fields that are not applied.
-    pub const PATCHED_SPEC: &'static str = "patch.spec";
-
     /// Whether this is a [`Note::FileSkipped`] about a file that was read, for example one with a duplicate key.
     pub fn is_warning(&self) -> bool {
-        self.issue().is_some_and(Issue::is_warning)
+        matches!(self.kind(), NoteKind::Warning(_))
     }
 
     /// Whether objects may be missing because input is truncated, damaged, paged or forbidden.
     pub fn is_missing_input(&self) -> bool {
         match self {
-            Note::FileSkipped(error) => match self.issue() {
-                Some(issue) => issue.is_missing_input(),
-                None => !matches!(error.problem, Problem::NothingFound | Problem::NoTemplate),
+            Note::FileSkipped(error) => match error.problem.kind() {
+                ProblemKind::Issue(issue) => issue.is_missing_input(),
+                _ => !matches!(error.problem, Problem::NothingFound | Problem::NoTemplate),
             },
             Note::FilesPassedOver { why, .. } => *why == FileSkipReason::Unreadable,
             Note::NotRead { .. } | Note::IncompleteDiscovery { .. } => true,
             _ => false,
         }
     }
+}
 
-    pub(crate) fn issue(&self) -> Option<Issue> {
-        match self {
-            Note::FileSkipped(error) => Issue::of(&error.problem).map(|(issue, _)| issue),
-            _ => None,
-        }
-    }
+/// What a [`Note`] means; see [`Note::kind`].
+pub(crate) enum NoteKind {
+    /// The note means what its own variant says.
+    Basic,
+    /// A file was read despite this issue.
+    Warning(Issue),
+    /// A `patch` action has `spec` fields that are not applied.
+    PatchedSpecIgnored,
 }
 
 /// Why a value is not a Kubernetes object.

@@ -4,7 +4,7 @@ use super::collector::Collector;
 use super::note::{NotListed, Note};
 use super::pages::{self, Page};
 use super::watch::WatchEvent;
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Aside, Checkpoint, KubectlMessage, excerpt_of};
 use kubeloupe_core::sorted::SortedMap;
@@ -47,11 +47,11 @@ impl Collector {
                     self.notes.push(Note::StrayText { place, count: 1 });
                 }
             },
-            Aside::Unusable(issue) => drop(self.source.unusable.get_or_insert(issue.with(""))),
-            Aside::Issue(Issue::DuplicateKey, _) if self.source.has_duplicate_key => {}
-            Aside::Issue(issue, detail) => {
-                self.source.has_duplicate_key |= issue == Issue::DuplicateKey;
-                self.warn(self.place_at(line), issue.with(detail));
+            Aside::Unusable(issue) => drop(self.source.unusable.get_or_insert(issue.into())),
+            Aside::Issue(Issue::DuplicateKey(_)) if self.source.has_duplicate_key => {}
+            Aside::Issue(issue) => {
+                self.source.has_duplicate_key |= matches!(issue, Issue::DuplicateKey(_));
+                self.warn(self.place_at(line), issue.into());
             }
         }
     }
@@ -70,7 +70,7 @@ impl Collector {
                 document: 0,
                 ..self.place_at(0)
             };
-            self.warn(place, Issue::WatchEvents.with(""));
+            self.warn(place, Issue::WatchEvents.into());
         }
         self.watch_events.extend(index.map(|index| (index, event)));
     }
@@ -92,7 +92,7 @@ impl Collector {
     pub(crate) fn note_missing_pages(&mut self) {
         let pages = std::mem::take(&mut self.pages);
         for (page, missing) in pages::incomplete(&pages) {
-            self.warn(page.place.clone(), Issue::PagesMissing.with(missing));
+            self.warn(page.place.clone(), Issue::PagesMissing(missing).into());
         }
     }
 
@@ -108,7 +108,7 @@ impl Collector {
             && self.checkpoint().skipped > start.skipped;
         Err(match self.source.unusable.take() {
             Some(problem) => problem,
-            None if has_errors => Issue::BundleErrors.with(""),
+            None if has_errors => Issue::BundleErrors.into(),
             None => Problem::NothingFound,
         })
     }
@@ -137,12 +137,12 @@ impl Collector {
             KubectlMessage::Failure { message, .. } | KubectlMessage::NotFound(message) => {
                 source
                     .unusable
-                    .take_if(|problem| *problem == Issue::NoResources.with(""));
+                    .take_if(|problem| *problem == Issue::NoResources.into());
                 source
                     .unusable
-                    .get_or_insert(Issue::ErrorMessage.with(excerpt_of(message, 200)));
+                    .get_or_insert(Issue::ErrorMessage(excerpt_of(message, 200)).into());
             }
-            KubectlMessage::NoResources => drop(source.unusable.get_or_insert(Issue::NoResources.with(""))),
+            KubectlMessage::NoResources => drop(source.unusable.get_or_insert(Issue::NoResources.into())),
             KubectlMessage::Other | KubectlMessage::LogsBegin | KubectlMessage::IncompleteDiscovery(_) => {}
         }
         if kubectl_message.is_failure() && source.failures.len() < MAX_FAILURE_NOTES {
@@ -162,7 +162,7 @@ impl Collector {
                     self.notes.push(Note::NotRead { what, why });
                 }
                 KubectlMessage::Failure { message, .. } => {
-                    self.warn(place, Issue::RequestFailed.with(excerpt_of(&message, 200)));
+                    self.warn(place, Issue::RequestFailed(excerpt_of(&message, 200)).into());
                 }
                 _ => {}
             }

@@ -1,7 +1,7 @@
 //! Formats a [`LoadError`] in English or Simplified Chinese.
 
 use crate::catalogue::Lang;
-use crate::error::issue::Issue;
+use crate::error::ProblemKind;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::Limit;
 use kubeloupe_core::versions::{Gate, GateRefused, GateState};
@@ -40,9 +40,14 @@ pub(crate) fn place(place: &Place, lang: Lang) -> String {
 
 /// Formats the cause and the remedy.
 fn problem(problem: &Problem, lang: Lang) -> String {
-    if let Some((issue, detail)) = Issue::of(problem) {
-        return issue.describe(detail, lang);
+    match problem.kind() {
+        ProblemKind::Issue(issue) => issue.describe(lang),
+        ProblemKind::NotScalable { kind, scalable } => tr!(lang, error_not_scalable, kind = kind, kinds = scalable.join(", ")),
+        ProblemKind::Basic => basic_problem(problem, lang),
     }
+}
+
+fn basic_problem(problem: &Problem, lang: Lang) -> String {
     match problem {
         Problem::Syntax(detail) => tr!(lang, error_syntax, detail = detail),
         Problem::Truncated => tr!(lang, error_truncated).to_owned(),
@@ -84,10 +89,6 @@ fn problem(problem: &Problem, lang: Lang) -> String {
             name = name,
             hint = suggestion(*nearest, known, lang)
         ),
-        // `Vocabulary` cannot gain a variant for kinds.
-        Problem::UnknownWord { word, known, .. } if known.contains(&"ReplicaSet") => {
-            tr!(lang, error_not_scalable, kind = word, kinds = known.join(", "))
-        }
         Problem::UnknownWord {
             vocabulary,
             word,

@@ -1,6 +1,6 @@
 //! Errors in the input.
 
-pub(crate) mod issue;
+mod issue;
 pub(crate) mod message;
 
 use crate::catalogue::Lang;
@@ -8,6 +8,8 @@ use crate::limits::{Limit, Limits};
 use kubeloupe_core::versions::{Gate, GateRefused};
 use message::describe_error;
 use std::fmt;
+
+pub use issue::{Issue, ProblemKind};
 
 /// An error that prevented an input from being loaded. No part of that input was loaded.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -57,7 +59,7 @@ pub struct Place {
     pub column: u64,
 }
 
-/// The cause of a [`LoadError`].
+/// The cause of a [`LoadError`]. Match on [`Problem::kind`] first.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
     /// A scenario injects a node fault, but runs no node controller.
@@ -128,8 +130,8 @@ pub enum Problem {
     NamespaceNotAllowed { kind: String },
     /// An object has no kind or no name.
     NotAnObject,
-    /// A file that a scenario lists cannot be read. With a name in angle brackets, such as `<table>`, this is instead
-    /// the id of a problem that has no variant of its own.
+    /// A file that a scenario lists cannot be read. This variant also encodes an [`Issue`]; see
+    /// [`Problem::kind`].
     File { name: String, reason: String },
     /// The input is neither UTF-8 nor UTF-16.
     NotText,

@@ -1,6 +1,6 @@
 use super::source::FileSkipReason;
 use super::{Failed, Input, KubectlMessage, MapReader, OneValue};
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::{Limit, Limits};
 use kubeloupe_core::object::Names;
@@ -42,7 +42,7 @@ pub(crate) enum Aside {
     /// Text that explains why the source has no objects, if it has none.
     Unusable(Issue),
     /// A warning, with its detail.
-    Issue(Issue, String),
+    Issue(Issue),
 }
 
 /// How much an implementation of [`Documents`] has read, so that it can return to that state.

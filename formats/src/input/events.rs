@@ -1,7 +1,7 @@
 //! A serde `Deserializer` over the events of the YAML parser.
 
 use super::{Aside, Documents, Failed, MapReader, excerpt, of_source, parser::parser};
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use kubeloupe_yaml::{Bounds, Damaged, Event, Events, Fault, Refusal, Request};
@@ -76,10 +76,10 @@ fn read_parsed(
             };
             return Err(LoadError::of_document(
                 place,
-                Issue::RepeatedKey.with(excerpt(key)),
+                Issue::RepeatedKey(excerpt(key)).into(),
             ));
         }
-        documents.aside(line, Aside::Issue(Issue::DuplicateKey, excerpt(key)));
+        documents.aside(line, Aside::Issue(Issue::DuplicateKey(excerpt(key))));
         return Ok(());
     };
     let (line, column, problem) = match reader.stop {
@@ -151,7 +151,7 @@ fn problem_of(fault: Fault<'_>, limits: &Limits) -> Problem {
 
 /// The error for a malformed event stream. It indicates a bug in the parser, not in the input.
 fn malformed_events() -> LocatedProblem {
-    let message = "what the parser of YAML has told cannot be understood";
+    let message = "the output of the YAML parser is invalid";
     (0, 0, Problem::Syntax(message.to_owned()))
 }
 

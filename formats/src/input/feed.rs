@@ -4,7 +4,7 @@ use super::buffer::Buffer;
 use super::stream::Stream;
 use super::unpack::{CHUNK, Unpacked, Unpacker};
 use super::{Aside, Checkpoint, Documents, Source, of_source};
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::limits::Limit;
 use std::borrow::Cow;
@@ -223,7 +223,7 @@ impl<'a> Feed<'a> {
                     let is_lost =
                         layer.found && layer.input.received() == 0 && !layer.name.ends_with("-errors.json");
                     let outcome = if is_lost {
-                        Err(Issue::EmptyFile.with(""))
+                        Err(Issue::EmptyFile.into())
                     } else {
                         documents.end_source(&layer.start)
                     };
@@ -306,7 +306,7 @@ impl<'a> Feed<'a> {
                 }
                 if matches!(unpacker, Unpacker::Tar(tar) if !tar.has_ended()) {
                     documents.begin_source(&layer.name);
-                    documents.aside(0, Aside::Issue(Issue::ArchiveNotEnded, String::new()));
+                    documents.aside(0, Aside::Issue(Issue::ArchiveNotEnded));
                 }
                 layer.stage = Stage::Done;
             }

@@ -4,7 +4,7 @@ use super::lines::count;
 use super::seed::Key;
 use super::{Documents, Input, OneValue, Segment};
 use crate::error::Problem;
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::limits::Limit;
 use serde::de::{Deserialize, DeserializeSeed, Error, IgnoredAny};
 use serde_json::Deserializer;
@@ -214,8 +214,8 @@ impl<'a> Cursor<'a> {
 
     fn syntax_at(&self, offset: usize, message: &str) -> ParseError {
         let problem = match self.bytes[offset..] {
-            [0xc2, 0xa0, ..] => Issue::NoBreakSpace.with(""),
-            [0x1b, ..] => Issue::Colours.with(""),
+            [0xc2, 0xa0, ..] => Issue::NoBreakSpace.into(),
+            [0x1b, ..] => Issue::TerminalColours.into(),
             _ => Problem::Syntax(message.to_owned()),
         };
         ParseError { offset, problem }

@@ -1,7 +1,7 @@
 //! Recognizes the text that surrounds objects in a terminal, a chat message or Helm's output.
 
 use super::lines::has_marker;
-use crate::error::issue::Issue;
+use crate::error::Issue;
 
 /// A block of lines that is not YAML, although it may look like it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -49,7 +49,7 @@ impl Passage {
     /// Why a file with only this passage cannot be used.
     pub(super) fn issue(self) -> Option<Issue> {
         match self {
-            Passage::Description => Some(Issue::Description),
+            Passage::Description => Some(Issue::DescribeOutput),
             Passage::Table => Some(Issue::Table),
             Passage::Prose | Passage::HelmHeader | Passage::HelmNotes => None,
         }

@@ -7,7 +7,7 @@ use super::pasted::{
 };
 use super::yaml::{Line, YamlDocument};
 use super::{Aside, Documents, parser::parser};
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::Limit;
 
@@ -174,7 +174,7 @@ impl Stream {
             self.after_json = false;
             documents.aside(number, Aside::Stray);
         } else if plain.is_some_and(|plain| may_be_yaml(&plain) || json::begins(&plain)) {
-            return Err(self.error(input, Issue::Colours.with("")));
+            return Err(self.error(input, Issue::TerminalColours.into()));
         } else if self.json_seen && !may_be_yaml(line) {
             if matches!(line[0], b'}' | b']' | b',' | b':' | b'"') {
                 return Err(self.error(input, Problem::StrayText));
@@ -231,7 +231,7 @@ impl Stream {
         if line.is_empty() {
             documents.aside(
                 self.lines.line(input),
-                Aside::Issue(Issue::LogsNotEnded, String::new()),
+                Aside::Issue(Issue::LogsNotEnded),
             );
         }
         self.logs
@@ -416,7 +416,7 @@ impl Stream {
                         self.interruption = is_plain_text(content).then_some(number);
                         return self.end_yaml(is_fence(content), documents);
                     }
-                    Line::NoBreakSpace => return Err(self.error(input, Issue::NoBreakSpace.with(""))),
+                    Line::NoBreakSpace => return Err(self.error(input, Issue::NoBreakSpace.into())),
                 }
             }
             self.lines.consume_line(input, length);
@@ -463,7 +463,7 @@ pub(crate) fn of_source(name: &str, problem: Problem) -> LoadError {
 }
 
 fn too_large() -> Problem {
-    Issue::PieceTooLarge.with(MAX_PIECE_BYTES >> 20)
+    Issue::DocumentTooLarge(MAX_PIECE_BYTES as u64 >> 20).into()
 }
 
 /// The next line with its line break, or `None` if it has not arrived completely. It is empty at the end of the text.

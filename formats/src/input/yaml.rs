@@ -4,7 +4,7 @@ use super::lines::{count, has_marker};
 use super::pasted::{Passage, is_fence, is_plain_text, is_prompt, may_be_yaml};
 use super::prune::prune;
 use super::{Documents, Input, OneValue, Segment, events, json};
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use std::collections::VecDeque;
 
@@ -219,11 +219,11 @@ impl YamlDocument {
         let last_line = self.next_line - 1;
         self.read_rest(documents).map_err(|mut error| {
             let is_limit = matches!(error.problem, Problem::Limit { .. });
-            if error.problem == Issue::ListCutOff.with("")
+            if error.problem == Issue::ListCutOff.into()
                 || lacks_kind && !is_limit && error.place.line >= last_line
             {
                 (error.place.line, error.place.column) = (last_line, 0);
-                return LoadError::of_document(*error.place, Issue::ListCutOff.with(""));
+                return LoadError::of_document(*error.place, Issue::ListCutOff.into());
             }
             error
         })

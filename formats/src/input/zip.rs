@@ -2,7 +2,7 @@ use super::buffer::Buffer;
 use super::source::FileSkipReason;
 use super::unpack::{CHUNK, Unpacked, is_archive_entry};
 use crate::error::Problem;
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::limits::{Limit, Limits};
 use flate2::{Crc, Decompress, FlushDecompress, Status};
 use rawzip::{CompressionMethod, ZipArchive};
@@ -58,7 +58,7 @@ impl Zip {
             return Ok(Unpacked::More);
         }
         if !input.is_closed() {
-            return Err(Issue::ZipTooLarge.with(MAX_BYTES >> 20));
+            return Err(Issue::ZipTooLarge(MAX_BYTES as u64 >> 20).into());
         }
         let archive = input.unread();
         let Some(entries) = &mut self.entries else {

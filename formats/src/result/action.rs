@@ -6,9 +6,20 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, QueueName, Watcher, WorkerId};
+use kubeloupe_core::sim::{Action, ActionKind, Agent, Fault, InformerId, QueueName, Watcher, WorkerId};
 
 pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
+    match action.kind(&cluster.names) {
+        ActionKind::Sync { controller, key, .. } => format!("sync {controller} {}", ObjectRef::of_key(cluster, &key)),
+        ActionKind::LoseNext { kind, loss, .. } => {
+            let event = if loss == EventLoss::Add { "add event" } else { "deletion" };
+            format!("lose the next {event} of {}", cluster.names.text(cluster.kinds.get(kind).resource))
+        }
+        _ => basic_action(cluster, action),
+    }
+}
+
+fn basic_action(cluster: &Cluster, action: &Action) -> String {
     let text = |name: Name| cluster.names.text(name);
     match action {
         Action::Client(request) => {
@@ -36,11 +47,6 @@ pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
         }
         Action::Advance => "advance".to_owned(),
         Action::Wake(Agent::Kubelet(key)) => format!("kubelet {}", ObjectRef::of_key(cluster, key)),
-        Action::Wake(_)
-            if let Some((name, key)) = kubeloupe_core::controllers::reconciler_of(&cluster.names, action) =>
-        {
-            format!("sync {name} {}", ObjectRef::of_key(cluster, &key))
-        }
         Action::Wake(Agent::Finalizer { key, finalizer }) => {
             format!(
                 "finalizer {} {}",
@@ -57,12 +63,7 @@ pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
             )
         }
         Action::Fault(Fault::LoseEvents { kind, count }) => {
-            let resource = text(cluster.kinds.get(*kind).resource);
-            match EventLoss::from_count(*count) {
-                Some(EventLoss::Add) => format!("lose the next add event of {resource}"),
-                Some(_) => format!("lose the next deletion of {resource}"),
-                None => format!("lose {count} events of {resource}"),
-            }
+            format!("lose {count} events of {}", text(cluster.kinds.get(*kind).resource))
         }
         Action::Fault(Fault::Relist(kind)) => format!("relist {}", text(cluster.kinds.get(*kind).resource)),
         Action::Fault(Fault::Quota { namespace, pods }) => match pods {

@@ -9,7 +9,7 @@ use crate::limits::{Limit, Limits};
 use crate::scenario::{Course, NextStep, Scenario, next_step};
 use crate::text::{Lang, describe_note};
 use kubeloupe_core::analyse::{Cascade, Forecast, Observer, Question};
-use kubeloupe_core::controllers::reconciler_of;
+use kubeloupe_core::sim::EffectDetail;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule, World};
 use std::borrow::Cow;
@@ -228,15 +228,17 @@ impl<'s> ScenarioRun<'s> {
         self.steps += 1;
         self.passes.record(effects.as_slice(), at);
         let cluster = self.world.cluster();
-        for effect in effects.as_slice() {
+        for (index, effect) in effects.as_slice().iter().enumerate() {
             match effect {
                 Effect::Call(call) => {
                     self.calls.push(|| {
                         let result = CallResult::of(cluster, call, at);
-                        CallResult {
-                            by: reconciler_of(&cluster.names, action).map_or(result.by, |(name, _)| name),
-                            ..result
-                        }
+                        let details = self.world.last_details();
+                        let caller = details.iter().find_map(|detail| match *detail {
+                            (at, EffectDetail::Caller(name)) if at == index => Some(name),
+                            _ => None,
+                        });
+                        CallResult { by: caller.unwrap_or(result.by), ..result }
                     });
                     if call.by == Actor::Client
                         && let Some(refusal) = RefusalResult::of(cluster, call, at)

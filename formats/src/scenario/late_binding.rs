@@ -1,15 +1,10 @@
-//! Actions whose request depends on the state of the cluster when they run.
-//!
-//! [`Action`] cannot gain variants, so such an action is a request for a name that contains `/`, which no Pod or
-//! workload can have:
-//!
-//! - `NAME/scale` is a PUT whose body has the number of replicas as its `generation`.
-//! - `replicaset/NAME/INDEX` and `replicaset/NAME/deleted` refer to Pods with generated names.
+//! Resolves the actions whose request depends on the state of the cluster when they run: each [`ExtendedAction`], and
+//! the Pod references `replicaset/NAME/INDEX` and `replicaset/NAME/deleted`.
 
 use kubeloupe_core::apiserver::{Change, Request, Target, Verb};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
-use kubeloupe_core::object::{Facts, Name, Names, Object, ObjectKey, ObjectMeta};
-use kubeloupe_core::sim::{Action, InformerId, Watcher, World};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, InformerId, Watcher, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::{controller_of, is_active};
 use std::sync::Arc;
@@ -28,44 +23,24 @@ pub fn active_pods<'w>(world: &'w World, owner: &Object) -> Vec<&'w Arc<Object>>
     pods
 }
 
-/// The workload's name and the number of replicas, if the request is a `scale` action of a scenario.
-pub fn as_scale<'n>(names: &'n Names, request: &Request) -> Option<(&'n str, i32)> {
-    let Verb::Update(body) = &request.verb else {
-        return None;
-    };
-    let name = names.text(request.target.name).strip_suffix("/scale")?;
-    Some((name, body.meta.generation.try_into().ok()?))
-}
-
-pub(super) fn scale(names: &mut Names, target: Target, replicas: i32) -> (Target, Verb) {
-    let name = names.intern(&format!("{}/scale", names.text(target.name)));
-    let body = Object {
-        kind: target.kind,
-        meta: ObjectMeta {
-            generation: replicas.into(),
-            ..ObjectMeta::default()
-        },
-        facts: Facts::None,
-    };
-    (Target { name, ..target }, Verb::Update(Box::new(body)))
-}
-
 /// Resolves `scale` and references to Pods in one of a scenario's actions. [`next_step`](super::next_step) calls this.
 ///
 /// A reference that matches nothing is left as it is, so that the API server refuses the request.
 pub fn bind_action(world: &World, action: &Action) -> Action {
-    let mut action = action.clone();
-    if let Action::Client(request) = &mut action {
-        bind_scale(world, request);
-        bind_pod(world, request);
+    let mut bound = action.clone();
+    if let Action::Client(request) = &mut bound {
+        match action.kind(&world.cluster().names) {
+            ActionKind::Extended { action: ExtendedAction::Scale(replicas), target, .. } => {
+                request.target = target;
+                bind_scale(world, request, replicas)
+            }
+            _ => bind_pod(world, request),
+        };
     }
-    action
+    bound
 }
 
-fn bind_scale(world: &World, request: &mut Request) -> Option<()> {
-    let names = &world.cluster().names;
-    let (name, replicas) = as_scale(names, request)?;
-    request.target.name = names.find(name)?;
+fn bind_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()> {
     let mut object = Object::clone(world.api().get(&request.target.key())?);
     if let Facts::ReplicaSet(facts) = &mut object.facts {
         Arc::make_mut(facts).spec.replicas = replicas;

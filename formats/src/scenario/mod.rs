@@ -27,7 +27,8 @@ pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use generate::Topology;
 pub use keywords::keywords;
-pub use late_binding::{active_pods, as_scale, bind_action};
+pub use crate::compat::as_scale;
+pub use late_binding::{active_pods, bind_action};
 pub use step::{NextStep, ScenarioProgress, next_step};
 pub use tree::{locate, read_tree};
 

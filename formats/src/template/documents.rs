@@ -2,7 +2,7 @@
 
 use super::collection::Templates;
 use crate::dump::{Collector, PassedOver, WatchEvent, bundle_resource, is_cut_off};
-use crate::error::issue::Issue;
+use crate::error::Issue;
 use crate::error::{self, Expected, LoadError, Problem};
 use crate::input::{
     Aside, Checkpoint, Context, Documents, Failed, Input, MapReader, OneValue, Seed, Segment, SeqReader,
@@ -222,7 +222,7 @@ impl PartialDocument {
         let (api_version, kind) = (self.text("apiVersion"), self.text("kind"));
         if let Some(items) = self.items {
             if context.yaml && presumed.is_none() && is_cut_off(api_version, kind) {
-                return Err(context.fail(Issue::ListCutOff.with("")));
+                return Err(context.fail(Issue::ListCutOff.into()));
             }
             self.close_list(found, items);
         } else if kind == "Status" && self.text("status") == "Failure" {

@@ -20,7 +20,7 @@ mod workload_effect;
 pub use crate::catalogue::Lang;
 pub use crate::compat::renamed::text::*;
 pub use crate::error::message::describe_error;
-pub use crate::wire::workload_message::{Words, condition_message, sync_error};
+pub use crate::wire::workload_message::{MessageContext, Words, condition_message, sync_error};
 pub use api_message::status_message;
 pub use changes::taint_text;
 pub use diagnosis::{aim, blocker, edit_without_command, link_text, missing, outcome, problem};

@@ -4,7 +4,8 @@ use super::Lang;
 use super::switch::switch;
 use crate::dump::note::NotListed;
 use crate::dump::{Note, Skipped};
-use crate::error::issue::Issue;
+use crate::dump::NoteKind;
+use crate::error::Issue;
 use crate::error::message::{describe_error, place};
 use crate::input::source::PassedOver;
 use kubeloupe_core::apiserver::Cluster;
@@ -199,7 +200,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             )
         }
         Note::ControllerWithoutPods(controller) => tr!(lang, note_controller, name = controller),
-        Note::FlagWithoutEffect(Note::PATCHED_SPEC) => tr!(lang, note_patched_spec).to_owned(),
+        _ if matches!(note.kind(), NoteKind::PatchedSpecIgnored) => tr!(lang, note_patched_spec).to_owned(),
         Note::FlagWithoutEffect(flag) => tr!(lang, note_flag, name = flag),
         Note::OlderMinor(minor) => older_minor(*minor, lang),
         Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch, name = switch.name()),
@@ -253,7 +254,7 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
     let mut with_duplicates = 0;
     for note in missing.into_iter().chain(others) {
         match note {
-            Note::FileSkipped(_) if note.issue() == Some(Issue::DuplicateKey) => {
+            Note::FileSkipped(_) if matches!(note.kind(), NoteKind::Warning(Issue::DuplicateKey(_))) => {
                 with_duplicates += 1;
                 if with_duplicates <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));

@@ -5,9 +5,8 @@ use super::{BranchView, Queues};
 use crate::cluster::ThingId;
 use crate::text::{call_path, call_verb};
 use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Verb};
-use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
-use kubeloupe_core::sim::{Action, Actor, BranchId, Call, DueReason, Effect};
+use kubeloupe_core::sim::{Action, ActionKind, Actor, BranchId, Call, DueReason, Effect};
 use kubeloupe_engine::events::EdgeStates;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -117,7 +116,10 @@ impl Frame {
             time: player.map_or(Time::START, DeletionSession::now),
             reconciler: player
                 .and_then(|player| player.last_action())
-                .and_then(|action| reconciler_of(&cluster.names, action)),
+                .and_then(|action| match action.kind(&cluster.names) {
+ActionKind::Sync { controller, key, .. } => Some((controller, key)),
+_ => None,
+}),
             calls: Rc::new(calls.collect()),
             queues: Rc::new(Queues::of(world, catalog, &effects, |time| {
                 player.map_or(time, |player| player.since_start(time))

@@ -1,9 +1,8 @@
 use super::node_action::{node_action, node_fault};
 use super::{call_path, call_verb, format_clock};
-use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::nodes::{NodeAction, NodeFault};
 use kubeloupe_core::object::{ObjectKey, Time};
-use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
+use kubeloupe_core::sim::{Action, ActionKind, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_formats::result::chosen_thing;
 use kubeloupe_formats::text::{Lang, zone_name};
 
@@ -14,7 +13,7 @@ pub fn describe_action(
     since_start: &dyn Fn(Time) -> Time,
     action: &Action,
 ) -> String {
-    if let Some((controller, key)) = reconciler_of(&world.cluster().names, action) {
+    if let ActionKind::Sync { controller, key, .. } = action.kind(&world.cluster().names) {
         return tr!(
             lang,
             action_sync,

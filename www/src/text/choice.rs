@@ -1,7 +1,6 @@
 use super::{format_clock, timer_event};
-use kubeloupe_core::controllers::reconciler_of;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Agent, InformerId, QueueName, World};
+use kubeloupe_core::sim::{Action, ActionKind, Agent, InformerId, QueueName, World};
 use kubeloupe_formats::text::Lang;
 
 /// Why a step is possible in `world`.
@@ -27,7 +26,7 @@ pub fn why_possible(
                 tr!(lang, choice_timer, event = timer_event(lang, reason))
             }),
         Action::Wake(Agent::Kubelet(_)) => tr!(lang, choice_kubelet).to_owned(),
-        Action::Wake(_) if reconciler_of(&world.cluster().names, action).is_some() => {
+        Action::Wake(_) if matches!(action.kind(&world.cluster().names), ActionKind::Sync { .. }) => {
             tr!(lang, choice_sync).to_owned()
         }
         Action::Wake(Agent::Finalizer { .. }) => tr!(lang, choice_finalizer).to_owned(),

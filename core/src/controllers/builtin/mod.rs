@@ -42,6 +42,11 @@ fn declarations() -> impl Iterator<Item = &'static Reconciler> {
     RECONCILERS.iter().chain([&operators::OPERATORS])
 }
 
+/// Returns `name` with a static lifetime, if a reconciler has that name.
+pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
+    declarations().map(|reconciler| reconciler.name).find(|known| *known == name)
+}
+
 /// The allow-list of fields outside `metadata` that controllers read, as dotted paths.
 ///
 /// A path passes through arrays and selects the whole value at its end. The suffix `!` selects only the presence of a

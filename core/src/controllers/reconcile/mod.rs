@@ -4,17 +4,14 @@
 //! returns requests. A sync has no side effects, so the runtime tries it first and schedules a step only if there is
 //! something to write. The cache is never stale, and a sync's requests are made in one step.
 
-mod body;
 mod cache;
 pub mod kinds;
 mod runtime;
 mod sync;
 
-pub use body::{attach_fields, attach_patch_fields, detach_fields};
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
-pub use runtime::reconciler_of;
 pub(crate) use sync::{Sync, items, text};
 
 use crate::model::Actor;

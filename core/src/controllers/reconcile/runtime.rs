@@ -7,27 +7,14 @@ use super::{Reconciler, Sync};
 use crate::controllers::builtin::{RECONCILERS, operators, placement};
 use crate::interface::{Context, Controller};
 use crate::job::Pace;
-use crate::model::{Action, Actor, Agent, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
-use crate::object::{KindId, List, Name, Names, Object, ObjectKey, Time};
+use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
+use crate::object::{KindId, List, Name, Object, ObjectKey, Time};
 use crate::sorted::SortedMap;
 use crate::{Map, Set};
-use alloc::format;
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
-
-/// Marks the name of a reconciler in [`Agent::Finalizer`]. A finalizer cannot contain a colon.
-const PREFIX: &str = "controller:";
-
-/// The name of the reconciler and the key that it syncs, if `action` is the step of a reconciler.
-pub fn reconciler_of(names: &Names, action: &Action) -> Option<(&'static str, ObjectKey)> {
-    let Action::Wake(Agent::Finalizer { key, finalizer }) = action else {
-        return None;
-    };
-    let name = names.text(*finalizer).strip_prefix(PREFIX)?;
-    Some((RECONCILERS.iter().find(|one| one.name == name)?.name, *key))
-}
 
 /// The running reconcilers, with their shared cache and queue.
 #[derive(Clone, Debug, Default)]
@@ -84,8 +71,7 @@ impl Reconcilers {
     }
 
     fn start(&mut self, reconciler: &'static Reconciler, cluster: &mut Cluster) {
-        let name = crate::apiserver::intern(cluster, &format!("{PREFIX}{}", reconciler.name));
-        self.running.push((reconciler, name));
+        self.running.push((reconciler, cluster.reconciler_id(reconciler.name)));
     }
 
     /// Starts the stand-in for operators, which finalizes every object except the `abandoned` ones.
@@ -238,16 +224,14 @@ impl Reconcilers {
         }
     }
 
-    /// Runs the sync that `agent` names, if it is due. Also returns the last known state of the synced object.
+    /// Plans the sync of `key` by `controller`, if it is due. Also returns the last known state of the synced object.
     pub(crate) fn take(
         &mut self,
-        agent: Agent,
+        controller: &str,
+        key: ObjectKey,
         cx: &mut Context<'_>,
     ) -> Option<(Actor, Plan, Option<Arc<Object>>)> {
-        let Agent::Finalizer { key, finalizer } = agent else {
-            return None;
-        };
-        let task = (self.running.iter().position(|(_, name)| *name == finalizer)?, key);
+        let task = (self.running.iter().position(|(reconciler, _)| reconciler.name == controller)?, key);
         self.queued.get(&task).filter(|(due, _)| *due <= cx.now)?;
         let plan = self.plan(task, cx);
         self.requeue(task, plan.requeue);
@@ -317,12 +301,7 @@ impl Controller for Reconcilers {
             .iter()
             .take(limit)
             .take_while(|((due, _), _)| *due <= now);
-        due.map(|(_, &(position, key))| {
-            Action::Wake(Agent::Finalizer {
-                key,
-                finalizer: self.running[position].1,
-            })
-        })
+        due.map(|(_, &(position, key))| Action::sync(self.running[position].1, key))
         .collect()
     }
 

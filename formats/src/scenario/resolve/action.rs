@@ -7,7 +7,7 @@ use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
 use crate::wire::read_patch;
 use kubeloupe_core::apiserver::{Create, Finalize, Patch, Request, Target, Verb};
 use kubeloupe_core::object::{KindId, List, Name};
-use kubeloupe_core::sim::Action;
+use kubeloupe_core::sim::{Action, ExtendedAction};
 use serde_json::{Value, json};
 
 impl Resolver<'_> {
@@ -63,7 +63,7 @@ impl Resolver<'_> {
             }
             DraftVerb::Scale(target, replicas) => {
                 let target = self.target(&format!("{prefix}scale"), target)?;
-                crate::scenario::late_binding::scale(self.names, target, replicas)
+                return Ok(ExtendedAction::Scale(replicas).on(target, self.names));
             }
             DraftVerb::Finalize(target, finalizers) => {
                 let finalize = Finalize {
@@ -163,7 +163,7 @@ impl Resolver<'_> {
             let inside = error.field.strip_prefix("body").unwrap_or(&error.field);
             self.error_at(&format!("{field}{inside}"), Problem::Patch(error.to_string()))
         })?;
-        let ignored = Note::FlagWithoutEffect(Note::PATCHED_SPEC);
+        let ignored = Note::patched_spec_ignored();
         for (key, value) in body["spec"].as_object().into_iter().flatten() {
             match (self.names.text(self.kinds.get(kind).kind), key.as_str()) {
                 ("Node", "taints" | "unschedulable") if !status => {}

@@ -59,12 +59,7 @@ impl Resolver<'_> {
                 kind: self.kind(field, Name::EMPTY, lag.kind)?,
                 by: lag.by,
             },
-            DraftFault::LoseEvents(loss) => Fault::LoseEvents {
-                kind: self.kind(field, Name::EMPTY, loss.kind)?,
-                count: loss.count.map_or(1, |count| {
-                    EventLoss::from_count(count).map_or(count, |_| u32::MAX)
-                }),
-            },
+            DraftFault::LoseEvents(loss) => crate::compat::lose_events(self.kind(field, Name::EMPTY, loss.kind)?, loss.count.unwrap_or(1)),
             DraftFault::LoseNextAdd(watch) => {
                 EventLoss::Add.fault(self.kind(field, Name::EMPTY, watch.kind)?)
             }

@@ -6,10 +6,9 @@ use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Effect, Fault, World};
+use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, Effect, Fault, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::{Verdict, WorkloadWhat};
-use kubeloupe_formats::scenario::as_scale;
 use kubeloupe_formats::text::Lang;
 
 const MAX_EFFECTS: usize = 2;
@@ -95,10 +94,15 @@ fn key_caption(Comparison { session, views, .. }: &Comparison, run: usize, lang:
 pub fn action_label(world: &World, action: &Action, lang: Lang) -> String {
     let cluster = world.cluster();
     let kind_name = |kind| cluster.names.text(cluster.kinds.get(kind).kind);
-    match action {
-        Action::Client(request) if let Some((name, count)) = as_scale(&cluster.names, request) => {
-            tr!(lang, ex_scale, name = name, count = count)
+    match action.kind(&cluster.names) {
+        ActionKind::Extended { action: ExtendedAction::Scale(count), target, .. } => {
+            return tr!(lang, ex_scale, name = cluster.names.text(target.name), count = count);
         }
+        ActionKind::LoseNext { loss: EventLoss::Add, .. } => return tr!(lang, ex_lose_add).into(),
+        ActionKind::LoseNext { .. } => return tr!(lang, ex_lose_deletion).into(),
+        _ => {}
+    }
+    match action {
         Action::Client(request) => {
             let name = cluster.names.text(match &request.verb {
                 Verb::Create(create) => create.object.meta.name,
@@ -118,12 +122,6 @@ pub fn action_label(world: &World, action: &Action, lang: Lang) -> String {
             kind = kind_name(kind),
             delay = format_duration(lang, by)
         ),
-        &Action::Fault(Fault::LoseEvents { count, .. }) if let Some(loss) = EventLoss::from_count(count) => {
-            match loss {
-                EventLoss::Add => tr!(lang, ex_lose_add).into(),
-                _ => tr!(lang, ex_lose_deletion).into(),
-            }
-        }
         Action::Fault(Fault::Quota { pods: Some(pods), .. }) => tr!(lang, ex_set_quota, count = pods),
         Action::Fault(Fault::Quota { .. }) => tr!(lang, ex_remove_quota).into(),
         _ => describe_action(lang, world, &|time| time, action),

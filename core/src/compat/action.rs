@@ -1,0 +1,138 @@
+//! Encodes and decodes the actions that have no variant in [`Action`].
+//!
+//! | Kind | Encoding |
+//! |---|---|
+//! | [`ActionKind::Sync`] | [`Agent::Finalizer`] with the finalizer `controller:NAME`. A real finalizer has no colon. |
+//! | [`ActionKind::LoseNext`] | [`Fault::LoseEvents`] with the discriminant of an [`EventLoss`] as its count |
+//! | [`ActionKind::Extended`] | A PUT of `NAME/VERB` with the argument as its `generation`. A real name has no slash. |
+//!
+//! Add no other encoding. A new action is a new variant of [`ExtendedAction`].
+
+use crate::apiserver::intern;
+use crate::controllers::reconciler_named;
+use crate::informer::{EventLoss, Informers};
+use crate::model::{Action, Agent, Cluster, Fault, InformerId, Request, Target, Verb};
+use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta};
+use alloc::boxed::Box;
+use alloc::format;
+
+const SYNC_PREFIX: &str = "controller:";
+
+/// What an [`Action`] means; see [`Action::kind`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ActionKind {
+    /// The action means what its own variant says.
+    Basic,
+    /// A built-in controller reconciles one object.
+    #[non_exhaustive]
+    Sync {
+        /// The name that `--controllers` accepts, such as `pvc-protection`.
+        controller: &'static str,
+        key: ObjectKey,
+    },
+    /// The workload controllers will miss the next matching watch events of a kind.
+    #[non_exhaustive]
+    LoseNext { kind: KindId, loss: EventLoss },
+    /// A scenario's action on one object. `kubeloupe_formats::scenario::bind_action` resolves it before it is applied.
+    #[non_exhaustive]
+    Extended { action: ExtendedAction, target: Target },
+}
+
+/// An action on one object whose request depends on the state of the cluster when it runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ExtendedAction {
+    /// Sets a workload's `spec.replicas`.
+    Scale(i32),
+}
+
+impl ExtendedAction {
+    /// The [`Action`] that applies this to `target`.
+    pub fn on(self, target: Target, names: &mut Names) -> Action {
+        let (verb, generation) = match self {
+            Self::Scale(replicas) => ("scale", replicas.into()),
+        };
+        let name = names.intern(&format!("{}/{verb}", names.text(target.name)));
+        let body = Object {
+            kind: target.kind,
+            meta: ObjectMeta { generation, ..ObjectMeta::default() },
+            facts: Facts::None,
+        };
+        Action::Client(Box::new(Request { target: Target { name, ..target }, verb: Verb::Update(Box::new(body)) }))
+    }
+
+    fn decode(request: &Request, names: &Names) -> Option<ActionKind> {
+        let Verb::Update(body) = &request.verb else {
+            return None;
+        };
+        let (name, verb) = names.text(request.target.name).rsplit_once('/')?;
+        let action = match verb {
+            "scale" => Self::Scale(body.meta.generation.try_into().ok()?),
+            _ => return None,
+        };
+        let target = Target { name: names.find(name)?, ..request.target };
+        Some(ActionKind::Extended { action, target })
+    }
+}
+
+impl Action {
+    /// Decodes the action. Call this before matching on the action itself, because some actions have no variant of
+    /// their own.
+    pub fn kind(&self, names: &Names) -> ActionKind {
+        let decoded = match *self {
+            Action::Client(ref request) => ExtendedAction::decode(request, names),
+            Action::Wake(Agent::Finalizer { key, finalizer }) => {
+                let controller = names.text(finalizer).strip_prefix(SYNC_PREFIX).and_then(reconciler_named);
+                controller.map(|controller| ActionKind::Sync { controller, key })
+            }
+            Action::Fault(Fault::LoseEvents { kind, count }) => {
+                EventLoss::from_count(count).map(|loss| ActionKind::LoseNext { kind, loss })
+            }
+            _ => None,
+        };
+        decoded.unwrap_or(ActionKind::Basic)
+    }
+
+    /// The sync of `key` by the reconciler with this [id](Cluster::reconciler_id).
+    pub(crate) fn sync(reconciler: Name, key: ObjectKey) -> Self {
+        Action::Wake(Agent::Finalizer { key, finalizer: reconciler })
+    }
+}
+
+impl Cluster {
+    /// Identifies a reconciler in actions and digests.
+    pub(crate) fn reconciler_id(&mut self, name: &str) -> Name {
+        intern(self, &format!("{SYNC_PREFIX}{name}"))
+    }
+}
+
+/// The fields of [`ActionKind::Sync`], if `action` is of that kind.
+pub fn reconciler_of(names: &Names, action: &Action) -> Option<(&'static str, ObjectKey)> {
+    match action.kind(names) {
+        ActionKind::Sync { controller, key } => Some((controller, key)),
+        _ => None,
+    }
+}
+
+impl EventLoss {
+    /// The fault that causes this loss.
+    pub fn fault(self, kind: KindId) -> Fault {
+        Fault::LoseEvents { kind, count: self as u32 }
+    }
+
+    /// The loss that a `count` of [`Fault::LoseEvents`] encodes, if any.
+    pub fn from_count(count: u32) -> Option<Self> {
+        [Self::Add, Self::Deletion].into_iter().find(|loss| *loss as u32 == count)
+    }
+}
+
+impl Informers {
+    /// Makes an informer lose its next `count` events, or those of the [`EventLoss`] that `count` encodes.
+    pub fn lose_next(&mut self, id: InformerId, count: u32) {
+        match EventLoss::from_count(count) {
+            Some(loss) => self.lose_matching_events(id, loss),
+            None => self.lose_events(id, count),
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! Encodes and decodes the problems and notes that have no variant in [`Problem`] or [`Note`].
+//!
+//! | Kind | Encoding |
+//! |---|---|
+//! | [`ProblemKind::Issue`] | [`Problem::File`] with the issue's id as its name and the issue's value as its reason |
+//! | [`ProblemKind::NotScalable`] | [`Problem::UnknownWord`] whose allowed values are kinds |
+//! | [`NoteKind::Warning`] | [`Note::FileSkipped`] with an issue that is a warning |
+//! | [`NoteKind::PatchedSpecIgnored`] | [`Note::FlagWithoutEffect`] with [`Note::PATCHED_SPEC`] |
+//!
+//! Add no other encoding. A new problem or warning is a new variant of [`Issue`], with an id in the table below.
+
+use crate::dump::{Note, NoteKind};
+use crate::error::{Issue, Problem, ProblemKind, Vocabulary};
+
+macro_rules! issue_ids {
+    ($($id:literal => $variant:ident $(($value:ident))?,)+) => {
+        impl From<Issue> for Problem {
+            fn from(issue: Issue) -> Self {
+                let (id, values): (&str, &[String]) = match issue {
+                    $(Issue::$variant $(($value))? => ($id, &[$($value.to_string())?]),)+
+                };
+                Problem::File { name: id.to_owned(), reason: values.concat() }
+            }
+        }
+
+        fn decode_issue(id: &str, reason: &str) -> Option<Issue> {
+            Some(match id {
+                $($id => Issue::$variant $(({ let $value = reason; $value.parse().ok()? }))?,)+
+                _ => return None,
+            })
+        }
+    };
+}
+
+issue_ids! {
+    "<description>" => DescribeOutput,
+    "<table>" => Table,
+    "<error-message>" => ErrorMessage(text),
+    "<no-resources>" => NoResources,
+    "<bundle-errors>" => BundleErrors,
+    "<empty-file>" => EmptyFile,
+    "<no-break-space>" => NoBreakSpace,
+    "<colours>" => TerminalColours,
+    "<list-cut-off>" => ListCutOff,
+    "<repeated-key>" => RepeatedKey(key),
+    "<piece-too-large>" => DocumentTooLarge(limit),
+    "<zip-too-large>" => ZipTooLarge(limit),
+    "<duplicate-key>" => DuplicateKey(key),
+    "<request-failed>" => RequestFailed(text),
+    "<pages-missing>" => PagesMissing(count),
+    "<list-may-be-cut-off>" => ListMayBeCutOff,
+    "<archive-not-ended>" => ArchiveNotEnded,
+    "<logs-not-ended>" => LogsNotEnded,
+    "<watch-events>" => WatchEvents,
+}
+
+impl Problem {
+    /// Decodes the problem. Call this before matching on the problem itself, because some problems have no variant of
+    /// their own.
+    pub fn kind(&self) -> ProblemKind<'_> {
+        match self {
+            Problem::File { name, reason } => decode_issue(name, reason).map_or(ProblemKind::Basic, ProblemKind::Issue),
+            Problem::UnknownWord { word, known, .. } if known.contains(&"ReplicaSet") => {
+                ProblemKind::NotScalable { kind: word, scalable: known }
+            }
+            _ => ProblemKind::Basic,
+        }
+    }
+
+}
+
+impl Vocabulary {
+    /// The vocabulary of [`ProblemKind::NotScalable`].
+    pub(crate) const SCALABLE_KIND: Self = Self::Subresource;
+}
+
+impl Note {
+    /// The value of [`Note::FlagWithoutEffect`] that reports a `patch` action with `spec` fields that are not applied.
+    pub const PATCHED_SPEC: &'static str = "patch.spec";
+
+    /// Encodes [`NoteKind::PatchedSpecIgnored`].
+    pub(crate) fn patched_spec_ignored() -> Self {
+        Note::FlagWithoutEffect(Note::PATCHED_SPEC)
+    }
+
+    pub(crate) fn kind(&self) -> NoteKind {
+        match self {
+            Note::FileSkipped(error) => match error.problem.kind() {
+                ProblemKind::Issue(issue) if issue.is_warning() => NoteKind::Warning(issue),
+                _ => NoteKind::Basic,
+            },
+            Note::FlagWithoutEffect(Note::PATCHED_SPEC) => NoteKind::PatchedSpecIgnored,
+            _ => NoteKind::Basic,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn file(name: &str, reason: &str) -> Problem {
+        Problem::File { name: name.into(), reason: reason.into() }
+    }
+
+    #[test]
+    fn issues_keep_their_released_encoding() {
+        for (issue, encoded) in [
+            (Issue::Table, file("<table>", "")),
+            (Issue::RepeatedKey("name".into()), file("<repeated-key>", "name")),
+            (Issue::DocumentTooLarge(128), file("<piece-too-large>", "128")),
+            (Issue::PagesMissing(0), file("<pages-missing>", "0")),
+        ] {
+            assert_eq!(Problem::from(issue.clone()), encoded);
+            assert_eq!(encoded.kind(), ProblemKind::Issue(issue));
+        }
+    }
+
+    #[test]
+    fn unreadable_file_is_not_an_issue() {
+        assert_eq!(file("table", "not found").kind(), ProblemKind::Basic);
+    }
+
+    #[test]
+    fn unscalable_kind_is_decoded() {
+        let scalable = &["Deployment", "ReplicaSet"];
+        let (vocabulary, word) = (Vocabulary::SCALABLE_KIND, "Job".into());
+        let problem = Problem::UnknownWord { vocabulary, word, nearest: None, known: scalable };
+        assert_eq!(problem.kind(), ProblemKind::NotScalable { kind: "Job", scalable });
+    }
+}
