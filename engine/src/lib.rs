@@ -3,6 +3,9 @@
 //! A [`Run`] plays a scenario and can return to any of its steps. A [`Session`] puts one or more runs on a common
 //! timeline. A view supplies a [`Recorder`], which collects the data that it draws.
 //!
+//! [`kubectl`] turns a command into scenario actions. The modules that are hidden from this documentation exist for
+//! the app and the npm package. Their released items keep working, but their new items can change at any time.
+//!
 //! Nothing here reads a clock or blocks: the caller advances a session in slices, and cancels it by dropping it.
 //!
 //! ```
@@ -28,22 +31,33 @@
 extern crate kubeloupe_formats;
 
 mod compat;
+#[doc(hidden)]
 pub mod events;
+#[doc(hidden)]
 pub mod examples;
+#[doc(hidden)]
 pub mod figure;
+#[doc(hidden)]
 pub mod glossary;
 pub mod kubectl;
 mod lens;
+#[doc(hidden)]
 pub mod lesson;
+#[doc(hidden)]
 pub mod nodes;
+#[doc(hidden)]
 pub mod picture;
 mod recorder;
 mod run;
 mod scenario_file;
 mod session;
+#[doc(hidden)]
 pub mod text;
+#[doc(hidden)]
 pub mod view;
+#[doc(hidden)]
 pub mod workloads;
+#[doc(hidden)]
 pub mod yaml;
 
 /// The ids and variables of this crate's messages in `locales`.
@@ -52,6 +66,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
+#[doc(hidden)]
 pub use lens::Lens;
 pub use recorder::{RecordedStep, Recorder};
 pub use run::{Branch, Run};

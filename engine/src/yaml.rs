@@ -13,7 +13,7 @@ pub fn document(value: &Value) -> String {
 }
 
 fn write_fields(value: &Value, indent: usize, text: &mut String) {
-    for (index, (name, value)) in value.members().iter().enumerate() {
+    for (index, (name, value)) in value.entries().iter().enumerate() {
         if index > 0 {
             write_indent(indent, text);
         }

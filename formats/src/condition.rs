@@ -131,7 +131,7 @@ fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionM
                 .split(", ")
                 .map(|group| parse_group_failure(names, group))
                 .collect();
-            let failure = DiscoveryFailure::of_groups(names, groups?)?;
+            let failure = DiscoveryFailure::from_groups(names, groups?)?;
             Some(ConditionMessage::Discovery(failure))
         }
         Name::NAMESPACE_DELETION_CONTENT_FAILURE => {

@@ -85,7 +85,7 @@ impl Formatter for ReportFormatter {
 
 /// Parses a decimal number, which may start with `+` or `.`. It uses the JSON parser, because the standard library's
 /// float parser would add a 10 kB table to the binary.
-pub(crate) fn number_of(text: &str) -> Option<f64> {
+pub(crate) fn parse_decimal(text: &str) -> Option<f64> {
     let digits = text.strip_prefix('+').unwrap_or(text);
     let digits = match digits.strip_prefix('.') {
         Some(fraction) => format!("0.{fraction}"),
@@ -104,7 +104,7 @@ pub(crate) fn in_order<K: Serialize, V: Serialize, S: serde::Serializer>(
 
 #[cfg(test)]
 mod tests {
-    use super::{number_of, to_json, to_json_chunks, write_text};
+    use super::{parse_decimal, to_json, to_json_chunks, write_text};
 
     #[test]
     fn numbers_are_read_in_decimal() {
@@ -115,10 +115,10 @@ mod tests {
             ("-1e3", -1000.0),
             ("20", 20.0),
         ] {
-            assert_eq!(number_of(text), Some(number), "{text}");
+            assert_eq!(parse_decimal(text), Some(number), "{text}");
         }
         for text in ["", "NaN", "inf", "0x10", "1 2", "1.", "++1", "ten"] {
-            assert_eq!(number_of(text), None, "{text}");
+            assert_eq!(parse_decimal(text), None, "{text}");
         }
     }
 

@@ -47,8 +47,10 @@
 //! `yaml`, on by default, links the YAML parser. The WebAssembly builds turn it off and load the parser on demand.
 
 #[macro_use]
+#[doc(hidden)]
 pub mod catalogue;
 mod compat;
+#[doc(hidden)]
 pub mod condition;
 pub mod diagnosis;
 pub mod dot;
@@ -61,11 +63,13 @@ mod json;
 pub mod limits;
 pub mod live;
 mod minor;
+#[doc(hidden)]
 pub mod provenance;
 pub mod reference;
 pub mod result;
 pub mod scenario;
 mod skipped_input;
+#[doc(hidden)]
 pub mod snapshot;
 pub mod template;
 pub mod text;
@@ -83,4 +87,5 @@ mod messages {
 
 pub use error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 pub use input::Source;
+#[doc(hidden)]
 pub use json::write_text;

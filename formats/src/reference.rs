@@ -2,7 +2,7 @@
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{KindId, KnownFrom, Name, Object, ObjectKey};
+use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
 use std::fmt;
 
 /// A parsed object reference.
@@ -119,7 +119,7 @@ pub fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
 /// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind.
 pub(crate) fn resource(cluster: &Cluster, kind: KindId) -> String {
     let kind = cluster.kinds.get(kind);
-    let is_defined = matches!(kind.known_from, KnownFrom::BuiltIn | KnownFrom::Crd);
+    let is_defined = matches!(kind.known_from, KindSource::BuiltIn | KindSource::Crd);
     qualified(
         cluster,
         if is_defined { kind.resource } else { kind.kind },

@@ -72,7 +72,7 @@ impl SkippedInput {
         let entry = match note {
             Note::Skipped { place, item, why } => SkippedInput {
                 item: *item,
-                ..entry_at(place, why.word(), 1)
+                ..entry_at(place, why.as_str(), 1)
             },
             Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
             Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
@@ -90,7 +90,7 @@ impl SkippedInput {
             }
             Note::FilesPassedOver { why, first, count } => SkippedInput {
                 source: first.clone(),
-                ..entry_at(&unknown_place, why.word(), *count)
+                ..entry_at(&unknown_place, why.as_str(), *count)
             },
             Note::StrayText { place, count } => entry_at(place, "text", *count),
             Note::TextPassedOver { place, count } => entry_at(place, "message", u64::from(*count)),

@@ -5,7 +5,7 @@ use crate::error::{LoadError, Place, Problem, Vocabulary, nearest};
 use crate::input::excerpt;
 use crate::minor::parse_minor;
 use kubeloupe_core::sim::Config;
-use kubeloupe_core::versions::{Evidence, Gate, KNOWN, Overrides, Switch};
+use kubeloupe_core::versions::{Evidence, Gate, Overrides, SUPPORTED_MINORS, Switch};
 
 /// A Kubernetes version, with overrides of its default behaviour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -31,7 +31,7 @@ impl VersionChoice {
         gates: &[String],
     ) -> Result<Self, LoadError> {
         let minor = kubernetes
-            .map(minor_of)
+            .map(parse_supported_minor)
             .transpose()
             .map_err(|problem| option_error("--kubernetes", problem))?;
         let mut choice = VersionChoice {
@@ -40,14 +40,14 @@ impl VersionChoice {
         };
         for setting in switches {
             let (name, on) = parse_setting(setting).map_err(|problem| option_error("--switch", problem))?;
-            let switch = switch_of(name).map_err(|problem| option_error("--switch", problem))?;
+            let switch = parse_switch(name).map_err(|problem| option_error("--switch", problem))?;
             choice.switches.push((switch, on));
         }
         // As in upstream's `--feature-gates`, one argument may list several gates.
         for setting in gates.iter().flat_map(|arguments| arguments.split(',')) {
             let (name, on) =
                 parse_setting(setting).map_err(|problem| option_error("--feature-gate", problem))?;
-            let gate = gate_of(name).map_err(|problem| option_error("--feature-gate", problem))?;
+            let gate = parse_gate(name).map_err(|problem| option_error("--feature-gate", problem))?;
             choice.gates.push((gate, on));
         }
         Ok(choice)
@@ -95,7 +95,7 @@ impl VersionChoice {
 
     /// The selected minor version, or the newest.
     pub fn minor(&self) -> u32 {
-        self.minor.unwrap_or(*KNOWN.end())
+        self.minor.unwrap_or(*SUPPORTED_MINORS.end())
     }
 
     /// Warnings about a version that was not compared with upstream, and about settings that have no effect.
@@ -134,28 +134,28 @@ pub(crate) fn minor_note(minor: u32) -> Option<Note> {
 }
 
 /// Parses a version such as `1.37`, `v1.37` or `1.37.2`, and checks that it is supported.
-pub(crate) fn minor_of(text: &str) -> Result<u32, Problem> {
+pub(crate) fn parse_supported_minor(text: &str) -> Result<u32, Problem> {
     let Some(minor) = parse_minor(text) else {
         return Err(Problem::Unreadable {
             expected: crate::Expected::Version,
             text: excerpt(text),
         });
     };
-    if KNOWN.contains(&minor) {
+    if SUPPORTED_MINORS.contains(&minor) {
         Ok(minor)
     } else {
         Err(Problem::MinorNotKnown {
             minor,
-            nearest: minor.clamp(*KNOWN.start(), *KNOWN.end()),
+            nearest: minor.clamp(*SUPPORTED_MINORS.start(), *SUPPORTED_MINORS.end()),
         })
     }
 }
 
-pub(crate) fn switch_of(name: &str) -> Result<Switch, Problem> {
+pub(crate) fn parse_switch(name: &str) -> Result<Switch, Problem> {
     Switch::named(name).ok_or_else(|| unknown_name(Vocabulary::Switch, name, Switch::NAMES))
 }
 
-pub(crate) fn gate_of(name: &str) -> Result<Gate, Problem> {
+pub(crate) fn parse_gate(name: &str) -> Result<Gate, Problem> {
     Gate::named(name).ok_or_else(|| unknown_name(Vocabulary::Gate, name, Gate::NAMES))
 }
 

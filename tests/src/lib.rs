@@ -6,4 +6,4 @@ pub mod replay;
 pub mod schema;
 pub mod vectors;
 
-pub use recording_cluster::oracle_cluster;
+pub use recording_cluster::recording_cluster;

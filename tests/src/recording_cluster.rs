@@ -1,7 +1,7 @@
 //! The resource kinds of the cluster in which the recordings were made.
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{DefaultPolicy, Kind, KnownFrom, Names, Scope, ServedVersion, builtin_kinds};
+use kubeloupe_core::object::{DefaultPolicy, Kind, KindSource, Names, Scope, ServedVersion, builtin_kinds};
 use std::sync::Arc;
 
 /// The group and kind of each built-in resource that the recorded garbage collector monitored.
@@ -25,7 +25,7 @@ const CUSTOM: [(&str, &str, Scope); 2] = [
 ///
 /// Nine kinds are monitored. The REST mapper knows all other built-in kinds, but they have no monitor.
 /// `nope.example.com/v1 Ghost` and `extensions/v1beta1` are unknown.
-pub fn oracle_cluster(minor: u32) -> Cluster {
+pub fn recording_cluster(minor: u32) -> Cluster {
     let mut names = Names::default();
     let mut kinds = builtin_kinds(&mut names, minor);
     for id in kinds.ids() {
@@ -56,7 +56,7 @@ fn custom(names: &mut Names, kind: &str, resource: &str, scope: Scope) -> Kind {
             })
             .into(),
         scope,
-        known_from: KnownFrom::Crd,
+        known_from: KindSource::Crd,
         custom: true,
         default_policy: DefaultPolicy::DeleteDependents,
         graceful: false,

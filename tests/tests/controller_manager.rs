@@ -1,7 +1,9 @@
 //! Compares final states with recordings of a whole kube-controller-manager whose schedule was not controlled.
 
 use crate::support::data_path;
-use kubeloupe_tests::replay::{Order, read_recordings, replay_real, replay_real_in};
+use kubeloupe_tests::replay::{
+    Order, read_recordings, replay_controller_manager, replay_controller_manager_in_order,
+};
 
 /// Recordings whose final state the serial order does not reach.
 const NEED_ANOTHER_ORDER: [&str; 12] = [
@@ -27,10 +29,10 @@ fn final_states_match_recordings() {
     let mut compared = 0;
     for recording in &recordings {
         let id = recording["id"].as_str().unwrap_or_default();
-        if replay_real_in(recording, Order::Serial).is_err() {
+        if replay_controller_manager_in_order(recording, Order::Serial).is_err() {
             other_order.push(id);
         }
-        match replay_real(recording) {
+        match replay_controller_manager(recording) {
             Ok(count) => compared += count,
             Err(difference) => panic!("{id}: {difference}"),
         }

@@ -8,7 +8,7 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::{Config, Schedule};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
-use kubeloupe_formats::forecast::{Answer, Forecaster};
+use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
 use std::fmt::Write as _;
@@ -47,7 +47,7 @@ fn digests_match_expected_file() {
         };
         let forecaster = Forecaster::read(&[source], config.clone(), &Options::default())
             .unwrap_or_else(|error| panic!("{dump}: {error}"));
-        let answer = Answer::new(&forecaster, &[(*target).to_owned()], None, &Cascade::ALL)
+        let answer = DeletionAnalysis::new(&forecaster, &[(*target).to_owned()], None, &Cascade::ALL)
             .unwrap_or_else(|error| panic!("{dump}: {error:?}"));
         for forecast in answer.report().forecasts {
             writeln!(

@@ -2,7 +2,7 @@
 
 use crate::support::{data_path, read_data};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Facts, KnownFrom, Name, Object};
+use kubeloupe_core::object::{Facts, KindSource, Name, Object};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{Dump, Epoch, Note, Options, Skipped, read_dump};
 use kubeloupe_formats::forecast::built_in;
@@ -210,7 +210,7 @@ fn crds_define_kinds() {
     );
     assert_eq!(
         (kind.known_from, kind.is_namespaced(), kind.custom),
-        (KnownFrom::Crd, true, true)
+        (KindSource::Crd, true, true)
     );
     assert_eq!(loaded.text(kind.resource), "databases");
     let tenant = loaded.cluster.kinds.get(
@@ -240,7 +240,7 @@ fn kinds_without_a_crd_are_inferred_from_their_objects() {
         .get(loaded.object("Database data/orders").kind);
     assert_eq!(
         (kind.known_from, kind.is_namespaced()),
-        (KnownFrom::Objects, true)
+        (KindSource::Objects, true)
     );
     assert_eq!(loaded.text(kind.resource), "databases");
     let assumed: Vec<&str> = loaded

@@ -5,9 +5,9 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{DumpReader, Epoch, Options};
-use kubeloupe_formats::forecast::{Answer, Forecaster, built_in};
+use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster, built_in};
 use kubeloupe_formats::text::Lang;
-use kubeloupe_formats::wire::written;
+use kubeloupe_formats::wire::object_json;
 use serde_json::{Value, json};
 
 /// Returns a forecaster for the dump, and the dump's nodes that have stopped sending heartbeats.
@@ -26,7 +26,7 @@ fn forecaster(bytes: Vec<u8>, epoch: Option<Epoch>) -> (Forecaster, Vec<Name>) {
 
 fn list((forecaster, silent): &(Forecaster, Vec<Name>)) -> Value {
     let items = forecaster.objects();
-    let items = items.map(|object| written(forecaster.cluster(), forecaster.epoch(), silent, object));
+    let items = items.map(|object| object_json(forecaster.cluster(), forecaster.epoch(), silent, object));
     json!({ "apiVersion": "v1", "kind": "List", "items": items.collect::<Vec<Value>>() })
 }
 
@@ -43,7 +43,7 @@ fn exported_objects_round_trip_and_give_the_same_forecast() {
         let second = forecaster(exported.to_string().into_bytes(), Some(first.0.epoch()));
         assert_eq!(list(&second), exported, "{dump}");
         let answer = |forecaster: &Forecaster| {
-            Answer::new(forecaster, &[target.to_owned()], None, &Cascade::ALL)
+            DeletionAnalysis::new(forecaster, &[target.to_owned()], None, &Cascade::ALL)
                 .unwrap_or_else(|error| panic!("{dump}: {error:?}"))
         };
         let (original, reloaded) = (answer(&first.0), answer(&second.0));
@@ -56,8 +56,8 @@ fn exported_objects_round_trip_and_give_the_same_forecast() {
 fn markdown_report_covers_all_policies_and_escapes_names() {
     let path = data_path("dumps/shop-cluster/everything.json");
     let (shop, _) = forecaster(std::fs::read(path).expect("the dump is there"), None);
-    let answer =
-        Answer::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL).expect("the object exists");
+    let answer = DeletionAnalysis::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL)
+        .expect("the object exists");
     let report = answer.markdown(Lang::En);
     for expected in [
         "## Deleting Deployment shop/web (Kubernetes 1.37, --cascade=background)\n",

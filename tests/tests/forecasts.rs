@@ -5,7 +5,7 @@ use kubeloupe_core::analyse::{Cascade, Fate, Forecast, WaitsFor};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
-use kubeloupe_formats::forecast::{Answer, Forecaster};
+use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeMap;
 
@@ -83,8 +83,8 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
     ] {
         assert_eq!(unchanged(target, cascade), expected, "{target} {cascade:?}");
     }
-    let answer =
-        Answer::new(&forecaster, &["cm/a/held".to_owned()], None, &Cascade::ALL).expect("the object exists");
+    let answer = DeletionAnalysis::new(&forecaster, &["cm/a/held".to_owned()], None, &Cascade::ALL)
+        .expect("the object exists");
     let json = answer.report().to_json();
     assert!(json.contains(r#""unchanged":["ConfigMap a/held"]"#), "{json}");
     let table = answer.table(Lang::En);
@@ -101,7 +101,7 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
 fn deletion_beyond_the_time_limit_is_reported_as_still_in_progress() {
     let year_s = 365 * 86_400;
     let forecaster = forecaster(&format!("v1 Pod a/p#p node=n1 del=10/{year_s}"));
-    let answer = Answer::new(&forecaster, &["pod/a/p".to_owned()], None, &[Cascade::Background])
+    let answer = DeletionAnalysis::new(&forecaster, &["pod/a/p".to_owned()], None, &[Cascade::Background])
         .expect("the object exists");
     let forecast = &answer.forecasts()[0];
     let verdict = &forecast.verdicts[0];
@@ -163,7 +163,7 @@ fn guessed_owner_is_listed_as_an_assumption() {
     };
     let forecaster =
         Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is valid");
-    let answer = Answer::new(
+    let answer = DeletionAnalysis::new(
         &forecaster,
         &["cm/a/owner".to_owned()],
         None,

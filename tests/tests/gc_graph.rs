@@ -6,7 +6,7 @@ use kubeloupe_core::apiserver::{
 };
 use kubeloupe_core::object::{Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference};
 use kubeloupe_core::sim::{Action, Config, InformerId, Injected, Random, Schedule, World};
-use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::recording_cluster;
 use std::sync::Arc;
 
 const KINDS: [(&str, &str); 5] = [
@@ -32,7 +32,7 @@ impl Fuzzer {
             namespace_controller: false,
             ..Config::default()
         };
-        let mut world = World::new(config, oracle_cluster(37), seed);
+        let mut world = World::new(config, recording_cluster(37), seed);
         for namespace in ["a", "b"] {
             let cluster = world.cluster_mut();
             let meta = ObjectMeta {
@@ -188,7 +188,7 @@ impl Fuzzer {
 
     fn has_pending_batch(&self, informer: InformerId) -> bool {
         let informer = self.world.informers().get(informer);
-        informer.is_some_and(|informer| informer.taken().len() > 0)
+        informer.is_some_and(|informer| informer.undelivered().len() > 0)
     }
 
     fn check(&self, when: &str) {
@@ -248,7 +248,7 @@ fn graph_stays_consistent_under_random_interleavings() {
         );
         fuzzer.world.run_silently(Schedule::Fair, None, 20_000);
         fuzzer.check(&format!("seed {seed}, at the end"));
-        let allocated = fuzzer.world.gc().graph().kept();
+        let allocated = fuzzer.world.gc().graph().allocated_len();
         let in_graph = fuzzer.world.gc().graph().len();
         assert!(
             allocated <= 3 * in_graph + 200,

@@ -28,7 +28,7 @@ fn world(kubernetes: &str) -> (World, Vec<Action>) {
         name: "test.yaml",
         bytes: SCENARIO.as_bytes(),
     };
-    let choice = VersionChoice::of_words(Some(kubernetes), &[], &[]).expect("a known version");
+    let choice = VersionChoice::from_args(Some(kubernetes), &[], &[]).expect("a known version");
     let mut no_files = |name: &str| Err(format!("no file {name}"));
     let scenario =
         read_scenario_as(source, &mut no_files, Limits::default(), &choice).expect("the input is readable");
@@ -46,7 +46,7 @@ fn informer(world: &World, watcher: Watcher) -> InformerId {
     let kind: KindId = world
         .cluster()
         .kinds
-        .of_group(group, kind)
+        .find_by_group(group, kind)
         .expect("the name is known");
     InformerId { watcher, kind }
 }
@@ -208,7 +208,7 @@ fn a_relist_replaces_the_store_at_once_since_1_36() {
 #[test]
 fn a_relist_of_more_than_a_batch_replaces_the_store_at_once() {
     for (kubernetes, left) in [("1.35", 500), ("1.36", 0)] {
-        let choice = VersionChoice::of_words(Some(kubernetes), &[], &[]).expect("a known version");
+        let choice = VersionChoice::from_args(Some(kubernetes), &[], &[]).expect("a known version");
         let mut text = String::from("kubeloupe: v1\ncontrollers: [garbagecollector, replicaset]\nobjects:\n");
         for number in 0..1_500 {
             text.push_str(&format!(

@@ -25,8 +25,8 @@ use kubeloupe_formats::LoadError;
 use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options};
 use kubeloupe_formats::forecast::built_in;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::result::LeftOut;
-use kubeloupe_formats::template::{HashQuestion, HashReport, TemplateReader, Templates};
+use kubeloupe_formats::result::SkippedInput;
+use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templates};
 use kubeloupe_formats::text::{Lang, describe_note, describe_notes};
 use kubeloupe_tests::replay::recorded_metadata;
 use serde_json::{Value, json};
@@ -147,7 +147,7 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
     let mut last = 0;
     let mut chunks: Vec<_> = inputs.iter().map(|input| input.bytes.chunks(slice)).collect();
     loop {
-        while let Some(source) = reader.wanted() {
+        while let Some(source) = reader.awaited_source() {
             reader.supply(chunks[source].next().unwrap_or_default());
         }
         match reader.advance(slice) {
@@ -262,7 +262,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
             mismatches.push(format!("no note contains {note}: {messages:?}"));
         }
     }
-    let left_out = LeftOut::of_notes(&dump.notes, &read.cluster);
+    let left_out = SkippedInput::of_notes(&dump.notes, &read.cluster);
     let expected = json_list(&case["leftOut"]);
     if left_out.len() != expected.len()
         || !left_out
@@ -293,7 +293,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
     }
 }
 
-fn has_fields(actual: &LeftOut, expected: &Value) -> bool {
+fn has_fields(actual: &SkippedInput, expected: &Value) -> bool {
     let actual = json!(actual);
     let fields = expected.as_object().into_iter().flatten();
     fields.into_iter().all(|(field, value)| actual[field] == *value)
@@ -598,7 +598,7 @@ fn hashes(name: &str, bytes: &[u8]) -> Result<(Vec<String>, Vec<String>), String
     reader.add_streamed(name, 0, false);
     let mut chunks = bytes.chunks(50);
     while !reader.advance(97).map_err(|error| error.to_string())? {
-        if reader.wanted().is_some() {
+        if reader.awaited_source().is_some() {
             reader.supply(chunks.next().unwrap_or_default());
         }
     }
@@ -606,7 +606,7 @@ fn hashes(name: &str, bytes: &[u8]) -> Result<(Vec<String>, Vec<String>), String
     reader
         .finish_into(&mut templates)
         .map_err(|error| error.to_string())?;
-    let question = HashQuestion {
+    let question = HashOptions {
         minors: vec![37],
         collision_count: None,
         explain: false,

@@ -9,7 +9,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_scenario;
 use kubeloupe_formats::text::{Lang, join, rule, sentence, sentence_parts, status_message};
 use kubeloupe_formats::wire;
-use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::recording_cluster;
 use kubeloupe_tests::replay::read_recordings;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -19,7 +19,7 @@ fn api_error_messages_match_recordings() {
     let recordings = read_recordings(&data_path("recordings/api.jsonl.gz")).expect("the input is readable");
     let (mut same, mut mismatches) = (0, Vec::new());
     for recording in &recordings {
-        let (mut cluster, mut api) = (oracle_cluster(37), ApiServer::default());
+        let (mut cluster, mut api) = (recording_cluster(37), ApiServer::default());
         for name in ["a", "b"] {
             let namespace =
                 json!({"verb": "create", "kind": "Namespace", "body": {"metadata": {"name": name}}});
@@ -114,7 +114,7 @@ fn effects() -> Vec<(Effect, Cluster)> {
         world.load(scenario.objects.iter().cloned());
         let mut actions = scenario.actions.iter().map(|timed| timed.action.clone());
         loop {
-            let action: Option<Action> = match world.next_of_start() {
+            let action: Option<Action> = match world.next_startup_action() {
                 Some(action) => Some(action),
                 None => actions.next().or_else(|| world.next(Schedule::Fair)),
             };

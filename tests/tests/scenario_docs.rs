@@ -1,7 +1,7 @@
 //! The manual documents every keyword of the scenario format.
 
 use crate::support::data_path;
-use kubeloupe_formats::scenario::words;
+use kubeloupe_formats::scenario::keywords;
 use std::fs;
 
 #[test]
@@ -10,7 +10,7 @@ fn scenario_docs_mention_every_keyword() {
     // scenario.md refers to forecast.md for the controller names.
     let page =
         fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/forecast.md");
-    let missing: Vec<&str> = words()
+    let missing: Vec<&str> = keywords()
         .filter(|word| {
             let named = [format!("`{word}`"), format!("{word}:"), format!("expect.{word}`")];
             !named.iter().any(|form| page.contains(form))

@@ -69,7 +69,7 @@ fn check_case(switch: Switch) -> Result<(), String> {
     for (on, expected) in [(false, &expected["off"]), (true, &expected["on"])] {
         let version = expected["kubernetes"].as_str().ok_or("kubernetes is missing")?;
         let by_version =
-            VersionChoice::of_words(Some(version), &[], &[]).map_err(|error| error.to_string())?;
+            VersionChoice::from_args(Some(version), &[], &[]).map_err(|error| error.to_string())?;
         if switch.is_on_in(by_version.minor()) != on {
             return Err(format!("{version} does not default the switch to {on}"));
         }
@@ -209,7 +209,7 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
             observer.record(&world, &effects);
         }
     }
-    assert!(acted && world.is_at_rest());
+    assert!(acted && world.is_quiescent());
     let names = &world.cluster().names;
     let objects: Vec<Value> = observer
         .verdicts(&world, true, None)

@@ -1,7 +1,7 @@
 //! Version switches and feature gates: their tables, the code that reads them, and how scenarios set them.
 
 use crate::support::repo_root;
-use kubeloupe_core::versions::{COMPARED, Gate, GateState, Switch};
+use kubeloupe_core::versions::{COMPARED_MINORS, Gate, GateState, Switch};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario_as, run_scenario};
 use kubeloupe_formats::text::Lang;
@@ -211,7 +211,7 @@ fn command_line_overrides_the_scenario_file() {
     let text = "kubeloupe: v1\nkubernetes: '1.37'\nswitches: {namespace_pods_first: false}\n";
     let gates = ["OrderedNamespaceDeletion=true".to_owned()];
     let switches = ["gc_start_gate_timeout=off".to_owned()];
-    let choice = VersionChoice::of_words(Some("1.32"), &switches, &gates).expect("the input is valid");
+    let choice = VersionChoice::from_args(Some("1.32"), &switches, &gates).expect("the input is valid");
     let scenario = try_scenario(text, &choice).expect("the input is valid");
     let config = &scenario.config;
     assert_eq!(config.minor, 32);
@@ -221,7 +221,7 @@ fn command_line_overrides_the_scenario_file() {
     );
     assert!(!config.switches().has(Switch::GcStartGateTimeout));
     assert_eq!(scenario.cluster.minor, 32);
-    let locked = VersionChoice::of_words(None, &[], &gates).expect("the input is valid");
+    let locked = VersionChoice::from_args(None, &[], &gates).expect("the input is valid");
     assert!(
         try_scenario(text, &locked).is_err(),
         "the file's 1.37 has no such gate"
@@ -312,16 +312,16 @@ fn switches_page() -> String {
 
 fn gates_page() -> String {
     let mut page = String::from("| gate |");
-    for minor in COMPARED {
+    for minor in COMPARED_MINORS {
         page.push_str(&format!(" 1.{minor} |"));
     }
     page.push_str(&format!(
         " switches | needs |\n|---|{}---|---|\n",
-        "---|".repeat(COMPARED.count())
+        "---|".repeat(COMPARED_MINORS.count())
     ));
     for &gate in Gate::ALL {
         page.push_str(&format!("| {} |", gate.name()));
-        for minor in COMPARED {
+        for minor in COMPARED_MINORS {
             let cell = match gate.state(minor) {
                 None => "–",
                 Some(GateState::AlphaOff) => "α off",

@@ -5,7 +5,7 @@ use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
 use kubeloupe_formats::diagnosis::{DiagnosisRun, Findings, FullReport};
 use kubeloupe_formats::provenance::Provenance;
-use kubeloupe_formats::result::LeftOut;
+use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -15,7 +15,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct DiagnosisHandle {
     pub(crate) run: DiagnosisRun,
-    pub(crate) left_out: Vec<LeftOut>,
+    pub(crate) left_out: Vec<SkippedInput>,
     pub(crate) findings: Option<Findings>,
     pub(crate) provenance: Provenance,
 }

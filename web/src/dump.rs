@@ -14,10 +14,12 @@ use kubeloupe_core::job::{Job, Pace};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
 use kubeloupe_formats::dump::{Dump, DumpReader, Note};
-use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation, Selection, built_in, parse_cascade};
-use kubeloupe_formats::live::{Access, LiveRead};
+use kubeloupe_formats::forecast::{
+    DeletionAnalysisRun, Forecaster, Preparation, Selection, built_in, parse_cascade,
+};
+use kubeloupe_formats::live::{Access, LiveSnapshot};
 use kubeloupe_formats::provenance::Provenance;
-use kubeloupe_formats::result::LeftOut;
+use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::{LoadError, Source};
 use std::rc::Rc;
@@ -110,7 +112,7 @@ impl DumpHandle {
     /// The index of the streamed input whose next chunk is needed, if any.
     pub fn wanted(&self) -> Option<usize> {
         match &self.stage {
-            Stage::Reading(reader) => reader.wanted(),
+            Stage::Reading(reader) => reader.awaited_source(),
             Stage::Assembling(_) | Stage::Preparing(_) | Stage::Ready(_) | Stage::Failed => None,
         }
     }
@@ -141,7 +143,7 @@ impl DumpHandle {
     pub fn remarks(&self, language: &str) -> Result<String, JsValue> {
         let forecaster = self.ready()?;
         let lang = Lang::of_tag(language);
-        let mut notes = self.question.version.in_vain();
+        let mut notes = self.question.version.ineffective_settings();
         // The provenance names all forbidden resources in one sentence.
         let forbidden = self
             .provenance
@@ -171,14 +173,14 @@ impl DumpHandle {
     #[wasm_bindgen(js_name = leftOutValue)]
     pub fn left_out_value(&self) -> Result<JsValue, JsValue> {
         let forecaster = self.ready()?;
-        to_js(&LeftOut::of_notes(forecaster.notes(), forecaster.cluster()))
+        to_js(&SkippedInput::of_notes(forecaster.notes(), forecaster.cluster()))
     }
 
     /// The parts of the input that were skipped, as JSON.
     #[wasm_bindgen(js_name = leftOut)]
     pub fn left_out(&self) -> Result<String, JsValue> {
         let forecaster = self.ready()?;
-        Ok(LeftOut::list_json(&LeftOut::of_notes(
+        Ok(SkippedInput::list_json(&SkippedInput::of_notes(
             forecaster.notes(),
             forecaster.cluster(),
         )))
@@ -232,12 +234,12 @@ impl DumpHandle {
         let keys = selection
             .resolve(forecaster)
             .map_err(|error| selection_error(&error, self.question.lang))?;
-        let pending = Asking::of_keys(keys, &cascades);
+        let pending = DeletionAnalysisRun::of_keys(keys, &cascades);
         Ok(ForecastHandle {
             forecaster: forecaster.clone(),
             pending: Some(pending),
             answer: None,
-            version_notes: self.question.version.in_vain(),
+            version_notes: self.question.version.ineffective_settings(),
             provenance: self.provenance.clone(),
         })
     }
@@ -270,7 +272,7 @@ impl DumpHandle {
         }
         Ok(DiagnosisHandle {
             run: DiagnosisRun::new(forecaster.settled(), options),
-            left_out: LeftOut::of_notes(forecaster.notes(), forecaster.cluster()),
+            left_out: SkippedInput::of_notes(forecaster.notes(), forecaster.cluster()),
             findings: None,
             provenance: self.provenance.clone(),
         })
@@ -289,7 +291,11 @@ fn config(question: &Question, minor: u32) -> Result<Config, JsValue> {
 }
 
 impl DumpHandle {
-    pub(crate) fn from_live(read: LiveRead, access: Access, question: &Question) -> Result<Self, JsValue> {
+    pub(crate) fn from_live(
+        read: LiveSnapshot,
+        access: Access,
+        question: &Question,
+    ) -> Result<Self, JsValue> {
         let config = config(question, read.cluster.minor)?;
         let mut provenance = Provenance::default();
         provenance.access = Some(access);

@@ -4,7 +4,7 @@ use crate::error::internal_error;
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::{Answer, Asking, Forecaster};
+use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster};
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -16,8 +16,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct ForecastHandle {
     pub(crate) forecaster: Rc<Forecaster>,
-    pub(crate) pending: Option<Asking>,
-    pub(crate) answer: Option<Answer>,
+    pub(crate) pending: Option<DeletionAnalysisRun>,
+    pub(crate) answer: Option<DeletionAnalysis>,
     pub(crate) provenance: Provenance,
     /// Notes on switches and gates that do not affect the simulation.
     pub(crate) version_notes: Vec<Note>,
@@ -94,7 +94,7 @@ impl ForecastHandle {
 }
 
 impl ForecastHandle {
-    fn answer(&self) -> Result<&Answer, JsValue> {
+    fn answer(&self) -> Result<&DeletionAnalysis, JsValue> {
         self.answer
             .as_ref()
             .ok_or_else(|| internal_error("the forecast has not finished"))

@@ -119,7 +119,7 @@ impl GraphHandle {
 
     /// The index of the streamed input whose next chunk is needed, if any.
     pub fn wanted(&self) -> Option<usize> {
-        self.reader.wanted()
+        self.reader.awaited_source()
     }
 
     /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.

@@ -5,12 +5,12 @@ use crate::error::{input_error, invalid_option, js_error};
 use crate::sources::budget_bytes;
 use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::hash::analyse::MAX_COUNT;
+use kubeloupe_core::hash::analyse::DEFAULT_MAX_COLLISION_COUNT;
 use kubeloupe_core::hash::{safe_decode, safe_encode};
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::template::{
-    CollisionReport, HashQuestion, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
+    CollisionReport, HashOptions, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
 };
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::tr;
@@ -43,7 +43,7 @@ impl TemplatesHandle {
 
     /// The index of the streamed input whose next chunk is needed, if any.
     pub fn wanted(&self) -> Option<usize> {
-        self.reader.wanted()
+        self.reader.awaited_source()
     }
 
     /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.
@@ -140,14 +140,14 @@ pub fn compute_hashes(
     })?;
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());
-    let question = HashQuestion {
+    let question = HashOptions {
         minors: provenance
             .inferred_version
             .as_ref()
             .map_or(minors, |version| vec![version.minor]),
         collision_count,
         explain: explained,
-        most: MAX_COUNT.max(collision_count.unwrap_or(0)),
+        most: DEFAULT_MAX_COLLISION_COUNT.max(collision_count.unwrap_or(0)),
     };
     Ok(HashAnswer {
         provenance,

@@ -3,7 +3,7 @@
 use crate::error::{internal_error, js_error};
 use crate::{DumpHandle, Question};
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::live::{LiveOptions, LiveReading, Namespace, NotANamespace, Reply, Ticket};
+use kubeloupe_formats::live::{InvalidNamespace, LiveOptions, LiveReader, Namespace, Reply, RequestId};
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -11,14 +11,14 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Reads a live cluster. The caller sends each `request` and passes its response to `answer`.
 #[wasm_bindgen]
 pub struct LiveHandle {
-    reading: LiveReading,
+    reading: LiveReader,
     lang: Lang,
 }
 
 /// One GET request.
 #[wasm_bindgen(getter_with_clone)]
 pub struct LiveRequest {
-    ticket: Ticket,
+    ticket: RequestId,
     /// The path and query.
     #[wasm_bindgen(readonly)]
     pub path: String,
@@ -42,14 +42,14 @@ impl LiveHandle {
     ) -> Result<Self, JsValue> {
         let lang = question.lang;
         let fallback = Namespace::parse(namespace)
-            .and_then(|parsed| parsed.ok_or(NotANamespace))
+            .and_then(|parsed| parsed.ok_or(InvalidNamespace))
             .map_err(|error| js_error(&error.describe(namespace, lang), "option"))?;
         let options = LiveOptions {
             facts: true,
             now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
             ..LiveOptions::default()
         };
-        let mut reading = LiveReading::new(options).with_fallback_namespace(fallback);
+        let mut reading = LiveReader::new(options).with_fallback_namespace(fallback);
         if skip_secrets {
             reading = reading.without_secrets();
         }
@@ -82,7 +82,7 @@ impl LiveHandle {
             retry_after_s,
             body,
         };
-        let result = self.reading.answer(request.ticket, reply);
+        let result = self.reading.handle_reply(request.ticket, reply);
         result.map_err(|error| js_error(&error.describe(self.lang), "input"))
     }
 
@@ -94,7 +94,7 @@ impl LiveHandle {
 
     /// Returns the objects. Every request must have received its response.
     pub fn finish(self, question: &Question) -> Result<DumpHandle, JsValue> {
-        if !self.reading.is_over() {
+        if !self.reading.is_done() {
             return Err(internal_error("a cluster was used before it was read"));
         }
         let access = self.reading.access();

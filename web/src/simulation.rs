@@ -189,7 +189,7 @@ impl SimulationHandle {
     /// Whether the cluster is quiescent and the scenario has no actions left.
     #[wasm_bindgen(js_name = isAtRest)]
     pub fn is_at_rest(&self) -> bool {
-        self.run().world().is_at_rest()
+        self.run().world().is_quiescent()
             && self.scenario.actions.len() <= self.run().actions_done(self.position())
     }
 

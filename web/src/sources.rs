@@ -1,7 +1,7 @@
 //! The input files that JavaScript passes to the module.
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_formats::dump::{DumpReader, Epoch, Options, PassedOver};
+use kubeloupe_formats::dump::{DumpReader, Epoch, FileSkipReason, Options};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::TemplateReader;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
     files: Vec<File>,
-    skipped: Vec<(String, PassedOver)>,
+    skipped: Vec<(String, FileSkipReason)>,
 }
 
 #[derive(Clone, Debug)]
@@ -58,8 +58,10 @@ impl Sources {
     /// value counts as `name`.
     #[wasm_bindgen(js_name = passOver)]
     pub fn pass_over(&mut self, name: String, why: &str) {
-        let known = PassedOver::ALL.into_iter().find(|known| known.word() == why);
-        self.skipped.push((name, known.unwrap_or(PassedOver::Name)));
+        let known = FileSkipReason::ALL
+            .into_iter()
+            .find(|known| known.as_str() == why);
+        self.skipped.push((name, known.unwrap_or(FileSkipReason::Name)));
     }
 }
 
@@ -93,7 +95,7 @@ macro_rules! add_all {
             }
         }
         for (name, why) in $sources.skipped {
-            reader.pass_over(name, why);
+            reader.note_skipped_file(name, why);
         }
         reader
     }};

@@ -57,5 +57,5 @@ pub(crate) fn parse_version_choice(
     lang: Lang,
 ) -> Result<VersionChoice, JsValue> {
     let (switches, gates) = (switches.unwrap_or_default(), gates.unwrap_or_default());
-    VersionChoice::of_words(kubernetes, &switches, &gates).map_err(|error| input_error(&error, lang))
+    VersionChoice::from_args(kubernetes, &switches, &gates).map_err(|error| input_error(&error, lang))
 }

@@ -1,5 +1,4 @@
 //! Runs the module in a browser, and checks that its digests equal the native ones and that its errors are readable.
-#![cfg(target_arch = "wasm32")]
 
 mod handles;
 
@@ -14,6 +13,7 @@ const SHOP_YAML: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/all-cm-s
 const EXPECTED: &str = include_str!("../../tests/digests/expected.txt");
 
 fn sources(name: &str, bytes: &[u8]) -> Sources {
+    kubeloupe_formats::input::use_yaml_parser(kubeloupe_yaml::events);
     let mut sources = Sources::new();
     sources.add(name.to_owned(), bytes.to_vec(), false);
     sources

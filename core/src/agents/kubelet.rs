@@ -15,7 +15,7 @@ pub(super) fn stop_time(pod: &Object, config: &Config, arrives: Time, loaded: bo
     // If kubelets are simulated, whether the node is down is checked when the timer fires instead.
     let silent = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
     let silent = silent || config.unconfirmed_pods.contains(&pod.meta.uid);
-    if facts.node == Name::EMPTY || silent || pod.meta.grace_is_over() {
+    if facts.node == Name::EMPTY || silent || pod.meta.grace_period_is_zero() {
         return None;
     }
     if loaded {

@@ -11,5 +11,5 @@ mod scheduler;
 mod timers;
 
 pub use crate::compat::renamed::agents::*;
-pub(crate) use scheduler::MADE_UP_NODE;
+pub(crate) use scheduler::PLACEHOLDER_NODE;
 pub use timers::{Agents, SendRequest};

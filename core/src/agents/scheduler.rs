@@ -1,10 +1,10 @@
 use crate::model::{Change, Cluster};
-use crate::nodes::{comparing, tolerates};
+use crate::nodes::{names_for_comparison, tolerates};
 use crate::object::{Facts, List, Name, Names, Object, PodFacts, Taint};
 use alloc::vec::Vec;
 
 /// The node name that pods get if the cluster has no Node objects.
-pub(crate) const MADE_UP_NODE: &str = "node";
+pub(crate) const PLACEHOLDER_NODE: &str = "node";
 
 /// Assigns pods round-robin to nodes, in the order in which the nodes were observed. It skips unschedulable nodes and
 /// those with a taint that the pod does not tolerate.
@@ -55,11 +55,11 @@ impl Scheduler {
     /// Chooses a node for the pod, or returns `None` if no node accepts it.
     pub(super) fn choose_node(&mut self, cluster: &Cluster, pod: &PodFacts) -> Option<Name> {
         if self.nodes.is_empty() {
-            return cluster.names.find(MADE_UP_NODE);
+            return cluster.names.find(PLACEHOLDER_NODE);
         }
         let count = self.nodes.len();
         let start = usize::try_from(self.cursor).unwrap_or(0);
-        let numbers = comparing(cluster);
+        let numbers = names_for_comparison(cluster);
         let accepts = |info: &NodeInfo| {
             !info.unschedulable
                 && info

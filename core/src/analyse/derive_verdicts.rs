@@ -192,7 +192,9 @@ impl FinalState<'_> {
                 ..step.clone()
             }));
             if let Some(cause) = self.world.cause_of(id.uid)
-                && let Some(first) = chain[from..].iter_mut().find(|step| step.rule.is_of_reconciler())
+                && let Some(first) = chain[from..]
+                    .iter_mut()
+                    .find(|step| step.rule.is_reconciler_rule())
             {
                 first.refs.push(self.identity(cause));
             }

@@ -46,7 +46,7 @@ pub(super) fn reduce(
             return initial_uids.contains(&before.meta.uid);
         };
         let mut explain = |rule| {
-            if !verdict.why.iter().any(|step| step.rule.is_of_reconciler()) {
+            if !verdict.why.iter().any(|step| step.rule.is_reconciler_rule()) {
                 let refs = Vec::from_iter(
                     controller_of(now).map(|owner| Identity::of_reference(owner, now.meta.namespace)),
                 );
@@ -82,7 +82,7 @@ pub(super) fn reduce(
         verdict.fate != Fate::Changed
             || (&old.owner_references, &old.finalizers, &old.labels)
                 != (&new.owner_references, &new.finalizers, &new.labels)
-            || verdict.why.iter().any(|step| step.rule.is_of_reconciler())
+            || verdict.why.iter().any(|step| step.rule.is_reconciler_rule())
     });
 }
 

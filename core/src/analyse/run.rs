@@ -73,7 +73,7 @@ pub struct Baseline {
 /// running. Returns the number of steps.
 pub fn warm_up(world: &mut World) -> u64 {
     let mut steps = 0;
-    while let Some(action) = world.next_of_start() {
+    while let Some(action) = world.next_startup_action() {
         if world.apply_silently(&action).is_err() {
             break;
         }
@@ -158,7 +158,7 @@ impl ForecastRun {
     /// Prepares a clone of a large run for its first step by copying one part of the world. Returns whether there was
     /// anything to copy. Callers that work in slices call it until it returns false, so that no step copies everything.
     pub fn unshare(&mut self) -> bool {
-        let is_idle = self.done.is_some() || self.question.delete.is_empty() && self.world.is_at_rest();
+        let is_idle = self.done.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
         // The limit guarantees progress to a caller that clones the run between slices.
         let copies = !is_idle && self.copies < 16 && self.world.unshare();
         self.copies += u8::from(copies);

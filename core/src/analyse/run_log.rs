@@ -62,7 +62,7 @@ impl RunLog {
                     rule,
                 } => {
                     let mut by = *by;
-                    if rule.is_of_reconciler() {
+                    if rule.is_reconciler_rule() {
                         self.clear_kept(ObjectId::of(after));
                         self.add_reason(ObjectId::of(after), *rule, Reason::RECONCILED, Vec::new(), at);
                         // The rule is the explanation; the actor must not add another.
@@ -99,7 +99,7 @@ impl RunLog {
         let why = &mut self.entry(id).why;
         let is_repeat = why.iter().rev().take(4).any(|recent| {
             recent.reason == reason
-                && (recent.rule == rule || !rule.is_of_reconciler())
+                && (recent.rule == rule || !rule.is_reconciler_rule())
                 && recent.refs == refs
         });
         if !is_repeat {

@@ -3,7 +3,7 @@ use super::{ApiServer, labels, namespace, references, tolerations, validation};
 use crate::model::{Create, Response, Rule, Target};
 use crate::object::{
     Cause, CauseReason, DeploymentStatus, Facts, Field, Kind, List, Name, Names, NamespacePhase, Object,
-    ObjectMeta, PodFacts, PodPhase, Reason, ReplicaSetStatus, RevisedSetStatus,
+    ObjectMeta, PodFacts, PodPhase, Reason, ReplicaSetStatus, RevisionOwnerStatus,
 };
 use crate::versions::Switch;
 use alloc::sync::Arc;
@@ -150,7 +150,7 @@ fn clear_status(facts: &mut Facts) {
     match facts {
         Facts::ReplicaSet(facts) => Arc::make_mut(facts).status = ReplicaSetStatus::default(),
         Facts::Deployment(facts) => Arc::make_mut(facts).status = DeploymentStatus::default(),
-        Facts::RevisedSet(facts) => Arc::make_mut(facts).status = RevisedSetStatus::default(),
+        Facts::RevisedSet(facts) => Arc::make_mut(facts).status = RevisionOwnerStatus::default(),
         _ => {}
     }
 }

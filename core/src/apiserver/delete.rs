@@ -90,7 +90,7 @@ impl ApiServer {
         let kind = cx.cluster.kinds.get(stored.kind);
         let finalizers = collector_finalizers(kind, &stored.meta, options);
         let meta = &stored.meta;
-        let has_grace = kind.graceful && !(meta.is_deleting() && meta.grace_is_over());
+        let has_grace = kind.graceful && !(meta.is_deleting() && meta.grace_period_is_zero());
         if !has_grace && meta.finalizers.is_empty() && finalizers.is_none() {
             return self.remove_from_storage(cx, stored, options);
         }
@@ -266,7 +266,9 @@ fn carry_over_grace_period(options: &mut DeleteOptions, before: &Object, respons
     let has_grace = matches!(before.facts, Facts::Pod(_));
     let is_terminating = before.meta.is_deleting();
     // A terminating pod only supplies its grace period if the options have none and that period is not 0.
-    if !has_grace || is_terminating && (before.meta.grace_is_over() || options.grace_period_s.is_some()) {
+    if !has_grace
+        || is_terminating && (before.meta.grace_period_is_zero() || options.grace_period_s.is_some())
+    {
         return;
     }
     if let Some(pod) = response.as_object() {

@@ -43,7 +43,7 @@ impl ApiServer {
         let key = request.target.key();
         match (&request.verb, by) {
             (Verb::DeleteCollection(_), Actor::NamespaceController) => {
-                let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE);
+                let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
                 kind.is_some_and(|kind| {
                     held(
                         ObjectKey {

@@ -54,7 +54,7 @@ fn facts(object: &Object) -> Arc<NamespaceFacts> {
 
 impl ApiServer {
     pub(super) fn namespace(&self, cluster: &Cluster, name: Name) -> Option<&Arc<Object>> {
-        let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE)?;
+        let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)?;
         self.get(&ObjectKey {
             kind,
             namespace: Name::EMPTY,

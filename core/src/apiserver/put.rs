@@ -1,7 +1,7 @@
 use super::server::{ApiResult, Context};
 use super::{ApiServer, node_facts, references, validation};
 use crate::model::{Response, Rule, Target};
-use crate::object::{DeploymentFacts, Facts, Name, Object, Reason, ReplicaSetFacts, RevisedSetFacts};
+use crate::object::{DeploymentFacts, Facts, Name, Object, Reason, ReplicaSetFacts, RevisionOwnerFacts};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 
@@ -82,7 +82,7 @@ fn with_status(stored: &Facts, sent: &Facts) -> Facts {
             }))
         }
         (Facts::RevisedSet(stored), Facts::RevisedSet(sent)) => {
-            Facts::RevisedSet(Arc::new(RevisedSetFacts {
+            Facts::RevisedSet(Arc::new(RevisionOwnerFacts {
                 spec: stored.spec.clone(),
                 status: sent.status,
             }))
@@ -118,7 +118,7 @@ fn with_spec(stored: &Facts, sent: &Facts) -> Facts {
             }))
         }
         (Facts::RevisedSet(stored), Facts::RevisedSet(sent)) => {
-            Facts::RevisedSet(Arc::new(RevisedSetFacts {
+            Facts::RevisedSet(Arc::new(RevisionOwnerFacts {
                 spec: sent.spec.clone(),
                 status: stored.status,
             }))

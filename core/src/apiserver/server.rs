@@ -133,7 +133,7 @@ impl ApiServer {
 
     /// Ensures that the latest resourceVersion is not 0, which a real server never returns and controllers cannot
     /// compare (RS-30).
-    pub(crate) fn never_at_version_0(&mut self) {
+    pub(crate) fn ensure_nonzero_version(&mut self) {
         self.last_version = self.last_version.max(1);
     }
 

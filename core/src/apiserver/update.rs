@@ -58,7 +58,7 @@ impl ApiServer {
         rule: Rule,
     ) -> ApiResult<Response> {
         let should_remove =
-            new.meta.finalizers.is_empty() && stored.meta.is_deleting() && stored.meta.grace_is_over();
+            new.meta.finalizers.is_empty() && stored.meta.is_deleting() && stored.meta.grace_period_is_zero();
         let blocked = namespace::has_spec_finalizers(&new);
         let new = Arc::new(new);
         if should_remove && !blocked {

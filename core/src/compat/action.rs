@@ -56,10 +56,16 @@ impl ExtendedAction {
         let name = names.intern(&format!("{}/{verb}", names.text(target.name)));
         let body = Object {
             kind: target.kind,
-            meta: ObjectMeta { generation, ..ObjectMeta::default() },
+            meta: ObjectMeta {
+                generation,
+                ..ObjectMeta::default()
+            },
             facts: Facts::None,
         };
-        Action::Client(Box::new(Request { target: Target { name, ..target }, verb: Verb::Update(Box::new(body)) }))
+        Action::Client(Box::new(Request {
+            target: Target { name, ..target },
+            verb: Verb::Update(Box::new(body)),
+        }))
     }
 
     fn decode(request: &Request, names: &Names) -> Option<ActionKind> {
@@ -71,7 +77,10 @@ impl ExtendedAction {
             "scale" => Self::Scale(body.meta.generation.try_into().ok()?),
             _ => return None,
         };
-        let target = Target { name: names.find(name)?, ..request.target };
+        let target = Target {
+            name: names.find(name)?,
+            ..request.target
+        };
         Some(ActionKind::Extended { action, target })
     }
 }
@@ -83,7 +92,10 @@ impl Action {
         let decoded = match *self {
             Action::Client(ref request) => ExtendedAction::decode(request, names),
             Action::Wake(Agent::Finalizer { key, finalizer }) => {
-                let controller = names.text(finalizer).strip_prefix(SYNC_PREFIX).and_then(reconciler_named);
+                let controller = names
+                    .text(finalizer)
+                    .strip_prefix(SYNC_PREFIX)
+                    .and_then(reconciler_named);
                 controller.map(|controller| ActionKind::Sync { controller, key })
             }
             Action::Fault(Fault::LoseEvents { kind, count }) => {
@@ -96,7 +108,10 @@ impl Action {
 
     /// The sync of `key` by the reconciler with this [id](Cluster::reconciler_id).
     pub(crate) fn sync(reconciler: Name, key: ObjectKey) -> Self {
-        Action::Wake(Agent::Finalizer { key, finalizer: reconciler })
+        Action::Wake(Agent::Finalizer {
+            key,
+            finalizer: reconciler,
+        })
     }
 }
 
@@ -118,12 +133,17 @@ pub fn reconciler_of(names: &Names, action: &Action) -> Option<(&'static str, Ob
 impl EventLoss {
     /// The fault that causes this loss.
     pub fn fault(self, kind: KindId) -> Fault {
-        Fault::LoseEvents { kind, count: self as u32 }
+        Fault::LoseEvents {
+            kind,
+            count: self as u32,
+        }
     }
 
     /// The loss that a `count` of [`Fault::LoseEvents`] encodes, if any.
     pub fn from_count(count: u32) -> Option<Self> {
-        [Self::Add, Self::Deletion].into_iter().find(|loss| *loss as u32 == count)
+        [Self::Add, Self::Deletion]
+            .into_iter()
+            .find(|loss| *loss as u32 == count)
     }
 }
 

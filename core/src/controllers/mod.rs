@@ -8,11 +8,11 @@ mod manager;
 mod reconcile;
 mod set;
 
+pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
 pub use builtin::operators::is_operator_finalizer;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_removed_by, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use manager::Manager;
-pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
 pub use reconcile::{Gaps, GroupKind, kinds};
 pub(crate) use reconcile::{Reconcilers, Sync};
 pub use set::ControllerSet;

@@ -7,7 +7,7 @@ use super::shared::{Outcome, SharedState};
 use super::{GcContext, Graph};
 use crate::model::{
     ClassReason, Cluster, Decision, DeleteOptions, Digester, Effect, Identity, NodeId, Policy, QueueName,
-    ReferenceClass, Request, Response, Rule, Verb, Why,
+    QueueReason, ReferenceClass, Request, Response, Rule, Verb,
 };
 use crate::object::{Name, Object, OwnerReference, Time};
 use crate::versions::{Switch, Switches};
@@ -189,11 +189,11 @@ impl RunningAttempt<'_> {
         if node.is_virtual() {
             let current = shared.graph.find(self.identity.uid);
             if current.is_none_or(|current| !shared.graph[current].is_virtual()) {
-                return Next::End(Outcome::Forget(Why::StaleVirtual, Rule("GC-31")));
+                return Next::End(Outcome::Forget(QueueReason::StaleVirtual, Rule("GC-31")));
             }
         }
         if node.is_being_deleted() && !node.is_deleting_dependents() {
-            return Next::End(Outcome::Success(Why::AlreadyDeleting, Rule("GC-32")));
+            return Next::End(Outcome::Success(QueueReason::AlreadyDeleting, Rule("GC-32")));
         }
         match target(&self.identity, cx.mapper) {
             Ok(target) => Next::Call(
@@ -207,8 +207,8 @@ impl RunningAttempt<'_> {
                 const RULE: Rule = Rule("GC-33");
                 self.record_decision(Decision::Unreadable, RULE, cx);
                 Next::End(match error {
-                    TargetError::Unmapped => Outcome::Retry(Why::UnmappedKind, RULE),
-                    TargetError::Scope => Outcome::Forget(Why::ScopeMismatch, RULE),
+                    TargetError::Unmapped => Outcome::Retry(QueueReason::UnmappedKind, RULE),
+                    TargetError::Scope => Outcome::Forget(QueueReason::ScopeMismatch, RULE),
                 })
             }
         }
@@ -249,7 +249,7 @@ impl RunningAttempt<'_> {
             return self.report_missing(Rule("GC-34"), shared, cx);
         }
         let Some(live) = response.as_object().filter(|_| response.is_success()) else {
-            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-30")));
+            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
         };
         if live.meta.uid != self.identity.uid {
             return self.report_missing(Rule("GC-34"), shared, cx);
@@ -259,7 +259,7 @@ impl RunningAttempt<'_> {
         }
         if live.meta.owner_references.is_empty() {
             self.record_decision(Decision::NoOwners, Rule("GC-37"), cx);
-            return Next::End(Outcome::Success(Why::Done, Rule("GC-37")));
+            return Next::End(Outcome::Success(QueueReason::Done, Rule("GC-37")));
         }
         self.live = Some(live.clone());
         self.classify(0, shared, cx)
@@ -268,7 +268,7 @@ impl RunningAttempt<'_> {
     /// Reports a missing object to the graph builder with a virtual delete event (GC-35).
     fn report_missing(&mut self, rule: Rule, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         shared.queue_virtual_delete(self.identity, Rule("GC-35"), cx);
-        Next::End(Outcome::Forget(Why::Gone, rule))
+        Next::End(Outcome::Forget(QueueReason::Gone, rule))
     }
 
     /// Removes the `foregroundDeletion` finalizer if no dependent blocks the owner, and otherwise queues the blocking
@@ -295,9 +295,9 @@ impl RunningAttempt<'_> {
                 && !(skips_terminating && dependent.is_being_deleted())
         };
         if !skips_terminating || terminating < blocking {
-            shared.add_dependents_to_delete(self.node, should_enqueue, Why::OwnerWaits, RULE, cx);
+            shared.add_dependents_to_delete(self.node, should_enqueue, QueueReason::OwnerWaits, RULE, cx);
         }
-        Next::End(Outcome::Success(Why::Done, RULE))
+        Next::End(Outcome::Success(QueueReason::Done, RULE))
     }
 
     /// Classifies the references from index `first`, stopping at the first owner that needs a GET (upstream:
@@ -305,7 +305,7 @@ impl RunningAttempt<'_> {
     fn classify(&mut self, first: usize, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         const RULE: Rule = Rule("GC-39");
         let Some(live) = self.live.clone() else {
-            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-30")));
+            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
         };
         for (index, reference) in live.meta.owner_references.iter().enumerate().skip(first) {
             let item_namespace = self.identity.namespace;
@@ -336,7 +336,7 @@ impl RunningAttempt<'_> {
                         RULE,
                         cx,
                     );
-                    Next::End(Outcome::Retry(Why::UnmappedKind, RULE))
+                    Next::End(Outcome::Retry(QueueReason::UnmappedKind, RULE))
                 }
                 Err(TargetError::Scope) => {
                     self.record_decision(
@@ -346,7 +346,7 @@ impl RunningAttempt<'_> {
                         RULE,
                         cx,
                     );
-                    Next::End(Outcome::Forget(Why::ScopeMismatch, RULE))
+                    Next::End(Outcome::Forget(QueueReason::ScopeMismatch, RULE))
                 }
             };
         }
@@ -367,7 +367,7 @@ impl RunningAttempt<'_> {
             .copied();
         let owner = response.as_object().filter(|_| response.is_success());
         let (Some(reference), true) = (reference, owner.is_some() || response.code == 404) else {
-            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-39")));
+            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-39")));
         };
         let (class, because) = match owner {
             None => (ReferenceClass::Dangling, ClassReason::NotFound),
@@ -423,7 +423,7 @@ impl RunningAttempt<'_> {
             self.dangling.append(self.waiting);
             if self.dangling.is_empty() {
                 self.record_decision(Decision::Keep, RULE, cx);
-                return Next::End(Outcome::Success(Why::Done, RULE));
+                return Next::End(Outcome::Success(QueueReason::Done, RULE));
             }
             let item = self.identity;
             let uids = &*self.dangling;
@@ -463,8 +463,8 @@ impl RunningAttempt<'_> {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
                 Next::Call(Step::Strip(patch), request)
             }
-            Progress::Done => Next::End(Outcome::Success(Why::Done, Rule("GC-41"))),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-58"))),
+            Progress::Done => Next::End(Outcome::Success(QueueReason::Done, Rule("GC-41"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-58"))),
         }
     }
 
@@ -474,7 +474,7 @@ impl RunningAttempt<'_> {
                 Next::Call(Step::Unblock(patch), request)
             }
             Progress::Done => self.delete(Policy::Foreground, cx),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-59"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-59"))),
         }
     }
 
@@ -489,8 +489,8 @@ impl RunningAttempt<'_> {
             Progress::CallAfter(delay, request) => {
                 Next::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
             }
-            Progress::Done => Next::End(Outcome::Success(Why::Done, Rule("GC-52"))),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-52"))),
+            Progress::Done => Next::End(Outcome::Success(QueueReason::Done, Rule("GC-52"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-52"))),
         }
     }
 
@@ -502,7 +502,7 @@ impl RunningAttempt<'_> {
     /// Builds the DELETE, with a UID precondition and optionally a resourceVersion precondition (GC-43).
     fn delete_request(&mut self, policy: Policy, with_version: bool, cx: &mut GcContext) -> Next {
         let Ok(target) = target(&self.identity, cx.mapper) else {
-            return Next::End(Outcome::Retry(Why::UnmappedKind, Rule("GC-43")));
+            return Next::End(Outcome::Retry(QueueReason::UnmappedKind, Rule("GC-43")));
         };
         let version = self.live.as_ref().map(|live| live.meta.resource_version);
         let options = DeleteOptions {
@@ -527,7 +527,7 @@ impl RunningAttempt<'_> {
         cx: &mut GcContext,
     ) -> Next {
         if response.is_success() {
-            return Next::End(Outcome::Success(Why::Done, Rule("GC-43")));
+            return Next::End(Outcome::Success(QueueReason::Done, Rule("GC-43")));
         }
         if response.code == 404 {
             return self.on_delete_not_found(shared, cx);
@@ -544,7 +544,7 @@ impl RunningAttempt<'_> {
                 },
             );
         }
-        Next::End(Outcome::Retry(Why::Failed, Rule("GC-43")))
+        Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-43")))
     }
 
     /// Handles the GET that follows a DELETE conflict. If the owner references are unchanged, the DELETE is retried
@@ -561,7 +561,7 @@ impl RunningAttempt<'_> {
             if self.switches.has(Switch::GcConflictGoneIsNotFound) {
                 return self.on_delete_not_found(shared, cx);
             }
-            return Next::End(Outcome::Success(Why::Gone, RULE));
+            return Next::End(Outcome::Success(QueueReason::Gone, RULE));
         }
         let current = response.as_object().filter(|_| response.is_success());
         let owners_unchanged = current.zip(self.live.as_ref()).is_some_and(|(current, live)| {
@@ -573,7 +573,7 @@ impl RunningAttempt<'_> {
             self.record_decision(Decision::RetryWithUidOnly, RULE, cx);
             return self.delete_request(policy, false, cx);
         }
-        Next::End(Outcome::Retry(Why::Failed, RULE))
+        Next::End(Outcome::Retry(QueueReason::Failed, RULE))
     }
 
     /// Handles a 404 response to the DELETE (GC-45).
@@ -581,7 +581,7 @@ impl RunningAttempt<'_> {
         if self.switches.has(Switch::GcDeleteNotFoundIsVirtualDelete) {
             self.report_missing(Rule("GC-45"), shared, cx)
         } else {
-            Next::End(Outcome::Retry(Why::Failed, Rule("GC-45")))
+            Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-45")))
         }
     }
 

@@ -6,8 +6,8 @@ use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch
 use super::shared::{Outcome, SharedState};
 use crate::Map;
 use crate::model::{
-    Cluster, Decision, Digester, Effect, Identity, NodeId, QueueName, Request, Response, RestMapper, Rule,
-    Why,
+    Cluster, Decision, Digester, Effect, Identity, NodeId, QueueName, QueueReason, Request, Response,
+    RestMapper, Rule,
 };
 use crate::object::{Name, Time};
 use alloc::vec::Vec;
@@ -245,7 +245,7 @@ impl RunningAttempt<'_> {
             return next;
         }
         if self.failed {
-            return Next::End(Outcome::Retry(Why::Failed, Rule("GC-55")));
+            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-55")));
         }
         let finalizer = Name::ORPHAN;
         let item = self.identity;
@@ -287,8 +287,8 @@ impl RunningAttempt<'_> {
             Progress::CallAfter(delay, request) => {
                 Next::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
             }
-            Progress::Done => Next::End(Outcome::Forget(Why::Done, Rule("GC-55"))),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(Why::Failed, Rule("GC-52"))),
+            Progress::Done => Next::End(Outcome::Forget(QueueReason::Done, Rule("GC-55"))),
+            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-52"))),
         }
     }
 }

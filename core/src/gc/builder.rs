@@ -5,7 +5,8 @@ use super::shared::SharedState;
 use super::{GcContext, Graph, Node};
 use crate::Map;
 use crate::model::{
-    Change, Effect, EventReason, EventRecord, GraphChange, Identity, Item, NodeId, QueueName, Rule, Why,
+    Change, Effect, EventReason, EventRecord, GraphChange, Identity, Item, NodeId, QueueName, QueueReason,
+    Rule,
 };
 use crate::object::{Name, Names, Object, OwnerReference};
 use core::cmp::Ordering;
@@ -71,7 +72,7 @@ impl SharedState {
             }
         }
         let mismatches = |graph: &Graph, dependent| match_owner(&graph[dependent], &observed).mismatch;
-        self.add_dependents_to_delete(node, mismatches, Why::BadCoordinates, RULE, cx);
+        self.add_dependents_to_delete(node, mismatches, QueueReason::BadCoordinates, RULE, cx);
         let new = self.replace(node, observed);
         self.graph.node_mut(new).set_observed();
         cx.fx.push(|| Effect::NodeObserved {
@@ -90,7 +91,7 @@ impl SharedState {
             ..
         } = self;
         graph.replace(node, identity, |node| {
-            attempt_to_delete.holds(node) || attempt_to_orphan.holds(node)
+            attempt_to_delete.is_tracked(node) || attempt_to_orphan.is_tracked(node)
         })
     }
 
@@ -142,7 +143,7 @@ impl SharedState {
                 .map(|reference| reference.uid)
             {
                 if let Some(owner) = self.graph.find(uid) {
-                    self.add_to_delete(owner, Why::Unblocked, Rule("GC-12"), cx);
+                    self.add_to_delete(owner, QueueReason::Unblocked, Rule("GC-12"), cx);
                 }
             }
             self.graph.node_mut(node).set_owners(new.clone());
@@ -163,11 +164,11 @@ impl SharedState {
     fn process_transitions(&mut self, node: NodeId, orphaning: bool, waiting: bool, cx: &mut GcContext) {
         const RULE: Rule = Rule("GC-16");
         if orphaning {
-            self.add_to_orphan(node, Why::StartsOrphaning, RULE, cx);
+            self.add_to_orphan(node, QueueReason::StartsOrphaning, RULE, cx);
         } else if waiting {
             self.graph.node_mut(node).set_deleting_dependents();
-            self.add_dependents_to_delete(node, |_, _| true, Why::OwnerWaits, RULE, cx);
-            self.add_to_delete(node, Why::StartsWaiting, RULE, cx);
+            self.add_dependents_to_delete(node, |_, _| true, QueueReason::OwnerWaits, RULE, cx);
+            self.add_to_delete(node, QueueReason::StartsWaiting, RULE, cx);
         }
     }
 
@@ -191,7 +192,7 @@ impl SharedState {
                     dependent: dependent_identity,
                     rule,
                 });
-                self.add_to_delete(owner, Why::VirtualOwner, rule, cx);
+                self.add_to_delete(owner, QueueReason::VirtualOwner, rule, cx);
                 continue;
             };
             self.graph.link(owner, node);
@@ -211,7 +212,7 @@ impl SharedState {
             }
         }
         if has_invalid_owner {
-            self.add_to_delete(node, Why::BadCoordinates, Rule("GC-10"), cx);
+            self.add_to_delete(node, QueueReason::BadCoordinates, Rule("GC-10"), cx);
         }
     }
 
@@ -225,13 +226,13 @@ impl SharedState {
         if self.graph.dependents_len(node) > 0 {
             self.remember_absent(event, rule, cx);
         }
-        self.add_dependents_to_delete(node, |_, _| true, Why::OwnerRemoved, rule, cx);
+        self.add_dependents_to_delete(node, |_, _| true, QueueReason::OwnerRemoved, rule, cx);
         let owners = self.graph[node].owners().clone();
         for reference in &owners {
             if let Some(owner) = self.graph.find(reference.uid)
                 && self.graph[owner].is_deleting_dependents()
             {
-                self.add_to_delete(owner, Why::DependentRemoved, rule, cx);
+                self.add_to_delete(owner, QueueReason::DependentRemoved, rule, cx);
             }
         }
         let SharedState {
@@ -241,7 +242,7 @@ impl SharedState {
             ..
         } = self;
         graph.retire(node, |node| {
-            attempt_to_delete.holds(node) || attempt_to_orphan.holds(node)
+            attempt_to_delete.is_tracked(node) || attempt_to_orphan.is_tracked(node)
         });
     }
 
@@ -271,7 +272,7 @@ impl SharedState {
         if matching {
             self.remember_absent(absent, RULE, cx);
             let matches = |graph: &Graph, dependent| match_owner(&graph[dependent], &absent).matching;
-            self.add_dependents_to_delete(node, matches, Why::OwnerRemoved, RULE, cx);
+            self.add_dependents_to_delete(node, matches, QueueReason::OwnerRemoved, RULE, cx);
         }
         if is_virtual
             && owner_identity == absent
@@ -284,7 +285,13 @@ impl SharedState {
                 was: owner_identity,
                 rule,
             });
-            self.add_rate_limited(QueueName::AttemptToDelete, new, Why::Reidentified, rule, cx);
+            self.add_rate_limited(
+                QueueName::AttemptToDelete,
+                new,
+                QueueReason::Reidentified,
+                rule,
+                cx,
+            );
         }
     }
 }

@@ -100,7 +100,7 @@ impl GarbageCollector {
 
     /// The item that a worker of this queue would take next.
     pub fn head(&self, queue: QueueName) -> Option<Item> {
-        Some(self.shared.item(self.queue(queue)?.listed().next()?))
+        Some(self.shared.item(self.queue(queue)?.queued().next()?))
     }
 
     /// Starts a worker on the head of its queue, and runs it until it needs an API request or finishes. Does nothing if

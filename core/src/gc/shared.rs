@@ -2,7 +2,7 @@
 
 use super::{AbsentOwnerCache, GcContext, Graph};
 use crate::model::{
-    Cluster, Digester, Effect, Effects, GraphChange, Identity, Item, NodeId, QueueName, Rule, Why,
+    Cluster, Digester, Effect, Effects, GraphChange, Identity, Item, NodeId, QueueName, QueueReason, Rule,
 };
 use crate::queue::{Added, WorkQueue};
 use crate::versions::Switches;
@@ -30,16 +30,16 @@ pub(super) struct SharedState {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Outcome {
     /// The item is forgotten, unless its node is still virtual, in which case it is requeued.
-    Success(Why, Rule),
+    Success(QueueReason, Rule),
     /// The item is forgotten.
-    Forget(Why, Rule),
+    Forget(QueueReason, Rule),
     /// The item is requeued with backoff.
-    Retry(Why, Rule),
+    Retry(QueueReason, Rule),
 }
 
 impl SharedState {
     pub(super) fn is_queued(&self, node: NodeId) -> bool {
-        self.attempt_to_delete.holds(node) || self.attempt_to_orphan.holds(node)
+        self.attempt_to_delete.is_tracked(node) || self.attempt_to_orphan.is_tracked(node)
     }
 
     pub(super) fn item(&self, node: NodeId) -> Item {
@@ -62,7 +62,7 @@ impl SharedState {
         Some(node)
     }
 
-    pub(super) fn add_to_delete(&mut self, node: NodeId, why: Why, rule: Rule, cx: &mut GcContext) {
+    pub(super) fn add_to_delete(&mut self, node: NodeId, why: QueueReason, rule: Rule, cx: &mut GcContext) {
         add(
             &self.graph,
             &mut self.attempt_to_delete,
@@ -74,7 +74,7 @@ impl SharedState {
         );
     }
 
-    pub(super) fn add_to_orphan(&mut self, node: NodeId, why: Why, rule: Rule, cx: &mut GcContext) {
+    pub(super) fn add_to_orphan(&mut self, node: NodeId, why: QueueReason, rule: Rule, cx: &mut GcContext) {
         add(
             &self.graph,
             &mut self.attempt_to_orphan,
@@ -91,7 +91,7 @@ impl SharedState {
         &mut self,
         owner: NodeId,
         filter: impl Fn(&Graph, NodeId) -> bool,
-        why: Why,
+        why: QueueReason,
         rule: Rule,
         cx: &mut GcContext,
     ) {
@@ -119,7 +119,7 @@ impl SharedState {
         &mut self,
         queue: QueueName,
         node: NodeId,
-        why: Why,
+        why: QueueReason,
         rule: Rule,
         cx: &mut GcContext,
     ) {
@@ -157,7 +157,7 @@ impl SharedState {
             },
             due: None,
             failures: None,
-            why: Why::Gone,
+            why: QueueReason::Gone,
             rule,
         });
         self.add_change(change);
@@ -172,7 +172,7 @@ impl SharedState {
     pub(super) fn finish(&mut self, queue: QueueName, node: NodeId, outcome: Outcome, cx: &mut GcContext) {
         let outcome = match outcome {
             Outcome::Success(..) if self.graph[node].is_virtual() => {
-                Outcome::Retry(Why::StillVirtual, Rule("GC-30"))
+                Outcome::Retry(QueueReason::StillVirtual, Rule("GC-30"))
             }
             other => other,
         };
@@ -196,7 +196,7 @@ impl SharedState {
             ..
         } = self;
         graph.release(node, |node| {
-            attempt_to_delete.holds(node) || attempt_to_orphan.holds(node)
+            attempt_to_delete.is_tracked(node) || attempt_to_orphan.is_tracked(node)
         });
     }
 
@@ -240,7 +240,7 @@ fn add(
     queue: &mut WorkQueue<NodeId>,
     name: QueueName,
     node: NodeId,
-    why: Why,
+    why: QueueReason,
     rule: Rule,
     fx: &mut Effects,
 ) {

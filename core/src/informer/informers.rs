@@ -179,7 +179,7 @@ impl Informers {
         for number in 0..informer_count {
             let position = self.by_kind[&event.object.kind][number];
             let informer = &mut self.informers[position];
-            if informer.id.watcher.is_of_nodes() || !informer.refresh(&event.object) {
+            if informer.id.watcher.is_node_controller() || !informer.refresh(&event.object) {
                 self.push(
                     position,
                     PendingEvent {
@@ -388,15 +388,15 @@ impl Informers {
 
     /// Stops all informers of a watcher, and discards their pending events.
     pub fn stop_all_of(&mut self, watcher: Watcher) {
-        self.keep(|id| id.watcher != watcher);
+        self.retain(|id| id.watcher != watcher);
     }
 
     /// Stops an informer, and discards its pending events.
     pub fn stop(&mut self, stopped: InformerId) {
-        self.keep(|id| id != stopped);
+        self.retain(|id| id != stopped);
     }
 
-    pub(crate) fn keep(&mut self, predicate: impl Fn(InformerId) -> bool) {
+    pub(crate) fn retain(&mut self, predicate: impl Fn(InformerId) -> bool) {
         self.informers.retain(|informer| predicate(informer.id));
         self.index.clear();
         self.by_kind.clear();

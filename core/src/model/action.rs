@@ -104,8 +104,7 @@ pub struct Injected {
 pub enum Agent {
     /// The kubelet that terminates this pod at the end of its grace period.
     Kubelet(ObjectKey),
-    /// The controller of this finalizer on this object, or a reconciler that syncs it: see
-    /// [`reconciler_of`](crate::controllers::reconciler_of).
+    /// The controller of this finalizer on this object, or a reconciler that syncs it; see [`Action::kind`].
     Finalizer { key: ObjectKey, finalizer: Name },
     /// The API server's cleanup of a CustomResourceDefinition's instances.
     CrdCleanup(ObjectKey),
@@ -133,7 +132,7 @@ pub enum Fault {
     /// The workload controllers lose their next events of a kind.
     LoseEvents {
         kind: KindId,
-        /// The number of events, or a value reserved by [`EventLoss`](crate::informer::EventLoss).
+        /// The number of events, or a reserved value; see [`Action::kind`].
         count: u32,
     },
     /// The workload controllers' informer relists a kind. Events in transit are dropped, and missed changes are

@@ -3,7 +3,7 @@
 use super::Digester;
 use crate::object::{
     DeploymentFacts, IntOrPercent, LabelSelector, List, Message, Name, Names, PodTemplate, ReplicaSetFacts,
-    RevisedSetFacts, StrategyKind, Time, WorkloadCondition,
+    RevisionOwnerFacts, StrategyKind, Time, WorkloadCondition,
 };
 
 fn time(time: Option<Time>) -> i64 {
@@ -72,7 +72,7 @@ impl Digester {
     }
 
     /// Adds the fields of a StatefulSet or DaemonSet.
-    pub(super) fn revised_set(&mut self, names: &Names, facts: &RevisedSetFacts) {
+    pub(super) fn revised_set(&mut self, names: &Names, facts: &RevisionOwnerFacts) {
         let (spec, status) = (&facts.spec, &facts.status);
         self.selector(names, &spec.selector);
         self.pairs(names, &spec.template_labels);

@@ -1,7 +1,7 @@
 use super::pass::{Next, Outcome, Pass};
 use crate::model::{
-    Change, Cluster, Config, Digester, Effect, Effects, Item, QueueName, Request, Response, Rule, Why,
-    WorkerId,
+    Change, Cluster, Config, Digester, Effect, Effects, Item, QueueName, QueueReason, Request, Response,
+    Rule, WorkerId,
 };
 use crate::object::{Duration, KindId, Name, Object, Time};
 use crate::queue::{Added, QueueConfig, WorkQueue};
@@ -78,7 +78,7 @@ impl NamespaceController {
         self.cached.insert(name);
         if object.meta.is_deleting() {
             let added = self.queue.add_after(name, DELETION_DELAY, cx.now);
-            record_enqueue(name, added, None, Why::NamespaceDeleting, cx);
+            record_enqueue(name, added, None, QueueReason::NamespaceDeleting, cx);
         }
     }
 
@@ -89,7 +89,7 @@ impl NamespaceController {
 
     /// The item that a worker would take next.
     pub fn head(&self) -> Option<Item> {
-        self.queue.listed().next().map(item)
+        self.queue.queued().next().map(item)
     }
 
     /// Starts a worker on the head of the queue, and runs it until it needs an API request or finishes.
@@ -162,7 +162,7 @@ impl NamespaceController {
                 cx.fx.push(|| Effect::Forgotten {
                     queue: QueueName::Namespace,
                     item: item(name),
-                    why: Why::Done,
+                    why: QueueReason::Done,
                     rule: Rule("NS-10"),
                 });
             }
@@ -170,11 +170,17 @@ impl NamespaceController {
                 // Requeue after half the estimate plus one second (C-13), without resetting the backoff.
                 let delay = Duration::from_secs(estimate_s / 2 + 1);
                 let added = self.queue.add_after(name, delay, cx.now);
-                record_enqueue(name, added, None, Why::Remaining, cx);
+                record_enqueue(name, added, None, QueueReason::Remaining, cx);
             }
             Outcome::Failed { .. } => {
                 let limited = self.queue.add_rate_limited(name, cx.now);
-                record_enqueue(name, limited.added, Some(limited.failures), Why::Failed, cx);
+                record_enqueue(
+                    name,
+                    limited.added,
+                    Some(limited.failures),
+                    QueueReason::Failed,
+                    cx,
+                );
             }
         }
     }
@@ -231,7 +237,13 @@ fn item(name: Name) -> Item {
     Item::Namespace { name }
 }
 
-fn record_enqueue(name: Name, added: Added, failures: Option<u32>, why: Why, cx: &mut NamespaceContext<'_>) {
+fn record_enqueue(
+    name: Name,
+    added: Added,
+    failures: Option<u32>,
+    why: QueueReason,
+    cx: &mut NamespaceContext<'_>,
+) {
     let due = match added {
         Added::Queued => None,
         Added::At(due) => Some(due),

@@ -21,7 +21,7 @@ impl Controller for NamespaceController {
     fn informers(&self, cluster: &Cluster, config: &Config) -> Vec<InformerId> {
         let kind = cluster
             .kinds
-            .of_group(Name::EMPTY, Name::NAMESPACE)
+            .find_by_group(Name::EMPTY, Name::NAMESPACE)
             .filter(|_| config.namespace_controller);
         let watcher = Watcher::NamespaceController;
         Vec::from_iter(kind.map(|kind| InformerId { watcher, kind }))

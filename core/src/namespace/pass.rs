@@ -69,7 +69,7 @@ const FAILED: Outcome = Outcome::Failed {
 impl Pass {
     /// Starts a pass with a GET of the namespace. The pass ends at once if the cluster has no Namespace kind.
     pub(super) fn begin(namespace: Name, cluster: &Cluster) -> Next {
-        let Some(kind) = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE) else {
+        let Some(kind) = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE) else {
             return Next::End(Outcome::Done);
         };
         let target = Target {

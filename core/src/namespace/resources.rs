@@ -32,10 +32,10 @@ impl Resource {
 /// Go's random map order. Since 1.33, pods come first.
 pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeque<Resource> {
     let kinds = &cx.cluster.kinds;
-    let pod = kinds.of_group(Name::EMPTY, Name::POD);
+    let pod = kinds.find_by_group(Name::EMPTY, Name::POD);
     let is_available = |version: &&ServedVersion| {
         let failure = cx.cluster.discovery_failure.as_ref();
-        version.served && !failure.is_some_and(|failure| failure.concerns(version.api_version))
+        version.served && !failure.is_some_and(|failure| failure.affects(version.api_version))
     };
     let mut discovered = VecDeque::new();
     for kind in kinds.sorted(&cx.cluster.names) {

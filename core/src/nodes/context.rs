@@ -50,9 +50,11 @@ impl NodeKinds {
     /// Looks up the kinds. Returns `None` if the cluster lacks one of them.
     pub fn of(cluster: &Cluster) -> Option<Self> {
         Some(NodeKinds {
-            node: cluster.kinds.of_group(Name::EMPTY, Name::NODE)?,
-            lease: cluster.kinds.of_group(Name::COORDINATION_GROUP, Name::LEASE)?,
-            pod: cluster.kinds.of_group(Name::EMPTY, Name::POD)?,
+            node: cluster.kinds.find_by_group(Name::EMPTY, Name::NODE)?,
+            lease: cluster
+                .kinds
+                .find_by_group(Name::COORDINATION_GROUP, Name::LEASE)?,
+            pod: cluster.kinds.find_by_group(Name::EMPTY, Name::POD)?,
         })
     }
 }

@@ -79,7 +79,7 @@ impl NodeLifecycle {
     /// Moves `pod` to the front of the pod queue. Returns `false` if it is not queued.
     pub(super) fn prefer_pod(&mut self, pod: PodId) -> bool {
         let queue = &mut self.pod_queue;
-        let mut order: Vec<usize> = queue.queue.listed().collect();
+        let mut order: Vec<usize> = queue.queue.queued().collect();
         let found = lifecycle::move_to_front(&mut order, |&index| queue.pods[index] == pod);
         found && queue.queue.reorder(&order)
     }
@@ -108,7 +108,7 @@ impl NodeLifecycle {
     pub fn pod_queue(&self) -> impl Iterator<Item = PodId> {
         self.pod_queue
             .queue
-            .listed()
+            .queued()
             .map(|index| self.pod_queue.pods[index])
     }
 

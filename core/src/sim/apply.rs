@@ -2,7 +2,8 @@
 
 use super::workloads::informer_of;
 use super::{
-    Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
+    Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule,
+    Step, Watcher, World,
 };
 use crate::model::{GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
@@ -32,8 +33,12 @@ impl World {
     pub fn apply_with(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
         let first_effect = fx.as_slice().len();
         match action.kind(&self.cluster.names) {
-            ActionKind::Sync { controller, key } => self.reconcile(controller, key, fx).ok_or(Rejected::AgentIdle)?,
-            ActionKind::LoseNext { kind, loss } => self.informers.lose_matching_events(informer_of(kind), loss),
+            ActionKind::Sync { controller, key } => {
+                self.reconcile(controller, key, fx).ok_or(Rejected::AgentIdle)?
+            }
+            ActionKind::LoseNext { kind, loss } => {
+                self.informers.lose_matching_events(informer_of(kind), loss)
+            }
             // The API server refuses an extended action that was not resolved.
             ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, fx)?,
         }
@@ -41,7 +46,9 @@ impl World {
         self.schedule_reconcilers(fx);
         self.steps += 1;
         let details = fx.details.drain(..);
-        self.last_details = details.map(|(index, detail)| (index - first_effect, detail)).collect();
+        self.last_details = details
+            .map(|(index, detail)| (index - first_effect, detail))
+            .collect();
         Ok(())
     }
 
@@ -109,7 +116,7 @@ impl World {
     }
 
     fn deliver(&mut self, informer: InformerId, fx: &mut Effects) -> Result<(), Rejected> {
-        if self.informers.loses_next(informer) {
+        if self.informers.consume_event_drop(informer) {
             return self.drop_event(informer, fx);
         }
         if informer.watcher == Watcher::Workloads
@@ -121,7 +128,7 @@ impl World {
         }
         let relisted = self.informers.is_relisted(informer);
         let mut count = 0;
-        for stored in self.informers.take_in(informer, self.now) {
+        for stored in self.informers.update_store(informer, self.now) {
             count += 1;
             if informer.watcher == Watcher::Workloads {
                 self.controllers.workloads.store(stored);
@@ -188,7 +195,7 @@ impl World {
         if let Agent::Kubelet(pod) = agent
             && let Some(node) = self.silent_kubelet(&pod)
         {
-            self.controllers.agents.hold(agent, node);
+            self.controllers.agents.suspend(agent, node);
             fx.push(|| Effect::Nodes {
                 effect: NodeEffect::KubeletSilent {
                     node,
@@ -203,7 +210,7 @@ impl World {
         if let Agent::PodStart(pod) = agent
             && controllers.reconcilers.is_unschedulable(pod, &mut cx)
         {
-            controllers.agents.hold(agent, Name::EMPTY);
+            controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
         let by = match agent {

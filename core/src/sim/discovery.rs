@@ -49,7 +49,7 @@ impl World {
         }
         if self.discovery_state.sync.waits_until().is_some() {
             self.mark_synced_monitors();
-            let round = self.discovery_state.sync.look(self.now);
+            let round = self.discovery_state.sync.poll_monitors(self.now);
             fx.push(|| Effect::DiscoveryRound {
                 round,
                 rule: Rule("GC-71"),
@@ -119,7 +119,7 @@ impl World {
         for &resource in monitors.values() {
             sync.set_synced(resource);
         }
-        sync.look(self.now);
+        sync.poll_monitors(self.now);
         gate.monitors_synced(self.now);
         self.discovery_state.started = true;
     }
@@ -130,14 +130,14 @@ impl World {
             return;
         }
         let is_waiting = self.discovery_state.sync.waits_until().is_some();
-        let unfinished = self.discovery_state.sync.is_unfinished();
+        let unfinished = self.discovery_state.sync.is_resyncing();
         if is_waiting || unfinished || !self.discovery_state.started {
             let synced = self.informers.are_synced(Watcher::GarbageCollector);
             // A start that does not have to wait is not reported as an effect.
             let is_immediate_start = !self.discovery_state.started && !self.discovery_state.waited;
             if is_waiting && synced {
                 self.mark_synced_monitors();
-                let round = self.discovery_state.sync.look(self.now);
+                let round = self.discovery_state.sync.poll_monitors(self.now);
                 self.record_change();
                 if !is_immediate_start {
                     fx.push(|| Effect::DiscoveryRound {
@@ -285,7 +285,7 @@ mod tests {
         let mut world = world(37);
         let (jobs, pods) = (kind(&world, "Job"), kind(&world, "Pod"));
         let batch = world.cluster().kinds.get(jobs).preferred();
-        let failure = DiscoveryFailure::of_groups(
+        let failure = DiscoveryFailure::from_groups(
             &world.cluster().names.clone(),
             [crate::object::GroupFailure {
                 group_version: batch,

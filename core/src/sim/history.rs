@@ -391,7 +391,7 @@ mod tests {
     use super::*;
     use crate::model::{Cluster, Create, Request, Target, Verb};
     use crate::object::{
-        CrdFacts, DefaultPolicy, Facts, Kind, KindId, KnownFrom, Name, Object, ObjectMeta, Scope,
+        CrdFacts, DefaultPolicy, Facts, Kind, KindId, KindSource, Name, Object, ObjectMeta, Scope,
         ServedVersion, Time, builtin_kinds,
     };
     use crate::sim::{Config, Fault, InformerId, Schedule, Watcher};
@@ -454,7 +454,7 @@ mod tests {
             resource: plural,
             versions,
             scope: Scope::Cluster,
-            known_from: KnownFrom::Objects,
+            known_from: KindSource::Objects,
             custom: true,
             default_policy: DefaultPolicy::DeleteDependents,
             graceful: false,

@@ -1,14 +1,14 @@
 //! Starts and ends holds, which make the API server fail the requests for an object.
 
 use super::World;
-use crate::apiserver::{Held, Hold};
+use crate::apiserver::{HeldRequest, Hold};
 use crate::model::{Change, WatchEvent};
 use crate::object::ObjectKey;
 use alloc::sync::Arc;
 
 impl World {
     /// Makes `requests` for `object` fail with an internal error. If there is a `source`, its deletion ends the hold.
-    pub fn hold(&mut self, object: ObjectKey, requests: Held, source: Option<ObjectKey>) {
+    pub fn hold(&mut self, object: ObjectKey, requests: HeldRequest, source: Option<ObjectKey>) {
         let holds = Arc::make_mut(&mut self.api.holds);
         holds.entry(object).or_default().push(Hold { requests, source });
         self.hold_sources.extend(source);

@@ -103,19 +103,19 @@ impl World {
                     .controllers
                     .gc
                     .queue(queue)
-                    .map_or((0, 0), |queue| (queue.listed().count(), queue.delayed().count()));
+                    .map_or((0, 0), |queue| (queue.queued().count(), queue.delayed().count()));
                 (depth, delayed, self.controllers.gc.queue_counts(queue))
             }
             QueueName::Namespace => {
                 let queue = self.controllers.namespaces.queue();
-                (queue.listed().count(), queue.delayed().count(), queue.counts())
+                (queue.queued().count(), queue.delayed().count(), queue.counts())
             }
             QueueName::ReplicaSet | QueueName::Deployment | QueueName::StatefulSet | QueueName::DaemonSet => {
                 self.controllers
                     .workloads
                     .queue(queue)
                     .map_or((0, 0, QueueCounts::default()), |queue| {
-                        (queue.listed().count(), queue.delayed().count(), queue.counts())
+                        (queue.queued().count(), queue.delayed().count(), queue.counts())
                     })
             }
         };

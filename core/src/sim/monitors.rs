@@ -84,7 +84,7 @@ impl World {
         }
         let id = monitor_of(kind);
         if fails {
-            self.informers.break_off(id);
+            self.informers.fail_watch(id);
         } else if self.cluster.kinds.get(kind).is_served() {
             let stored = self.api.list(&self.cluster.names, kind, Name::EMPTY);
             let due = self.now + self.config.api_latency;

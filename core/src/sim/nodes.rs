@@ -29,7 +29,7 @@ impl World {
             .with_nodes(fx, |nodes, env| nodes.fault(fault, env))
             .ok_or(Rejected::NodesIdle)?;
         for node in recovered {
-            self.controllers.agents.release(node, self.now);
+            self.controllers.agents.resume(node, self.now);
         }
         Ok(())
     }
@@ -67,7 +67,7 @@ impl World {
 
     pub(super) fn hold_stalled_informers(&mut self) {
         for id in self.controllers.nodes.iter().flat_map(|nodes| nodes.stalled()) {
-            self.informers.hold(id, true);
+            self.informers.set_paused(id, true);
         }
     }
 

@@ -75,13 +75,18 @@ impl World {
             controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
             if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
                 // A new claim can make pending pods schedulable.
-                controllers.agents.release(Name::EMPTY, cx.now);
+                controllers.agents.resume(Name::EMPTY, cx.now);
             }
         }
     }
 
     /// Runs the sync of `key` by `controller`. Returns `None` if it is not due.
-    pub(super) fn reconcile(&mut self, controller: &'static str, key: ObjectKey, fx: &mut Effects) -> Option<()> {
+    pub(super) fn reconcile(
+        &mut self,
+        controller: &'static str,
+        key: ObjectKey,
+        fx: &mut Effects,
+    ) -> Option<()> {
         let (controllers, mut cx) = self.split(fx);
         let (by, plan, subject) = controllers.reconcilers.take(controller, key, &mut cx)?;
         for (key, fields) in plan.statuses {
@@ -124,7 +129,7 @@ impl World {
                 group_version,
                 error: GroupError::Stale,
             }));
-            self.cluster.discovery_failure = DiscoveryFailure::of_groups(&self.cluster.names, groups);
+            self.cluster.discovery_failure = DiscoveryFailure::from_groups(&self.cluster.names, groups);
             self.record_change();
         }
         Some(())

@@ -242,7 +242,7 @@ impl World {
     /// Whether the queue holds nothing but futile retries. A few hundred stuck namespaces are requeued faster than the
     /// workers can process them, so their queue is never empty.
     fn is_saturated(&self, queue: QueueName) -> bool {
-        let mut queued = self.controllers.namespaces.queue().listed();
+        let mut queued = self.controllers.namespaces.queue().queued();
         queue == QueueName::Namespace
             && self.futile_retries >= SATURATION_RETRIES
             && queued.all(|name| {
@@ -272,7 +272,7 @@ impl World {
 
     /// Whether a worker of the garbage collector or the namespace controller has a pending request.
     fn is_at_work(&self) -> bool {
-        self.controllers.gc.is_at_work() || self.controllers.namespaces.is_at_work()
+        self.controllers.gc.is_busy() || self.controllers.namespaces.is_busy()
     }
 
     /// Runs `schedule` without collecting effects until the world is quiescent, the clock would pass `until`, or

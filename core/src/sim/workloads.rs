@@ -1,7 +1,7 @@
 //! Starts the workload controllers and applies their faults.
 
 use super::{Fault, InformerId, Watcher, World};
-use crate::agents::MADE_UP_NODE;
+use crate::agents::PLACEHOLDER_NODE;
 use crate::object::KindId;
 use crate::versions::Switch;
 use alloc::sync::Arc;
@@ -9,11 +9,11 @@ use alloc::sync::Arc;
 impl World {
     pub(super) fn prepare_workloads(&mut self) {
         if self.controllers.workloads.watched().next().is_some() {
-            self.api.never_at_version_0();
+            self.api.ensure_nonzero_version();
         }
         self.mark_workloads_synced();
         if self.config.pod_start.is_some() {
-            for text in [MADE_UP_NODE, "Ready"] {
+            for text in [PLACEHOLDER_NODE, "Ready"] {
                 if self.cluster.names.find(text).is_none() {
                     Arc::make_mut(&mut self.cluster.names).intern(text);
                 }
@@ -24,7 +24,9 @@ impl World {
     /// Records that the workload informers have synced up to the latest resourceVersion (RS-30).
     pub(super) fn mark_workloads_synced(&mut self) {
         for kind in self.controllers.workloads.watched() {
-            self.controllers.workloads.saw(kind, self.api.last_version());
+            self.controllers
+                .workloads
+                .set_last_seen_version(kind, self.api.last_version());
         }
     }
 
@@ -39,7 +41,9 @@ impl World {
                 let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
                 self.informers
                     .relist(informer_of(kind), &listed, self.now, self.now, deleted_first);
-                self.controllers.workloads.saw(kind, self.api.last_version());
+                self.controllers
+                    .workloads
+                    .set_last_seen_version(kind, self.api.last_version());
             }
             Fault::Quota { namespace, pods } => self.api.set_quota(namespace, pods),
             Fault::Expectations(wait) => {

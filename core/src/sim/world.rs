@@ -4,7 +4,7 @@ use crate::agents::Agents;
 use crate::apiserver::ApiServer;
 use crate::controllers::Manager;
 use crate::gc::{GarbageCollector, Node};
-use crate::informer::{Delivery, Informers, Intake};
+use crate::informer::{Delivery, DeliveryMode, Informers};
 use crate::interface::{Context, Controller};
 use crate::job::{Pace, complete};
 use crate::model::{Change, Cluster, Identity, WatchEvent};
@@ -13,6 +13,7 @@ use crate::object::{KindId, Name, Object, Time};
 use crate::sorted::{SortedMap, SortedSet};
 use crate::workloads::Workloads;
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// A simulated cluster: an API server, the enabled controllers, their informers and a virtual clock.
 ///
@@ -80,7 +81,7 @@ impl World {
             cluster,
             now: Time::START,
             api: ApiServer::default(),
-            informers: Informers::new(Intake::new(switches)),
+            informers: Informers::new(DeliveryMode::new(switches)),
             seed,
             steps: 0,
             last_details: Vec::new(),
@@ -310,7 +311,7 @@ impl World {
 
     /// Discards the state of all controllers and starts them again, with initial lists of the stored objects.
     pub(super) fn restart_controllers(&mut self, fx: &mut Effects) {
-        self.informers.keep(|_| false);
+        self.informers.retain(|_| false);
         self.for_each_controller(fx, |controller, cx| controller.on_restart(cx));
         self.throttle = Throttle::new(&self.config);
         self.busy.clear();

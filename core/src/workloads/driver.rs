@@ -3,7 +3,7 @@
 use super::{Payload, WorkloadCache};
 use crate::informer::Delivery;
 use crate::model::{
-    Actor, Cluster, Effect, Effects, Item, QueueName, Request, Response, Rule, Why, WorkloadEffect,
+    Actor, Cluster, Effect, Effects, Item, QueueName, QueueReason, Request, Response, Rule, WorkloadEffect,
     WorkloadWhat,
 };
 use crate::object::{Duration, Name, Time};
@@ -59,11 +59,11 @@ impl DriverContext<'_> {
     }
 
     pub(super) fn report_add(&mut self, key: Name, rule: Rule) {
-        self.report_enqueued(key, None, None, Why::Observed, rule);
+        self.report_enqueued(key, None, None, QueueReason::Observed, rule);
     }
 
     pub(super) fn report_retry(&mut self, key: Name, delay: Duration, failures: u32, rule: Rule) {
-        self.report_enqueued(key, Some(delay), Some(failures), Why::Failed, rule);
+        self.report_enqueued(key, Some(delay), Some(failures), QueueReason::Failed, rule);
     }
 
     pub(super) fn report_enqueued(
@@ -71,7 +71,7 @@ impl DriverContext<'_> {
         key: Name,
         delay: Option<Duration>,
         failures: Option<u32>,
-        why: Why,
+        why: QueueReason,
         rule: Rule,
     ) {
         let queue = self.queue;
@@ -90,7 +90,7 @@ impl DriverContext<'_> {
         self.fx.push(|| Effect::Forgotten {
             queue,
             item: Item::Key { queue, key },
-            why: Why::Done,
+            why: QueueReason::Done,
             rule,
         });
     }

@@ -22,7 +22,7 @@ impl Workloads {
         }
         let find = |group: &str, kind: &str| {
             let names = &cluster.names;
-            cluster.kinds.of_group(names.find(group)?, names.find(kind)?)
+            cluster.kinds.find_by_group(names.find(group)?, names.find(kind)?)
         };
         let found = find("", "Pod")
             .zip(find("apps", "ReplicaSet"))

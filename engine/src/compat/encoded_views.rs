@@ -18,10 +18,19 @@ pub(crate) fn serialize_finalizer_agent<S: Serializer>(
         controller: Option<&'a str>,
     }
     let controller = finalizer.strip_prefix("controller:");
-    Fields { r#ref, finalizer, controller }.serialize(serializer)
+    Fields {
+        r#ref,
+        finalizer,
+        controller,
+    }
+    .serialize(serializer)
 }
 
-pub(crate) fn serialize_lose_events<S: Serializer>(kind: &str, count: &u32, serializer: S) -> Result<S::Ok, S::Error> {
+pub(crate) fn serialize_lose_events<S: Serializer>(
+    kind: &str,
+    count: &u32,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     #[derive(Serialize)]
     struct Fields<'a> {
         kind: &'a str,
@@ -34,5 +43,10 @@ pub(crate) fn serialize_lose_events<S: Serializer>(kind: &str, count: &u32, seri
         Some(EventLoss::Deletion) => Some("deletion"),
         _ => None,
     };
-    Fields { kind, count: *count, next }.serialize(serializer)
+    Fields {
+        kind,
+        count: *count,
+        next,
+    }
+    .serialize(serializer)
 }

@@ -1,4 +1,4 @@
-//! Keeps released names and encodings working.
+//! Keeps released programs working.
 
 mod encoded_views;
 pub(crate) mod renamed;

@@ -4,7 +4,7 @@ use super::{Context, Error, Outcome, Result};
 use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
-use kubeloupe_formats::forecast::harmless;
+use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::reference::qualified;
 use kubeloupe_formats::scenario::read_action;
@@ -133,7 +133,7 @@ pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
 }
 
 fn printable(text: &str) -> String {
-    text.lines().map(harmless).collect::<Vec<_>>().join("\n")
+    text.lines().map(sanitize).collect::<Vec<_>>().join("\n")
 }
 
 /// Formats an API error as kubectl prints it.

@@ -7,7 +7,7 @@ use kubeloupe_core::object::{
 };
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
-use kubeloupe_formats::wire::{selector, written};
+use kubeloupe_formats::wire::{object_json, selector};
 use serde_json::{Value, json};
 
 /// Returns an object as API JSON, with only the fields that the simulation stores.
@@ -15,7 +15,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     let names = &world.cluster().names;
     let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
     let condition = |kind, status: ConditionStatus| json!({ "type": text(kind), "status": status.text() });
-    let mut manifest = written(world.cluster(), epoch, &[], object);
+    let mut manifest = object_json(world.cluster(), epoch, &[], object);
     let fields = world.fields(object);
     // A ReplicaSet that a Deployment created has the Deployment's fields.
     if !matches!(object.facts, Facts::ReplicaSet(_)) {

@@ -105,7 +105,7 @@ impl Attempt {
     pub fn commands(&self, subject: &str) -> Vec<String> {
         let (cluster, api) = (self.world().cluster(), self.world().api());
         let object = ObjectRef::parse(subject)
-            .and_then(|reference| api.objects().find(|object| reference.names(cluster, object)));
+            .and_then(|reference| api.objects().find(|object| reference.matches(cluster, object)));
         let Some(object) = object else { return Vec::new() };
         let mut policies = vec![None];
         let mut references = api.objects().flat_map(|other| other.meta.owner_references.iter());

@@ -73,7 +73,7 @@ impl Goal {
                             scenario
                                 .objects
                                 .iter()
-                                .any(|object| reference.names(&scenario.cluster, object))
+                                .any(|object| reference.matches(&scenario.cluster, object))
                         })
                         .ok_or_else(|| {
                             LessonError::new(path("keeps"), |lang| {
@@ -114,7 +114,7 @@ impl Goal {
                 let original = scenario
                     .objects
                     .iter()
-                    .find(|object| reference.names(&scenario.cluster, object));
+                    .find(|object| reference.matches(&scenario.cluster, object));
                 let uid = original.map(|object| object.meta.uid);
                 story
                     .world()

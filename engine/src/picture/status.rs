@@ -8,7 +8,7 @@ use kubeloupe_formats::text::Lang;
 
 /// Returns the elapsed percentage of a terminating Pod's grace period, or `None` outside a grace period.
 pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
-    let end = meta.deletion_timestamp.filter(|_| !meta.grace_is_over())?;
+    let end = meta.deletion_timestamp.filter(|_| !meta.grace_period_is_zero())?;
     let grace = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
         .0
         .max(1);

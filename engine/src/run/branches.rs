@@ -86,7 +86,7 @@ impl<R: Recorder> Run<R> {
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
         self.frontier = self.position.max(self.initial_requests);
         self.history.seek(self.frontier)?;
-        if let Some(removed) = self.history.forget_ahead() {
+        if let Some(removed) = self.history.discard_later_steps() {
             self.remove_branch_data(removed);
         }
         let length = self.length();

@@ -11,7 +11,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{
     Action, Config, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, World,
 };
-use kubeloupe_formats::scenario::{Course, NextStep, Scenario, Until, bind_action, next_step};
+use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, bind_action, next_step};
 use std::sync::Arc;
 
 /// One simulated cluster and its steps.
@@ -42,7 +42,7 @@ struct BranchData {
     /// The time at each position.
     times: Vec<Time>,
     /// The scenario's progress at each position.
-    cursors: Vec<Course>,
+    cursors: Vec<ScenarioProgress>,
     /// Where the user acted after the scenario's end. From there on, the run continues until it is quiescent.
     extended_at: Option<usize>,
     /// The furthest position that the user has seen.
@@ -66,7 +66,7 @@ impl<R: Recorder> Run<R> {
             max_steps: u64::MAX,
             branch_data: vec![BranchData {
                 times: vec![world.now()],
-                cursors: vec![Course::default()],
+                cursors: vec![ScenarioProgress::default()],
                 ..BranchData::default()
             }],
             history: History::with_limits(world, limits),
@@ -100,7 +100,8 @@ impl<R: Recorder> Run<R> {
     pub fn playing(mut self, scenario: Arc<Scenario>) -> Self {
         self.schedule = scenario.schedule;
         self.max_steps = scenario.max_steps;
-        self.branch_data[0].cursors[0].started = self.keeps_history && self.world().next_of_start().is_none();
+        self.branch_data[0].cursors[0].started =
+            self.keeps_history && self.world().next_startup_action().is_none();
         self.scenario = Some(scenario);
         self
     }
@@ -171,7 +172,7 @@ impl<R: Recorder> Run<R> {
         let position = self.position;
         self.apply_and_move(
             action,
-            Course {
+            ScenarioProgress {
                 ended: false,
                 acted: before.acted + usize::from(is_due),
                 ..before
@@ -195,7 +196,7 @@ impl<R: Recorder> Run<R> {
         }
         self.apply_and_move(
             action,
-            Course {
+            ScenarioProgress {
                 ended: false,
                 ..self.cursor()
             },
@@ -289,12 +290,12 @@ impl<R: Recorder> Run<R> {
         &mut self.branch_data[self.history.branch().0]
     }
 
-    fn cursor(&self) -> Course {
+    fn cursor(&self) -> ScenarioProgress {
         self.current_data().cursors[self.history.position()]
     }
 
     /// The step that `advance` takes from the current world, and the scenario's progress after it.
-    fn scheduled(&self) -> (Option<Action>, Course) {
+    fn scheduled(&self) -> (Option<Action>, ScenarioProgress) {
         let mut cursor = self.cursor();
         let position = if self.keeps_history {
             self.history.position()
@@ -313,7 +314,7 @@ impl<R: Recorder> Run<R> {
         (action, cursor)
     }
 
-    fn next_action(&self, until: Until, cursor: &mut Course) -> Option<Action> {
+    fn next_action(&self, until: Until, cursor: &mut ScenarioProgress) -> Option<Action> {
         Some(match &self.scenario {
             None => self.world().next(self.schedule)?,
             Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, cursor) {
@@ -323,7 +324,7 @@ impl<R: Recorder> Run<R> {
         })
     }
 
-    fn apply_and_move(&mut self, action: &Action, cursor: Course) -> Result<(), HistoryError> {
+    fn apply_and_move(&mut self, action: &Action, cursor: ScenarioProgress) -> Result<(), HistoryError> {
         self.apply(action, cursor, None)?;
         self.update_position();
         self.frontier = self.position.max(self.initial_requests);
@@ -337,7 +338,12 @@ impl<R: Recorder> Run<R> {
     }
 
     /// Applies an action to the current world, and records the step if it is new.
-    fn apply(&mut self, action: &Action, cursor: Course, by: Option<Schedule>) -> Result<(), HistoryError> {
+    fn apply(
+        &mut self,
+        action: &Action,
+        cursor: ScenarioProgress,
+        by: Option<Schedule>,
+    ) -> Result<(), HistoryError> {
         let (parent, before) = (self.history.branch(), self.history.position());
         let known = self.history.action(before);
         if known.is_some_and(|known| known != action) {

@@ -5,7 +5,7 @@ use super::{Context, Effect, Informer, NodeFault, NodeStep, QueueName, Reason, T
 use kubeloupe_core::nodes::NodeAction;
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::sim;
-use kubeloupe_formats::result::chosen_thing;
+use kubeloupe_formats::result::choice_subject;
 use kubeloupe_formats::text::describe_request;
 use kubeloupe_formats::wire;
 
@@ -71,7 +71,7 @@ enum_view! {
             step: NodeStep,
             informer: Option<Informer> = if let NodeAction::Deliver(id) = step { Some(id) } else { None },
             about: Option<String> = match step {
-                NodeAction::One(choice) => Some(chosen_thing(cx.cluster, *choice)),
+                NodeAction::One(choice) => Some(choice_subject(cx.cluster, *choice)),
                 _ => None,
             },
         }

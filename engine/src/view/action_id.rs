@@ -5,7 +5,7 @@ use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::nodes::{NodeAction, NodeChoice};
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sim::{Action, Agent, InformerId, Injected, WorkerId};
-use kubeloupe_formats::result::chosen_thing;
+use kubeloupe_formats::result::choice_subject;
 use kubeloupe_formats::text::describe_request;
 use kubeloupe_formats::wire;
 use serde::Serialize;
@@ -48,7 +48,7 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
             let step: NodeStep = action.to_view(cx);
             let mut id = format!("nodes {}", std::fmt::from_fn(|output| step.serialize(output)));
             if let NodeAction::One(choice) = action {
-                id.extend([" ", &chosen_thing(cx.cluster, *choice)]);
+                id.extend([" ", &choice_subject(cx.cluster, *choice)]);
                 // A Pod name may have been used on several nodes.
                 if let NodeChoice::EvictionPod(_, node) = choice {
                     id.extend([" ", cx.text(*node)]);

@@ -123,7 +123,7 @@ conversions! {
 
 impl ToView<KubernetesObject> for Object {
     fn to_view(&self, context: &Context<'_>) -> KubernetesObject {
-        let mut object = wire::written_metadata(context.cluster, context.epoch, self);
+        let mut object = wire::object_metadata_json(context.cluster, context.epoch, self);
         for (_, field) in object["metadata"].as_object_mut().into_iter().flatten() {
             if let Some(number) = field
                 .as_f64()

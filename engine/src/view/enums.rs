@@ -24,7 +24,7 @@ string_views! {
     /// The type of an event in the graph builder's queue.
     GraphChangeKind(gc::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
     /// Why an item was added to a queue or dropped from it.
-    Why(sim::Why, "camelCase") {
+    Why(sim::QueueReason, "camelCase") {
         VirtualOwner, BadCoordinates, OwnerRemoved, OwnerWaits, StartsWaiting, StartsOrphaning, Unblocked,
         DependentRemoved, Reidentified, StillVirtual, Failed, UnmappedKind, Done, StaleVirtual, AlreadyDeleting, Gone,
         ScopeMismatch, Remaining, NamespaceDeleting, Observed, Availability, ProgressDeadline,

@@ -13,7 +13,7 @@ impl Context<'_> {
 
     /// The nodes, if a node controller runs.
     pub fn nodes(&self) -> Vec<NodeView> {
-        let kind = self.cluster.kinds.of_group(Name::EMPTY, Name::NODE);
+        let kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NODE);
         let (Some(kind), Some(nodes)) = (kind, self.world.nodes()) else {
             return Vec::new();
         };

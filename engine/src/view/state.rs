@@ -28,7 +28,7 @@ impl Context<'_> {
     pub fn object(&self, reference: &str) -> Option<KubernetesObject> {
         let reference = ObjectRef::parse(reference)?;
         let mut stored = self.world.api().objects();
-        let object = stored.find(|object| reference.names(self.cluster, object))?;
+        let object = stored.find(|object| reference.matches(self.cluster, object))?;
         Some(object.to_view(self))
     }
 
@@ -89,7 +89,7 @@ impl Context<'_> {
         let delayed = queue.delayed();
         Queue {
             queue: name.into(),
-            waiting: self.list(queue.listed().map(item)),
+            waiting: self.list(queue.queued().map(item)),
             processing: self.list(queue.processing().iter().copied().map(item)),
             delayed: self.list(delayed.map(|entry| (item(entry.item), entry.due, entry.failures))),
         }
@@ -197,11 +197,11 @@ struct_view! {
         /// Whether its list and watch requests fail.
         broken: bool = informer.is_broken(),
         /// Whether event delivery is paused.
-        held: bool = informer.is_held(),
+        held: bool = informer.is_paused(),
         /// The delay in addition to the watch latency.
         lag: String = informer.lag(),
         /// The number of upcoming events that will be lost.
-        loses: u32 = informer.loses(),
+        loses: u32 = informer.events_to_drop(),
         /// The undelivered events, in order.
         pending: Vec<PendingEvent> = informer.pending().collect::<Vec<_>>(),
     }

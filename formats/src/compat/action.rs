@@ -8,9 +8,11 @@ use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, Fault};
 /// The workload's name and the number of replicas, if the request is a `scale` action of a scenario.
 pub fn as_scale<'n>(names: &'n Names, request: &Request) -> Option<(&'n str, i32)> {
     match Action::Client(Box::new(request.clone())).kind(names) {
-        ActionKind::Extended { action: ExtendedAction::Scale(replicas), target, .. } => {
-            Some((names.text(target.name), replicas))
-        }
+        ActionKind::Extended {
+            action: ExtendedAction::Scale(replicas),
+            target,
+            ..
+        } => Some((names.text(target.name), replicas)),
         _ => None,
     }
 }

@@ -59,14 +59,18 @@ impl Problem {
     /// their own.
     pub fn kind(&self) -> ProblemKind<'_> {
         match self {
-            Problem::File { name, reason } => decode_issue(name, reason).map_or(ProblemKind::Basic, ProblemKind::Issue),
+            Problem::File { name, reason } => {
+                decode_issue(name, reason).map_or(ProblemKind::Basic, ProblemKind::Issue)
+            }
             Problem::UnknownWord { word, known, .. } if known.contains(&"ReplicaSet") => {
-                ProblemKind::NotScalable { kind: word, scalable: known }
+                ProblemKind::NotScalable {
+                    kind: word,
+                    scalable: known,
+                }
             }
             _ => ProblemKind::Basic,
         }
     }
-
 }
 
 impl Vocabulary {
@@ -100,7 +104,10 @@ mod tests {
     use super::*;
 
     fn file(name: &str, reason: &str) -> Problem {
-        Problem::File { name: name.into(), reason: reason.into() }
+        Problem::File {
+            name: name.into(),
+            reason: reason.into(),
+        }
     }
 
     #[test]
@@ -125,7 +132,18 @@ mod tests {
     fn unscalable_kind_is_decoded() {
         let scalable = &["Deployment", "ReplicaSet"];
         let (vocabulary, word) = (Vocabulary::SCALABLE_KIND, "Job".into());
-        let problem = Problem::UnknownWord { vocabulary, word, nearest: None, known: scalable };
-        assert_eq!(problem.kind(), ProblemKind::NotScalable { kind: "Job", scalable });
+        let problem = Problem::UnknownWord {
+            vocabulary,
+            word,
+            nearest: None,
+            known: scalable,
+        };
+        assert_eq!(
+            problem.kind(),
+            ProblemKind::NotScalable {
+                kind: "Job",
+                scalable
+            }
+        );
     }
 }

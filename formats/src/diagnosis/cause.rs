@@ -1,7 +1,7 @@
 //! Root causes and their steps, independent of language.
 
 use crate::text::Lang;
-use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Fix, Outcome, TrialResult};
+use kubeloupe_core::analyse::diagnosis::{Edit, Fix, FixGoal, Outcome, TrialResult};
 use kubeloupe_core::object::{Duration, Name, ObjectKey};
 use std::borrow::Cow;
 
@@ -75,7 +75,7 @@ impl RootCause {
 
     pub(super) fn then(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
         if let Some(remedy) = remedy.into() {
-            if remedy.aim == Aim::Frees
+            if remedy.aim == FixGoal::Frees
                 && (self.remedies.is_empty() || remedy.simulated_only_deletion.is_some())
             {
                 self.resolution = remedy.fix().edits;
@@ -91,7 +91,7 @@ pub(super) struct Remedy {
     pub(super) instruction: Message,
     pub(super) forces: bool,
     pub(super) risk: Option<Message>,
-    pub(super) aim: Aim,
+    pub(super) aim: FixGoal,
     /// Edits that represent a manual repair or an earlier step. They are simulated, but not printed.
     pub(super) assumed: Vec<Edit>,
     /// Edits that are printed as commands.
@@ -111,7 +111,7 @@ impl Remedy {
             instruction,
             forces: false,
             risk: None,
-            aim: Aim::Frees,
+            aim: FixGoal::Frees,
             assumed,
             edits: Vec::new(),
             must_free: None,

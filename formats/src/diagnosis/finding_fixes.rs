@@ -1,7 +1,7 @@
 //! Derives the `fixes` of each finding from the vetted remedies of its causes.
 
 use super::cause::RootCause;
-use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Finding, Fix};
+use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Fix, FixGoal};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
@@ -41,7 +41,7 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
         let mut fixes: Vec<(Fix, Origins)> = Vec::new();
         let mut freeing = (
             Fix {
-                aim: Aim::Frees,
+                aim: FixGoal::Frees,
                 edits: Vec::new(),
             },
             Origins::new(),

@@ -76,7 +76,12 @@ impl<'a> WaitGraph<'a> {
                 let Some(&(to, wait)) = edge else { continue };
                 path.push((from, next_edge + 1));
                 // An ephemeral claim waits for its pod only until the kubelet has stopped the pod.
-                if !is_reference(&wait) && wait.target.as_ref().is_some_and(|pod| !pod.meta.grace_is_over()) {
+                if !is_reference(&wait)
+                    && wait
+                        .target
+                        .as_ref()
+                        .is_some_and(|pod| !pod.meta.grace_period_is_zero())
+                {
                     continue;
                 }
                 match depths.get(&to) {

@@ -1,7 +1,7 @@
 //! The stable ids and symbols that diagnosis reports use for the core's enums.
 
 use kubeloupe_core::analyse::Reason;
-use kubeloupe_core::analyse::diagnosis::{Aim, Blocker, Edit, Outcome, Problem, ReferenceFault};
+use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, FixGoal, Outcome, Problem, ReferenceFault};
 
 /// The id of a problem. An id never changes its meaning.
 pub(super) fn problem_id(problem: &Problem) -> &'static str {
@@ -96,11 +96,11 @@ pub(super) fn blocker_id(blocker: &Blocker) -> &'static str {
     }
 }
 
-pub(super) fn aim_id(aim: Aim) -> &'static str {
+pub(super) fn aim_id(aim: FixGoal) -> &'static str {
     match aim {
-        Aim::Frees => "frees",
-        Aim::Keeps => "keeps",
-        Aim::Repairs => "repairs",
+        FixGoal::Frees => "frees",
+        FixGoal::Keeps => "keeps",
+        FixGoal::Repairs => "repairs",
     }
 }
 

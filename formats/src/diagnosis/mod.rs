@@ -87,7 +87,7 @@ impl Findings {
 
     /// Whether any finding is a problem, as opposed to one that cannot be verified.
     pub fn is_anything_wrong(&self) -> bool {
-        self.diagnosis.findings.iter().any(Finding::is_wrong)
+        self.diagnosis.findings.iter().any(Finding::is_confirmed)
     }
 
     /// The report as plain text, grouped by root cause.

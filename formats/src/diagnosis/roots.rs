@@ -7,10 +7,10 @@ use super::cause::RootCause;
 use super::graph::{WaitGraph, successor};
 use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
-use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::apiserver::HeldRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
-use kubeloupe_core::object::{GroupFailure, KnownFrom, Name, ObjectKey};
+use kubeloupe_core::object::{GroupFailure, KindSource, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
 /// Waits with the same root have one cause.
@@ -43,13 +43,13 @@ pub(super) fn causes(
     stranded: &Map<Name, Vec<Stranded>>,
 ) -> Vec<(RootCause, Set<ObjectKey>)> {
     let graph = WaitGraph::new(waits);
-    let mut holds: Map<ObjectKey, Vec<(usize, Held)>> = Map::default();
+    let mut holds: Map<ObjectKey, Vec<(usize, HeldRequest)>> = Map::default();
     for (index, obstacle) in cx.active_obstacles() {
         // A stalled controller is reported by its finalizer.
         for (object, held) in obstacle
             .holds
             .iter()
-            .filter(|(_, held)| *held != Held::ControllerUpdate)
+            .filter(|(_, held)| *held != HeldRequest::ControllerUpdate)
         {
             holds.entry(object.key()).or_default().push((index, *held));
         }
@@ -97,10 +97,10 @@ pub(super) fn causes(
 }
 
 /// Whether the wait is only a symptom of the requests that an obstacle blocks.
-fn explains(held: Held, wait: &Wait) -> bool {
+fn explains(held: HeldRequest, wait: &Wait) -> bool {
     match wait.blocker {
-        Blocker::Finalizer(_) => held == Held::Update,
-        Blocker::Grace { .. } => held == Held::Delete,
+        Blocker::Finalizer(_) => held == HeldRequest::Update,
+        Blocker::Grace { .. } => held == HeldRequest::Delete,
         Blocker::Controller(_) | Blocker::Condition(_) => true,
         _ => false,
     }
@@ -136,7 +136,9 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
                 Root::Unexplained
             }
             VOLUME_FINALIZER => Root::VolumeBound,
-            name if !is_operator_finalizer(name) && (is_protected() || !object.meta.grace_is_over()) => {
+            name if !is_operator_finalizer(name)
+                && (is_protected() || !object.meta.grace_period_is_zero()) =>
+            {
                 return None;
             }
             _ if cx.is_finalizing(object) => Root::Finalizing(finalizer),
@@ -158,7 +160,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         Blocker::Nothing
             if !matches!(
                 cx.view.cluster.kinds.get(object.kind).known_from,
-                KnownFrom::BuiltIn | KnownFrom::Crd
+                KindSource::BuiltIn | KindSource::Crd
             ) =>
         {
             Root::Unexplained

@@ -159,7 +159,7 @@ async fn analyse(
     obstacles: Option<Vec<Obstacle>>,
     pace: &mut Pace,
 ) -> Findings {
-    let cluster = run.found();
+    let cluster = run.initial_cluster();
     let count = run.world().api().len();
     let listed = run
         .world()
@@ -203,7 +203,7 @@ async fn analyse(
                 object
                     .meta
                     .deletion_timestamp
-                    .filter(|_| object.meta.grace_is_over()),
+                    .filter(|_| object.meta.grace_period_is_zero()),
             ) > Some(Time::from_secs(5))
         });
     Findings {

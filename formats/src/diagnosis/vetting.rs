@@ -5,7 +5,7 @@ use super::grouping::STRANDED;
 use crate::dump::is_redacted;
 use crate::snapshot::view::View;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::diagnosis::{Aim, Edit, Finding, Outcome};
+use kubeloupe_core::analyse::diagnosis::{Edit, Finding, FixGoal, Outcome};
 use kubeloupe_core::object::ObjectKey;
 
 /// The number of causes whose remedies are simulated. Each simulation covers the whole cluster, so without a limit the
@@ -58,7 +58,8 @@ pub(super) fn before_trials(
                 .object()
                 .filter(|_| remedy.forces && !is_webhook)
                 .map(|object| object.key());
-            remedy.aim != Aim::Frees || is_real && forced.into_iter().chain(remedy.must_free).all(has_started)
+            remedy.aim != FixGoal::Frees
+                || is_real && forced.into_iter().chain(remedy.must_free).all(has_started)
         });
         if cause
             .remedies
@@ -86,7 +87,7 @@ pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) ->
                 && !trial.removed.contains_key(&key)
                 && !trial.terminating.contains_key(&key)
         };
-        let works = |key| !trial.refused.contains(&key) && (remedy.aim != Aim::Keeps || is_kept(key));
+        let works = |key| !trial.refused.contains(&key) && (remedy.aim != FixGoal::Keeps || is_kept(key));
         trial.complete
             && remedy.must_free.is_none_or(is_removed)
             && edit.object().is_none_or(|object| works(object.key()))

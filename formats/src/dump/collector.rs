@@ -203,7 +203,7 @@ impl Collector {
     }
 
     /// Counts a file that was not opened.
-    pub(crate) fn pass_over(&mut self, name: String, why: FileSkipReason) {
+    pub(crate) fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
         match self.skipped_files.iter_mut().find(|(known, ..)| *known == why) {
             Some((.., count)) => *count += 1,
             None => self.skipped_files.push((why, name, 1)),
@@ -211,7 +211,7 @@ impl Collector {
     }
 
     /// Adds the summary notes for skipped values and files.
-    pub(crate) fn note_uncounted(&mut self) {
+    pub(crate) fn add_summary_notes(&mut self) {
         if self.more_skipped > 0 {
             self.notes.push(Note::MoreSkipped(self.more_skipped));
         }

@@ -2,7 +2,7 @@
 
 use super::draft::DraftDefinition;
 use kubeloupe_core::object::{
-    DefaultPolicy, Kind, KindId, Kinds, KnownFrom, Name, Names, Scope, ServedVersion,
+    DefaultPolicy, Kind, KindId, KindSource, Kinds, Name, Names, Scope, ServedVersion,
 };
 use kubeloupe_core::sorted::sort_by;
 use std::cmp::Ordering;
@@ -14,7 +14,7 @@ pub(crate) struct CustomKind {
     pub(crate) resource: Name,
     pub(crate) scope: Scope,
     pub(crate) versions: Vec<ServedVersion>,
-    pub(crate) known_from: KnownFrom,
+    pub(crate) known_from: KindSource,
 }
 
 impl CustomKind {
@@ -49,8 +49,8 @@ pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mu
     if group == Name::EMPTY || kind == Name::EMPTY || definition.versions.is_empty() {
         return None;
     }
-    if let Some(known) = kinds.of_group(group, kind)
-        && kinds.get(known).known_from == KnownFrom::BuiltIn
+    if let Some(known) = kinds.find_by_group(group, kind)
+        && kinds.get(known).known_from == KindSource::BuiltIn
     {
         return None;
     }
@@ -81,7 +81,7 @@ pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mu
         resource,
         scope,
         versions,
-        known_from: KnownFrom::Crd,
+        known_from: KindSource::Crd,
     };
     Some(kinds.add(custom.into_kind()))
 }

@@ -11,8 +11,8 @@ use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
-    Aside, Checkpoint, Context, Documents, Excerpt, Failed, Input, MapReader, Mapping, OneValue, Seed,
-    Segment, SeqReader, Text, Token,
+    Checkpoint, Context, Documents, Excerpt, Failed, Input, MapReader, Mapping, OneValue, Seed, Segment,
+    SeqReader, SourceDiagnostic, Text, Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::Name;
@@ -39,8 +39,8 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         Document::new(self.context, self.collector).read(input)
     }
 
-    fn aside(&mut self, line: u64, aside: Aside) {
-        self.collector.aside(line, aside);
+    fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
+        self.collector.report(line, diagnostic);
     }
 
     fn unread_keys(&self) -> &'static [&'static str] {
@@ -72,8 +72,8 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.collector.skip_file(error);
     }
 
-    fn pass_over(&mut self, name: String, why: FileSkipReason) {
-        self.collector.pass_over(name, why);
+    fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
+        self.collector.note_skipped_file(name, why);
     }
 
     fn graph(&mut self, text: &[u8]) {
@@ -88,7 +88,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         true
     }
 
-    fn member(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
+    fn field(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         let Some(mut open) = self.collector.open.take() else {
             return map.ignore();
         };
@@ -190,7 +190,7 @@ impl Seed for Document<'_, '_> {
         let mut open = PartialDocument::new(collector, assumed_kind, depth, false);
         while let Some(key) = map.key()? {
             if let Err(error) = open.field(context, collector, &key, &mut map) {
-                context.passed(Segment::Field(key.into()));
+                context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
@@ -361,7 +361,7 @@ impl PartialDocument {
             if collector.repairs_uids {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
-            collector.aside(0, Aside::Issue(Issue::ListMayBeCutOff));
+            collector.report(0, SourceDiagnostic::Issue(Issue::ListMayBeCutOff));
         }
         let is_list = !named && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
         if is_list {
@@ -529,7 +529,7 @@ impl Seed for Items<'_, '_> {
                 Ok(Some(())) => {}
                 Ok(None) => return Ok(()),
                 Err(error) => {
-                    context.passed(Segment::Index(item as usize - 1));
+                    context.add_to_path(Segment::Index(item as usize - 1));
                     return Err(error);
                 }
             }

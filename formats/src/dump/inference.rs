@@ -1,7 +1,7 @@
 //! Infers the Kubernetes version of a cluster from its objects.
 
 use crate::catalogue::Lang;
-use kubeloupe_core::hash::analyse::{MAX_COUNT, makers_of};
+use kubeloupe_core::hash::analyse::{DEFAULT_MAX_COLLISION_COUNT, find_hash_sources};
 use kubeloupe_core::hash::{Form, Template};
 use serde::Serialize;
 use std::ops::RangeInclusive;
@@ -39,7 +39,8 @@ impl InferredVersion {
         let hashed = replica_sets
             .take(REPLICA_SETS_EXAMINED)
             .filter_map(|(template, label)| {
-                let makers = makers_of(&template, Form::Stored, label, MAX_COUNT).ok()?;
+                let makers =
+                    find_hash_sources(&template, Form::Stored, label, DEFAULT_MAX_COLLISION_COUNT).ok()?;
                 Some((makers.last()?.minor, makers.first()?.minor))
             });
         let (minor, from) = match (kubelet, hashed.max()) {

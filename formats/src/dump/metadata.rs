@@ -184,7 +184,7 @@ impl Seed for ResourceVersion<'_, '_> {
             Token::Signed(value) => Ok(u64::try_from(value).unwrap_or(0)),
             Token::Null => Ok(0),
             Token::Float(value) => Err(context.unreadable(Expected::Integer, &value.to_string())),
-            other => Err(context.wrong(Expected::Text, other.found())),
+            other => Err(context.wrong_type(Expected::Text, other.found())),
         }
     }
 }

@@ -75,7 +75,7 @@ impl NodeParts {
         });
         let conditions = self.conditions.iter().map(|condition| NodeCondition {
             kind: condition.kind,
-            status: ConditionStatus::of_text(names.text(condition.status)),
+            status: ConditionStatus::parse(names.text(condition.status)),
             reason: condition.reason,
             last_heartbeat: condition.last_heartbeat.map(time),
             last_transition: condition.last_transition.map(time),
@@ -90,7 +90,7 @@ impl NodeParts {
     pub(crate) fn into_pod(self, epoch: Epoch, names: &Names) -> PodDetail {
         let conditions = self.conditions.iter().map(|condition| PodCondition {
             kind: condition.kind,
-            status: ConditionStatus::of_text(names.text(condition.status)),
+            status: ConditionStatus::parse(names.text(condition.status)),
             reason: condition.reason,
             message: condition.message,
             last_transition: condition.last_transition.map(|at| epoch.time(at).as_stored()),
@@ -182,7 +182,7 @@ impl Fields for TolerationFields {
             "effect" => self.0.effect = read_name(context, map)?,
             "operator" => {
                 let operator = read_name(context, map)?;
-                self.0.operator = TolerationOperator::of_text(context.names.text(operator));
+                self.0.operator = TolerationOperator::parse(context.names.text(operator));
             }
             "tolerationSeconds" => self.0.seconds = map.read(LooseInteger)?,
             _ => map.ignore()?,

@@ -5,7 +5,7 @@ use crate::dump::inference::InferredVersion;
 use crate::epoch::parse_timestamp;
 use crate::minor::parse_minor;
 use kubeloupe_core::object::Names;
-use kubeloupe_core::versions::KNOWN;
+use kubeloupe_core::versions::SUPPORTED_MINORS;
 use serde_json::Value;
 
 fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
@@ -31,7 +31,7 @@ fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
 pub(super) fn infer_version(names: &Names, drafts: &[Draft]) -> Option<InferredVersion> {
     let minors = statuses(names, drafts)
         .filter_map(|status| parse_minor(status["nodeInfo"]["kubeletVersion"].as_str()?));
-    InferredVersion::from_evidence(minors.max(), std::iter::empty(), KNOWN)
+    InferredVersion::from_evidence(minors.max(), std::iter::empty(), SUPPORTED_MINORS)
 }
 
 /// The newest time in a condition, in nanoseconds since 1970.

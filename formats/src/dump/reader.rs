@@ -95,7 +95,7 @@ impl<'a> DumpReader<'a> {
     /// The streamed source whose next chunk is needed to continue, numbered from 0 in the order in which they were
     /// added. A source that is skipped is not read to its end.
     pub fn awaited_source(&self) -> Option<usize> {
-        self.feed.wanted()
+        self.feed.awaited_source()
     }
 
     /// Passes the next chunk of the [awaited source](Self::awaited_source). An empty chunk ends it.
@@ -105,7 +105,7 @@ impl<'a> DumpReader<'a> {
 
     /// Records that a file in a folder was not opened.
     pub fn note_skipped_file(&mut self, name: impl Into<String>, why: FileSkipReason) {
-        self.collector.pass_over(name.into(), why);
+        self.collector.note_skipped_file(name.into(), why);
     }
 
     /// Reads about `bytes` more bytes of text.
@@ -181,7 +181,7 @@ impl<'a> DumpReader<'a> {
             pace.spend(drafts.len() * if newest.is_some() { 32 } else { 1 })
                 .await;
         }
-        self.collector.note_uncounted();
+        self.collector.add_summary_notes();
         let kinds = Arc::make_mut(&mut self.cluster.kinds);
         let Assembled {
             objects,

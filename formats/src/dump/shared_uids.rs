@@ -3,7 +3,7 @@
 
 use super::Note;
 use kubeloupe_core::job::Pace;
-use kubeloupe_core::object::{Kinds, KnownFrom, Name, Names, Object};
+use kubeloupe_core::object::{KindSource, Kinds, Name, Names, Object};
 use kubeloupe_core::{Map, Set};
 
 const REDACTED: &str = "redacted:";
@@ -32,7 +32,7 @@ pub(super) async fn repair(
         let (uid, first) = (object.meta.uid, kept.entry(object.meta.uid).or_insert(index));
         let other = &objects[*first];
         let (kind, other_kind) = (kinds.get(object.kind), kinds.get(other.kind));
-        let built_in = [kind, other_kind].map(|kind| kind.known_from == KnownFrom::BuiltIn);
+        let built_in = [kind, other_kind].map(|kind| kind.known_from == KindSource::BuiltIn);
         let is_alias = (other.meta.namespace, other.meta.name) == (object.meta.namespace, object.meta.name)
             && kind.group != other_kind.group
             && (kind.kind == other_kind.kind || built_in != [true; 2]);
@@ -40,7 +40,7 @@ pub(super) async fn repair(
             overwritten.insert(uid);
         } else if is_alias {
             aliased.insert(uid);
-            if other_kind.custom && (!kind.custom || kind.known_from == KnownFrom::Crd) {
+            if other_kind.custom && (!kind.custom || kind.known_from == KindSource::Crd) {
                 *first = index;
             }
         }

@@ -6,7 +6,7 @@ use super::pages::{self, Page};
 use super::watch::WatchEvent;
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
-use crate::input::{Aside, Checkpoint, KubectlMessage, excerpt_of};
+use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_of};
 use kubeloupe_core::sorted::SortedMap;
 
 /// How many failures of a source get a note of their own. Further ones are counted as ordinary messages.
@@ -36,10 +36,10 @@ impl SourceNotes {
 }
 
 impl Collector {
-    pub(crate) fn aside(&mut self, line: u64, aside: Aside) {
-        match aside {
-            Aside::KubectlMessage(kubectl_message) => self.kubectl_message(line, kubectl_message),
-            Aside::Stray => match self.source.stray_lines.and_then(|at| self.notes.get_mut(at)) {
+    pub(crate) fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
+        match diagnostic {
+            SourceDiagnostic::KubectlMessage(kubectl_message) => self.kubectl_message(line, kubectl_message),
+            SourceDiagnostic::Stray => match self.source.stray_lines.and_then(|at| self.notes.get_mut(at)) {
                 Some(Note::StrayText { count, .. }) => *count += 1,
                 _ => {
                     self.source.stray_lines = Some(self.notes.len());
@@ -47,9 +47,9 @@ impl Collector {
                     self.notes.push(Note::StrayText { place, count: 1 });
                 }
             },
-            Aside::Unusable(issue) => drop(self.source.unusable.get_or_insert(issue.into())),
-            Aside::Issue(Issue::DuplicateKey(_)) if self.source.has_duplicate_key => {}
-            Aside::Issue(issue) => {
+            SourceDiagnostic::Unusable(issue) => drop(self.source.unusable.get_or_insert(issue.into())),
+            SourceDiagnostic::Issue(Issue::DuplicateKey(_)) if self.source.has_duplicate_key => {}
+            SourceDiagnostic::Issue(issue) => {
                 self.source.has_duplicate_key |= matches!(issue, Issue::DuplicateKey(_));
                 self.warn(self.place_at(line), issue.into());
             }
@@ -118,7 +118,7 @@ impl Collector {
         if self.found_since(start) {
             return Ok(());
         }
-        let nothing_found = || crate::input::of_source(name, Problem::NothingFound);
+        let nothing_found = || crate::input::source_error(name, Problem::NothingFound);
         Err(self.first_damaged(start.notes).unwrap_or_else(nothing_found))
     }
 

@@ -11,7 +11,10 @@ pub enum ProblemKind<'a> {
     Issue(Issue),
     /// A scenario's `scale` action names a kind that it does not support.
     #[non_exhaustive]
-    NotScalable { kind: &'a str, scalable: &'static [&'static str] },
+    NotScalable {
+        kind: &'a str,
+        scalable: &'static [&'static str],
+    },
 }
 
 /// Something wrong with an input file. Convert it to a [`Problem`](super::Problem) with `into`.
@@ -64,14 +67,23 @@ impl Issue {
         use Issue::*;
         matches!(
             self,
-            DuplicateKey(_) | RequestFailed(_) | PagesMissing(_) | ListMayBeCutOff | ArchiveNotEnded | LogsNotEnded | WatchEvents
+            DuplicateKey(_)
+                | RequestFailed(_)
+                | PagesMissing(_)
+                | ListMayBeCutOff
+                | ArchiveNotEnded
+                | LogsNotEnded
+                | WatchEvents
         )
     }
 
     /// Whether objects may be missing because of the issue.
     pub(crate) fn is_missing_input(&self) -> bool {
         use Issue::*;
-        !matches!(self, DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents)
+        !matches!(
+            self,
+            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents
+        )
     }
 
     pub(crate) fn describe(self, lang: Lang) -> String {

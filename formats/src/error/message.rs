@@ -42,7 +42,9 @@ pub(crate) fn place(place: &Place, lang: Lang) -> String {
 fn problem(problem: &Problem, lang: Lang) -> String {
     match problem.kind() {
         ProblemKind::Issue(issue) => issue.describe(lang),
-        ProblemKind::NotScalable { kind, scalable } => tr!(lang, error_not_scalable, kind = kind, kinds = scalable.join(", ")),
+        ProblemKind::NotScalable { kind, scalable } => {
+            tr!(lang, error_not_scalable, kind = kind, kinds = scalable.join(", "))
+        }
         ProblemKind::Basic => basic_problem(problem, lang),
     }
 }

@@ -240,7 +240,7 @@ async fn prepare(
         world.assume_namespaces();
     }
     world.load_in_slices(objects, pace).await;
-    while let Some(action) = world.next_of_start()
+    while let Some(action) = world.next_startup_action()
         && world.apply_silently(&action).is_ok()
     {
         progress.store(world.steps(), Ordering::Relaxed);

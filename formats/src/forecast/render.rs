@@ -92,7 +92,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         .verdicts
         .iter()
         .filter(|verdict| {
-            !first.concerns(verdict) && !matches!(verdict.fate, Fate::Kept | Fate::Created | Fate::Changed)
+            !first.is_relevant(verdict) && !matches!(verdict.fate, Fate::Kept | Fate::Created | Fate::Changed)
         })
         .count();
     if unrelated > 0 {

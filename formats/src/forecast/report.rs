@@ -8,7 +8,7 @@ use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
 use crate::versions::overridden_switches;
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Because, Cascade, Fate, Forecast, Verdict, WaitsFor};
+use kubeloupe_core::analyse::{Cascade, ExplanationStep, Fate, Forecast, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Object};
 use kubeloupe_core::sorted::SortedMap;
@@ -254,7 +254,7 @@ pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<
     blockers
 }
 
-pub(crate) fn why_report(cluster: &Cluster, because: &Because, lang: Lang) -> WhyReport {
+pub(crate) fn why_report(cluster: &Cluster, because: &ExplanationStep, lang: Lang) -> WhyReport {
     WhyReport {
         of: because
             .of

@@ -8,7 +8,7 @@ use crate::error::message::describe_error;
 use crate::text::Lang;
 use crate::{LoadError, Source};
 use kubeloupe_core::Set;
-use kubeloupe_core::object::{KnownFrom, Name, Object, ObjectKey};
+use kubeloupe_core::object::{KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::sorted::sort_by_key;
 
 /// The built-in resources of the category `all`, in discovery order.
@@ -120,7 +120,7 @@ impl Selection<'_> {
             // As in kubectl, a built-in kind takes precedence over custom kinds of the same name.
             let built_in = kinds
                 .iter()
-                .find(|id| cluster.kinds.get(**id).known_from == KnownFrom::BuiltIn);
+                .find(|id| cluster.kinds.get(**id).known_from == KindSource::BuiltIn);
             let kinds = built_in.map_or(&kinds[..], std::slice::from_ref);
             let selected = |object: &&Object| {
                 let meta = &object.meta;

@@ -55,7 +55,7 @@ impl Total {
 
 impl Totals {
     fn of(impact: &Impact, verdicts: &[Verdict]) -> Self {
-        let caused = || verdicts.iter().filter(|verdict| impact.concerns(verdict));
+        let caused = || verdicts.iter().filter(|verdict| impact.is_relevant(verdict));
         let count = |fate| caused().filter(|verdict| verdict.fate == fate).count();
         let volumes = |test: fn(&Verdict) -> bool| {
             caused()
@@ -136,7 +136,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
                 verdict
                     .why
                     .iter()
-                    .find(|why| why.rule.is_of_reconciler())?
+                    .find(|why| why.rule.is_reconciler_rule())?
                     .refs
                     .first()
             });
@@ -230,7 +230,7 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .forecast
         .verdicts
         .iter()
-        .filter(|verdict| impact.concerns(verdict) && !finalized.contains(&verdict.object.meta.uid));
+        .filter(|verdict| impact.is_relevant(verdict) && !finalized.contains(&verdict.object.meta.uid));
     let assumed: Set<&Assumption> = first_stage
         .chain(&impact.if_finalized)
         .flat_map(|verdict| &verdict.assumes)

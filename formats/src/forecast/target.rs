@@ -4,7 +4,7 @@ use super::kind_lookup::{kind_names, kinds_named};
 use crate::error::nearest;
 use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{KindId, KnownFrom, Name, Object, ObjectKey};
+use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::{dedup, sort};
 
@@ -77,7 +77,7 @@ pub(super) fn resolve(
         });
         found.extend(of_kind.map(|object| &**object));
         // As in kubectl, a built-in kind takes precedence over a custom kind of the same name.
-        if !found.is_empty() && cluster.kinds.get(kind).known_from == KnownFrom::BuiltIn {
+        if !found.is_empty() && cluster.kinds.get(kind).known_from == KindSource::BuiltIn {
             break;
         }
     }

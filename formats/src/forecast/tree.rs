@@ -30,7 +30,7 @@ pub(super) struct Row {
 pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row> {
     let verdicts: Vec<&Verdict> = verdicts
         .iter()
-        .filter(|verdict| impact.concerns(verdict))
+        .filter(|verdict| impact.is_relevant(verdict))
         .collect();
     let parents = parents(&verdicts);
     let mut children = vec![Vec::new(); verdicts.len()];

@@ -87,13 +87,13 @@ impl<T: Fields> Seed for Mapping<'_, '_, T> {
         if self.loose || matches!(token, Token::Null) {
             return Ok(());
         }
-        Err(self.context.wrong(Expected::Mapping, token.found()))
+        Err(self.context.wrong_type(Expected::Mapping, token.found()))
     }
 
     fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
         while let Some(key) = map.key()? {
             if let Err(error) = self.fields.field(self.context, &key, &mut map) {
-                self.context.passed(Segment::Field(key.into()));
+                self.context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
@@ -108,7 +108,7 @@ impl<T: Element> Seed for Elements<'_, '_, T> {
         if self.loose || matches!(token, Token::Null) {
             return Ok(());
         }
-        Err(self.context.wrong(Expected::List, token.found()))
+        Err(self.context.wrong_type(Expected::List, token.found()))
     }
 
     fn list<'de>(mut self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
@@ -118,7 +118,7 @@ impl<T: Element> Seed for Elements<'_, '_, T> {
                 Ok(Some(())) => index += 1,
                 Ok(None) => return Ok(()),
                 Err(error) => {
-                    self.context.passed(Segment::Index(index));
+                    self.context.add_to_path(Segment::Index(index));
                     return Err(Failed::custom(error));
                 }
             }

@@ -35,7 +35,7 @@ pub(crate) enum Segment {
 }
 
 /// Content of a source that is not part of an object, or a warning about the source.
-pub(crate) enum Aside {
+pub(crate) enum SourceDiagnostic {
     KubectlMessage(KubectlMessage),
     /// A line of other text.
     Stray,
@@ -68,7 +68,7 @@ pub(crate) trait Documents<'n> {
     /// Reads the next document. Errors other than syntax errors are stored in the context.
     fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed>;
 
-    fn aside(&mut self, _line: u64, _aside: Aside) {}
+    fn report(&mut self, _line: u64, _diagnostic: SourceDiagnostic) {}
 
     /// Whether the last of several equal YAML keys wins. Otherwise they are an error.
     fn allows_duplicate_keys(&self) -> bool {
@@ -105,7 +105,7 @@ pub(crate) trait Documents<'n> {
     fn skip_file(&mut self, _error: LoadError) {}
 
     /// A file of an archive is not opened.
-    fn pass_over(&mut self, _name: String, _why: FileSkipReason) {}
+    fn note_skipped_file(&mut self, _name: String, _why: FileSkipReason) {}
 
     /// Receives a dump of the garbage collector's graph in DOT format, which extends to the end of the source.
     fn graph(&mut self, _text: &[u8]) {}
@@ -119,7 +119,7 @@ pub(crate) trait Documents<'n> {
     }
 
     /// Reads one top-level field of the current document.
-    fn member(&mut self, _key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
+    fn field(&mut self, _key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         map.ignore()
     }
 
@@ -165,7 +165,7 @@ impl<'n> Context<'n> {
     }
 
     #[cold]
-    pub(crate) fn wrong(&mut self, expected: Expected, found: Found) -> Failed {
+    pub(crate) fn wrong_type(&mut self, expected: Expected, found: Found) -> Failed {
         self.fail(Problem::WrongType { expected, found })
     }
 
@@ -184,7 +184,7 @@ impl<'n> Context<'n> {
 
     /// Adds a parent segment to the path of the pending error as the error propagates.
     #[cold]
-    pub(crate) fn passed(&mut self, segment: Segment) {
+    pub(crate) fn add_to_path(&mut self, segment: Segment) {
         self.error.path.push(segment);
     }
 

@@ -1,10 +1,10 @@
 //! A serde `Deserializer` over the events of the YAML parser.
 
-use super::{Aside, Documents, Failed, MapReader, excerpt, of_source, parser::parser};
+use super::{Documents, Failed, MapReader, SourceDiagnostic, excerpt, parser::parser, source_error};
 use crate::error::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
-use kubeloupe_yaml::{Bounds, Damaged, Event, Events, Fault, Refusal, Request};
+use kubeloupe_yaml::{Bounds, DecodeError, Event, Events, Fault, RejectedNode, Request};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
 /// Parses `text`, which is one YAML document that starts at `place`, and passes its root node to `read`.
@@ -16,7 +16,7 @@ pub(super) fn read(
 ) -> Result<(), LoadError> {
     let bounds = bounds(&documents.context().limits);
     let Some(parse) = parser() else {
-        return Err(of_source(&place.source, Problem::YamlNotBuiltIn));
+        return Err(source_error(&place.source, Problem::YamlNotBuiltIn));
     };
     let mut parse = |refusal| parse(text, Request { bounds, refusal });
     read_parsed(place, &mut parse, documents, read)
@@ -55,7 +55,7 @@ type ReadRoot<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> R
 /// Reads the events that `parse` returns. After a rejected node, `parse` is called again to locate that node.
 fn read_parsed(
     place: Place,
-    parse: &mut dyn FnMut(Option<Refusal>) -> Vec<u8>,
+    parse: &mut dyn FnMut(Option<RejectedNode>) -> Vec<u8>,
     documents: &mut dyn Documents<'_>,
     read: ReadRoot<'_>,
 ) -> Result<(), LoadError> {
@@ -79,7 +79,7 @@ fn read_parsed(
                 Issue::RepeatedKey(excerpt(key)).into(),
             ));
         }
-        documents.aside(line, Aside::Issue(Issue::DuplicateKey(excerpt(key))));
+        documents.report(line, SourceDiagnostic::Issue(Issue::DuplicateKey(excerpt(key))));
         return Ok(());
     };
     let (line, column, problem) = match reader.stop {
@@ -95,7 +95,7 @@ fn read_parsed(
             };
             (line, column, problem)
         }
-        Some(Stop::Damaged) | None => malformed_events(),
+        Some(Stop::Malformed) | None => malformed_events(),
     };
     let place = Place {
         line: place.line + line.saturating_sub(1),
@@ -123,7 +123,7 @@ fn last_fault(events: &[u8], limits: &Limits) -> LocatedProblem {
     loop {
         match events.read() {
             Ok(Event::Fault { line, column, fault }) => return (line, column, problem_of(fault, limits)),
-            Ok(Event::End) | Err(Damaged) => return malformed_events(),
+            Ok(Event::End) | Err(DecodeError) => return malformed_events(),
             Ok(_) => {}
         }
     }
@@ -160,9 +160,9 @@ enum Stop {
     /// The parser reported an error.
     Fault(LocatedProblem),
     /// A visitor rejected a node.
-    Rejected(Refusal),
+    Rejected(RejectedNode),
     /// The event stream is malformed.
-    Damaged,
+    Malformed,
 }
 
 /// A cursor over the parser's events.
@@ -203,7 +203,7 @@ impl<'e> Reader<'e> {
                 Err(self.fail(Stop::Fault((line, column, problem))))
             }
             Ok(event) => Ok(event),
-            Err(Damaged) => Err(self.fail(Stop::Damaged)),
+            Err(DecodeError) => Err(self.fail(Stop::Malformed)),
         }
     }
 
@@ -230,7 +230,7 @@ impl<'e> Reader<'e> {
         }
         outcome.inspect_err(|_| {
             // The innermost node fails first, so it is the one that is recorded.
-            self.fail(Stop::Rejected(Refusal {
+            self.fail(Stop::Rejected(RejectedNode {
                 node: number,
                 as_text: false,
             }));
@@ -247,7 +247,7 @@ impl<'e> Reader<'e> {
                 Event::Spelled(_) => continue,
                 Event::List | Event::Mapping => depth += 1,
                 Event::Close if depth > 0 => depth -= 1,
-                Event::Close | Event::End => return Err(self.fail(Stop::Damaged)),
+                Event::Close | Event::End => return Err(self.fail(Stop::Malformed)),
                 _ => {}
             }
             if event != Event::Close {
@@ -266,7 +266,7 @@ impl<'e> Reader<'e> {
         self.depth += 1;
         // The parser limits the depth too. This check protects the stack from a malformed event stream.
         if self.depth > self.limits.get(Limit::Depth) + 1 {
-            return Err(self.fail(Stop::Damaged));
+            return Err(self.fail(Stop::Malformed));
         }
         Ok(Collection(self))
     }
@@ -275,7 +275,7 @@ impl<'e> Reader<'e> {
     fn end(&mut self) -> Result<(), Failed> {
         match self.event()? {
             Event::End => Ok(()),
-            _ => Err(self.fail(Stop::Damaged)),
+            _ => Err(self.fail(Stop::Malformed)),
         }
     }
 }
@@ -339,7 +339,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
             Event::List => visitor.visit_seq(self.reader.enter()?),
             Event::Mapping => visitor.visit_map(self.reader.enter()?),
             Event::Spelled(_) | Event::Close | Event::End | Event::Fault { .. } => {
-                Err(self.reader.fail(Stop::Damaged))
+                Err(self.reader.fail(Stop::Malformed))
             }
         }
     }
@@ -351,7 +351,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
                 self.reader.event()?;
                 visitor.visit_borrowed_str(text)
             }
-            _ => Err(self.reader.fail(Stop::Rejected(Refusal {
+            _ => Err(self.reader.fail(Stop::Rejected(RejectedNode {
                 node: self.number,
                 as_text: true,
             }))),
@@ -443,7 +443,7 @@ mod tests {
     }
 
     /// Reads the events of each of `parsers`. They share one interner, because creating it dominates the run time.
-    fn read_all<F: FnMut(Option<Refusal>) -> Vec<u8>>(
+    fn read_all<F: FnMut(Option<RejectedNode>) -> Vec<u8>>(
         parsers: impl IntoIterator<Item = F>,
     ) -> Vec<Result<(), LoadError>> {
         let mut names = Names::default();
@@ -457,11 +457,11 @@ mod tests {
         parsers.into_iter().map(&mut read).collect()
     }
 
-    fn read_one(parse: impl FnMut(Option<Refusal>) -> Vec<u8>) -> Result<(), LoadError> {
+    fn read_one(parse: impl FnMut(Option<RejectedNode>) -> Vec<u8>) -> Result<(), LoadError> {
         read_all([parse]).remove(0)
     }
 
-    fn events(text: &str, refusal: Option<Refusal>) -> Vec<u8> {
+    fn events(text: &str, refusal: Option<RejectedNode>) -> Vec<u8> {
         let bounds = bounds(&Limits::default());
         kubeloupe_yaml::events(text, Request { bounds, refusal })
     }

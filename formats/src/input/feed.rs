@@ -3,7 +3,7 @@
 use super::buffer::Buffer;
 use super::stream::Stream;
 use super::unpack::{CHUNK, Unpacked, Unpacker};
-use super::{Aside, Checkpoint, Documents, Source, of_source};
+use super::{Checkpoint, Documents, Source, SourceDiagnostic, source_error};
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::limits::Limit;
@@ -107,7 +107,7 @@ impl<'a> Feed<'a> {
     }
 
     /// The number of the streamed source whose next chunk is needed to continue.
-    pub(crate) fn wanted(&self) -> Option<usize> {
+    pub(crate) fn awaited_source(&self) -> Option<usize> {
         let is_waiting = self.layers.iter().all(|layer| layer.input.is_waiting());
         self.stream.filter(|_| is_waiting && !self.layers.is_empty())
     }
@@ -168,8 +168,8 @@ impl<'a> Feed<'a> {
     /// Reads to the end. A source that still needs chunks is an error.
     pub(crate) fn finish(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
         while !self.advance(documents, usize::MAX)? {
-            if self.wanted().is_some() {
-                return Err(of_source(&self.layers[0].name, Problem::Truncated));
+            if self.awaited_source().is_some() {
+                return Err(source_error(&self.layers[0].name, Problem::Truncated));
             }
         }
         Ok(())
@@ -178,7 +178,7 @@ impl<'a> Feed<'a> {
     fn begin_file(&mut self, layer: Layer<'a>, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
         self.files += 1;
         let within = documents.context().limits.check(Limit::Files, self.files);
-        within.map_err(|problem| of_source(&layer.name, problem))?;
+        within.map_err(|problem| source_error(&layer.name, problem))?;
         self.push(layer, documents);
         Ok(())
     }
@@ -209,7 +209,7 @@ impl<'a> Feed<'a> {
         limits
             .check(Limit::SourceBytes, bytes)
             .and_then(|()| limits.check(Limit::InputBytes, self.text_bytes.saturating_add(bytes)))
-            .map_err(|problem| of_source(&layer.name, problem))?;
+            .map_err(|problem| source_error(&layer.name, problem))?;
         let before = layer.input.position();
         match &mut layer.stage {
             Stage::Detecting => self.detect(documents).map(|()| 0),
@@ -227,7 +227,7 @@ impl<'a> Feed<'a> {
                     } else {
                         documents.end_source(&layer.start)
                     };
-                    outcome.map_err(|problem| of_source(&layer.name, problem))?;
+                    outcome.map_err(|problem| source_error(&layer.name, problem))?;
                     self.pop();
                 }
                 Ok(work)
@@ -255,7 +255,7 @@ impl<'a> Feed<'a> {
             return Ok(());
         }
         let detected = Unpacker::detect(layer.input.unread());
-        let Some(unpacker) = detected.map_err(|problem| of_source(&layer.name, problem))? else {
+        let Some(unpacker) = detected.map_err(|problem| source_error(&layer.name, problem))? else {
             documents.begin_source(&layer.name);
             layer.stage = Stage::Text(Box::new(Stream::new(layer.name.clone())));
             return Ok(());
@@ -263,7 +263,7 @@ impl<'a> Feed<'a> {
         let is_archive = unpacker.is_archive();
         let max_level = MAX_NESTING + usize::from(matches!(unpacker, Unpacker::Utf16(_)));
         if level >= max_level || is_archive && self.single_file {
-            return Err(of_source(&layer.name, Problem::Compressed));
+            return Err(source_error(&layer.name, Problem::Compressed));
         }
         layer.stage = Stage::Unpacking {
             unpacker,
@@ -286,7 +286,7 @@ impl<'a> Feed<'a> {
         let mut unused = Buffer::default();
         let output = above.first_mut().map_or(&mut unused, |next| &mut next.input);
         let limits = documents.context().limits;
-        let error = |problem| of_source(&layer.name, problem);
+        let error = |problem| source_error(&layer.name, problem);
         let (read, written) = (layer.input.position(), output.received());
         let step = unpacker.step(&mut layer.input, output, &limits).map_err(error)?;
         let (read, written) = (layer.input.position() - read, output.received() - written);
@@ -294,7 +294,9 @@ impl<'a> Feed<'a> {
         limits.check(Limit::UnpackedBytes, *unpacked).map_err(error)?;
         match step {
             Unpacked::More => {}
-            Unpacked::Skipped { name, why } => documents.pass_over(format!("{}/{name}", layer.name), why),
+            Unpacked::Skipped { name, why } => {
+                documents.note_skipped_file(format!("{}/{name}", layer.name), why)
+            }
             Unpacked::File { name, size } => {
                 let file = Layer::new(format!("{}/{name}", layer.name), true, Buffer::default(), size);
                 self.begin_file(file, documents)?;
@@ -306,7 +308,7 @@ impl<'a> Feed<'a> {
                 }
                 if matches!(unpacker, Unpacker::Tar(tar) if !tar.has_ended()) {
                     documents.begin_source(&layer.name);
-                    documents.aside(0, Aside::Issue(Issue::ArchiveNotEnded));
+                    documents.report(0, SourceDiagnostic::Issue(Issue::ArchiveNotEnded));
                 }
                 layer.stage = Stage::Done;
             }

@@ -3,8 +3,8 @@
 use super::lines::count;
 use super::seed::Key;
 use super::{Documents, Input, OneValue, Segment};
-use crate::error::Problem;
 use crate::error::Issue;
+use crate::error::Problem;
 use crate::limits::Limit;
 use serde::de::{Deserialize, DeserializeSeed, Error, IgnoredAny};
 use serde_json::Deserializer;
@@ -114,9 +114,9 @@ impl OpenDocument {
                 return Err(at.truncated());
             }
             let context = documents.context();
-            context.passed(Segment::Index(index as usize));
+            context.add_to_path(Segment::Index(index as usize));
             if in_items {
-                context.passed(Segment::Field("items".to_owned()));
+                context.add_to_path(Segment::Field("items".to_owned()));
             }
             return Err(failure);
         }
@@ -141,8 +141,8 @@ impl OpenDocument {
             return Ok(());
         }
         at.require_value()?;
-        at.value(|input| documents.member(&key, &mut OneValue::new(Input::Json(input))))
-            .inspect_err(|_| documents.context().passed(Segment::Field(key.into_owned())))?;
+        at.value(|input| documents.field(&key, &mut OneValue::new(Input::Json(input))))
+            .inspect_err(|_| documents.context().add_to_path(Segment::Field(key.into_owned())))?;
         self.expects = Expects::CommaOrEnd;
         Ok(())
     }

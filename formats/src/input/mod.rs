@@ -27,7 +27,9 @@ mod yaml;
 mod zip;
 
 pub(crate) use collections::{Element, Elements, Fields, Mapping};
-pub(crate) use context::{Aside, Checkpoint, Context, Documents, PendingError, Segment, excerpt, excerpt_of};
+pub(crate) use context::{
+    Checkpoint, Context, Documents, PendingError, Segment, SourceDiagnostic, excerpt, excerpt_of,
+};
 pub(crate) use deserializer::Input;
 pub(crate) use feed::{Feed, read_source};
 pub(crate) use kubectl_message::KubectlMessage;
@@ -37,5 +39,5 @@ pub(crate) use scalar::{
 };
 pub(crate) use seed::{Failed, MapReader, OneValue, Seed, SeqReader, Serde, Token};
 pub use source::Source;
-pub(crate) use stream::of_source;
+pub(crate) use stream::source_error;
 pub use unpack::is_dump_file;

@@ -96,7 +96,7 @@ impl Seed for Text<'_, '_> {
                 Ok(context.names.intern(text))
             }
             Token::Null => Ok(Name::EMPTY),
-            other => Err(context.wrong(Expected::Text, other.found())),
+            other => Err(context.wrong_type(Expected::Text, other.found())),
         }
     }
 
@@ -121,7 +121,7 @@ impl Seed for OwnedString<'_, '_> {
                 Ok(text.to_owned())
             }
             Token::Null => Ok(String::new()),
-            other => Err(context.wrong(Expected::Text, other.found())),
+            other => Err(context.wrong_type(Expected::Text, other.found())),
         }
     }
 }
@@ -134,7 +134,7 @@ impl Seed for Bool<'_, '_> {
         match token {
             Token::Bool(value) => Ok(Some(value)),
             Token::Null => Ok(None),
-            other => Err(context.wrong(Expected::Bool, other.found())),
+            other => Err(context.wrong_type(Expected::Bool, other.found())),
         }
     }
 }
@@ -150,7 +150,7 @@ impl Seed for Integer<'_, '_> {
             Token::Signed(value) => return Ok(Some(*value)),
             Token::Unsigned(value) => (i64::try_from(*value).ok(), value),
             Token::Float(value) => (exact_integer(*value), value),
-            other => return Err(context.wrong(Expected::Integer, other.found())),
+            other => return Err(context.wrong_type(Expected::Integer, other.found())),
         };
         match value {
             Some(value) => Ok(Some(value)),
@@ -175,7 +175,7 @@ impl Seed for BoundedInteger<'_, '_> {
                 exact_integer(*value).and_then(|value| u64::try_from(value).ok()),
                 value,
             ),
-            other => return Err(context.wrong(Expected::Integer, other.found())),
+            other => return Err(context.wrong_type(Expected::Integer, other.found())),
         };
         match value {
             Some(value) if (min..=max).contains(&value) => Ok(Some(value)),
@@ -201,7 +201,7 @@ impl Seed for Timestamp<'_, '_> {
                 parse_timestamp(text).map_err(|_| context.unreadable(Expected::Timestamp, text))
             }
             Token::Null => Ok(None),
-            other => Err(context.wrong(Expected::Timestamp, other.found())),
+            other => Err(context.wrong_type(Expected::Timestamp, other.found())),
         }
     }
 }

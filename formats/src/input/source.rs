@@ -1,5 +1,3 @@
-pub(crate) use crate::compat::renamed::dump::*;
-
 /// One input, such as a file, standard input or pasted text.
 #[derive(Clone, Copy, Debug)]
 pub struct Source<'a> {

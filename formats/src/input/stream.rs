@@ -6,7 +6,7 @@ use super::pasted::{
     Passage, fence_length, is_fence, is_plain_text, is_prompt, may_be_yaml, without_colours,
 };
 use super::yaml::{Line, YamlDocument};
-use super::{Aside, Documents, parser::parser};
+use super::{Documents, SourceDiagnostic, parser::parser};
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::Limit;
@@ -163,25 +163,25 @@ impl Stream {
             } else {
                 self.state = State::Passage(Passage::Prose);
             }
-            documents.aside(number, Aside::Stray);
+            documents.report(number, SourceDiagnostic::Stray);
         } else if let Some(passage) = Passage::starting_at(line) {
             self.state = State::Passage(passage);
-            documents.aside(number, Aside::Stray);
+            documents.report(number, SourceDiagnostic::Stray);
             if let Some(issue) = passage.issue() {
-                documents.aside(number, Aside::Unusable(issue));
+                documents.report(number, SourceDiagnostic::Unusable(issue));
             }
         } else if is_prompt(plain.as_deref().unwrap_or(line)) {
             self.after_json = false;
-            documents.aside(number, Aside::Stray);
+            documents.report(number, SourceDiagnostic::Stray);
         } else if plain.is_some_and(|plain| may_be_yaml(&plain) || json::begins(&plain)) {
             return Err(self.error(input, Issue::TerminalColours.into()));
         } else if self.json_seen && !may_be_yaml(line) {
             if matches!(line[0], b'}' | b']' | b',' | b':' | b'"') {
                 return Err(self.error(input, Problem::StrayText));
             }
-            documents.aside(number, Aside::Stray);
+            documents.report(number, SourceDiagnostic::Stray);
         } else if is_plain_text(line) && !after_marker {
-            documents.aside(number, Aside::Stray);
+            documents.report(number, SourceDiagnostic::Stray);
         } else {
             return self.begin_yaml(input, documents);
         }
@@ -221,7 +221,7 @@ impl Stream {
         if message == KubectlMessage::LogsBegin {
             self.logs = Some(line.to_vec());
         }
-        documents.aside(number, Aside::KubectlMessage(message));
+        documents.report(number, SourceDiagnostic::KubectlMessage(message));
     }
 
     fn skip_log_line(&mut self, input: &mut Buffer<'_>, documents: &mut dyn Documents<'_>) -> Step {
@@ -229,9 +229,9 @@ impl Stream {
             return Step::Wait;
         };
         if line.is_empty() {
-            documents.aside(
+            documents.report(
                 self.lines.line(input),
-                Aside::Issue(Issue::LogsNotEnded),
+                SourceDiagnostic::Issue(Issue::LogsNotEnded),
             );
         }
         self.logs
@@ -255,7 +255,7 @@ impl Stream {
             return Step::Continue;
         }
         if !line.trim_ascii().is_empty() {
-            documents.aside(self.lines.line(input), Aside::Stray);
+            documents.report(self.lines.line(input), SourceDiagnostic::Stray);
         }
         input.consume(line.len());
         Step::Continue
@@ -351,7 +351,7 @@ impl Stream {
         documents: &mut dyn Documents<'_>,
     ) -> Result<Step, LoadError> {
         if parser().is_none() {
-            return Err(of_source(&self.name, Problem::YamlNotBuiltIn));
+            return Err(source_error(&self.name, Problem::YamlNotBuiltIn));
         }
         let starts_object = [&b"apiVersion:"[..], b"kind:"]
             .iter()
@@ -430,7 +430,7 @@ impl Stream {
                 self.number -= 1;
                 document
                     .lines()
-                    .for_each(|line| documents.aside(line, Aside::Stray));
+                    .for_each(|line| documents.report(line, SourceDiagnostic::Stray));
             } else {
                 document.finish(documents)?;
             }
@@ -454,7 +454,7 @@ impl Stream {
 }
 
 /// An error that has no position within the source.
-pub(crate) fn of_source(name: &str, problem: Problem) -> LoadError {
+pub(crate) fn source_error(name: &str, problem: Problem) -> LoadError {
     let place = Place {
         source: name.to_owned(),
         ..Place::default()

@@ -279,17 +279,18 @@ impl YamlDocument {
         events::read(place, piece, documents, &mut |documents, input| {
             input.for_each_field(|key, value| {
                 let outcome = if key != "items" {
-                    documents.member(key, &mut OneValue::new(Input::Yaml(value)))
+                    documents.field(key, &mut OneValue::new(Input::Yaml(value)))
                 } else {
                     value.for_each_item(|item| {
                         let outcome = documents.element(index, Input::Yaml(item));
-                        outcome
-                            .inspect_err(|_| documents.context().passed(Segment::Index(index as usize)))?;
+                        outcome.inspect_err(|_| {
+                            documents.context().add_to_path(Segment::Index(index as usize))
+                        })?;
                         index = index.saturating_add(1);
                         Ok(())
                     })
                 };
-                outcome.inspect_err(|_| documents.context().passed(Segment::Field(key.to_owned())))
+                outcome.inspect_err(|_| documents.context().add_to_path(Segment::Field(key.to_owned())))
             })
         })?;
         if documents.needs_line() {

@@ -1,8 +1,8 @@
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
 use super::unpack::{CHUNK, Unpacked, is_archive_entry};
-use crate::error::Problem;
 use crate::error::Issue;
+use crate::error::Problem;
 use crate::limits::{Limit, Limits};
 use flate2::{Crc, Decompress, FlushDecompress, Status};
 use rawzip::{CompressionMethod, ZipArchive};

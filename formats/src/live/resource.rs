@@ -1,6 +1,6 @@
 use super::discovery::GroupVersion;
 use crate::dump::{CustomKind, group_of};
-use kubeloupe_core::object::{KindId, Kinds, KnownFrom, Names, Scope, ServedVersion};
+use kubeloupe_core::object::{KindId, KindSource, Kinds, Names, Scope, ServedVersion};
 
 /// A discovered resource. `group_version` is the most preferred version that can list it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -117,14 +117,14 @@ pub(super) fn register_kinds(
             Scope::Cluster
         };
         let plural = names.intern(&resource.resource);
-        let Some(known) = kinds.of_group(group, kind) else {
+        let Some(known) = kinds.find_by_group(group, kind) else {
             let custom = CustomKind {
                 group,
                 kind,
                 resource: plural,
                 scope,
                 versions,
-                known_from: KnownFrom::Stated,
+                known_from: KindSource::Stated,
             };
             let mut kind = custom.into_kind();
             kind.monitored = resource.monitored;

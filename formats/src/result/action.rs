@@ -10,10 +10,19 @@ use kubeloupe_core::sim::{Action, ActionKind, Agent, Fault, InformerId, QueueNam
 
 pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
     match action.kind(&cluster.names) {
-        ActionKind::Sync { controller, key, .. } => format!("sync {controller} {}", ObjectRef::of_key(cluster, &key)),
+        ActionKind::Sync { controller, key, .. } => {
+            format!("sync {controller} {}", ObjectRef::of_key(cluster, &key))
+        }
         ActionKind::LoseNext { kind, loss, .. } => {
-            let event = if loss == EventLoss::Add { "add event" } else { "deletion" };
-            format!("lose the next {event} of {}", cluster.names.text(cluster.kinds.get(kind).resource))
+            let event = if loss == EventLoss::Add {
+                "add event"
+            } else {
+                "deletion"
+            };
+            format!(
+                "lose the next {event} of {}",
+                cluster.names.text(cluster.kinds.get(kind).resource)
+            )
         }
         _ => basic_action(cluster, action),
     }
@@ -63,7 +72,10 @@ fn basic_action(cluster: &Cluster, action: &Action) -> String {
             )
         }
         Action::Fault(Fault::LoseEvents { kind, count }) => {
-            format!("lose {count} events of {}", text(cluster.kinds.get(*kind).resource))
+            format!(
+                "lose {count} events of {}",
+                text(cluster.kinds.get(*kind).resource)
+            )
         }
         Action::Fault(Fault::Relist(kind)) => format!("relist {}", text(cluster.kinds.get(*kind).resource)),
         Action::Fault(Fault::Quota { namespace, pods }) => match pods {

@@ -69,7 +69,7 @@ fn holds(cluster: &Cluster, verdict: &Verdict, expectation: &Expectation) -> boo
         verdict
             .waits_for
             .iter()
-            .any(|waits| expected.is(waits, &cluster.names))
+            .any(|waits| expected.matches(waits, &cluster.names))
     });
     fate && at && waits
 }

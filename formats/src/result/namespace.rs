@@ -129,7 +129,7 @@ impl PassRecorder {
     pub(crate) fn finish(&self, world: &World) -> Vec<NamespaceResult> {
         let cluster = world.cluster();
         let stored = |name: Name| {
-            let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE)?;
+            let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)?;
             let mut namespaces = world.api().of_kind(kind);
             namespaces.find(|object| object.meta.name == name)
         };
@@ -138,7 +138,7 @@ impl PassRecorder {
             .iter()
             .map(|(name, passes)| result(cluster, *name, stored(*name).map(AsRef::as_ref), passes.clone()))
             .collect();
-        let kind = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE);
+        let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
         let terminating = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
         let terminating = terminating.filter(|object| object.meta.is_deleting());
         for object in terminating.filter(|object| self.0.iter().all(|(known, _)| *known != object.meta.name))

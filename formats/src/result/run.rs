@@ -6,11 +6,11 @@ use super::{
 };
 use crate::dump::Note;
 use crate::limits::{Limit, Limits};
-use crate::scenario::{Course, NextStep, Scenario, next_step};
+use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
 use crate::text::{Lang, describe_note};
 use kubeloupe_core::analyse::{Cascade, Forecast, Observer, Question};
-use kubeloupe_core::sim::EffectDetail;
 use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::EffectDetail;
 use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule, World};
 use std::borrow::Cow;
 
@@ -33,7 +33,7 @@ pub struct ScenarioRun<'s> {
     schedule: Schedule,
     world: World,
     observer: Observer,
-    course: Course,
+    course: ScenarioProgress,
     steps: u64,
     end: Option<End>,
     /// The time of the most recent action from the scenario file.
@@ -100,7 +100,7 @@ impl<'s> ScenarioRun<'s> {
             scenario,
             observer: Observer::new(&world),
             world,
-            course: Course::default(),
+            course: ScenarioProgress::default(),
             steps: 0,
             end: None,
             acted_at: Time::START,
@@ -238,7 +238,10 @@ impl<'s> ScenarioRun<'s> {
                             (at, EffectDetail::Caller(name)) if at == index => Some(name),
                             _ => None,
                         });
-                        CallResult { by: caller.unwrap_or(result.by), ..result }
+                        CallResult {
+                            by: caller.unwrap_or(result.by),
+                            ..result
+                        }
                     });
                     if call.by == Actor::Client
                         && let Some(refusal) = RefusalResult::of(cluster, call, at)

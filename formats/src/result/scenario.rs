@@ -114,7 +114,7 @@ pub(crate) fn scenario_result(
         stored: world
             .api()
             .objects()
-            .map(|object| wire::written_metadata(cluster, scenario.epoch, object))
+            .map(|object| wire::object_metadata_json(cluster, scenario.epoch, object))
             .collect(),
         calls: Vec::new(),
         refused: Vec::new(),

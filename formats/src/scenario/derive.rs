@@ -61,7 +61,7 @@ pub(super) fn fail(problem: Problem) -> Failed {
 }
 
 pub(super) fn wrong_type(expected: Expected, token: Token<'_>) -> Failed {
-    with_context(|context| context.wrong(expected, token.found()))
+    with_context(|context| context.wrong_type(expected, token.found()))
 }
 
 pub(super) fn check(limit: Limit, count: usize) -> Result<(), Failed> {
@@ -69,7 +69,7 @@ pub(super) fn check(limit: Limit, count: usize) -> Result<(), Failed> {
 }
 
 fn add_to_path(segment: Segment) {
-    with_context(|context| context.passed(segment));
+    with_context(|context| context.add_to_path(segment));
 }
 
 type ReadInput<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), Failed>;

@@ -4,7 +4,7 @@ use super::derive::{Record, readers, wrong_type};
 use super::fields::{OptionalBool, Scalar, Span, bounded, integer, unreadable};
 use crate::error::{Expected, Vocabulary};
 use crate::input::{Failed, Seed, Token};
-use crate::json::number_of;
+use crate::json::parse_decimal;
 use kubeloupe_core::nodes::Rate;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Config;
@@ -123,7 +123,7 @@ readers! {
 
 fn number(token: Token<'_>, expected: Expected) -> Result<f64, Failed> {
     match token {
-        Token::Text(text) => number_of(text).ok_or_else(|| unreadable(expected, &text)),
+        Token::Text(text) => parse_decimal(text).ok_or_else(|| unreadable(expected, &text)),
         Token::Unsigned(value) => Ok(value as f64),
         Token::Signed(value) => Ok(value as f64),
         Token::Float(value) => Ok(value),

@@ -102,7 +102,7 @@ impl Topology {
             ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));
         let [node_kind, set_kind, pod_kind] =
             [(Name::EMPTY, Name::NODE), (apps, replica_set), (Name::EMPTY, pod)]
-                .map(|(group, kind)| kinds.of_group(group, kind));
+                .map(|(group, kind)| kinds.find_by_group(group, kind));
         let (node_facts, pod_facts) = (ready_node(), ready_pod(names, self.toleration_seconds));
         let width = self.nodes_per_zone.to_string().len().max(2);
         let mut nodes = Vec::new();

@@ -30,7 +30,11 @@ pub fn bind_action(world: &World, action: &Action) -> Action {
     let mut bound = action.clone();
     if let Action::Client(request) = &mut bound {
         match action.kind(&world.cluster().names) {
-            ActionKind::Extended { action: ExtendedAction::Scale(replicas), target, .. } => {
+            ActionKind::Extended {
+                action: ExtendedAction::Scale(replicas),
+                target,
+                ..
+            } => {
                 request.target = target;
                 bind_scale(world, request, replicas)
             }

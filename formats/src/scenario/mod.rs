@@ -20,6 +20,7 @@ mod schema;
 mod step;
 mod tree;
 
+pub use crate::compat::as_scale;
 pub use crate::compat::renamed::scenario::*;
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::with_actions;
@@ -27,7 +28,6 @@ pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use generate::Topology;
 pub use keywords::keywords;
-pub use crate::compat::as_scale;
 pub use late_binding::{active_pods, bind_action};
 pub use step::{NextStep, ScenarioProgress, next_step};
 pub use tree::{locate, read_tree};

@@ -90,7 +90,7 @@ enum ReasonDef {
 readers! {
     KindName(input) -> Keyword { one_of(input, Vocabulary::Fault, &["Node", "Lease", "Pod"]) }
     Readiness(input) -> ConditionStatus {
-        one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::of_text)
+        one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::parse)
     }
     VerbName(input) -> RefusedVerb { variant(input, Vocabulary::Fault, |name| VerbDef::deserialize(name)) }
     ReasonName(input) -> Reason { variant(input, Vocabulary::Fault, |name| ReasonDef::deserialize(name)) }

@@ -18,7 +18,7 @@ use crate::dump::Document;
 use crate::error::{Expected, Vocabulary};
 use crate::input::{Failed, Seed, Token};
 use crate::limits::Limit;
-use crate::version_choice::{gate_of, minor_of, switch_of};
+use crate::version_choice::{parse_gate, parse_supported_minor, parse_switch};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::Schedule;
@@ -110,10 +110,10 @@ readers! {
     FormatVersion(input) -> () { parsed(input, Expected::FormatVersion, |text| (text == "v1").then_some(())) }
     Minor(input) -> u32 { Scalar(&minor).read(input) }
     Switches(input) -> Vec<(Switch, Option<bool>)> {
-        Entries { key: |name, _| switch_of(name).map_err(fail), value: &OptionalBool }.read(input)
+        Entries { key: |name, _| parse_switch(name).map_err(fail), value: &OptionalBool }.read(input)
     }
     Gates(input) -> Vec<(Gate, Option<bool>)> {
-        Entries { key: |name, _| gate_of(name).map_err(fail), value: &OptionalBool }.read(input)
+        Entries { key: |name, _| parse_gate(name).map_err(fail), value: &OptionalBool }.read(input)
     }
     RandomSeed(input) -> Option<u64> { bounded(input, 0, u64::MAX) }
     ScheduleName(input) -> Schedule {
@@ -142,7 +142,7 @@ readers! {
 
 fn minor(token: Token<'_>) -> Result<u32, Failed> {
     match token {
-        Token::Text(text) => minor_of(text).map_err(fail),
+        Token::Text(text) => parse_supported_minor(text).map_err(fail),
         // As a number, 1.30 would be 1.3.
         other => Err(wrong_type(Expected::Version, other)),
     }

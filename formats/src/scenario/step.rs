@@ -41,7 +41,7 @@ pub fn next_step(
 ) -> NextStep {
     // The scenario's actions run only after the controllers' initial sync.
     if !progress.started {
-        match world.next_of_start() {
+        match world.next_startup_action() {
             Some(action) => return NextStep::Own(action),
             None => progress.started = true,
         }

@@ -5,7 +5,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::hash::safe_decode;
 use kubeloupe_core::object::{
-    Facts, KnownFrom, List, Name, NamespaceFacts, Object, ObjectMeta, Scope, ServedVersion,
+    Facts, KindSource, List, Name, NamespaceFacts, Object, ObjectMeta, Scope, ServedVersion,
 };
 use kubeloupe_core::workloads::controller_reference;
 use kubeloupe_core::{Map, Set};
@@ -31,7 +31,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
     };
     let kinds = cluster.kinds.ids().map(|id| cluster.kinds.get(id));
     let built_in: Set<Name> = kinds
-        .filter(|kind| kind.known_from == KnownFrom::BuiltIn)
+        .filter(|kind| kind.known_from == KindSource::BuiltIn)
         .map(|kind| kind.group)
         .collect();
     // The owner of a cluster-scoped object is cluster-scoped, so those objects decide first.
@@ -44,7 +44,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
             let failing = cluster
                 .discovery_failure
                 .as_ref()
-                .is_some_and(|failure| failure.concerns(api_version));
+                .is_some_and(|failure| failure.affects(api_version));
             if failing || kind == Name::EMPTY || cluster.kinds.known(api_version, kind).is_some() {
                 continue;
             }
@@ -58,10 +58,10 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
             }
             let mut served = match cluster
                 .kinds
-                .of_group(group, kind)
+                .find_by_group(group, kind)
                 .map(|id| cluster.kinds.get(id))
             {
-                Some(known) if known.known_from == KnownFrom::Objects => known.clone(),
+                Some(known) if known.known_from == KindSource::Objects => known.clone(),
                 Some(_) => continue,
                 None => CustomKind {
                     group,
@@ -69,7 +69,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
                     resource: plural_of(names, kind),
                     scope,
                     versions: Vec::new(),
-                    known_from: KnownFrom::Objects,
+                    known_from: KindSource::Objects,
                 }
                 .into_kind(),
             };
@@ -84,7 +84,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
 
 /// Adds an active Namespace to `added` for each namespace that holds objects and is not among them.
 pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], added: &mut Vec<Arc<Object>>) {
-    let Some(kind) = cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE) else {
+    let Some(kind) = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE) else {
         return;
     };
     let facts = Facts::Namespace(Arc::new(NamespaceFacts {

@@ -11,8 +11,8 @@ mod workloads;
 pub use nodes::NodeSnapshot;
 
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::owners_outside;
-use kubeloupe_core::apiserver::{Cluster, Held};
+use kubeloupe_core::analyse::assumed_owners;
+use kubeloupe_core::apiserver::{Cluster, HeldRequest};
 use kubeloupe_core::controllers::Gaps;
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::job::{Pace, complete};
@@ -82,12 +82,12 @@ impl Snapshot {
             for (pod, _) in obstacles
                 .iter()
                 .flat_map(|obstacle| &obstacle.holds)
-                .filter(|(_, held)| *held == Held::Delete)
+                .filter(|(_, held)| *held == HeldRequest::Delete)
             {
                 config.unconfirmed_pods.remove(&pod.meta.uid);
             }
         }
-        let mut added = owners_outside(&cluster, &objects);
+        let mut added = assumed_owners(&cluster, &objects);
         pace.spend(objects.len()).await;
         if is_snapshot {
             implied::link_replica_sets(&cluster, &objects, &mut added);

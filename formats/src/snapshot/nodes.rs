@@ -36,7 +36,7 @@ impl NodeSnapshot {
         let lacks = |kind, field| {
             let kind = names
                 .find(kind)
-                .and_then(|kind| kinds.of_group(Name::EMPTY, kind));
+                .and_then(|kind| kinds.find_by_group(Name::EMPTY, kind));
             let mut of_kind = objects.clone().filter(|object| Some(object.kind) == kind);
             !of_kind.any(|object| {
                 is_prepared(object)
@@ -98,7 +98,7 @@ impl NodeSnapshot {
             .iter()
             .map(|condition| NodeCondition {
                 kind: names.intern(string(&condition["type"])),
-                status: ConditionStatus::of_text(string(&condition["status"])),
+                status: ConditionStatus::parse(string(&condition["status"])),
                 reason: Name::EMPTY,
                 last_heartbeat: time(&condition["lastHeartbeatTime"]),
                 last_transition: time(&condition["lastTransitionTime"]),

@@ -4,10 +4,10 @@
 use super::view::View;
 pub(crate) use super::webhooks::{Backend, Webhook};
 use kubeloupe_core::Set;
-use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::apiserver::HeldRequest;
 use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::{
-    ConditionFact, ConditionMessage, Duration, Facts, KindId, KnownFrom, Name, Object, ResourceCount, Time,
+    ConditionFact, ConditionMessage, Duration, Facts, KindId, KindSource, Name, Object, ResourceCount, Time,
 };
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ pub(crate) const OVERDUE: Duration = Duration::from_secs(300);
 #[derive(Clone, Debug)]
 pub(crate) struct Obstacle {
     pub(crate) kind: ObstacleKind,
-    pub(crate) holds: Vec<(Arc<Object>, Held)>,
+    pub(crate) holds: Vec<(Arc<Object>, HeldRequest)>,
 }
 
 #[derive(Clone, Debug)]
@@ -54,7 +54,7 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
         let kind = view.cluster.kinds.get(kind);
         (
             kind.group,
-            (kind.known_from != KnownFrom::Objects).then_some(kind.resource),
+            (kind.known_from != KindSource::Objects).then_some(kind.resource),
         )
     };
     let listed: Set<_> = view.listed.iter().map(|kind| resource(*kind)).collect();
@@ -80,7 +80,11 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
         if content_error(view, namespace)
             .is_some_and(|error| super::webhooks::named_in(error).next().is_none())
         {
-            add(ObstacleKind::ContentError, namespace, Held::ContentDeletion);
+            add(
+                ObstacleKind::ContentError,
+                namespace,
+                HeldRequest::ContentDeletion,
+            );
         }
         let all_present = remaining_finalizers(namespace)
             .all(|finalizer| present.contains(&(namespace.meta.name, finalizer)));
@@ -93,7 +97,11 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             .copied()
             .collect();
         if !unseen.is_empty() {
-            add(ObstacleKind::UnseenContent(unseen), namespace, Held::Finalize);
+            add(
+                ObstacleKind::UnseenContent(unseen),
+                namespace,
+                HeldRequest::Finalize,
+            );
         }
     }
     for volume in view.list(VOLUME).filter(|object| age(object) >= OVERDUE) {
@@ -101,14 +109,22 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             view.fields(volume)["status"]["phase"].as_str(),
             Some("Released" | "Failed")
         ) {
-            add(ObstacleKind::StalledController, volume, Held::ControllerUpdate);
+            add(
+                ObstacleKind::StalledController,
+                volume,
+                HeldRequest::ControllerUpdate,
+            );
         }
     }
     for pod in view
         .list(POD)
-        .filter(|object| age(object) >= OVERDUE && object.meta.grace_is_over())
+        .filter(|object| age(object) >= OVERDUE && object.meta.grace_period_is_zero())
     {
-        add(ObstacleKind::StalledController, pod, Held::ControllerUpdate);
+        add(
+            ObstacleKind::StalledController,
+            pod,
+            HeldRequest::ControllerUpdate,
+        );
     }
     found
 }

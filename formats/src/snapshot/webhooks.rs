@@ -4,7 +4,7 @@
 use super::obstacles::{Obstacle, ObstacleKind, content_error};
 use super::view::{View, items, string};
 use crate::wire::selects;
-use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::apiserver::HeldRequest;
 use kubeloupe_core::controllers::GroupKind;
 use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, SERVICE};
 use kubeloupe_core::object::{Name, Object};
@@ -83,7 +83,7 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
     let content = |namespaces: Set<Name>| {
         namespaces
             .into_iter()
-            .map(|name| (Arc::clone(terminating[&name]), Held::ContentDeletion))
+            .map(|name| (Arc::clone(terminating[&name]), HeldRequest::ContentDeletion))
     };
     let mut found = Vec::new();
     for configuration in view
@@ -101,13 +101,13 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
             let mut holds = Vec::new();
             for &object in &affected {
                 if !object.meta.finalizers.is_empty() && intercepts(view, webhook, "UPDATE", object) {
-                    holds.push((object.clone(), Held::Update));
+                    holds.push((object.clone(), HeldRequest::Update));
                 }
                 if intercepts(view, webhook, "DELETE", object) {
                     if !object.meta.is_deleting() {
                         namespaces.insert(object.meta.namespace);
-                    } else if !object.meta.grace_is_over() {
-                        holds.push((object.clone(), Held::Delete));
+                    } else if !object.meta.grace_period_is_zero() {
+                        holds.push((object.clone(), HeldRequest::Delete));
                     }
                 }
             }

@@ -5,7 +5,7 @@ use super::report::version;
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{COLLISION_ANNOTATION, CollisionSearch, SearchState};
 use kubeloupe_core::hash::{
-    HashError, Integers, Template, Value, go_json, names_are_cut, prepare, replica_set_name,
+    HashError, Integers, Template, Value, go_json, prepare, replica_set_name, truncates_replica_set_names,
 };
 use serde::Serialize;
 
@@ -49,7 +49,8 @@ impl CollisionReport {
             SearchState::Found(found) => found,
             SearchState::Searching { .. } | SearchState::Exhausted => return Ok(None),
         };
-        let name = |hash: &str| replica_set_name(object.deployment(), hash, names_are_cut(minor));
+        let name =
+            |hash: &str| replica_set_name(object.deployment(), hash, truncates_replica_set_names(minor));
         let second_hash = prepare(&found.template, object.form, minor)?.hash(Some(1));
         let json = go_json(found.template.value(), Integers::Exact);
         Ok(Some(CollisionReport {

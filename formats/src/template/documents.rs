@@ -1,12 +1,12 @@
 //! Finds the objects with pod templates in documents.
 
 use super::collection::Templates;
-use crate::dump::{Collector, PassedOver, WatchEvent, bundle_resource, is_cut_off};
+use crate::dump::{Collector, FileSkipReason, WatchEvent, bundle_resource, is_cut_off};
 use crate::error::Issue;
 use crate::error::{self, Expected, LoadError, Problem};
 use crate::input::{
-    Aside, Checkpoint, Context, Documents, Failed, Input, MapReader, OneValue, Seed, Segment, SeqReader,
-    Serde, Token,
+    Checkpoint, Context, Documents, Failed, Input, MapReader, OneValue, Seed, Segment, SeqReader, Serde,
+    SourceDiagnostic, Token,
 };
 use crate::limits::Limit;
 use crate::wire::number::go_float;
@@ -75,7 +75,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         true
     }
 
-    fn member(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
+    fn field(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
         let Some(mut open) = self.found.open.take() else {
             return map.ignore();
         };
@@ -99,8 +99,8 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         }
     }
 
-    fn aside(&mut self, line: u64, aside: Aside) {
-        self.found.log.aside(line, aside);
+    fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
+        self.found.log.report(line, diagnostic);
     }
 
     fn checkpoint(&self) -> Checkpoint {
@@ -133,8 +133,8 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         self.found.log.skip_file(error);
     }
 
-    fn pass_over(&mut self, name: String, why: PassedOver) {
-        self.found.log.pass_over(name, why);
+    fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
+        self.found.log.note_skipped_file(name, why);
     }
 }
 
@@ -312,7 +312,7 @@ impl Seed for Document<'_, '_> {
         let mut open = PartialDocument::new(self.context, self.found);
         while let Some(key) = map.key()? {
             if let Err(error) = open.field(self.context, self.found, &key, &mut map) {
-                self.context.passed(Segment::Field(key.into()));
+                self.context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
@@ -346,7 +346,7 @@ impl Seed for Items<'_, '_> {
                 Ok(Some(())) => index += 1,
                 Ok(None) => return Ok(index as u64),
                 Err(error) => {
-                    item.context.passed(Segment::Index(index));
+                    item.context.add_to_path(Segment::Index(index));
                     return Err(error);
                 }
             }
@@ -388,7 +388,7 @@ impl Seed for ValueSeed<'_, '_> {
             }),
             // `.inf` and `.nan`, which kubectl cannot convert to JSON.
             Token::Float(value) if !value.is_finite() => {
-                Err(context.wrong(Expected::Text, error::Found::Number))
+                Err(context.wrong_type(Expected::Text, error::Found::Number))
             }
             // kubectl sends `30.0` as `30`.
             Token::Float(value) => {
@@ -416,7 +416,7 @@ impl Seed for ValueSeed<'_, '_> {
                 Ok(Some(value)) => elements.push(value),
                 Ok(None) => return Ok(Value::List(elements)),
                 Err(error) => {
-                    context.passed(Segment::Index(elements.len()));
+                    context.add_to_path(Segment::Index(elements.len()));
                     return Err(error);
                 }
             }
@@ -436,7 +436,7 @@ impl Seed for ValueSeed<'_, '_> {
             }) {
                 Ok(value) => fields.push((Box::from(&*key), value)),
                 Err(error) => {
-                    context.passed(Segment::Field(key.into()));
+                    context.add_to_path(Segment::Field(key.into()));
                     return Err(error);
                 }
             }

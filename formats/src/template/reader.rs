@@ -3,9 +3,9 @@
 use super::collection::Templates;
 use super::documents::{ReaderState, TemplateSink};
 use super::object::TemplateObject;
-use crate::dump::{Note, PassedOver};
+use crate::dump::{FileSkipReason, Note};
 use crate::error::{LoadError, Problem};
-use crate::input::{Context, Feed, Source, of_source};
+use crate::input::{Context, Feed, Source, source_error};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 use std::borrow::Cow;
@@ -20,7 +20,7 @@ pub fn read_templates(sources: &[Source<'_>], limits: Limits) -> Result<Vec<Temp
     for source in sources {
         found.extend(TemplateReader::new(source.name, source.bytes, limits)?.finish()?);
         let within_limit = limits.check(crate::limits::Limit::Objects, found.len() as u64);
-        within_limit.map_err(|problem| of_source(source.name, problem))?;
+        within_limit.map_err(|problem| source_error(source.name, problem))?;
     }
     Ok(found)
 }
@@ -83,13 +83,13 @@ impl<'a> TemplateReader<'a> {
     }
 
     /// Records that a file in a folder was skipped.
-    pub fn note_skipped_file(&mut self, name: impl Into<String>, why: PassedOver) {
-        self.found.log.pass_over(name.into(), why);
+    pub fn note_skipped_file(&mut self, name: impl Into<String>, why: FileSkipReason) {
+        self.found.log.note_skipped_file(name.into(), why);
     }
 
     /// The index of the streamed source whose next chunk is needed to continue.
     pub fn awaited_source(&self) -> Option<usize> {
-        self.feed.wanted()
+        self.feed.awaited_source()
     }
 
     /// Passes the next chunk of the source that the reader is waiting for. An empty chunk ends the source.
@@ -132,7 +132,7 @@ impl<'a> TemplateReader<'a> {
         let is_empty = found.objects().is_empty();
         let damaged = log.first_damaged(0);
         log.note_missing_pages();
-        log.note_uncounted();
+        log.add_summary_notes();
         // A folder may contain unrelated files, so report only those that may have had templates.
         let is_other_file =
             |note: &Note| matches!(note, Note::FileSkipped(error) if error.problem == Problem::NothingFound);
@@ -140,7 +140,7 @@ impl<'a> TemplateReader<'a> {
         templates.append(found, log.notes);
         if is_empty {
             let name = self.name.unwrap_or_default();
-            return Err(damaged.unwrap_or_else(|| of_source(&name, Problem::NoTemplate)));
+            return Err(damaged.unwrap_or_else(|| source_error(&name, Problem::NoTemplate)));
         }
         Ok(())
     }

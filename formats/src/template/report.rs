@@ -5,12 +5,12 @@ use super::object::TemplateObject;
 use super::revisions::{RevisionHistory, histories};
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{
-    Difference, Explained, Maker, Origin, Sides, compare, explain, makers_of,
+    Difference, Explained, HashSource, Origin, Sides, compare, explain, find_hash_sources,
 };
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
-    Certainty, Form, HashError, Integers, Prepared, controller_revision_name, names_are_cut, prepare,
-    replica_set_name, revision_data, revision_hash, unknown_fields,
+    Certainty, Form, HashError, Integers, Prepared, controller_revision_name, prepare, replica_set_name,
+    revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
 };
 use serde::Serialize;
 
@@ -293,7 +293,7 @@ impl TemplateReport {
             self.dump = Some(dump(minor, explained));
         }
         if let Some(label) = &object.hash_label {
-            let makers = makers_of(&template, Form::Stored, label, options.most)?;
+            let makers = find_hash_sources(&template, Form::Stored, label, options.most)?;
             self.label = Some(LabelReport {
                 label: label.clone(),
                 tried_counts: options.most,
@@ -311,7 +311,7 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
         "Deployment" => Some(replica_set_name(
             &object.name,
             &encoded,
-            names_are_cut(prepared.minor),
+            truncates_replica_set_names(prepared.minor),
         )),
         "DaemonSet" => Some(format!("{}-{encoded}", object.name)),
         // The ControllerRevision's name hashes its data. The collisionCount defaults to 0 (HS-17, HS-18, HS-22).
@@ -336,7 +336,7 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
     }
 }
 
-fn maker(maker: Maker) -> LabelMatch {
+fn maker(maker: HashSource) -> LabelMatch {
     LabelMatch {
         kubernetes: version(maker.minor),
         collision_count: maker.collision_count,

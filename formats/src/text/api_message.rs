@@ -282,7 +282,9 @@ impl StatusFormatter<'_> {
             NameForm::Label if field == Field::NameLength => too_long(63, "characters"),
             _ if field == Field::NameLength => too_long(253, "characters"),
             // A valid subdomain that is not a valid label must contain dots.
-            NameForm::Label if NameForm::Subdomain.accepts(name) => "must not contain dots".to_owned(),
+            NameForm::Label if NameForm::Subdomain.has_valid_syntax(name) => {
+                "must not contain dots".to_owned()
+            }
             NameForm::Label => regex_error(
                 "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and \
                  end with an alphanumeric character",

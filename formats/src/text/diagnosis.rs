@@ -5,7 +5,7 @@ use super::part::{join, object};
 use crate::condition;
 use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{
-    Aim, Blocker, Edit, Finding, Link, Missing, Outcome, Problem, ReferenceFault,
+    Blocker, Edit, Finding, FixGoal, Link, Missing, Outcome, Problem, ReferenceFault,
 };
 use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
 use kubeloupe_core::gc::Identity;
@@ -49,7 +49,7 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
         }
         Problem::Follows(Reason::NamespaceDeleted) => tr!(lang, finding_problem_follows_namespace).to_owned(),
         Problem::Follows(Reason::DefinitionDeleted) => tr!(lang, finding_problem_follows_crd).to_owned(),
-        Problem::Follows(Reason::ServiceRemoved) if finding.rule.is_of_reconciler() => {
+        Problem::Follows(Reason::ServiceRemoved) if finding.rule.is_reconciler_rule() => {
             tr!(lang, finding_problem_follows_controller).to_owned()
         }
         Problem::Follows(Reason::ServiceRemoved) => tr!(lang, finding_problem_follows_service).to_owned(),
@@ -268,11 +268,11 @@ pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
 }
 
 /// Describes the purpose of a fix.
-pub fn aim(aim: Aim, lang: Lang) -> &'static str {
+pub fn aim(aim: FixGoal, lang: Lang) -> &'static str {
     match aim {
-        Aim::Frees => tr!(lang, fix_aim_frees),
-        Aim::Keeps => tr!(lang, fix_aim_keeps),
-        Aim::Repairs => tr!(lang, fix_aim_repairs),
+        FixGoal::Frees => tr!(lang, fix_aim_frees),
+        FixGoal::Keeps => tr!(lang, fix_aim_keeps),
+        FixGoal::Repairs => tr!(lang, fix_aim_repairs),
     }
 }
 

@@ -9,7 +9,9 @@ use super::request::{request_parts, response_parts};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::gc::{GraphChangeKind, Identity, Round};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
-use kubeloupe_core::sim::{Actor, ClassReason, Effect, Item, QueueName, ReferenceClass, Watcher, Why};
+use kubeloupe_core::sim::{
+    Actor, ClassReason, Effect, Item, QueueName, QueueReason, ReferenceClass, Watcher,
+};
 
 /// Describes an effect in one sentence.
 pub fn sentence(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> String {
@@ -395,30 +397,30 @@ pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
     }
 }
 
-fn why_text(why: Why, lang: Lang) -> &'static str {
+fn why_text(why: QueueReason, lang: Lang) -> &'static str {
     match why {
-        Why::VirtualOwner => tr!(lang, step_why_virtual_owner),
-        Why::BadCoordinates => tr!(lang, step_why_bad_coordinates),
-        Why::OwnerRemoved => tr!(lang, step_why_owner_removed),
-        Why::OwnerWaits => tr!(lang, step_why_owner_waits),
-        Why::StartsWaiting => tr!(lang, step_why_starts_waiting),
-        Why::StartsOrphaning => tr!(lang, step_why_starts_orphaning),
-        Why::Unblocked => tr!(lang, step_why_unblocked),
-        Why::DependentRemoved => tr!(lang, step_why_dependent_removed),
-        Why::Reidentified => tr!(lang, step_why_reidentified),
-        Why::StillVirtual => tr!(lang, step_why_still_virtual),
-        Why::Failed => tr!(lang, step_why_failed),
-        Why::UnmappedKind => tr!(lang, step_why_unmapped_kind),
-        Why::Done => tr!(lang, step_why_done),
-        Why::StaleVirtual => tr!(lang, step_why_stale_virtual),
-        Why::AlreadyDeleting => tr!(lang, step_why_already_deleting),
-        Why::Gone => tr!(lang, step_why_gone),
-        Why::ScopeMismatch => tr!(lang, step_why_scope_mismatch),
-        Why::Remaining => tr!(lang, step_why_remaining),
-        Why::NamespaceDeleting => tr!(lang, step_why_namespace_deleting),
-        Why::Observed => tr!(lang, step_why_observed),
-        Why::Availability => tr!(lang, step_why_availability),
-        Why::ProgressDeadline => tr!(lang, step_why_progress_deadline),
+        QueueReason::VirtualOwner => tr!(lang, step_why_virtual_owner),
+        QueueReason::BadCoordinates => tr!(lang, step_why_bad_coordinates),
+        QueueReason::OwnerRemoved => tr!(lang, step_why_owner_removed),
+        QueueReason::OwnerWaits => tr!(lang, step_why_owner_waits),
+        QueueReason::StartsWaiting => tr!(lang, step_why_starts_waiting),
+        QueueReason::StartsOrphaning => tr!(lang, step_why_starts_orphaning),
+        QueueReason::Unblocked => tr!(lang, step_why_unblocked),
+        QueueReason::DependentRemoved => tr!(lang, step_why_dependent_removed),
+        QueueReason::Reidentified => tr!(lang, step_why_reidentified),
+        QueueReason::StillVirtual => tr!(lang, step_why_still_virtual),
+        QueueReason::Failed => tr!(lang, step_why_failed),
+        QueueReason::UnmappedKind => tr!(lang, step_why_unmapped_kind),
+        QueueReason::Done => tr!(lang, step_why_done),
+        QueueReason::StaleVirtual => tr!(lang, step_why_stale_virtual),
+        QueueReason::AlreadyDeleting => tr!(lang, step_why_already_deleting),
+        QueueReason::Gone => tr!(lang, step_why_gone),
+        QueueReason::ScopeMismatch => tr!(lang, step_why_scope_mismatch),
+        QueueReason::Remaining => tr!(lang, step_why_remaining),
+        QueueReason::NamespaceDeleting => tr!(lang, step_why_namespace_deleting),
+        QueueReason::Observed => tr!(lang, step_why_observed),
+        QueueReason::Availability => tr!(lang, step_why_availability),
+        QueueReason::ProgressDeadline => tr!(lang, step_why_progress_deadline),
     }
 }
 

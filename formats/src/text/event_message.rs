@@ -1,7 +1,7 @@
 //! Reproduces the messages of the Events that controllers record.
 
 use crate::epoch::Epoch;
-use crate::wire::workload_message::{Words, sync_error};
+use crate::wire::workload_message::{MessageContext, sync_error};
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{EventReason, EventRecord};
 use kubeloupe_core::workloads::WorkloadEvent;
@@ -50,7 +50,7 @@ fn pod_name(names: &Names, record: &EventRecord) -> String {
 
 /// The type, reason and message of an Event, exactly as the controller writes them. `name` is the involved object's.
 pub fn workload_event(
-    context: Words<'_>,
+    context: MessageContext<'_>,
     name: &str,
     event: &WorkloadEvent,
 ) -> (&'static str, &'static str, String) {

@@ -17,10 +17,11 @@ mod validation_message;
 mod verdict;
 mod workload_effect;
 
+#[doc(inline)]
 pub use crate::catalogue::Lang;
 pub use crate::compat::renamed::text::*;
 pub use crate::error::message::describe_error;
-pub use crate::wire::workload_message::{MessageContext, Words, condition_message, sync_error};
+pub use crate::wire::workload_message::{MessageContext, condition_message, sync_error};
 pub use api_message::status_message;
 pub use changes::taint_text;
 pub use diagnosis::{aim, blocker, edit_without_command, link_text, missing, outcome, problem};

@@ -2,16 +2,16 @@
 
 use super::Lang;
 use super::switch::switch;
+use crate::dump::NoteKind;
 use crate::dump::note::NotListed;
 use crate::dump::{Note, Skipped};
-use crate::dump::NoteKind;
 use crate::error::Issue;
 use crate::error::message::{describe_error, place};
-use crate::input::source::PassedOver;
+use crate::input::source::FileSkipReason;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sorted::{SortedMap, SortedSet};
-use kubeloupe_core::versions::{COMPARED, what_changes};
+use kubeloupe_core::versions::{COMPARED_MINORS, changes_between};
 
 /// The number of objects or files that are named; the rest are counted.
 const MAX_NAMED: usize = 3;
@@ -122,10 +122,10 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
         Note::FileSkipped(error) => tr!(lang, note_file_skipped, error = describe_error(error, lang)),
         Note::FilesPassedOver { why, first, count } => {
             let why = match why {
-                PassedOver::Name => tr!(lang, note_skipped_extension),
-                PassedOver::Link => tr!(lang, note_skipped_link),
-                PassedOver::Special => tr!(lang, note_skipped_special),
-                PassedOver::Unreadable => tr!(lang, note_skipped_unreadable),
+                FileSkipReason::Name => tr!(lang, note_skipped_extension),
+                FileSkipReason::Link => tr!(lang, note_skipped_link),
+                FileSkipReason::Special => tr!(lang, note_skipped_special),
+                FileSkipReason::Unreadable => tr!(lang, note_skipped_unreadable),
             };
             tr!(
                 lang,
@@ -226,7 +226,7 @@ fn not_listed(why: NotListed, lang: Lang) -> String {
 
 /// Lists the known differences of a version that was not compared with upstream.
 fn older_minor(minor: u32, lang: Lang) -> String {
-    let known = what_changes(*COMPARED.start(), minor)
+    let known = changes_between(*COMPARED_MINORS.start(), minor)
         .into_iter()
         .filter(|change| change.switch.is_simulated())
         .map(|change| switch(change.switch, change.on, lang).to_owned())
@@ -246,7 +246,7 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
     let mut counts: SortedMap<(&str, &str), u64> = SortedMap::new();
     for note in notes {
         if let Note::Skipped { place, why, .. } = note {
-            *counts.entry((&place.source, why.word())).or_default() += 1;
+            *counts.entry((&place.source, why.as_str())).or_default() += 1;
         }
     }
     // Missing input comes first, so that harmless files do not crowd it out.
@@ -261,7 +261,7 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
                 }
             }
             Note::Skipped { place: at, why, .. } => {
-                let key = (at.source.as_str(), why.word());
+                let key = (at.source.as_str(), why.as_str());
                 let count = counts.get(&key).copied().unwrap_or(1);
                 if count <= MAX_NAMED as u64 {
                     lines.push(describe_note(note, cluster, lang));

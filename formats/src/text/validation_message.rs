@@ -50,7 +50,7 @@ pub(super) fn label_key_errors(key: &str) -> Vec<String> {
                 if prefix.len() > 253 {
                     errors.push(format!("prefix part {}", too_long(253, "bytes")));
                 }
-                if !NameForm::Subdomain.accepts(prefix) {
+                if !NameForm::Subdomain.has_valid_syntax(prefix) {
                     errors.push(format!("prefix part {}", subdomain_error()));
                 }
             }

@@ -2,7 +2,7 @@
 
 use super::Lang;
 use super::part::{Part, join, object, parts, separated, text};
-use kubeloupe_core::analyse::{Assumption, Because, Fate, Reason, WaitsFor};
+use kubeloupe_core::analyse::{Assumption, ExplanationStep, Fate, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
 /// The display name of a fate.
@@ -49,12 +49,12 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
 }
 
 /// Like [`reason`], but a reconciler's write is explained by its rule.
-pub fn explanation(because: &Because, lang: Lang) -> &'static str {
+pub fn explanation(because: &ExplanationStep, lang: Lang) -> &'static str {
     super::rule::forecast_reason(because.rule.0, lang).unwrap_or_else(|| reason(because.reason, lang))
 }
 
 /// Describes one entry in a chain of causes, with the related objects.
-pub fn reason_sentence(because: &Because, names: &Names, lang: Lang) -> Vec<Part> {
+pub fn reason_sentence(because: &ExplanationStep, names: &Names, lang: Lang) -> Vec<Part> {
     let description = text(explanation(because, lang));
     if because.refs.is_empty() {
         return vec![description];

@@ -4,7 +4,7 @@ use super::effect::Formatter;
 use super::event_message::workload_event;
 use super::part::{Part, identifier, object, parts, separated, text};
 use crate::epoch::Epoch;
-use crate::wire::workload_message::{Words, sync_error};
+use crate::wire::workload_message::{MessageContext, sync_error};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;
@@ -193,8 +193,8 @@ impl Formatter<'_> {
         }
     }
 
-    fn context(&self) -> Words<'_> {
-        Words {
+    fn context(&self) -> MessageContext<'_> {
+        MessageContext {
             names: self.names,
             kinds: self.kinds,
         }

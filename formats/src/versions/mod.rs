@@ -44,7 +44,7 @@ pub struct VersionChange {
 
 /// Lists the changes from 1.`from` to 1.`to`, ordered by priority.
 pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
-    versions::what_changes(from, to)
+    versions::changes_between(from, to)
         .into_iter()
         .map(|change| VersionChange {
             switch: change.switch.name(),

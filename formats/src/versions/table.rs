@@ -4,17 +4,19 @@ use crate::text::{Lang, describe_note, switch as describe_switch};
 use crate::version_choice::minor_note;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::sort_by_key;
-use kubeloupe_core::versions::{COMPARED, KNOWN, OnIn, Priority, Switch, SwitchChange, what_changes};
+use kubeloupe_core::versions::{
+    COMPARED_MINORS, OnIn, Priority, SUPPORTED_MINORS, Switch, SwitchChange, changes_between,
+};
 
 /// Lists every switch as plain text, the newest first.
 pub fn table_text(lang: Lang) -> String {
     let mut lines = vec![tr!(
         lang,
         versions_head,
-        oldest = KNOWN.start(),
-        newest = KNOWN.end(),
-        first = COMPARED.start(),
-        last = COMPARED.end()
+        oldest = SUPPORTED_MINORS.start(),
+        newest = SUPPORTED_MINORS.end(),
+        first = COMPARED_MINORS.start(),
+        last = COMPARED_MINORS.end()
     )];
     let mut ranges: Vec<OnIn> = Vec::new();
     for &switch in Switch::ALL {
@@ -45,7 +47,7 @@ pub fn table_text(lang: Lang) -> String {
 /// Lists the changes from 1.`from` to 1.`to` as plain text.
 pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
     let (old, new) = (from.to_string(), to.to_string());
-    let changes = what_changes(from, to);
+    let changes = changes_between(from, to);
     let mut lines = Vec::new();
     if changes.is_empty() {
         lines.push(tr!(lang, versions_same, from = old, to = new));

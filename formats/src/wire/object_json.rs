@@ -3,7 +3,7 @@
 use super::metadata;
 use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Facts, Kind, KnownFrom, Name, NamespacePhase, Object, PodPhase, Scope, Time};
+use kubeloupe_core::object::{Facts, Kind, KindSource, Name, NamespacePhase, Object, PodPhase, Scope, Time};
 use serde_json::{Value, json};
 
 /// The `renewTime` of a silent node's Lease. It is older than any grace period in practical use.
@@ -103,7 +103,7 @@ pub fn object_metadata_json(cluster: &Cluster, epoch: Epoch, object: &Object) ->
 
 /// The entry that declares `kind` under a scenario's `kinds`. Returns `None` if it is built in or defined by a CRD.
 pub fn kind_declaration(cluster: &Cluster, kind: &Kind) -> Option<Value> {
-    if matches!(kind.known_from, KnownFrom::BuiltIn | KnownFrom::Crd) {
+    if matches!(kind.known_from, KindSource::BuiltIn | KindSource::Crd) {
         return None;
     }
     Some(json!({
@@ -128,7 +128,7 @@ fn mark_unavailable(cluster: &Cluster, object: &Object, output: &mut Value) {
     let failure = cluster.discovery_failure.as_ref();
     if failure
         .zip(group_version)
-        .is_some_and(|(failure, name)| failure.concerns(name))
+        .is_some_and(|(failure, name)| failure.affects(name))
     {
         output["spec"] = json!({ "group": group, "version": version });
         output["status"] = json!({ "conditions": [

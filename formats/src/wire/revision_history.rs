@@ -6,7 +6,9 @@ use super::template::hash_value;
 use super::workload::{int, read_selector};
 use super::{WireError, WireProblem};
 use kubeloupe_core::hash::{Form, Integers, Prepared, Template, form_of, go_json, prepare, revision_data};
-use kubeloupe_core::object::{Names, RevisedSetFacts, RevisedSetSpec, RevisedSetStatus, RevisionFacts};
+use kubeloupe_core::object::{
+    Names, RevisionFacts, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus,
+};
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -19,7 +21,7 @@ pub(super) fn read_revised_set(
     minor: u32,
     is_daemon: bool,
     object: &Value,
-) -> Result<RevisedSetFacts, WireError> {
+) -> Result<RevisionOwnerFacts, WireError> {
     let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
     let template = spec.get("template");
@@ -30,8 +32,8 @@ pub(super) fn read_revised_set(
     } else {
         Integers::Float64
     };
-    Ok(RevisedSetFacts {
-        spec: RevisedSetSpec {
+    Ok(RevisionOwnerFacts {
+        spec: RevisionOwnerSpec {
             replicas: int(&spec.get("replicas"))?.unwrap_or(1),
             selector: Arc::new(read_selector(names, &spec.get("selector"))?),
             template_labels: read_labels(names, &template.get("metadata").get("labels"))?,
@@ -40,7 +42,7 @@ pub(super) fn read_revised_set(
             history_limit: int(&spec.get("revisionHistoryLimit"))?.unwrap_or(HISTORY_LIMIT),
             on_delete: spec.get("updateStrategy").get("type").text()? == Some("OnDelete"),
         },
-        status: RevisedSetStatus {
+        status: RevisionOwnerStatus {
             observed_generation: status.get("observedGeneration").integer()?.unwrap_or(0),
             current_revision: status.get("currentRevision").name(names)?,
             update_revision: status.get("updateRevision").name(names)?,

@@ -11,7 +11,7 @@ pub(super) fn read_tolerations(
     for toleration in tolerations.elements()? {
         read.push(Toleration {
             key: toleration.get("key").name(names)?,
-            operator: TolerationOperator::of_text(toleration.get("operator").text()?.unwrap_or_default()),
+            operator: TolerationOperator::parse(toleration.get("operator").text()?.unwrap_or_default()),
             value: toleration.get("value").name(names)?,
             effect: toleration.get("effect").name(names)?,
             seconds: toleration.get("tolerationSeconds").integer()?,

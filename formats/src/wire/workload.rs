@@ -142,7 +142,7 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
     for condition in status.get("conditions").elements()? {
         conditions.push(PodCondition {
             kind: condition.get("type").name(reader.names)?,
-            status: ConditionStatus::of_text(condition.get("status").text()?.unwrap_or_default()),
+            status: ConditionStatus::parse(condition.get("status").text()?.unwrap_or_default()),
             reason: condition.get("reason").name(reader.names)?,
             message: condition.get("message").name(reader.names)?,
             last_transition: time(reader.epoch, &condition.get("lastTransitionTime"))?,
@@ -212,7 +212,7 @@ pub(super) fn read_selector(names: &mut Names, selector: &JsonField<'_>) -> Resu
     for expression in selector.get("matchExpressions").elements()? {
         expressions.push(Expression {
             key: expression.get("key").name(names)?,
-            operator: Operator::of_text(names, expression.get("operator").text()?.unwrap_or_default()),
+            operator: Operator::parse(names, expression.get("operator").text()?.unwrap_or_default()),
             values: super::metadata::read_names(names, &expression.get("values"))?,
         });
     }
@@ -230,7 +230,7 @@ fn read_conditions<T>(
     for condition in list.elements()? {
         conditions.push(WorkloadCondition {
             kind: condition.get("type").name(reader.names)?,
-            status: ConditionStatus::of_text(condition.get("status").text()?.unwrap_or_default()),
+            status: ConditionStatus::parse(condition.get("status").text()?.unwrap_or_default()),
             reason: condition.get("reason").name(reader.names)?,
             message: Message::Text(condition.get("message").name(reader.names)?),
             last_update: time(reader.epoch, &condition.get("lastUpdateTime"))?,

@@ -1,6 +1,5 @@
 //! Upstream's messages in the conditions, Events and logs of the workload controllers. They are never translated.
 
-pub use crate::compat::renamed::wire::workload_message::*;
 use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Reason};
 use kubeloupe_core::object::{IntOrPercent, KindId, Kinds, Message, Name, Names, Operator, Subject, Time};

@@ -1,4 +1,4 @@
-use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, makers_of};
+use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{Form, Template, pod_template_hash, prepare};
 use serde_json::Value;
@@ -70,7 +70,10 @@ pub fn hash(id: &str) -> HashCost {
             }
         }),
         label_search_seconds: seconds(&mut || {
-            assert_eq!(makers_of(&stored, Form::Stored, "5555555555", 20), Ok(Vec::new()));
+            assert_eq!(
+                find_hash_sources(&stored, Form::Stored, "5555555555", 20),
+                Ok(Vec::new())
+            );
         }),
         collision_seconds: seconds(&mut || {
             let mut search = CollisionSearch::new(&manifest, &stored, Form::Stored, NEWEST_MINOR)

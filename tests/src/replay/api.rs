@@ -3,7 +3,7 @@
 use super::exchange::{compare_exchange, recorded_object};
 use super::finalizer_order::apply_recorded_finalizer_order;
 use super::{SymbolTable, minor_of};
-use crate::oracle_cluster;
+use crate::recording_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Response, WatchEvent};
 use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Actor, Effects};
@@ -16,7 +16,7 @@ use std::sync::Arc;
 pub fn replay_api(recording: &Value) -> Result<usize, String> {
     let requests = recording["requests"].as_array().ok_or("no requests")?;
     let mut replay = Replay {
-        cluster: oracle_cluster(minor_of(recording)?),
+        cluster: recording_cluster(minor_of(recording)?),
         api: ApiServer::default(),
         symbols: SymbolTable::default(),
         watched: BTreeMap::new(),

@@ -4,7 +4,7 @@
 //! real runs agreed on them.
 
 use super::{SymbolTable, minor_of, recorded_object};
-use crate::oracle_cluster;
+use crate::recording_cluster;
 use kubeloupe_core::apiserver::{PatchForm, Verb};
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::{Action, Call, Config, Effect, Effects, Fault, Random, Schedule, World};
@@ -31,18 +31,18 @@ pub enum Order {
 /// Replays `recording` in the serial order and then in random orders, until one matches.
 ///
 /// Returns the number of objects and writes compared, or the first difference in the serial order.
-pub fn replay_real(recording: &Value) -> Result<usize, String> {
-    let serial = replay_real_in(recording, Order::Serial);
+pub fn replay_controller_manager(recording: &Value) -> Result<usize, String> {
+    let serial = replay_controller_manager_in_order(recording, Order::Serial);
     if serial.is_ok() {
         return serial;
     }
     (1..=MAX_RANDOM_ORDERS)
-        .find_map(|seed| replay_real_in(recording, Order::Random(seed)).ok())
+        .find_map(|seed| replay_controller_manager_in_order(recording, Order::Random(seed)).ok())
         .map_or(serial, Ok)
 }
 
 /// Replays `recording` in one order.
-pub fn replay_real_in(recording: &Value, order: Order) -> Result<usize, String> {
+pub fn replay_controller_manager_in_order(recording: &Value, order: Order) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay::new(recording, order)?;
     for (number, step) in steps.iter().enumerate() {
@@ -77,7 +77,7 @@ impl Replay {
             Order::Random(seed) => Some(Random::new(seed)),
         };
         let mut replay = Replay {
-            world: World::new(config, oracle_cluster(minor), 1),
+            world: World::new(config, recording_cluster(minor), 1),
             symbols: SymbolTable::default(),
             random,
             compare_writes: recording["writesAgreeInTwoRuns"] == true,

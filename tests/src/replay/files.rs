@@ -92,7 +92,7 @@ pub fn replay_file(path: &Path) -> io::Result<Report> {
     let mut recordings = read_recordings(path)?;
     hash::attach_stored_templates(&mut recordings, path)?;
     for (number, recording) in recordings.iter().enumerate() {
-        let outcome = match FORMATS.iter().find(|format| (format.fits)(recording)) {
+        let outcome = match FORMATS.iter().find(|format| (format.matches)(recording)) {
             None => Err(unknown_format(recording)),
             Some(format) => {
                 if !report.formats.contains(&format.name) {

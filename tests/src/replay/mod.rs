@@ -19,7 +19,7 @@ mod workqueue;
 
 pub use api::replay_api;
 pub use check::check_recordings;
-pub use controller_manager::{Order, replay_real, replay_real_in};
+pub use controller_manager::{Order, replay_controller_manager, replay_controller_manager_in_order};
 pub use exchange::{compare_exchange, recorded_event, recorded_metadata, recorded_object};
 pub use files::{Failure, Report, read_recordings, recordings_in, replay_file};
 pub use finalizer_order::apply_recorded_finalizer_order;
@@ -47,7 +47,7 @@ pub struct Format {
     /// The name shown in reports.
     pub name: &'static str,
     /// Returns whether a recording has this format.
-    pub fits: fn(&Value) -> bool,
+    pub matches: fn(&Value) -> bool,
     /// Replays a recording. Returns the number of comparisons, or the first difference.
     pub replay: fn(&Value) -> Result<usize, String>,
 }
@@ -56,122 +56,122 @@ pub struct Format {
 pub const FORMATS: &[Format] = &[
     Format {
         name: "expectations",
-        fits: workloads::detect::expectations,
+        matches: workloads::detect::expectations,
         replay: replay_expectations,
     },
     Format {
         name: "slowstart",
-        fits: workloads::detect::slow_start,
+        matches: workloads::detect::slow_start,
         replay: replay_slow_start,
     },
     Format {
         name: "pod-ranking",
-        fits: workloads::detect::ranking,
+        matches: workloads::detect::ranking,
         replay: replay_ranking,
     },
     Format {
         name: "claim",
-        fits: workloads::detect::claim,
+        matches: workloads::detect::claim,
         replay: replay_claim,
     },
     Format {
         name: "deployment-sync",
-        fits: workloads::detect::deployments,
+        matches: workloads::detect::deployments,
         replay: replay_deployments,
     },
     Format {
         name: "replicaset-sync",
-        fits: workloads::detect::replica_sets,
+        matches: workloads::detect::replica_sets,
         replay: replay_replica_sets,
     },
     Format {
         name: "api",
-        fits: |recording| recording["requests"].is_array(),
+        matches: |recording| recording["requests"].is_array(),
         replay: replay_api,
     },
     Format {
         name: "namespace",
-        fits: |recording| recording["steps"][0]["do"] == "namespace",
+        matches: |recording| recording["steps"][0]["do"] == "namespace",
         replay: replay_namespace,
     },
     Format {
         name: "node steps",
-        fits: |recording| recording["config"]["nodeMonitorGracePeriod"].is_number(),
+        matches: |recording| recording["config"]["nodeMonitorGracePeriod"].is_number(),
         replay: replay_node_lifecycle,
     },
     Format {
         name: "node queue",
-        fits: |recording| id_starts_with(recording, "queue/"),
+        matches: |recording| id_starts_with(recording, "queue/"),
         replay: replay_node_queue,
     },
     Format {
         name: "taint eviction",
-        fits: |recording| id_starts_with(recording, "taint-eviction/"),
+        matches: |recording| id_starts_with(recording, "taint-eviction/"),
         replay: replay_taint_eviction,
     },
     Format {
         name: "token bucket",
-        fits: |recording| recording["burst"].is_u64(),
+        matches: |recording| recording["burst"].is_u64(),
         replay: replay_token_bucket,
     },
     Format {
         name: "consistency store",
-        fits: |recording| recording["stores"].is_array(),
+        matches: |recording| recording["stores"].is_array(),
         replay: replay_consistency_store,
     },
     Format {
         name: "real",
-        fits: |recording| recording["objectsAgreeInTwoRuns"].is_boolean(),
-        replay: replay_real,
+        matches: |recording| recording["objectsAgreeInTwoRuns"].is_boolean(),
+        replay: replay_controller_manager,
     },
     Format {
         name: "steps",
-        fits: |recording| recording["absentOwnerCacheSize"].is_u64(),
+        matches: |recording| recording["absentOwnerCacheSize"].is_u64(),
         replay: replay_garbage_collector,
     },
     Format {
         name: "pod-template-hash",
-        fits: |recording| recording["hashes"].is_array() || recording["decodes"].is_boolean(),
+        matches: |recording| recording["hashes"].is_array() || recording["decodes"].is_boolean(),
         replay: replay_template,
     },
     Format {
         name: "stored-template",
-        fits: |recording| recording["storedTemplate"].is_object(),
+        matches: |recording| recording["storedTemplate"].is_object(),
         replay: replay_stored,
     },
     Format {
         name: "quantity",
-        fits: |recording| recording["json"].is_string(),
+        matches: |recording| recording["json"].is_string(),
         replay: replay_quantity,
     },
     Format {
         name: "name",
-        fits: |recording| recording["op"].is_string(),
+        matches: |recording| recording["op"].is_string(),
         replay: replay_names,
     },
     Format {
         name: "template-equality",
-        fits: |recording| recording["direct"].is_object(),
+        matches: |recording| recording["direct"].is_object(),
         replay: replay_equality,
     },
     Format {
         name: "encoding-side-effect",
-        fits: |recording| recording["afterProtobuf"].is_string(),
+        matches: |recording| recording["afterProtobuf"].is_string(),
         replay: replay_encoding,
     },
     Format {
         name: "history",
-        fits: |recording| recording["rawOfSet"].is_string(),
+        matches: |recording| recording["rawOfSet"].is_string(),
         replay: replay_history,
     },
     Format {
         name: "revision",
-        fits: |recording| recording["revisions"].is_array() && recording["data"].is_string(),
+        matches: |recording| recording["revisions"].is_array() && recording["data"].is_string(),
         replay: replay_revision,
     },
     Format {
         name: "name-collision",
-        fits: |recording| {
+        matches: |recording| {
             recording["kind"]
                 .as_str()
                 .is_some_and(|kind| kind.ends_with("Collision"))
@@ -180,7 +180,7 @@ pub const FORMATS: &[Format] = &[
     },
     Format {
         name: "workqueue",
-        fits: |recording| first_action_has(recording, "op"),
+        matches: |recording| first_action_has(recording, "op"),
         replay: replay_workqueue,
     },
 ];

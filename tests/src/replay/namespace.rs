@@ -3,14 +3,14 @@
 use super::exchange::{compare_exchange, recorded_event, recorded_metadata};
 use super::finalizer_order::apply_recorded_finalizer_order;
 use super::{SymbolTable, minor_of};
-use crate::oracle_cluster;
+use crate::recording_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, Verb, WatchEvent};
 use kubeloupe_core::namespace::{NamespaceContext, NamespaceController};
 use kubeloupe_core::object::{
     DiscoveryFailure, Duration, Facts, KindId, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey, Time,
 };
 use kubeloupe_core::sim::{
-    Actor, Config, Decision, Effect, Effects, NamespaceDecision, QueueName, Why, WorkerId,
+    Actor, Config, Decision, Effect, Effects, NamespaceDecision, QueueName, QueueReason, WorkerId,
 };
 use kubeloupe_formats::{condition, wire};
 use serde_json::{Value, json};
@@ -63,7 +63,7 @@ impl Replay {
             Value::Null => minor_of(recording)?,
             version => minor_of(&json!({ "kubernetes": version }))?,
         };
-        let mut cluster = oracle_cluster(server);
+        let mut cluster = recording_cluster(server);
         let resources: Option<Vec<KindId>> = recording["resources"]
             .as_array()
             .ok_or("no resources")?
@@ -99,7 +99,7 @@ impl Replay {
     }
 
     fn stored_namespace(&self) -> Option<&Arc<Object>> {
-        let kind = self.cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE)?;
+        let kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)?;
         let name = self.cluster.names.find("a")?;
         self.api.get(&ObjectKey {
             kind,
@@ -217,7 +217,7 @@ impl Replay {
         let kind = self
             .cluster
             .kinds
-            .of_group(Name::EMPTY, Name::NAMESPACE)
+            .find_by_group(Name::EMPTY, Name::NAMESPACE)
             .ok_or("no kind")?;
         let name = self.cluster.names.find("a").ok_or("no name")?;
         let mut observed = Object {
@@ -256,7 +256,7 @@ impl Replay {
                 now: self.now,
                 fx,
             };
-            self.controller.answer(WORKER, &response, &mut cx);
+            self.controller.handle_response(WORKER, &response, &mut cx);
         }
         let log = self.api.take_log();
         let events = log
@@ -360,15 +360,15 @@ impl Replay {
             _ => None,
         });
         let expected = match (step["error"].is_null(), recorded["estimateSeconds"].as_i64()) {
-            (false, _) => Some(Why::Failed),
-            (true, Some(_)) => Some(Why::Remaining),
+            (false, _) => Some(QueueReason::Failed),
+            (true, Some(_)) => Some(QueueReason::Remaining),
             (true, None) => None,
         };
         if requeue.map(|(why, _)| why) != expected {
             return Err(format!("requeue: {expected:?} recorded, {requeue:?} simulated"));
         }
         match (requeue, recorded["estimateSeconds"].as_i64()) {
-            (Some((Why::Remaining, due)), Some(estimate_s)) => {
+            (Some((QueueReason::Remaining, due)), Some(estimate_s)) => {
                 let expected = self.now + Duration::from_secs(estimate_s / 2 + 1);
                 if due == Some(expected) {
                     Ok(())

@@ -89,7 +89,7 @@ impl Replay {
             self.queue.len() as u64,
             out["len"].as_u64().unwrap_or(u64::MAX),
         )?;
-        check_eq("list", self.names(self.queue.listed()), strings(&out["list"]))?;
+        check_eq("list", self.names(self.queue.queued()), strings(&out["list"]))?;
         let dirty = (0..self.items.len()).filter(|&item| self.queue.is_dirty(item));
         check_eq("dirty", self.names(dirty), strings(&out["dirty"]))?;
         let mut processing = self.queue.processing().to_vec();
@@ -108,7 +108,7 @@ impl Replay {
             groups.push(strings(tie));
         }
         let recorded = strings(&out["list"]);
-        let simulated = self.names(self.queue.listed());
+        let simulated = self.names(self.queue.queued());
         let shape = |list: &[String]| -> Vec<String> {
             let group = |item: &String| groups.iter().position(|group| group.contains(item));
             let label = |(index, item): (usize, &String)| match group(item) {

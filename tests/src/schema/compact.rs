@@ -1,12 +1,12 @@
 //! Merges the per-version type tables and renders `core/src/hash/schema/table.rs`.
 
-use super::{Definition, Member, Tables};
+use super::{Definition, FieldDefinition, Tables};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 /// A field, with the range of minor versions that have it.
 struct Row {
-    field: Member,
+    field: FieldDefinition,
     since: u32,
     until: u32,
 }

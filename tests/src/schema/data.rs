@@ -23,12 +23,12 @@ pub struct Definition {
     /// Element type of a map or slice.
     pub element: String,
     /// Fields of a struct, in their order.
-    pub fields: Vec<Member>,
+    pub fields: Vec<FieldDefinition>,
 }
 
 /// A field of a struct.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Member {
+pub struct FieldDefinition {
     /// The Go name.
     pub go: String,
     /// The JSON name, or empty.
@@ -70,9 +70,9 @@ fn definitions(table: &Value) -> BTreeMap<String, Definition> {
         .collect()
 }
 
-fn field_definition(field: &Value) -> Member {
+fn field_definition(field: &Value) -> FieldDefinition {
     let flag = |name: &str| field[name].as_bool().unwrap_or(false);
-    Member {
+    FieldDefinition {
         go: text(field, "goName"),
         json: text(field, "jsonName"),
         of: text(field, "goType"),

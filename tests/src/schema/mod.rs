@@ -4,4 +4,4 @@ mod compact;
 mod data;
 
 pub use compact::render;
-pub use data::{Definition, Member, Tables, read_tables};
+pub use data::{Definition, FieldDefinition, Tables, read_tables};

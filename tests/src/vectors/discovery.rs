@@ -78,7 +78,7 @@ impl Harness {
                 }
             }
             let unmapped = &self.unmapped;
-            self.sync.look(self.now);
+            self.sync.poll_monitors(self.now);
             let due = self.sync.next_due();
             if due <= self.now {
                 let is_mapped = |resource| !unmapped.contains(&resource);

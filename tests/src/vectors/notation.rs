@@ -8,7 +8,7 @@ use super::strings;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{
-    CrdFacts, DefaultPolicy, Facts, Kind, KnownFrom, List, Name, NamespaceFacts, NamespacePhase, Object,
+    CrdFacts, DefaultPolicy, Facts, Kind, KindSource, List, Name, NamespaceFacts, NamespacePhase, Object,
     ObjectMeta, OwnerReference, PodFacts, PodPhase, Scope, ServedVersion, Time, builtin_kinds,
 };
 use serde_json::{Map, Value};
@@ -43,7 +43,7 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
             served: true,
         };
         let kind = names.intern(kind);
-        let known = kinds.of_group(group, kind).map(|id| kinds.get(id).clone());
+        let known = kinds.find_by_group(group, kind).map(|id| kinds.get(id).clone());
         let declared = match known {
             Some(mut known) => {
                 known
@@ -62,7 +62,7 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
                 } else {
                     Scope::Namespaced
                 },
-                known_from: KnownFrom::Stated,
+                known_from: KindSource::Stated,
                 custom: true,
                 default_policy: DefaultPolicy::DeleteDependents,
                 graceful: false,

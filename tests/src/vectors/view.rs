@@ -84,7 +84,7 @@ pub(super) fn queue(harness: &Harness, queue: QueueName) -> Vec<String> {
         .gc()
         .queue(queue)
         .into_iter()
-        .flat_map(|queue| queue.listed());
+        .flat_map(|queue| queue.queued());
     listed.map(|id| format_item(harness, id)).collect()
 }
 

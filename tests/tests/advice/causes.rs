@@ -223,7 +223,7 @@ fn saturated_namespace_queue_settles_despite_a_long_timer() {
         [running("n", "c"), deleted(-86_400, &[]), grace],
     )]));
     let report = kubeloupe_formats::diagnosis::Findings::new(&dump).full_report(Lang::En);
-    assert!(report.report.quiescent && dump.undisturbed().steps() < 50_000);
+    assert!(report.report.quiescent && dump.run_baseline().steps() < 50_000);
     assert_eq!(
         (ids(&report), report.report.counts[&"stuck"]),
         (vec!["finalizer", "in-progress"], 800)

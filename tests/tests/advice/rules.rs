@@ -1,7 +1,7 @@
 //! Invariants that all advice must satisfy.
 
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
-use kubeloupe_core::object::{KnownFrom, Object};
+use kubeloupe_core::object::{KindSource, Object};
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_formats::diagnosis::{Findings, StepReport};
 use kubeloupe_formats::forecast::Forecaster;
@@ -30,7 +30,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
         "{text}"
     );
 
-    let baseline = dump.undisturbed();
+    let baseline = dump.run_baseline();
     for (number, cause) in report.causes.iter().enumerate() {
         let order = ["confirm", "fix", "force"];
         assert!(
@@ -78,12 +78,12 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 let (kind, names) = (dump.cluster().kinds.get(object.kind), &dump.cluster().names);
                 let has_finding = all
                     .iter()
-                    .any(|finding| finding.object.key() == object.key() && finding.is_wrong());
+                    .any(|finding| finding.object.key() == object.key() && finding.is_confirmed());
                 let is_cause = ["claim-in-use", "webhook", "api-unavailable"].contains(&cause.id);
                 assert!(has_finding || is_cause, "a healthy object is changed: {text}");
                 let plural = format!(" {}.", names.text(kind.resource));
                 assert!(
-                    kind.known_from != KnownFrom::Objects || !step.commands.concat().contains(&plural),
+                    kind.known_from != KindSource::Objects || !step.commands.concat().contains(&plural),
                     "{text}"
                 );
             }

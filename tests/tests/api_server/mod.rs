@@ -9,7 +9,7 @@ use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, T
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, ObjectMeta, Time};
 use kubeloupe_core::sim::{Actor, Effects};
 use kubeloupe_formats::wire;
-use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::recording_cluster;
 use kubeloupe_tests::replay::recorded_metadata;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -24,7 +24,7 @@ struct Server {
 
 impl Server {
     fn new(minor: u32) -> Self {
-        let (cluster, api) = (oracle_cluster(minor), ApiServer::default());
+        let (cluster, api) = (recording_cluster(minor), ApiServer::default());
         let mut server = Server {
             cluster,
             api,

@@ -5,7 +5,7 @@ use kubeloupe_core::apiserver::{Finalize, Reason, Request, Target, Verb};
 use kubeloupe_core::object::{List, Name};
 use kubeloupe_formats::text::status_message;
 use kubeloupe_formats::wire;
-use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::recording_cluster;
 use serde_json::{Value, json};
 
 #[test]
@@ -116,7 +116,7 @@ fn invalid_paths_return_404_or_405() {
 
 #[test]
 fn malformed_request_error_names_the_field() {
-    let mut cluster = oracle_cluster(37);
+    let mut cluster = recording_cluster(37);
     for (request, field) in [
         (json!({}), "kind"),
         (json!({ "verb": "fetch", "kind": "Pod" }), "verb"),

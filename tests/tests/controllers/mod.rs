@@ -13,7 +13,7 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
-use kubeloupe_formats::forecast::{Answer, Forecaster};
+use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster};
 use serde_json::{Value, json};
 
 fn full_cluster(name: &str) -> Value {
@@ -40,9 +40,9 @@ fn edited(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
     read(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
 }
 
-fn answer(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> Answer {
+fn answer(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> DeletionAnalysis {
     let targets: Vec<String> = targets.split_whitespace().map(String::from).collect();
-    Answer::new(dump, &targets, None, cascades).expect("the targets exist")
+    DeletionAnalysis::new(dump, &targets, None, cascades).expect("the targets exist")
 }
 
 fn forecast_with(dump: &Forecaster, targets: &str, cascade: Cascade) -> Value {

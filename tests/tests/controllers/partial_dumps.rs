@@ -87,7 +87,7 @@ fn no_policy_is_stuck_without_namespace_objects() {
 fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
     let dump = case("80-kind-not-dumped-is-called-not-served");
     assert_eq!(forecast(&dump, "deploy/web")["counts"], json!({ "deleted": 3 }));
-    let diagnosis = Findings::of_run(&dump.undisturbed(), Coverage::Dump).text(Lang::En);
+    let diagnosis = Findings::of_run(&dump.run_baseline(), Coverage::Dump).text(Lang::En);
     assert!(
         diagnosis.contains("kubectl get HelmChart.helm.cattle.io")
             && !diagnosis.contains("patch")

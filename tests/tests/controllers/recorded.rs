@@ -2,7 +2,7 @@
 
 use super::*;
 use kubeloupe_formats::forecast::parse_cascade;
-use kubeloupe_formats::wire::written;
+use kubeloupe_formats::wire::object_json;
 
 /// The fate of each uid, and a line for each created object with its kind and namespace.
 fn outcome(objects: &Value, created: &Value) -> Vec<String> {
@@ -49,7 +49,7 @@ fn an_export_gives_the_same_forecasts_and_contains_no_container() {
     let dump = edited(|_| true);
     let objects: Value = dump
         .objects()
-        .map(|object| written(dump.cluster(), dump.epoch(), &[], object))
+        .map(|object| object_json(dump.cluster(), dump.epoch(), &[], object))
         .collect();
     let export = objects.to_string();
     for field in ["\"image\"", "\"env\"", "\"data\":", "last-applied"] {
@@ -82,7 +82,7 @@ fn a_healthy_dump_is_not_written_to() {
     for name in ["everything", "readme-command"] {
         let dump = read(full_cluster(name).to_string().as_bytes());
         assert_eq!(
-            dump.undisturbed().world().api().last_version(),
+            dump.run_baseline().world().api().last_version(),
             dump.world().api().last_version(),
             "{name}"
         );

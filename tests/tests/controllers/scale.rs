@@ -9,7 +9,7 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation, built_in};
+use kubeloupe_formats::forecast::{DeletionAnalysisRun, Forecaster, Preparation, built_in};
 use serde_json::{Value, json};
 
 fn object(kind: &str, namespace: &str, name: &str) -> Value {
@@ -157,8 +157,8 @@ fn large_inputs_run_in_slices_and_clones_continue() {
 
     let before = forecaster.world().digest();
     let targets = ["cm/shop/root".to_owned()];
-    let mut query =
-        Asking::new(&forecaster, &targets, None, &[Cascade::Background]).expect("the object exists");
+    let mut query = DeletionAnalysisRun::new(&forecaster, &targets, None, &[Cascade::Background])
+        .expect("the object exists");
     let mut last_clone = None;
     loop {
         let clone = query.clone();

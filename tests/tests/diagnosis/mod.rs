@@ -5,7 +5,7 @@ mod report;
 mod vectors;
 
 use crate::support::read_data;
-use kubeloupe_core::analyse::diagnosis::{Aim, Finding};
+use kubeloupe_core::analyse::diagnosis::{Finding, FixGoal};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Config, Schedule, World};
 use kubeloupe_formats::Source;
@@ -103,15 +103,15 @@ impl DiagnosedWorld {
                 let stored = stored(&world, &finding.object);
                 let context = || format!("{}: {}: {fix:?}", self.name, self.line_of(finding));
                 match fix.aim {
-                    Aim::Frees => assert!(stored.is_none(), "still there: {}", context()),
-                    Aim::Keeps => {
+                    FixGoal::Frees => assert!(stored.is_none(), "still there: {}", context()),
+                    FixGoal::Keeps => {
                         assert!(
                             stored.is_some_and(|object| !object.meta.is_deleting()),
                             "gone: {}",
                             context()
                         );
                     }
-                    Aim::Repairs => {
+                    FixGoal::Repairs => {
                         let again = Findings::of_world(&world);
                         let same = |other: &&Finding| {
                             other.object.key() == finding.object.key() && other.problem == finding.problem

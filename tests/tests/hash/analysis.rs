@@ -1,7 +1,7 @@
 //! Analysis of hashes: the contribution of each field, comparisons, the origin of a label and collision search.
 
 use kubeloupe_core::hash::analyse::{
-    CollisionSearch, Maker, Origin, SearchState, Sides, compare, explain, makers_of,
+    CollisionSearch, HashSource, Origin, SearchState, Sides, compare, explain, find_hash_sources,
 };
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, Template, prepare};
@@ -120,8 +120,8 @@ fn hash_label_identifies_versions_and_collision_count() {
     .unwrap();
     let stored = Template::new(prepare(&given, Form::Manifest, 22).unwrap().encoded()).unwrap();
     let in_replica_set = stored.with_hash_label("6799fc88d8");
-    let makers = makers_of(&in_replica_set, Form::Stored, "6799fc88d8", 5).unwrap();
-    let expected = [22, 21, 20, 19].map(|minor| Maker {
+    let makers = find_hash_sources(&in_replica_set, Form::Stored, "6799fc88d8", 5).unwrap();
+    let expected = [22, 21, 20, 19].map(|minor| HashSource {
         minor,
         collision_count: None,
     });
@@ -130,13 +130,16 @@ fn hash_label_identifies_versions_and_collision_count() {
     // With a collisionCount, and in the decimal form of old versions.
     for (minor, count) in [(30, 3), (11, 0)] {
         let hash = prepare(&stored, Form::Stored, minor).unwrap().hash(Some(count));
-        let makers = makers_of(&stored, Form::Stored, &hash.label(minor), 5).unwrap();
-        assert!(makers.contains(&Maker {
+        let makers = find_hash_sources(&stored, Form::Stored, &hash.label(minor), 5).unwrap();
+        assert!(makers.contains(&HashSource {
             minor,
             collision_count: Some(count)
         }));
     }
-    assert_eq!(makers_of(&stored, Form::Stored, "5555555555", 20).unwrap(), []);
+    assert_eq!(
+        find_hash_sources(&stored, Form::Stored, "5555555555", 20).unwrap(),
+        []
+    );
 }
 
 #[test]

@@ -2,16 +2,16 @@
 //! a changed hash function (58).
 
 use crate::support::data_path;
-use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, makers_of};
+use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
 use kubeloupe_core::hash::{
-    CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, Form, HASH_LABEL, Integers, NameHolder, Prepared,
-    REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name, revision_data,
+    CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, ExistingReplicaSet, Form, HASH_LABEL, Integers,
+    Prepared, REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name, revision_data,
     revision_hash,
 };
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{
-    Answer, Calls, Chosen, Controller, HistoryCall, HistoryError, LabelledPod, Parent, Revision, choose,
-    construct, list,
+    Controller, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LabelledPod, Parent, Revision,
+    SelectedRevisions, choose, construct, list,
 };
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -52,7 +52,7 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
     assert_eq!(name(None), taken);
     // The Deployment owns the ReplicaSet, but the templates differ, so this is a collision.
     assert!(!colliding.equals_ignoring_hash(&existing));
-    let outcome = deployment_collision(None, NameHolder::Other);
+    let outcome = deployment_collision(None, ExistingReplicaSet::Other);
     assert_eq!(outcome, DeploymentCollision::Count(1));
     assert_ne!(name(Some(1)), taken);
 }
@@ -99,14 +99,14 @@ fn revision(set: &Parent, name: &str, created_s: i64, data: &str, rebuilt: Optio
 }
 
 /// Runs [`choose`] against an API server that accepts every call. Returns the result and the calls.
-fn run_choose(set: &Parent, revisions: &[Revision], semantic: bool) -> (Chosen, Vec<HistoryCall>) {
+fn run_choose(set: &Parent, revisions: &[Revision], semantic: bool) -> (SelectedRevisions, Vec<HistoryCall>) {
     let (mut responses, mut requests) = (Vec::new(), Vec::new());
     loop {
-        let mut calls = Calls::new(&responses);
+        let mut calls = HistoryContext::new(&responses);
         let outcome = choose(set, &list(set, revisions), semantic, &mut calls);
-        match (calls.wanted(), outcome) {
+        match (calls.pending_call(), outcome) {
             (Some(call), Err(HistoryError::Pending)) => {
-                responses.push(Answer::Done);
+                responses.push(HistoryResponse::Done);
                 requests.push(call);
             }
             (None, Ok(chosen)) => return (chosen, requests),
@@ -223,15 +223,15 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
         }];
         let (mut responses, mut requests) = (Vec::new(), Vec::new());
         let kept = loop {
-            let mut calls = Calls::new(&responses);
+            let mut calls = HistoryContext::new(&responses);
             let outcome = construct(&set, &revisions, &pods, &mut calls);
-            match (calls.wanted(), outcome) {
+            match (calls.pending_call(), outcome) {
                 (Some(HistoryCall::LabelPod { .. }), _) => requests.push("pod"),
                 (Some(HistoryCall::Delete(_)), _) => requests.push("delete"),
                 (None, Ok(history)) => break history.current.name,
                 other => panic!("{other:?}"),
             }
-            responses.push(Answer::Done);
+            responses.push(HistoryResponse::Done);
         };
         assert_eq!(
             (requests.join(" ").as_str(), kept.as_str()),
@@ -257,7 +257,10 @@ fn case_58_label_from_another_hash_function_does_not_affect_equality() {
         assert!(stored(deployment, minor).equals_ignoring_hash(&with_label));
     }
     let template: &Template = replica_set.template.as_ref().unwrap();
-    assert_eq!(makers_of(template, Form::Stored, "olda1", 20), Ok(Vec::new()));
+    assert_eq!(
+        find_hash_sources(template, Form::Stored, "olda1", 20),
+        Ok(Vec::new())
+    );
     // The ReplicaSets of a Rollout use a different hash label.
     assert_eq!(find("ReplicaSet", "demo2-olda1").hash_label, None);
     assert_eq!(HASH_LABEL, "pod-template-hash");

@@ -3,8 +3,8 @@
 use crate::support::data_path;
 use flate2::read::GzDecoder;
 use kubeloupe_core::hash::{
-    Form, HashError, QuantityError, Template, form_of, names_are_cut, pod_template_hash, prepare,
-    revision_hash, safe_encode, unknown_fields,
+    Form, HashError, QuantityError, Template, form_of, pod_template_hash, prepare, revision_hash,
+    safe_encode, truncates_replica_set_names, unknown_fields,
 };
 use kubeloupe_tests::replay::{recordings_in, replay_file, template_of};
 use serde_json::{Value, json};
@@ -84,8 +84,9 @@ fn hashes_and_names_match_specification_vectors() {
     assert_eq!(revision_hash(&data(34), Some(0)), "776999688b");
     assert_eq!(revision_hash(&data(34), None), "6855cb9558");
 
-    let name =
-        |parent: &str, hash: &str| kubeloupe_core::hash::replica_set_name(parent, hash, names_are_cut(37));
+    let name = |parent: &str, hash: &str| {
+        kubeloupe_core::hash::replica_set_name(parent, hash, truncates_replica_set_names(37))
+    };
     assert_eq!(
         name(&"a".repeat(242), &"h".repeat(10)),
         format!("{}-{}", "a".repeat(242), "h".repeat(10))
@@ -98,8 +99,11 @@ fn hashes_and_names_match_specification_vectors() {
         name(&"d".repeat(252), &"h".repeat(252)),
         format!("{}-{}", "d".repeat(252), "h".repeat(252))
     );
-    let untruncated =
-        kubeloupe_core::hash::replica_set_name(&"a".repeat(250), &"h".repeat(10), names_are_cut(33));
+    let untruncated = kubeloupe_core::hash::replica_set_name(
+        &"a".repeat(250),
+        &"h".repeat(10),
+        truncates_replica_set_names(33),
+    );
     assert_eq!(untruncated.len(), 261);
 
     let zero = template_of(&json!({})).unwrap();

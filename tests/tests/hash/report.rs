@@ -3,7 +3,7 @@
 use expect_test::{Expect, expect};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::template::{HashQuestion, HashReport, describe_hash_error, minors_of, read_templates};
+use kubeloupe_formats::template::{HashOptions, HashReport, describe_hash_error, minors_of, read_templates};
 use kubeloupe_formats::text::Lang;
 
 fn report(files: &[(&str, &str)], kubernetes: Option<&str>, explain: bool, lang: Lang) -> HashReport {
@@ -14,7 +14,7 @@ fn report(files: &[(&str, &str)], kubernetes: Option<&str>, explain: bool, lang:
             bytes: text.as_bytes(),
         })
         .collect();
-    let question = HashQuestion {
+    let question = HashOptions {
         minors: minors_of(kubernetes).unwrap(),
         collision_count: None,
         explain,

@@ -4,7 +4,7 @@ use crate::support::data_path;
 use kubeloupe_core::hash::schema::{
     Field, Kind, NEWEST_MINOR, OLDEST_MINOR, Package, ROOT, Type, fields, type_at,
 };
-use kubeloupe_tests::schema::{Definition, Member, read_tables, render};
+use kubeloupe_tests::schema::{Definition, FieldDefinition, read_tables, render};
 use std::collections::BTreeMap;
 
 /// The compact table is generated from thirty tables, one per minor version.
@@ -76,7 +76,7 @@ fn collect(ty: &'static Type, minor: u32, table: &mut BTreeMap<String, Definitio
             element,
             fields: struct_fields
                 .iter()
-                .map(|field| Member {
+                .map(|field| FieldDefinition {
                     go: field.go.to_owned(),
                     json: field.json.to_owned(),
                     of: part(field.of),

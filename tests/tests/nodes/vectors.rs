@@ -45,7 +45,7 @@ fn specification_vectors_pass() {
 
 fn replay(recording: Option<&Value>) -> Result<usize, String> {
     let recording = recording.ok_or("there is no such recording")?;
-    let format = FORMATS.iter().find(|format| (format.fits)(recording));
+    let format = FORMATS.iter().find(|format| (format.matches)(recording));
     let format = format.ok_or("unknown recording format")?;
     (format.replay)(recording)
 }

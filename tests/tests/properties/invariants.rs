@@ -1,6 +1,6 @@
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Request, Verb};
-use kubeloupe_core::gc::{BrokenGraph, NodeId};
+use kubeloupe_core::gc::{GraphViolation, NodeId};
 use kubeloupe_core::object::{Name, Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::{Action, Actor, Call, Effect, Item, Step, World};
 
@@ -41,10 +41,10 @@ impl InvariantChecker {
     fn check_graph(&self, world: &World) -> Result<(), String> {
         for broken in world.gc().check() {
             let is_known = match broken {
-                BrokenGraph::MissingDependent { owner, .. } => self.removed.contains(&owner.uid),
-                BrokenGraph::StrayDependent { .. }
-                | BrokenGraph::DetachedDependent { .. }
-                | BrokenGraph::Leaked { .. } => false,
+                GraphViolation::MissingDependent { owner, .. } => self.removed.contains(&owner.uid),
+                GraphViolation::StrayDependent { .. }
+                | GraphViolation::DetachedDependent { .. }
+                | GraphViolation::Leaked { .. } => false,
             };
             if !is_known {
                 return Err(format!("GC-4 is broken: {broken:?}"));

@@ -10,7 +10,7 @@ mod world_spec;
 use action_spec::{ActionSpec, action_specs};
 use invariants::InvariantChecker;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::diagnosis::{Aim, Coverage, Diagnosis, Outcome};
+use kubeloupe_core::analyse::diagnosis::{Coverage, Diagnosis, FixGoal, Outcome};
 use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastRun, Question};
 use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, ObjectKey, Time};
@@ -115,7 +115,7 @@ proptest! {
         let mut checker = InvariantChecker::default();
         let (mut world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
         or_fail(settle(&mut world, &mut checker))?;
-        prop_assert!(world.is_at_rest());
+        prop_assert!(world.is_quiescent());
     }
 
     #[test]
@@ -251,7 +251,7 @@ proptest! {
             prop_assert_eq!(&stuck, &terminating);
         }
         for finding in diagnosis(&settled).findings {
-            for fix in finding.fixes.iter().filter(|fix| fix.aim == Aim::Frees) {
+            for fix in finding.fixes.iter().filter(|fix| fix.aim == FixGoal::Frees) {
                 let mut fixed = settled.clone();
                 for action in fix.actions(&settled) {
                     prop_assert!(fixed.apply_silently(&action).is_ok(), "{:?}", action);

@@ -7,7 +7,7 @@ use kubeloupe_core::object::{
     PodFacts, PodPhase, Time, Toleration, TolerationOperator,
 };
 use kubeloupe_core::sim::{Action, Config, Fault, World};
-use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::recording_cluster;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use std::sync::Arc;
@@ -61,10 +61,14 @@ pub(crate) fn fault_specs() -> impl Strategy<Value = Vec<FaultSpec>> {
 
 impl NodeClusterSpec {
     pub(crate) fn world(&self) -> World {
-        let mut cluster = oracle_cluster(self.minor);
+        let mut cluster = recording_cluster(self.minor);
         let names = Arc::make_mut(&mut cluster.names);
-        let kind =
-            |group: Name, kind: Name| cluster.kinds.of_group(group, kind).expect("the kind is built in");
+        let kind = |group: Name, kind: Name| {
+            cluster
+                .kinds
+                .find_by_group(group, kind)
+                .expect("the kind is built in")
+        };
         let (node_kind, pod_kind) = (kind(Name::EMPTY, Name::NODE), kind(Name::EMPTY, Name::POD));
         let mut objects = Vec::new();
         for (number, &zone) in self.zones.iter().enumerate() {

@@ -5,7 +5,7 @@ use kubeloupe_core::object::{
     Facts, Name, Names, Object, ObjectMeta, OwnerReference, PodFacts, PodPhase, Time,
 };
 use kubeloupe_core::sim::{Config, World};
-use kubeloupe_tests::oracle_cluster;
+use kubeloupe_tests::recording_cluster;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -116,7 +116,7 @@ pub(crate) fn reference() -> impl Strategy<Value = ReferenceSpec> {
 
 impl WorldSpec {
     pub(crate) fn world(&self) -> World {
-        let mut cluster = oracle_cluster(37);
+        let mut cluster = recording_cluster(37);
         let objects: Vec<Arc<Object>> = (0..self.objects.len())
             .map(|number| Arc::new(self.object(&mut cluster, number)))
             .collect();

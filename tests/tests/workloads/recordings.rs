@@ -70,7 +70,7 @@ fn specification_vectors_pass() {
         for (pointer, value) in shows {
             assert_eq!(case.pointer(pointer), Some(value), "{id}: {pointer}");
         }
-        let format = FORMATS.iter().find(|format| (format.fits)(&case));
+        let format = FORMATS.iter().find(|format| (format.matches)(&case));
         let format = format.unwrap_or_else(|| panic!("{id}: unknown format"));
         // Handlers make no calls, but their queues and expectations are compared all the same.
         (format.replay)(&case).unwrap_or_else(|difference| panic!("{id}: {difference}"));

@@ -1,7 +1,7 @@
 use crate::components::{RuleLink, SheetFrame};
 use crate::hooks::use_desk;
 use crate::ui::{Segment, Segments, use_lang};
-use kubeloupe_core::versions::COMPARED;
+use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::versions::{VersionChange, what_changes};
 use yew::prelude::*;
 
@@ -30,12 +30,12 @@ const RUNNING: [&str; 6] = [
 #[component]
 pub fn VersionSheet(props: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
-    let choices: Vec<Segment> = COMPARED
+    let choices: Vec<Segment> = COMPARED_MINORS
         .map(|minor| Segment::word(format!("1.{minor}")))
         .collect();
-    let chosen = COMPARED.clone().position(|minor| minor == props.minor);
+    let chosen = COMPARED_MINORS.clone().position(|minor| minor == props.minor);
     let on_choose = Callback::from(move |number: usize| {
-        if let Some(minor) = COMPARED.clone().nth(number) {
+        if let Some(minor) = COMPARED_MINORS.clone().nth(number) {
             desk.simulate(minor);
         }
     });

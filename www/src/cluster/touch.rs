@@ -1,6 +1,6 @@
 use super::catalog::{Catalog, ThingId};
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::sim::{Effect, Item, QueueName, Why};
+use kubeloupe_core::sim::{Effect, Item, QueueName, QueueReason};
 use kubeloupe_formats::text::Lang;
 
 /// Something that a step has to do with, and at which one can stop.
@@ -76,7 +76,10 @@ impl EffectKind {
             Effect::EventRecorded(_) => EffectKind::Event,
             Effect::VirtualAdded { .. } => EffectKind::Virtual,
             Effect::CacheHit { .. } => EffectKind::CacheHit,
-            Effect::Enqueued { why: Why::Failed, .. } => EffectKind::Failed,
+            Effect::Enqueued {
+                why: QueueReason::Failed,
+                ..
+            } => EffectKind::Failed,
             Effect::Delivered { .. } | Effect::TakenIn { .. } => EffectKind::Delivered,
             Effect::Dropped { .. } => EffectKind::Dropped,
             Effect::Throttled { .. } => EffectKind::Throttled,

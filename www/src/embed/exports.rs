@@ -60,7 +60,7 @@ impl PlayerWishes {
             wishes: Wishes {
                 language: (!lang.is_empty()).then(|| Lang::of_tag(lang)),
                 theme: theme_of(theme),
-                lens: Lens::of_slug(lens).unwrap_or_default(),
+                lens: Lens::from_slug(lens).unwrap_or_default(),
                 controls: Controls::of_word(controls).unwrap_or_default(),
             },
         }
@@ -227,7 +227,7 @@ impl Player {
     /// Looks through another lens. Returns whether there is one of that name.
     #[wasm_bindgen(js_name = setLens)]
     pub fn set_lens(&self, slug: &str) -> bool {
-        let lens = Lens::of_slug(slug);
+        let lens = Lens::from_slug(slug);
         if let Some(lens) = lens {
             self.act(Act::Look(lens));
             self.desk().inspect(|desk| desk.offer_scenario(lens));

@@ -1,5 +1,7 @@
 use super::{Common, Node, Picture, Point, Rect, Size};
-use kubeloupe_engine::picture::{Layered, Layout, Tidy, good_width, in_grid, in_rows, leader, route};
+use kubeloupe_engine::picture::{
+    Layered, Layout, Tidy, find_root, pack_grid, pack_rows, preferred_row_width, route,
+};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -172,18 +174,18 @@ impl Arranging {
         let mut leaders: Vec<usize> = (0..items.len()).collect();
         for (owner, dependent) in &edges {
             let (one, other) = (
-                leader(&mut leaders, local[owner]),
-                leader(&mut leaders, local[dependent]),
+                find_root(&mut leaders, local[owner]),
+                find_root(&mut leaders, local[dependent]),
             );
             leaders[one.max(other)] = one.min(other);
         }
         let mut pieces: BTreeMap<usize, Pending> = BTreeMap::new();
         for (at, &item) in items.iter().enumerate() {
-            let place = leader(&mut leaders, at);
+            let place = find_root(&mut leaders, at);
             pieces.entry(place).or_default().0.push(item);
         }
         for edge in edges {
-            let place = leader(&mut leaders, local[&edge.0]);
+            let place = find_root(&mut leaders, local[&edge.0]);
             pieces.entry(place).or_default().1.push(edge);
         }
         // Boxes that stand for themselves make one grid; an open group is a piece of its own.
@@ -219,7 +221,7 @@ impl Arranging {
         let sizes: Vec<Size> = items.iter().map(|&item| self.sizes[item]).collect();
         // Badges extend above and below all boxes but the compact ones.
         let has_badges = sizes.iter().any(|size| size.height > GAP);
-        let (points, size) = in_grid(&sizes, if has_badges { GAP } else { GRID_GAP });
+        let (points, size) = pack_grid(&sizes, if has_badges { GAP } else { GRID_GAP });
         Block { items, points, size }
     }
 
@@ -270,8 +272,8 @@ impl Arranging {
                     .find_map(|&item| self.known.get(&nodes[item]).copied())
             })
             .collect();
-        let width = good_width(sizes.iter().copied(), GAP);
-        let (points, rows, whole) = in_rows(&sizes, &known, width, GAP);
+        let width = preferred_row_width(sizes.iter().copied(), GAP);
+        let (points, rows, whole) = pack_rows(&sizes, &known, width, GAP);
         let is_group = level < nodes.len();
         let (left, top) = if is_group { (PAD, HEAD) } else { (0.0, 0.0) };
         for ((block, point), row) in blocks.into_iter().zip(points).zip(rows) {

@@ -77,7 +77,7 @@ impl<'s> Standing<'s> {
         }
         let boxes = self.rects.iter().enumerate();
         boxes
-            .filter(|(_, rect)| rect.meets(part))
+            .filter(|(_, rect)| rect.intersects(part))
             .map(|(at, _)| at)
             .collect()
     }
@@ -90,8 +90,8 @@ impl<'s> Standing<'s> {
         let edges = self.scene.picture.edges.iter().enumerate();
         edges
             .filter(|(number, edge)| {
-                let ends = self.rects[edge.owner].with(&self.rects[edge.dependent]);
-                !self.scene.lines[*number].is_empty() && ends.meets(part)
+                let ends = self.rects[edge.owner].union(&self.rects[edge.dependent]);
+                !self.scene.lines[*number].is_empty() && ends.intersects(part)
             })
             .map(|(number, _)| number)
             .collect()

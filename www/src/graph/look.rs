@@ -1,5 +1,5 @@
 use crate::cluster::{Live, Mark};
-use kubeloupe_engine::picture::{EdgeLook, NodeLook, Tone};
+use kubeloupe_engine::picture::{EdgeStyle, NodeStyle, Tone};
 
 /// The tone for an object's state and its forecast. During playback, `mark` is [`Mark::Untouched`].
 pub fn tone(live: Live, mark: Mark) -> Tone {
@@ -21,16 +21,16 @@ pub fn tone(live: Live, mark: Mark) -> Tone {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct EdgeLooks {
     /// One for each edge of the picture.
-    pub known: Vec<EdgeLook>,
+    pub known: Vec<EdgeStyle>,
     /// References that were added during playback, with the boxes of the owner and the dependent.
-    pub added: Vec<((usize, usize), EdgeLook)>,
+    pub added: Vec<((usize, usize), EdgeStyle)>,
 }
 
 /// What a box is like at the moment.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Look {
     /// The box itself.
-    pub node: NodeLook,
+    pub node: NodeStyle,
     /// What it is like now, where it is a thing.
     pub live: Option<Live>,
     /// What will become of it.

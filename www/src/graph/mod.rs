@@ -19,7 +19,7 @@ pub use arrange::{Arrangement, Arranging, LAYERED_MOST};
 pub use camera::Camera;
 pub use fingers::Fingers;
 pub use glide::{Glide, Standing};
-pub use kubeloupe_engine::picture::{Ink, Label, Line, Pen, Piece, Point, Rect, Size, Stroke, Tone};
+pub use kubeloupe_engine::picture::{Ink, Label, Line, PathSegment, Pen, Point, Rect, Size, Stroke, Tone};
 pub use label::{box_size, label};
 pub use look::{EdgeLooks, Look, Tally, tone};
 pub use node::{Common, Group, Node};

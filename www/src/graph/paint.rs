@@ -1,7 +1,11 @@
 use super::arrange::{HEAD, direct};
-use super::{EdgeLooks, Ink, Label, Line, Look, Pen, Piece, Point, Rect, Scene, Standing, Stroke, Tone};
+use super::{
+    EdgeLooks, Ink, Label, Line, Look, PathSegment, Pen, Point, Rect, Scene, Standing, Stroke, Tone,
+};
 use crate::cluster::Mark;
-use kubeloupe_engine::picture::{EdgeLook, READABLE, SPOT, label_point, route, text_width};
+use kubeloupe_engine::picture::{
+    EdgeStyle, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, label_point, route, text_width,
+};
 
 /// Which part of a scene is painted, and how large.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -35,12 +39,12 @@ pub fn draw(
     for edge in &edges {
         edge.draw(part.scale, pen);
     }
-    for edge in edges.iter().filter(|_| part.scale >= READABLE) {
+    for edge in edges.iter().filter(|_| part.scale >= MIN_TEXT_SCALE) {
         edge.draw_label(pen);
     }
     for &at in seen.iter().filter(|&&at| !open[at]) {
         let rect = standing.rects[at];
-        if part.scale < SPOT {
+        if part.scale < MIN_DETAIL_SCALE {
             let (_, stroke) = look(at).node.tone.colours();
             pen.rect(rect, 0.0, Some(stroke), None);
         } else {
@@ -133,7 +137,7 @@ pub fn draw_heading(scene: &Scene, at: usize, rect: Rect, part: Part, pen: &mut 
 pub struct DrawnEdge {
     /// The boxes of the owner and the dependent.
     pub ends: (usize, usize),
-    pub look: EdgeLook,
+    pub look: EdgeStyle,
     line: Vec<Point>,
 }
 
@@ -213,7 +217,7 @@ pub fn draw_node(label: &Label, rect: Rect, look: &Look, scale: f64, pen: &mut d
     look.node.draw(label, rect, scale, pen);
     if let Some(tally) = &look.tally {
         bar(rect, tally, pen);
-        if let Some((_, count)) = tally.largest().filter(|_| scale >= READABLE) {
+        if let Some((_, count)) = tally.largest().filter(|_| scale >= MIN_TEXT_SCALE) {
             pen.text(
                 Line::new(
                     &count.to_string(),
@@ -225,10 +229,10 @@ pub fn draw_node(label: &Label, rect: Rect, look: &Look, scale: f64, pen: &mut d
             );
         }
     }
-    let tag_shows_mark = look.node.tone == Tone::Doomed && look.node.tag.is_some() && scale >= READABLE;
+    let tag_shows_mark = look.node.tone == Tone::Doomed && look.node.tag.is_some() && scale >= MIN_TEXT_SCALE;
     if let Some(mark) = look.mark.filter(|_| !tag_shows_mark) {
         // From afar the shape is larger than the box has room for beside its text, and the text is not there.
-        let (grow, x) = if scale >= READABLE {
+        let (grow, x) = if scale >= MIN_TEXT_SCALE {
             (1.0, rect.width - 14.0)
         } else {
             (
@@ -236,7 +240,7 @@ pub fn draw_node(label: &Label, rect: Rect, look: &Look, scale: f64, pen: &mut d
                 rect.width / 2.0,
             )
         };
-        let y = if label.compact || scale < READABLE {
+        let y = if label.compact || scale < MIN_TEXT_SCALE {
             rect.height / 2.0
         } else {
             14.0
@@ -294,27 +298,27 @@ fn shape(mark: Mark, at: Point, grow: f64, pen: &mut dyn Pen) {
         y: at.y + y * grow,
     };
     let polygon = |corners: &[(f64, f64)]| {
-        let mut pieces: Vec<Piece> = corners
+        let mut pieces: Vec<PathSegment> = corners
             .iter()
             .enumerate()
             .map(|(number, &(x, y))| {
                 if number == 0 {
-                    Piece::Move(point(x, y))
+                    PathSegment::Move(point(x, y))
                 } else {
-                    Piece::Line(point(x, y))
+                    PathSegment::Line(point(x, y))
                 }
             })
             .collect();
-        pieces.push(Piece::Close);
+        pieces.push(PathSegment::Close);
         pieces
     };
     match mark {
         Mark::Deleted => {
             let cross = [
-                Piece::Move(point(-4.0, -4.0)),
-                Piece::Line(point(4.0, 4.0)),
-                Piece::Move(point(4.0, -4.0)),
-                Piece::Line(point(-4.0, 4.0)),
+                PathSegment::Move(point(-4.0, -4.0)),
+                PathSegment::Line(point(4.0, 4.0)),
+                PathSegment::Move(point(4.0, -4.0)),
+                PathSegment::Line(point(-4.0, 4.0)),
             ];
             let stroke = Stroke {
                 ink: Ink::Deleted,
@@ -358,17 +362,17 @@ fn shape(mark: Mark, at: Point, grow: f64, pen: &mut dyn Pen) {
 }
 
 /// Half of a disc, to one side.
-fn half(point: &dyn Fn(f64, f64) -> Point, side: f64) -> Vec<Piece> {
+fn half(point: &dyn Fn(f64, f64) -> Point, side: f64) -> Vec<PathSegment> {
     // How far the pulls of a curve are for a quarter of a circle.
     let (r, pull) = (4.5, 4.5 * 0.5523);
     vec![
-        Piece::Move(point(0.0, -r)),
-        Piece::Curve(
+        PathSegment::Move(point(0.0, -r)),
+        PathSegment::Curve(
             point(side * pull, -r),
             point(side * r, -pull),
             point(side * r, 0.0),
         ),
-        Piece::Curve(point(side * r, pull), point(side * pull, r), point(0.0, r)),
-        Piece::Close,
+        PathSegment::Curve(point(side * r, pull), point(side * pull, r), point(0.0, r)),
+        PathSegment::Close,
     ]
 }

@@ -53,7 +53,7 @@ impl Scene {
                     .copied()
                     .filter(|rect| rect.height + rect.width > 0.0),
             )
-            .reduce(|all, one| all.with(&one))
+            .reduce(|all, one| all.union(&one))
             .unwrap_or_default();
         let drawn = line_bounds
             .into_iter()
@@ -92,13 +92,13 @@ impl Scene {
         if part.covers(&self.bounds) {
             return (0..self.rects.len()).collect();
         }
-        visible(&self.boxes, part, |number| self.rects[number].meets(part))
+        visible(&self.boxes, part, |number| self.rects[number].intersects(part))
     }
 
     /// The references that run through a part of the picture.
     pub fn visible_edges(&self, part: &Rect) -> Vec<usize> {
         visible(&self.edges, part, |number| {
-            !self.lines[number].is_empty() && around(&self.lines[number]).meets(part)
+            !self.lines[number].is_empty() && around(&self.lines[number]).intersects(part)
         })
     }
 
@@ -175,7 +175,7 @@ fn around(points: &[Point]) -> Rect {
     points
         .iter()
         .map(at)
-        .reduce(|all, one| all.with(&one))
+        .reduce(|all, one| all.union(&one))
         .unwrap_or_default()
 }
 
@@ -383,7 +383,7 @@ mod tests {
         let bounds = rects
             .iter()
             .copied()
-            .reduce(|all, one| all.with(&one))
+            .reduce(|all, one| all.union(&one))
             .unwrap_or_default();
         let grid = Grid::new(bounds, rects.iter().copied().enumerate());
         for at in [rect(0.0, 0.0), rect(2_500.0, 1_000.0), rect(4_990.0, 2_990.0)] {
@@ -393,11 +393,11 @@ mod tests {
                 ..at
             };
             let searched: Vec<usize> = (0..rects.len())
-                .filter(|&number| rects[number].meets(&part))
+                .filter(|&number| rects[number].intersects(&part))
                 .collect();
             let mut found: Vec<usize> = grid
                 .near(&part)
-                .filter(|&number| rects[number].meets(&part))
+                .filter(|&number| rects[number].intersects(&part))
                 .collect();
             found.sort_unstable();
             found.dedup();

@@ -361,7 +361,7 @@ impl Pen for Told {
     fn rect(&mut self, _: Rect, _: f64, _: Option<Ink>, _: Option<Stroke>) {
         self.rects += 1;
     }
-    fn path(&mut self, _: &[Piece], _: Option<Ink>, _: Option<Stroke>) {}
+    fn path(&mut self, _: &[PathSegment], _: Option<Ink>, _: Option<Stroke>) {}
     fn text(&mut self, line: Line<'_>) {
         self.texts.push(line.text.to_owned());
     }

@@ -5,7 +5,7 @@ use crate::text::cluster_error;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Uint8Array;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::live::{Base, LiveError, LiveOptions, LiveReading, Namespace, Reply, Request};
+use kubeloupe_formats::live::{Base, LiveError, LiveOptions, LiveReader, Namespace, Reply, Request};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -26,7 +26,7 @@ struct Run {
     desk: Desk,
     task: u64,
     title: String,
-    reading: RefCell<Option<LiveReading>>,
+    reading: RefCell<Option<LiveReader>>,
     under_way: Cell<u32>,
     signal: Option<AbortSignal>,
 }
@@ -54,7 +54,7 @@ impl Desk {
             desk: self.clone(),
             task,
             title: host(),
-            reading: RefCell::new(Some(LiveReading::new(options))),
+            reading: RefCell::new(Some(LiveReader::new(options))),
             under_way: Cell::new(0),
             signal,
         });
@@ -69,7 +69,7 @@ impl Run {
             return;
         }
         while self.under_way.get() < AT_ONCE {
-            let request = self.reading.borrow_mut().as_mut().and_then(LiveReading::request);
+            let request = self.reading.borrow_mut().as_mut().and_then(LiveReader::request);
             let Some(request) = request else { break };
             self.under_way.set(self.under_way.get() + 1);
             let run = self.clone();
@@ -82,15 +82,15 @@ impl Run {
                 }
             });
         }
-        if self.reading.borrow().as_ref().is_some_and(LiveReading::is_over) {
+        if self.reading.borrow().as_ref().is_some_and(LiveReader::is_done) {
             spawn_local(self.clone().open());
         }
     }
 
-    fn answered(self: Rc<Self>, ticket: kubeloupe_formats::live::Ticket, reply: Reply) {
+    fn answered(self: Rc<Self>, ticket: kubeloupe_formats::live::RequestId, reply: Reply) {
         let taken = match self.reading.borrow_mut().as_mut() {
             None => return,
-            Some(reading) => reading.answer(ticket, reply).map(|()| reading.progress()),
+            Some(reading) => reading.handle_reply(ticket, reply).map(|()| reading.progress()),
         };
         match taken {
             Ok(progress) => {

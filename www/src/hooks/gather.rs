@@ -3,7 +3,7 @@
 use super::blobs::read_range;
 use crate::state::{Input, Inputs};
 use js_sys::{Array, Promise, Reflect};
-use kubeloupe_formats::dump::PassedOver;
+use kubeloupe_formats::dump::FileSkipReason;
 use kubeloupe_formats::input::is_dump_file;
 use kubeloupe_formats::limits::{Limit, Limits};
 use wasm_bindgen::{JsCast, JsValue};
@@ -26,7 +26,7 @@ const PROBED_FILES: usize = 64;
 pub(super) struct Selection {
     /// Each file with its name, and whether it is skipped if it has no objects.
     files: Vec<(String, Blob, bool)>,
-    passed_over: Vec<(String, PassedOver)>,
+    passed_over: Vec<(String, FileSkipReason)>,
 }
 
 /// A selection that is ready to be opened.
@@ -66,7 +66,7 @@ impl Selection {
             if is_dump_file(&path) {
                 selection.files.push((path, file.into(), true));
             } else {
-                selection.passed_over.push((path, PassedOver::Name));
+                selection.passed_over.push((path, FileSkipReason::Name));
             }
         }
         selection
@@ -190,7 +190,7 @@ impl Dropped {
                     None
                 };
                 let Some(mut children) = listed else {
-                    selection.passed_over.push((name, PassedOver::Unreadable));
+                    selection.passed_over.push((name, FileSkipReason::Unreadable));
                     continue;
                 };
                 children.sort_by_key(FileSystemEntry::name);
@@ -199,11 +199,11 @@ impl Dropped {
                     (child, path, depth + 1)
                 }));
             } else if depth > 0 && !is_dump_file(&name) {
-                selection.passed_over.push((name, PassedOver::Name));
+                selection.passed_over.push((name, FileSkipReason::Name));
             } else {
                 match file_of(entry.unchecked_ref()).await {
                     Some(file) => selection.files.push((name, file.into(), several || depth > 0)),
-                    None => selection.passed_over.push((name, PassedOver::Unreadable)),
+                    None => selection.passed_over.push((name, FileSkipReason::Unreadable)),
                 }
             }
         }

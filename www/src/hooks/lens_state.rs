@@ -195,7 +195,7 @@ impl Desk {
                     script.read(lang)
                 };
                 match read {
-                    Ok(read) if lens.plays(&read) => scenario = Some(Arc::new(read)),
+                    Ok(read) if lens.applies_to(&read) => scenario = Some(Arc::new(read)),
                     Ok(_) => return desk.open_script(script.clone(), Next::Plays(None)),
                     Err(problem) => return desk.act(Act::Problem(Some(problem.into()))),
                 }
@@ -228,5 +228,5 @@ pub(super) fn can_play(lens: Lens, script: &Script, scenario: &Scenario) -> bool
     // A parsed scenario has no templates, and deletion scenarios often omit them.
     let lacks_templates =
         lens == Lens::Hash && script.files.is_empty() && !script.text.contains("containers");
-    lens.plays(scenario) && !lacks_templates
+    lens.applies_to(scenario) && !lacks_templates
 }

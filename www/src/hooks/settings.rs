@@ -1,6 +1,6 @@
 use crate::host::{Host, Wishes};
 use crate::state::{Panel, Sheet, Theme, View};
-use kubeloupe_core::versions::COMPARED;
+use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
 use web_sys::Storage;
 
@@ -90,8 +90,8 @@ fn wished(host: &Host, wishes: &Wishes) -> View {
 pub(super) fn preferred_version(host: &Host) -> u32 {
     kept(VERSION)
         .and_then(|text| text.strip_prefix("1.")?.parse().ok())
-        .filter(|minor| host.is_page() && COMPARED.contains(minor))
-        .unwrap_or(*COMPARED.end())
+        .filter(|minor| host.is_page() && COMPARED_MINORS.contains(minor))
+        .unwrap_or(*COMPARED_MINORS.end())
 }
 
 fn browser_language() -> Lang {

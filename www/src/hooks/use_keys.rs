@@ -102,8 +102,8 @@ fn press(desk: &super::Desk, event: &KeyboardEvent) -> bool {
         _ if view.screen != Screen::Workbench => return false,
         "s" | "S" => desk.toggle_sheet(Sheet::Share),
         "?" => desk.toggle_sheet(Sheet::Help),
-        "[" => desk.act(Act::Look(view.lens.beside(false))),
-        "]" => desk.act(Act::Look(view.lens.beside(true))),
+        "[" => desk.act(Act::Look(view.lens.adjacent(false))),
+        "]" => desk.act(Act::Look(view.lens.adjacent(true))),
         _ => return view.lens == Lens::Deletion && press_in_deletion(desk, event),
     }
     true

@@ -34,7 +34,7 @@ pub async fn load_yaml() -> bool {
 /// Installs a YAML parser that is already loaded: the bindings of `web/yaml`.
 #[wasm_bindgen(js_name = setYamlParser)]
 pub fn set_yaml_parser(parser: JsValue) {
-    kubeloupe_yaml::hand(parser);
+    kubeloupe_yaml::set_external_parser(parser);
     use_yaml_parser(kubeloupe_yaml::parse);
     LOADED.set(true);
 }

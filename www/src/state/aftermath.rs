@@ -121,7 +121,10 @@ impl AftermathRun {
                 .iter()
                 .all(|problem| !remaining.contains(&(one.object.meta.uid, *problem)))
         };
-        let mut impact = Impact::new(self.replay.found(), self.replay.finish(session.baseline.as_ref()));
+        let mut impact = Impact::new(
+            self.replay.initial_cluster(),
+            self.replay.finish(session.baseline.as_ref()),
+        );
         diagnosed.mark_progress(catalog, &mut impact);
         Some(Aftermath {
             resolved: self.original.list().iter().filter(is_resolved).count(),

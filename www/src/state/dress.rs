@@ -3,7 +3,7 @@ use crate::cluster::{Answer, Catalog, Live, Mark, ThingId};
 use crate::graph::{EdgeLooks, Look, Node, Picture, Scene, Tally, Tone, tone};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Effect, Item, World};
-use kubeloupe_engine::picture::{EdgeLook, NodeLook, ReferenceStatus};
+use kubeloupe_engine::picture::{EdgeStyle, NodeStyle, ReferenceStatus};
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,9 +41,9 @@ impl Dress<'_> {
             .map(|((node, &count), label)| match node {
                 Node::Thing(thing) => self.look(*thing, label.compact),
                 Node::Group(_) => Look {
-                    node: NodeLook {
+                    node: NodeStyle {
                         tone: Tone::Group,
-                        ..NodeLook::default()
+                        ..NodeStyle::default()
                     },
                     tally: Some(Tally {
                         all: count,
@@ -75,12 +75,12 @@ impl Dress<'_> {
             .forecast()
             .map_or(Mark::Untouched, |answer| answer.mark(thing));
         let stored = self.world.zip(self.stored(thing));
-        let mut node = NodeLook {
+        let mut node = NodeStyle {
             tone: tone(live, mark),
             target: self.question.contains(&thing),
             current: self.current.contains(&thing),
             ..stored
-                .map(|(world, object)| NodeLook::of(world, object))
+                .map(|(world, object)| NodeStyle::of(world, object))
                 .unwrap_or_default()
         };
         node.tag = match (live, mark) {
@@ -138,7 +138,7 @@ impl Dress<'_> {
     }
 
     /// The current references of an object, and those that it has lost, each with its owner.
-    fn references(&self, thing: ThingId, frame: &Frame) -> impl Iterator<Item = (ThingId, EdgeLook)> {
+    fn references(&self, thing: ThingId, frame: &Frame) -> impl Iterator<Item = (ThingId, EdgeStyle)> {
         let (entry, dependent) = (self.catalog.get(thing), self.stored(thing));
         let current = dependent
             .into_iter()
@@ -161,13 +161,13 @@ impl Dress<'_> {
                 state,
                 just_classified: state != at(frame.position.saturating_sub(1)),
             };
-            (owner, status.look(self.lang))
+            (owner, status.style(self.lang))
         })
     }
 
     /// The edges at the current step. An edge to a group is removed once all of its references are.
     pub fn edges(&self, picture: &Picture) -> EdgeLooks {
-        let mut changed: BTreeMap<(usize, usize), Vec<EdgeLook>> = BTreeMap::new();
+        let mut changed: BTreeMap<(usize, usize), Vec<EdgeStyle>> = BTreeMap::new();
         for &thing in self.touched.iter().filter(|_| self.world.is_some()) {
             let Some((frame, holder)) = self.frame.zip(picture.holder(thing)) else {
                 continue;
@@ -187,9 +187,9 @@ impl Dress<'_> {
         let known = picture.edges.iter().map(|edge| {
             let mut looks = changed.remove(&(edge.owner, edge.dependent)).unwrap_or_default();
             if looks.len() < edge.count as usize {
-                looks.push(EdgeLook {
+                looks.push(EdgeStyle {
                     blocks: edge.blocks,
-                    ..EdgeLook::default()
+                    ..EdgeStyle::default()
                 });
             }
             let remaining = looks

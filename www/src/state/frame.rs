@@ -114,12 +114,12 @@ impl Frame {
                 .unwrap_or_default(),
             complete: player.is_some_and(|player| player.is_complete()),
             time: player.map_or(Time::START, DeletionSession::now),
-            reconciler: player
-                .and_then(|player| player.last_action())
-                .and_then(|action| match action.kind(&cluster.names) {
-ActionKind::Sync { controller, key, .. } => Some((controller, key)),
-_ => None,
-}),
+            reconciler: player.and_then(|player| player.last_action()).and_then(|action| {
+                match action.kind(&cluster.names) {
+                    ActionKind::Sync { controller, key, .. } => Some((controller, key)),
+                    _ => None,
+                }
+            }),
             calls: Rc::new(calls.collect()),
             queues: Rc::new(Queues::of(world, catalog, &effects, |time| {
                 player.map_or(time, |player| player.since_start(time))

@@ -132,7 +132,7 @@ impl Reader<'_> {
         queue: &WorkQueue<K>,
         item: impl Fn(&K) -> QueueItem,
     ) -> QueueView {
-        let listed: Vec<QueueItem> = queue.listed().take(SHOWN).map(|key| item(&key)).collect();
+        let listed: Vec<QueueItem> = queue.queued().take(SHOWN).map(|key| item(&key)).collect();
         let at_work = queue.processing().iter().take(SHOWN).map(&item).collect();
         let mut delayed: Vec<_> = queue.delayed().collect();
         delayed.sort_by_key(|one| one.due);

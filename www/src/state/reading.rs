@@ -11,11 +11,11 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::{KindId, Names, builtin_kinds};
 use kubeloupe_core::sim::Config;
-use kubeloupe_core::versions::KNOWN;
-use kubeloupe_formats::dump::{Dump, DumpReader, Epoch, Note, Options, PassedOver, Progress};
+use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_formats::dump::{Dump, DumpReader, Epoch, FileSkipReason, Note, Options, Progress};
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::live::LiveRead;
+use kubeloupe_formats::live::LiveSnapshot;
 use kubeloupe_formats::scenario::files_needed;
 use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::versions::{InferredVersion, parse_minor};
@@ -33,7 +33,7 @@ pub struct Inputs {
     /// The files.
     pub files: Vec<Input>,
     /// Files of a folder that are not looked into, and why.
-    pub passed_over: Vec<(String, PassedOver)>,
+    pub passed_over: Vec<(String, FileSkipReason)>,
     /// The moment that becomes time 0, where it is known already.
     pub epoch: Option<Epoch>,
     /// The kinds that a scenario states.
@@ -97,7 +97,7 @@ fn is_question(scenario: &Value) -> bool {
                     && meta["namespace"] == target["namespace"]
         })
     };
-    let is_minor = |version| parse_minor(version).is_some_and(|minor| KNOWN.contains(&minor));
+    let is_minor = |version| parse_minor(version).is_some_and(|minor| SUPPORTED_MINORS.contains(&minor));
     known(&MEMBERS, scenario)
         && (is_snapshot || scenario["snapshot"].is_null() && scenario["controllers"].is_null())
         && !objects.is_empty()
@@ -296,7 +296,7 @@ impl Reading {
             }
         }
         for (name, why) in inputs.passed_over {
-            reader.pass_over(name, why);
+            reader.note_skipped_file(name, why);
         }
         Reading {
             title,
@@ -319,7 +319,7 @@ impl Reading {
 
     /// The index of the streamed file whose next chunk is needed, if any.
     pub fn wanted(&self) -> Option<usize> {
-        self.reader.wanted()
+        self.reader.awaited_source()
     }
 
     /// Supplies the next chunk of that file. An empty chunk ends it.
@@ -392,8 +392,8 @@ impl Reading {
 
 impl Read {
     /// What was read of a running cluster.
-    pub fn of_cluster(title: String, read: LiveRead, language: Lang) -> Result<Self, String> {
-        let LiveRead {
+    pub fn of_cluster(title: String, read: LiveSnapshot, language: Lang) -> Result<Self, String> {
+        let LiveSnapshot {
             cluster,
             dump,
             listed,

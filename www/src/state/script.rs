@@ -5,12 +5,12 @@ use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Names, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::versions::COMPARED;
+use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{
-    RunOptions, Scenario, ScenarioRun, Timed, read_scenario_as, read_scenario_without_reconcilers,
+    RunOptions, Scenario, ScenarioRun, TimedAction, read_scenario_as, read_scenario_without_reconcilers,
 };
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::versions::VersionChoice;
@@ -97,7 +97,7 @@ impl Script {
             minor: value["minor"]
                 .as_u64()
                 .and_then(|minor| minor.try_into().ok())
-                .filter(|minor| COMPARED.contains(minor)),
+                .filter(|minor| COMPARED_MINORS.contains(minor)),
         })
     }
 
@@ -276,7 +276,7 @@ pub struct Told {
 
 impl Told {
     /// What the file does, earliest first.
-    pub fn actions(&self) -> &[Timed] {
+    pub fn actions(&self) -> &[TimedAction] {
         &self.scenario.actions
     }
 

@@ -4,7 +4,7 @@ use super::*;
 use crate::cluster::*;
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_formats::dump::PassedOver;
+use kubeloupe_formats::dump::FileSkipReason;
 use kubeloupe_formats::text::{Lang, describe_note};
 use std::rc::Rc;
 
@@ -264,7 +264,7 @@ fn of_several_files_the_broken_ones_are_left_out_and_told() {
     let good = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"n"}}"#;
     let session = read(Inputs {
         files: vec![input("dump/a.json", good), input("dump/b.json", "{")],
-        passed_over: vec![("dump/pods.log".to_owned(), PassedOver::Name)],
+        passed_over: vec![("dump/pods.log".to_owned(), FileSkipReason::Name)],
         ..Inputs::default()
     })
     .expect("one of them can be read")
@@ -502,7 +502,7 @@ fn the_page_says_what_the_command_line_says() {
             );
             for cascade in [Cascade::Background, Cascade::Foreground] {
                 let answer = answer(&session, thing, cascade);
-                let expected = kubeloupe_formats::forecast::Answer::new(
+                let expected = kubeloupe_formats::forecast::DeletionAnalysis::new(
                     &forecaster,
                     std::slice::from_ref(&target),
                     None,

@@ -1,6 +1,6 @@
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{KnownFrom, Name, ServedVersion, builtin_kinds};
+use kubeloupe_core::object::{KindSource, Name, ServedVersion, builtin_kinds};
 use std::sync::Arc;
 
 /// The same cluster as another minor would have it: its strings and kinds keep their numbers; the built-in kinds are
@@ -12,17 +12,17 @@ pub fn as_minor(cluster: &Cluster, minor: u32) -> Cluster {
     let is = builtin_kinds(&mut names, minor);
     for id in kinds.ids() {
         let mut kind = kinds.get(id).clone();
-        if kind.known_from != KnownFrom::BuiltIn {
+        if kind.known_from != KindSource::BuiltIn {
             continue;
         }
         let usual: Set<Name> = was
-            .of_group(kind.group, kind.kind)
+            .find_by_group(kind.group, kind.kind)
             .map(|id| served(&was.get(id).versions).collect())
             .unwrap_or_default();
         let switched_on: Vec<Name> = served(&kind.versions)
             .filter(|version| !usual.contains(version))
             .collect();
-        match is.of_group(kind.group, kind.kind) {
+        match is.find_by_group(kind.group, kind.kind) {
             Some(now) => {
                 let now = is.get(now);
                 kind.versions.clone_from(&now.versions);
@@ -50,7 +50,7 @@ pub fn as_minor(cluster: &Cluster, minor: u32) -> Cluster {
     }
     for id in is.ids() {
         let kind = is.get(id);
-        if kinds.of_group(kind.group, kind.kind).is_none() {
+        if kinds.find_by_group(kind.group, kind.kind).is_none() {
             kinds.add(kind.clone());
         }
     }

@@ -6,7 +6,7 @@ use crate::graph::{Subject, Way};
 use crate::ui::Speed;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_core::versions::COMPARED;
+use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::live::Progress;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -347,8 +347,8 @@ impl Default for View {
             visited: [false; Lens::ALL.len()],
             requests: Default::default(),
             source: None,
-            minor: *COMPARED.end(),
-            came_from: *COMPARED.end(),
+            minor: *COMPARED_MINORS.end(),
+            came_from: *COMPARED_MINORS.end(),
             screen: Screen::Workbench,
             lesson: None,
             presenting: false,

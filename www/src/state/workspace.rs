@@ -329,10 +329,10 @@ impl Workspace {
                 return false;
             }
             for _ in 0..steps {
-                let next = world.next_of_start();
+                let next = world.next_startup_action();
                 if next.is_none_or(|action| world.apply_silently(&action).is_err()) {
                     self.opening = self.script.as_ref().map(|_| world.clone());
-                    self.start = ForecastRun::in_world(
+                    self.start = ForecastRun::from_world(
                         world,
                         nothing(),
                         self.outside.clone(),
@@ -374,7 +374,7 @@ impl Workspace {
     /// from them.
     pub async fn set_baseline(&mut self, run: &ForecastRun, pace: &mut Pace) {
         self.baseline = Some(run.baseline_in_slices(pace).await);
-        let found = run.found();
+        let found = run.initial_cluster();
         if found.names.len() > self.start.world().cluster().names.len() {
             self.start = self.start.clone().with_names(found.names.clone());
         }

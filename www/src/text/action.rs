@@ -2,8 +2,10 @@ use super::node_action::{node_action, node_fault};
 use super::{call_path, call_verb, format_clock};
 use kubeloupe_core::nodes::{NodeAction, NodeFault};
 use kubeloupe_core::object::{ObjectKey, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
-use kubeloupe_formats::result::chosen_thing;
+use kubeloupe_core::sim::{
+    Action, ActionKind, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World,
+};
+use kubeloupe_formats::result::choice_subject;
 use kubeloupe_formats::text::{Lang, zone_name};
 
 /// Describes an action. `since_start` converts simulation time to the displayed time.
@@ -81,7 +83,7 @@ pub fn describe_action(
         Action::Fault(Fault::Expectations(_)) => tr!(lang, action_expectations).to_owned(),
         Action::Nodes(action) => {
             let thing = match *action {
-                NodeAction::One(choice) => chosen_thing(world.cluster(), choice),
+                NodeAction::One(choice) => choice_subject(world.cluster(), choice),
                 _ => String::new(),
             };
             node_action(lang, *action, &thing)

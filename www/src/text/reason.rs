@@ -1,17 +1,17 @@
 use super::call_in;
-use kubeloupe_core::analyse::{Because, Reason};
+use kubeloupe_core::analyse::{ExplanationStep, Reason};
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_formats::text::{Lang, explanation};
 
 /// One reason of a verdict as a sentence, with the objects that it refers to.
-pub fn explain(lang: Lang, names: &Names, because: &Because) -> String {
+pub fn explain(lang: Lang, names: &Names, because: &ExplanationStep) -> String {
     let objects: Vec<String> = because
         .refs
         .iter()
         .filter(|one| one.name != Name::EMPTY)
         .map(|one| call_in(names, one))
         .collect();
-    let (text, lists_objects) = if because.rule.is_of_reconciler() {
+    let (text, lists_objects) = if because.rule.is_reconciler_rule() {
         (explanation(because, lang), true)
     } else {
         (

@@ -124,7 +124,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
 }
 
 fn waits_for_monitors(world: &World) -> Vec<KindId> {
-    if !world.config().garbage_collector || world.discovering().workers_may_run(world.now()) {
+    if !world.config().garbage_collector || world.discovery_state().workers_may_run(world.now()) {
         return Vec::new();
     }
     let monitors = world.informers().iter();

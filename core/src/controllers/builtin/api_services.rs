@@ -83,7 +83,7 @@ fn sync_availability(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         .cluster
         .discovery_failure
         .as_ref()
-        .is_some_and(|failure| failure.concerns(group_version));
+        .is_some_and(|failure| failure.affects(group_version));
     let Some(api_service) = cx.get(key) else {
         cx.plan.discovery = failing.then_some((group_version, false));
         return None;

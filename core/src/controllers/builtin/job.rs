@@ -84,7 +84,7 @@ fn has_ended(pod: &Object, job: &Value) -> bool {
     let spec = &job["spec"];
     let waits_for_kubelet = spec["podReplacementPolicy"] == "Failed" || !spec["podFailurePolicy"].is_null();
     pods::phase(pod).is_finished()
-        || pod.meta.is_deleting() && (!waits_for_kubelet || pod.meta.grace_is_over())
+        || pod.meta.is_deleting() && (!waits_for_kubelet || pod.meta.grace_period_is_zero())
 }
 
 /// Counts a pod that has ended, and removes its finalizer.

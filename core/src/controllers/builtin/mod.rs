@@ -44,7 +44,9 @@ fn declarations() -> impl Iterator<Item = &'static Reconciler> {
 
 /// Returns `name` with a static lifetime, if a reconciler has that name.
 pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
-    declarations().map(|reconciler| reconciler.name).find(|known| *known == name)
+    declarations()
+        .map(|reconciler| reconciler.name)
+        .find(|known| *known == name)
 }
 
 /// The allow-list of fields outside `metadata` that controllers read, as dotted paths.

@@ -2,7 +2,7 @@
 
 use super::{pods, volumes};
 use crate::controllers::reconcile::{Sync, items, kinds::*, text};
-use crate::nodes::{comparing, tolerates};
+use crate::nodes::{names_for_comparison, tolerates};
 use crate::object::{
     Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration, TolerationOperator,
 };
@@ -25,7 +25,7 @@ pub(super) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelect
         .collect();
     let expressions = items(&value["matchExpressions"]).iter().map(|one| Expression {
         key: cx.name(text(&one["key"])),
-        operator: Operator::of_text(
+        operator: Operator::parse(
             alloc::sync::Arc::make_mut(&mut cx.cluster.names),
             text(&one["operator"]),
         ),
@@ -44,7 +44,7 @@ pub(super) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelect
 pub(super) fn tolerations(cx: &mut Sync<'_>, spec: &Value) -> List<Toleration> {
     let toleration = |one: &Value| Toleration {
         key: cx.name(text(&one["key"])),
-        operator: TolerationOperator::of_text(text(&one["operator"])),
+        operator: TolerationOperator::parse(text(&one["operator"])),
         value: cx.name(text(&one["value"])),
         effect: cx.name(text(&one["effect"])),
         seconds: one["tolerationSeconds"].as_i64(),
@@ -93,7 +93,7 @@ pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Na
         && taints.iter().all(|taint| {
             tolerations
                 .iter()
-                .any(|one| tolerates(one, taint, comparing(cx.cluster)))
+                .any(|one| tolerates(one, taint, names_for_comparison(cx.cluster)))
         })
 }
 

@@ -47,7 +47,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             .zip(gone)
             .is_some_and(|(created, gone)| created >= (gone + DELAY).as_stored());
         let due = if pod.meta.is_deleting() {
-            !pod.meta.grace_is_over()
+            !pod.meta.grace_period_is_zero()
         } else {
             node.is_none() && !replacement
         };

@@ -71,7 +71,8 @@ impl Reconcilers {
     }
 
     fn start(&mut self, reconciler: &'static Reconciler, cluster: &mut Cluster) {
-        self.running.push((reconciler, cluster.reconciler_id(reconciler.name)));
+        self.running
+            .push((reconciler, cluster.reconciler_id(reconciler.name)));
     }
 
     /// Starts the stand-in for operators, which finalizes every object except the `abandoned` ones.
@@ -231,7 +232,12 @@ impl Reconcilers {
         key: ObjectKey,
         cx: &mut Context<'_>,
     ) -> Option<(Actor, Plan, Option<Arc<Object>>)> {
-        let task = (self.running.iter().position(|(reconciler, _)| reconciler.name == controller)?, key);
+        let task = (
+            self.running
+                .iter()
+                .position(|(reconciler, _)| reconciler.name == controller)?,
+            key,
+        );
         self.queued.get(&task).filter(|(due, _)| *due <= cx.now)?;
         let plan = self.plan(task, cx);
         self.requeue(task, plan.requeue);
@@ -302,7 +308,7 @@ impl Controller for Reconcilers {
             .take(limit)
             .take_while(|((due, _), _)| *due <= now);
         due.map(|(_, &(position, key))| Action::sync(self.running[position].1, key))
-        .collect()
+            .collect()
     }
 
     fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {

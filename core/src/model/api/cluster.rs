@@ -19,7 +19,7 @@ impl Cluster {
     /// The kind with this API group and name.
     pub fn kind_named(&self, (group, kind): (&str, &str)) -> Option<KindId> {
         self.kinds
-            .of_group(self.names.find(group)?, self.names.find(kind)?)
+            .find_by_group(self.names.find(group)?, self.names.find(kind)?)
     }
 
     /// Whether `id` is the kind with this API group and name.

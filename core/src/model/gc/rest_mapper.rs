@@ -26,7 +26,7 @@ impl RestMapper {
         let failed = self.failure.as_ref();
         self.kinds
             .served(api_version, kind)
-            .filter(|_| !failed.is_some_and(|failure| failure.concerns(api_version)))
+            .filter(|_| !failed.is_some_and(|failure| failure.affects(api_version)))
     }
 
     /// The kinds at the time of the last reset.
@@ -49,7 +49,7 @@ impl RestMapper {
             for version in &self.kinds.get(kind).versions {
                 digester.name(&cluster.names, version.api_version);
                 let failed = self.failure.as_ref();
-                let failed = failed.is_some_and(|failure| failure.concerns(version.api_version));
+                let failed = failed.is_some_and(|failure| failure.affects(version.api_version));
                 digester.number(u64::from(version.served) + 2 * u64::from(failed));
             }
         }

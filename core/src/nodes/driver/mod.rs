@@ -323,7 +323,7 @@ impl Nodes {
                     self.stalled.push(kind);
                 }
                 let watcher = Watcher::NodeLifecycle;
-                env.informers.hold(InformerId { watcher, kind }, stalls);
+                env.informers.set_paused(InformerId { watcher, kind }, stalls);
             }
             NodeFault::Refuse(calls) => self.refused.push(calls),
             _ => {}

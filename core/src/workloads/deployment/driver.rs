@@ -2,7 +2,7 @@
 
 use super::{ControllerEvent, DeploymentController, SyncAction};
 use crate::informer::Delivery;
-use crate::model::{Change, Request, Response, Rule, Why, WorkloadEvent, WorkloadWhat};
+use crate::model::{Change, QueueReason, Request, Response, Rule, WorkloadEvent, WorkloadWhat};
 use crate::object::{Duration, Name};
 use crate::queue::WorkQueue;
 use crate::workloads::Payload;
@@ -74,7 +74,7 @@ fn report(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
 
 fn report_action(key: Name, action: SyncAction, cx: &mut DriverContext<'_>) {
     use WorkloadWhat as What;
-    let why = Why::ProgressDeadline;
+    let why = QueueReason::ProgressDeadline;
     match action {
         SyncAction::Names {
             name,

@@ -9,8 +9,8 @@ use crate::model::{
     Verb,
 };
 use crate::object::{
-    ConditionStatus, Facts, List, Name, Object, ObjectMeta, Reason, RevisedSetFacts, RevisedSetStatus,
-    RevisionFacts, Time,
+    ConditionStatus, Facts, List, Name, Object, ObjectMeta, Reason, RevisionFacts, RevisionOwnerFacts,
+    RevisionOwnerStatus, Time,
 };
 use crate::workloads::deployment::pod_template_hash;
 use crate::workloads::key::intern;
@@ -97,7 +97,7 @@ pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
     })
 }
 
-pub(super) fn parent(cluster: &Cluster, set: &Object, facts: &RevisedSetFacts) -> Parent {
+pub(super) fn parent(cluster: &Cluster, set: &Object, facts: &RevisionOwnerFacts) -> Parent {
     let (meta, spec, status) = (&set.meta, &facts.spec, &facts.status);
     let text = |name: Name| String::from(cluster.names.text(name));
     Parent {
@@ -148,7 +148,7 @@ pub(super) fn request(
         HistoryCall::GetParent => (config.sets, meta.name, Verb::Get),
         HistoryCall::WriteCount(count) => {
             let live = objects.live.as_deref().unwrap_or(set);
-            let status = |status: &mut RevisedSetStatus| status.collision_count = Some(*count);
+            let status = |status: &mut RevisionOwnerStatus| status.collision_count = Some(*count);
             (config.sets, meta.name, status_update(live, status))
         }
         HistoryCall::WriteStatus {
@@ -157,8 +157,8 @@ pub(super) fn request(
             count,
         } => {
             let (current, update) = (intern(cluster, current), intern(cluster, update));
-            let status = |status: &mut RevisedSetStatus| {
-                *status = RevisedSetStatus {
+            let status = |status: &mut RevisionOwnerStatus| {
+                *status = RevisionOwnerStatus {
                     observed_generation: meta.generation,
                     current_revision: current,
                     update_revision: update,
@@ -254,7 +254,7 @@ fn facts_of(revision: &Revision) -> Facts {
     }))
 }
 
-fn status_update(set: &Object, change: impl FnOnce(&mut RevisedSetStatus)) -> Verb {
+fn status_update(set: &Object, change: impl FnOnce(&mut RevisionOwnerStatus)) -> Verb {
     let mut object = set.clone();
     if let Facts::RevisedSet(facts) = &mut object.facts {
         change(&mut Arc::make_mut(facts).status);

@@ -1,4 +1,4 @@
-use crate::hash::{REVISION_HASH_LABEL, labels_tell_apart};
+use crate::hash::{REVISION_HASH_LABEL, hash_labels_differ};
 use crate::versions::{Switch, Switches};
 use alloc::collections::BTreeMap;
 use alloc::string::String;
@@ -103,7 +103,7 @@ impl Parent {
         let (data, label) = candidate;
         let labels_differ = !self.switches.has(Switch::RevisionEqualityIgnoresLabels)
             && match (label, revision.labels.get(REVISION_HASH_LABEL)) {
-                (Some(left), Some(right)) => labels_tell_apart(left, right),
+                (Some(left), Some(right)) => hash_labels_differ(left, right),
                 _ => false,
             };
         !labels_differ && *revision.data == *data

@@ -2,7 +2,7 @@
 
 use super::{ControllerEvent, ReplicaSetController, SyncAction};
 use crate::informer::Delivery;
-use crate::model::{Change, Expected, Request, Response, Rule, Why, WorkloadEvent, WorkloadWhat};
+use crate::model::{Change, Expected, QueueReason, Request, Response, Rule, WorkloadEvent, WorkloadWhat};
 use crate::object::Name;
 use crate::queue::WorkQueue;
 use crate::workloads::Payload;
@@ -66,7 +66,7 @@ fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &
         match event {
             ControllerEvent::Added(key) => cx.report_add(key, Rule("RS-6")),
             ControllerEvent::AddedAfter(key, delay) => {
-                cx.report_enqueued(key, Some(delay), None, Why::Availability, Rule("RS-6"));
+                cx.report_enqueued(key, Some(delay), None, QueueReason::Availability, Rule("RS-6"));
             }
             ControllerEvent::AddedRateLimited { key, delay, failures } => {
                 cx.report_retry(key, delay, failures, Rule("RS-10"));
@@ -125,7 +125,7 @@ fn report_action(key: Name, action: SyncAction, left: Option<Expected>, cx: &mut
         SyncAction::Records(event) => (What::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
         SyncAction::Forgets => (What::ExpectationsDeleted, Rule("RS-11")),
         SyncAction::EnqueuesAfter(delay) => {
-            return cx.report_enqueued(key, Some(delay), None, Why::Availability, Rule("RS-11"));
+            return cx.report_enqueued(key, Some(delay), None, QueueReason::Availability, Rule("RS-11"));
         }
         // A write is already reported as a request, and the end of a sync as a queue operation.
         SyncAction::Wrote { .. } | SyncAction::Ends(_) => return,

@@ -1,7 +1,7 @@
 use super::event::{Consequence, Event, Kind, short_name};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
-use kubeloupe_core::sim::{Actor, ClassReason, QueueName, Why};
+use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
 use kubeloupe_formats::text::Lang;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
@@ -88,15 +88,15 @@ fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
         }
         Kind::Queued(queue, why) => {
             let reason = match why {
-                Why::Observed if queue == QueueName::GraphChanges => "watch",
-                Why::Gone => "notFound",
+                QueueReason::Observed if queue == QueueName::GraphChanges => "watch",
+                QueueReason::Gone => "notFound",
                 // Only the graph builder's events have a cause.
                 _ if other.is_empty() => "other",
-                Why::OwnerRemoved | Why::DependentRemoved => "removed",
-                Why::OwnerWaits | Why::StartsWaiting => "foreground",
-                Why::StartsOrphaning => "orphan",
-                Why::Unblocked => "unblocked",
-                Why::BadCoordinates => "mismatch",
+                QueueReason::OwnerRemoved | QueueReason::DependentRemoved => "removed",
+                QueueReason::OwnerWaits | QueueReason::StartsWaiting => "foreground",
+                QueueReason::StartsOrphaning => "orphan",
+                QueueReason::Unblocked => "unblocked",
+                QueueReason::BadCoordinates => "mismatch",
                 _ => "other",
             };
             tr!(

@@ -56,7 +56,7 @@ pub(super) fn closing(
     };
     let (blocker, reason, finalizer) = find_blocker(world, object);
     let [object, blocker] = [object, blocker].map(|object| identity(world.cluster(), object));
-    let is_stuck = world.is_at_rest();
+    let is_stuck = world.is_quiescent();
     let detail = if is_stuck { "stuck" } else { "running" };
     let caption = |lang| {
         let first = tr!(
@@ -146,7 +146,7 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
         let finalizer = finalizers(object).next().unwrap_or(Name::EMPTY);
         let Some(next) = dependent.or_else(|| remaining_content(world, object)) else {
             let reason = match finalizer {
-                _ if !object.meta.grace_is_over() => "kubelet",
+                _ if !object.meta.grace_period_is_zero() => "kubelet",
                 Name::EMPTY => "remains",
                 Name::KUBERNETES if world.cluster().discovery_failure.is_some() => "discovery",
                 _ if names.text(finalizer) == CLAIM_PROTECTION => "claim",

@@ -2,7 +2,7 @@ use crate::events::EdgeState;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Object};
-use kubeloupe_core::sim::{Actor, ClassReason, QueueName, Why};
+use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
 
 pub(crate) const NAMES: &[&str] = &[
     "request",
@@ -52,7 +52,7 @@ pub(super) enum Kind {
     FinalizerAdded(Name),
     FinalizerRemoved(Name, Actor),
     Removed(Actor),
-    Queued(QueueName, Why),
+    Queued(QueueName, QueueReason),
     Dequeued(QueueName),
     Requeued(QueueName),
     Classified(EdgeState, ClassReason),

@@ -7,8 +7,8 @@ use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{
-    Action, Actor, Decision, Effect, EventReason, Fault, Item, NamespaceDecision, QueueName, Rule, Watcher,
-    Why, World,
+    Action, Actor, Decision, Effect, EventReason, Fault, Item, NamespaceDecision, QueueName, QueueReason,
+    Rule, Watcher, World,
 };
 
 /// The events of a step, in order.
@@ -210,7 +210,7 @@ fn of_queue(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
     let (kind, item) = match effect {
         Effect::Delivered { informer, object, .. } if informer.watcher == Watcher::GarbageCollector => {
             return Some(Event::new(
-                Kind::Queued(QueueName::GraphChanges, Why::Observed),
+                Kind::Queued(QueueName::GraphChanges, QueueReason::Observed),
                 identity(cluster, object),
             ));
         }
@@ -223,7 +223,7 @@ fn of_queue(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
         | Effect::Enqueued {
             queue,
             item,
-            why: Why::Remaining,
+            why: QueueReason::Remaining,
             ..
         } => (Kind::Requeued(*queue), item),
         Effect::Enqueued { queue, item, why, .. } => (Kind::Queued(*queue, *why), item),

@@ -5,7 +5,7 @@ use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, ObjectKey};
-use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, Why, World};
+use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, QueueReason, World};
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
@@ -134,18 +134,20 @@ impl KeySteps {
     /// Whether the event only keeps the graph in sync with an unaffected object, as during the initial list.
     fn is_routine(&self, event: &Event, world: &World) -> bool {
         let is_sync = match event.kind {
-            Kind::Queued(QueueName::GraphChanges, Why::Observed)
+            Kind::Queued(QueueName::GraphChanges, QueueReason::Observed)
             | Kind::Dequeued(_)
             | Kind::VirtualNode("observed") => true,
             // A worker can also find an observed object gone. Its lookup is a key step only for a virtual node.
             Kind::VirtualNode("removed") => {
                 return !self.shown.contains_key(&(
                     event.subject.uid,
-                    Kind::Queued(QueueName::GraphChanges, Why::Gone),
+                    Kind::Queued(QueueName::GraphChanges, QueueReason::Gone),
                 ));
             }
             // The owner's own watch event is about to arrive.
-            Kind::VirtualNode("added") | Kind::Queued(_, Why::VirtualOwner) => exists(world, event.subject),
+            Kind::VirtualNode("added") | Kind::Queued(_, QueueReason::VirtualOwner) => {
+                exists(world, event.subject)
+            }
             _ => false,
         };
         is_sync && !self.involved.contains_key(&event.subject.uid)
@@ -185,7 +187,7 @@ impl KeySteps {
             Kind::ReferenceRemoved | Kind::ReferenceAdded | Kind::Created | Kind::Terminating(_) => Some(3),
             Kind::FinalizerRemoved(..) | Kind::Removed(_) => Some(4),
             Kind::Request(_) | Kind::Blocked(_) | Kind::VirtualNode(_) | Kind::Namespace(_) => Some(5),
-            Kind::Queued(QueueName::GraphChanges, Why::Observed) => {
+            Kind::Queued(QueueName::GraphChanges, QueueReason::Observed) => {
                 let (_, last) = self.steps.last()?;
                 let has_dependents = graph.dependents_len(graph.find(event.subject.uid)?) > 0;
                 (has_dependents
@@ -197,7 +199,7 @@ impl KeySteps {
                 .get(graph.find(event.subject.uid)?)?
                 .is_virtual()
                 .then_some(6),
-            Kind::Queued(_, Why::DependentRemoved | Why::Unblocked) => {
+            Kind::Queued(_, QueueReason::DependentRemoved | QueueReason::Unblocked) => {
                 is_unblocked(step.world, event.subject.uid).then_some(6)
             }
             Kind::Queued(..) => (*step.action == Action::Graph).then_some(6),
@@ -228,7 +230,9 @@ impl Recorder for KeySteps {
 fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
     match event.kind {
         Kind::Blocked(_) => Some((event.subject.uid, Kind::Blocked(0))),
-        Kind::Queued(_, Why::OwnerRemoved | Why::OwnerWaits) => Some((event.other.uid, event.kind)),
+        Kind::Queued(_, QueueReason::OwnerRemoved | QueueReason::OwnerWaits) => {
+            Some((event.other.uid, event.kind))
+        }
         Kind::Queued(..)
         | Kind::Cycle
         | Kind::VirtualNode(_)

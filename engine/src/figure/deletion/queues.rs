@@ -43,7 +43,7 @@ pub(super) fn read(world: &World, model: &Model) -> [Vec<Item>; 4] {
             .processing()
             .iter()
             .map(|&node| (node, ItemState::Processing)))
-        .chain(queue.listed().map(|node| (node, ItemState::Queued)))
+        .chain(queue.queued().map(|node| (node, ItemState::Queued)))
         .chain(queue.delayed().map(|delayed| (delayed.item, ItemState::Delayed)))
         .filter_map(|(node, state)| item(gc.graph().get(node)?.identity().uid, state))
         .collect()

@@ -5,7 +5,8 @@ use crate::events::{KeyEvent, subject_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::hash::{
-    Fnv1a, HASH_LABEL, Prepared, Template, names_are_cut, replica_set_name, with_count,
+    Fnv1a, HASH_LABEL, Prepared, Template, replica_set_name, truncates_replica_set_names,
+    with_collision_count,
 };
 use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
 use kubeloupe_core::sim::{Effect, World};
@@ -160,9 +161,13 @@ impl HashEvents {
 
     fn hash(&mut self, at @ (_, world): WorldAt<'_>, object: &Object, facts: &DeploymentFacts) {
         let count = facts.status.collision_count;
-        let hash = with_count(Fnv1a(facts.spec.template.hash_state), count);
+        let hash = with_collision_count(Fnv1a(facts.spec.template.hash_state), count);
         let deployment = world.cluster().names.text(object.meta.name);
-        let name = replica_set_name(deployment, &hash.encoded(), names_are_cut(world.config().minor));
+        let name = replica_set_name(
+            deployment,
+            &hash.encoded(),
+            truncates_replica_set_names(world.config().minor),
+        );
         (self.frame.stage, self.frame.pipeline.sum) = (2, hash.sum);
         let sum = hash.sum.to_string();
         self.add(at, "hashed", &sum, |lang| {

@@ -1,6 +1,6 @@
 //! Former names of items in [`crate::template`].
 
-use crate::dump::PassedOver;
+use crate::dump::FileSkipReason;
 use crate::template::{HashOptions, TemplateReader};
 
 #[doc(hidden)]
@@ -16,7 +16,7 @@ impl TemplateReader<'_> {
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `note_skipped_file`")]
-    pub fn pass_over(&mut self, name: impl Into<String>, why: PassedOver) {
+    pub fn pass_over(&mut self, name: impl Into<String>, why: FileSkipReason) {
         self.note_skipped_file(name, why);
     }
 }

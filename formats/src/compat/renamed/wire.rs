@@ -35,9 +35,3 @@ pub fn written_metadata(cluster: &Cluster, epoch: Epoch, object: &Object) -> Val
 pub fn stated_kind(cluster: &Cluster, kind: &Kind) -> Option<Value> {
     kind_declaration(cluster, kind)
 }
-
-pub(crate) mod workload_message {
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `MessageContext`")]
-    pub type Words<'a> = crate::wire::workload_message::MessageContext<'a>;
-}

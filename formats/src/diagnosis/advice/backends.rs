@@ -5,7 +5,7 @@ use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
 use crate::diagnosis::command::{api_service, shell_word};
 use crate::snapshot::obstacles::{Backend, Obstacle, Webhook};
 use kubeloupe_core::analyse::diagnosis::Edit;
-use kubeloupe_core::apiserver::Held;
+use kubeloupe_core::apiserver::HeldRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::object::{GroupFailure, Name, Object};
@@ -48,7 +48,7 @@ pub(in crate::diagnosis) fn webhook(
         cause.evidence.extend(backend(webhook.backend, namespace, name));
     }
     let removals = holds
-        .filter(|(_, held)| *held == Held::Update)
+        .filter(|(_, held)| *held == HeldRequest::Update)
         .filter_map(|(object, _)| {
             let finalizers = object
                 .meta
@@ -113,7 +113,7 @@ pub(in crate::diagnosis) fn api(
             .cluster
             .discovery_failure
             .as_ref()
-            .is_some_and(|current| current.concerns(failure.group_version));
+            .is_some_and(|current| current.affects(failure.group_version));
         cause.evidence.push(if failed {
             message!(advice_evidence_api, name = name)
         } else {

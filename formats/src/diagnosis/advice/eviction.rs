@@ -7,7 +7,7 @@ use crate::snapshot::view::{PARSING, items, string};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
 use kubeloupe_core::job::Pace;
-use kubeloupe_core::nodes::{NodeFlags, ZoneKey, ZoneState, comparing, tolerated_for};
+use kubeloupe_core::nodes::{NodeFlags, ZoneKey, ZoneState, names_for_comparison, tolerated_for};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Taint, Time};
 use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
@@ -112,7 +112,12 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
         .filter(|taint| taint.effect == Name::NO_EXECUTE)
         .copied()
         .collect();
-    let limit = tolerated_for(&detail.tolerations, &taints, comparing(cx.view.cluster)).unwrap_or_default();
+    let limit = tolerated_for(
+        &detail.tolerations,
+        &taints,
+        names_for_comparison(cx.view.cluster),
+    )
+    .unwrap_or_default();
     let pod_age = pod
         .meta
         .creation_timestamp

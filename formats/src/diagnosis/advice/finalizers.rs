@@ -119,7 +119,7 @@ pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>
 pub(in crate::diagnosis) fn interrupted(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
     let deletions = objects
         .iter()
-        .map(|object| delete(object, !object.meta.grace_is_over()))
+        .map(|object| delete(object, !object.meta.grace_period_is_zero()))
         .collect();
     RootCause::stuck(
         "interrupted",

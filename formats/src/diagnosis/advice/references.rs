@@ -5,7 +5,7 @@ use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::{missing_command, object_args, shell_word};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{
-    Aim, Edit, Finding, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
+    Edit, Finding, FixGoal, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
 };
 use kubeloupe_core::object::{Name, ObjectKey};
 
@@ -112,18 +112,18 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
         // This is every background deletion in progress, and every dump that a label selector has filtered.
         "owner-absent" => cause,
         "ownership-cycle" => cause.then(remedy(
-            Aim::Repairs,
+            FixGoal::Repairs,
             message!(advice_fix_break_cycle),
             message!(advice_risk_remove_reference),
         )),
         _ => cause
             .then(remedy(
-                Aim::Repairs,
+                FixGoal::Repairs,
                 message!(advice_fix_reference),
                 message!(advice_risk_reference),
             ))
             .then(remedy(
-                Aim::Keeps,
+                FixGoal::Keeps,
                 message!(advice_fix_remove_reference),
                 message!(advice_risk_remove_reference),
             )),

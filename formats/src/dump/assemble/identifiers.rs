@@ -13,7 +13,7 @@ impl Assembly<'_> {
                 Some((group, _)) => self.names.find(group)?,
                 None => Name::EMPTY,
             };
-            self.kinds.of_group(group, reference.kind)
+            self.kinds.find_by_group(group, reference.kind)
         })?;
         let namespaced = self.kinds.get(kind).is_namespaced();
         Some(ObjectKey {

@@ -4,7 +4,7 @@ use super::Assembly;
 use crate::dump::definition::{CustomKind, define, group_of, plural_of};
 use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::note::{Note, Skipped};
-use kubeloupe_core::object::{KindId, Kinds, KnownFrom, Name, Names, Scope, ServedVersion};
+use kubeloupe_core::object::{KindId, KindSource, Kinds, Name, Names, Scope, ServedVersion};
 
 /// Registers the kinds that the CustomResourceDefinitions in `drafts` define. Returns one entry per draft.
 pub(super) fn define_all(names: &mut Names, kinds: &mut Kinds, drafts: &[Draft]) -> Vec<Option<KindId>> {
@@ -56,7 +56,7 @@ impl Assembly<'_> {
                 let namespaced = draft.meta.namespace != Name::EMPTY;
                 let kind = self.kinds.get_mut(kind);
                 // One object with a namespace proves the scope. The others may be manifests that omit it.
-                if kind.known_from == KnownFrom::Objects && namespaced {
+                if kind.known_from == KindSource::Objects && namespaced {
                     kind.scope = Scope::Namespaced;
                 }
             }
@@ -85,7 +85,7 @@ impl Assembly<'_> {
                 .iter_mut()
                 .find(|version| version.api_version == api_version);
             if let Some(version) = version.filter(|version| !version.served)
-                && found.known_from == KnownFrom::BuiltIn
+                && found.known_from == KindSource::BuiltIn
             {
                 // The object exists, so this version must have been enabled.
                 version.served = true;
@@ -97,7 +97,7 @@ impl Assembly<'_> {
             return known;
         }
         let group = group_of(self.names, api_version);
-        if let Some(known) = self.kinds.of_group(group, kind) {
+        if let Some(known) = self.kinds.find_by_group(group, kind) {
             let mut extended = self.kinds.get(known).clone();
             extended.versions.push(served);
             self.collector.notes.push(Note::VersionAssumed {
@@ -112,7 +112,7 @@ impl Assembly<'_> {
             resource: plural_of(self.names, kind),
             scope: Scope::Cluster,
             versions: vec![served],
-            known_from: KnownFrom::Objects,
+            known_from: KindSource::Objects,
         };
         let assumed = self.kinds.add(custom.into_kind());
         self.collector.notes.push(Note::KindAssumed(assumed));

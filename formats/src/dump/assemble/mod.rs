@@ -134,7 +134,7 @@ pub(super) async fn assemble_in_slices(
             }));
         }
     }
-    let mut discovery_failure = DiscoveryFailure::of_groups(names, failures);
+    let mut discovery_failure = DiscoveryFailure::from_groups(names, failures);
     if discovery_failure.is_none()
         && let Some((namespace, failure)) = discovery_failure_from_namespaces(names, kinds, &objects)
     {

@@ -9,7 +9,7 @@ use crate::live::listing::Listing;
 use crate::live::reply::Reply;
 use crate::live::resource::{Resource, resources};
 use crate::minor::parse_minor;
-use kubeloupe_core::versions::KNOWN;
+use kubeloupe_core::versions::SUPPORTED_MINORS;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -51,8 +51,8 @@ impl LiveReader {
             .chosen_minor
             .or(emulated)
             .or(minor)
-            .unwrap_or(*KNOWN.end())
-            .clamp(*KNOWN.start(), *KNOWN.end());
+            .unwrap_or(*SUPPORTED_MINORS.end())
+            .clamp(*SUPPORTED_MINORS.start(), *SUPPORTED_MINORS.end());
         if minor != Some(simulated) {
             self.notes.push(Note::OtherVersion {
                 server: version.git_version.clone(),

@@ -7,7 +7,7 @@ use crate::epoch::Epoch;
 use crate::live::resource::register_kinds;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{
-    CrdFacts, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, KnownFrom, Name, Names,
+    CrdFacts, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, KindSource, Kinds, Name, Names,
     PodPhase, builtin_kinds,
 };
 use std::sync::Arc;
@@ -93,7 +93,7 @@ impl LiveReader {
         if metadata_only_pods > 0 {
             notes.push(Note::PodsTakenAsRunning(metadata_only_pods));
         }
-        let discovery_failure = DiscoveryFailure::of_groups(&self.names, failures);
+        let discovery_failure = DiscoveryFailure::from_groups(&self.names, failures);
         LiveSnapshot {
             cluster: Cluster {
                 names: Arc::new(self.names),
@@ -122,12 +122,12 @@ fn crd_facts(names: &Names, kinds: &mut Kinds, definition: Name) -> CrdFacts {
     let (plural, group) = names.text(definition).split_once('.').unwrap_or_default();
     let defined = kinds.ids().find(|&id| {
         let kind = kinds.get(id);
-        kind.known_from != KnownFrom::BuiltIn
+        kind.known_from != KindSource::BuiltIn
             && names.text(kind.resource) == plural
             && names.text(kind.group) == group
     });
     if let Some(defined) = defined {
-        kinds.get_mut(defined).known_from = KnownFrom::Crd;
+        kinds.get_mut(defined).known_from = KindSource::Crd;
     }
     CrdFacts { defines: defined }
 }

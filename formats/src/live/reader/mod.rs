@@ -20,7 +20,7 @@ use crate::live::resource::Resource;
 use crate::live::retry::retry_delay_ms;
 use crate::live::{LiveError, LiveOptions, Request, RequestId};
 use kubeloupe_core::object::Names;
-use kubeloupe_core::versions::KNOWN;
+use kubeloupe_core::versions::SUPPORTED_MINORS;
 use std::collections::VecDeque;
 
 /// The progress of a [`LiveReader`].
@@ -111,7 +111,7 @@ impl LiveReader {
             chosen_minor: None,
             names: Names::default(),
             version: String::new(),
-            minor: *KNOWN.end(),
+            minor: *SUPPORTED_MINORS.end(),
             queued: VecDeque::from([Attempt::first(Task::Version)]),
             in_flight: Vec::new(),
             next_id: 0,

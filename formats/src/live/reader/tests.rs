@@ -2,7 +2,7 @@ use super::finish::NODE_NOT_READ;
 use super::*;
 use crate::limits::Limits;
 use crate::text::{Lang, describe_note};
-use kubeloupe_core::object::{CrdFacts, DiscoveryFailure, Facts, KnownFrom, PodPhase, Scope};
+use kubeloupe_core::object::{CrdFacts, DiscoveryFailure, Facts, KindSource, PodPhase, Scope};
 
 fn response(status: u16, body: &str) -> Reply {
     Reply::Answer {
@@ -126,7 +126,7 @@ fn lists_every_deletable_resource_after_discovery() {
     let custom = cluster.kinds.get(custom);
     assert_eq!(
         (custom.scope, custom.known_from, custom.versions.len()),
-        (Scope::Cluster, KnownFrom::Crd, 2)
+        (Scope::Cluster, KindSource::Crd, 2)
     );
     let listed: Vec<&str> = read
         .listed
@@ -160,7 +160,7 @@ fn lists_every_deletable_resource_after_discovery() {
         cluster.names.find("apps").unwrap(),
         cluster.names.find("Deployment").unwrap(),
     );
-    let deployment = cluster.kinds.of_group(group, kind).unwrap();
+    let deployment = cluster.kinds.find_by_group(group, kind).unwrap();
     assert!(!cluster.kinds.get(deployment).is_served());
 }
 

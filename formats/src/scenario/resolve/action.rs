@@ -19,7 +19,7 @@ impl Resolver<'_> {
         let DraftFacts::Definition(definition) = &draft.facts else {
             return None;
         };
-        let known = self.kinds.of_group(definition.group, definition.kind);
+        let known = self.kinds.find_by_group(definition.group, definition.kind);
         if known.is_some() {
             return known;
         }

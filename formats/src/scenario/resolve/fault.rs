@@ -59,7 +59,9 @@ impl Resolver<'_> {
                 kind: self.kind(field, Name::EMPTY, lag.kind)?,
                 by: lag.by,
             },
-            DraftFault::LoseEvents(loss) => crate::compat::lose_events(self.kind(field, Name::EMPTY, loss.kind)?, loss.count.unwrap_or(1)),
+            DraftFault::LoseEvents(loss) => {
+                crate::compat::lose_events(self.kind(field, Name::EMPTY, loss.kind)?, loss.count.unwrap_or(1))
+            }
             DraftFault::LoseNextAdd(watch) => {
                 EventLoss::Add.fault(self.kind(field, Name::EMPTY, watch.kind)?)
             }
@@ -83,7 +85,7 @@ impl Resolver<'_> {
                         group_version,
                         error: GroupError::Stale,
                     });
-                Fault::Discovery(DiscoveryFailure::of_groups(self.names, failures))
+                Fault::Discovery(DiscoveryFailure::from_groups(self.names, failures))
             }
             DraftFault::MonitorFails(ref monitor) | DraftFault::MonitorRecovers(ref monitor) => {
                 Fault::Monitor {

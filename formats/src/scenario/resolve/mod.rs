@@ -18,7 +18,7 @@ use crate::wire::MINOR;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
 use kubeloupe_core::object::{
-    Facts, KindId, Kinds, KnownFrom, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
+    Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
 };
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
@@ -35,7 +35,7 @@ pub(super) fn resolve(
     limits: Limits,
 ) -> Result<Scenario, LoadError> {
     let mut config = file.config;
-    let (minor, overrides) = file.choice.settle().map_err(|(gate, problem)| {
+    let (minor, overrides) = file.choice.resolve().map_err(|(gate, problem)| {
         let field = format!("featureGates.{}", gate.name());
         LoadError::of_field(place.clone(), field, problem)
     })?;
@@ -93,7 +93,7 @@ pub(super) fn resolve(
             .iter_mut()
             .for_each(|object| drop_node_facts(object, config.runs_reconcilers()));
     }
-    let node_kind = kinds.of_group(Name::EMPTY, Name::NODE);
+    let node_kind = kinds.find_by_group(Name::EMPTY, Name::NODE);
     let mut resolver = Resolver {
         names: &mut names,
         kinds: &mut kinds,
@@ -183,7 +183,7 @@ pub(super) fn resolve_action(
         trim_draft(draft, world.config(), &world.cluster().names);
     }
     let nodes = world.config().nodes.is_on().then(|| {
-        let node = world.cluster().kinds.of_group(Name::EMPTY, Name::NODE);
+        let node = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
         let stored = node.into_iter().flat_map(|node| world.api().of_kind(node));
         let mut known = KnownNodes {
             names: BTreeSet::new(),
@@ -211,7 +211,7 @@ fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
     let is_read = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
-        config.keeps_histories()
+        config.manages_revisions()
     } else {
         config.runs_workloads()
     };
@@ -243,7 +243,7 @@ fn declare_kind(declared: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
     let (namespaced, served) = (namespaced.unwrap_or(true), served.unwrap_or(true));
     let group = group_of(names, api_version);
     let version = ServedVersion { api_version, served };
-    let Some(known) = kinds.of_group(group, kind) else {
+    let Some(known) = kinds.find_by_group(group, kind) else {
         let resource = if resource == Name::EMPTY {
             plural_of(names, kind)
         } else {
@@ -261,7 +261,7 @@ fn declare_kind(declared: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
             resource,
             scope,
             versions,
-            known_from: KnownFrom::Stated,
+            known_from: KindSource::Stated,
         };
         kinds.add(custom.into_kind());
         return;
@@ -309,7 +309,7 @@ impl Resolver<'_> {
             .ids()
             .filter(|&id| self.kinds.get(id).kind == kind)
             .collect();
-        let built_in = |id: &&KindId| self.kinds.get(**id).known_from == KnownFrom::BuiltIn;
+        let built_in = |id: &&KindId| self.kinds.get(**id).known_from == KindSource::BuiltIn;
         match (candidates.as_slice(), candidates.iter().find(built_in)) {
             ([], _) => Err(self.error_at(field, unknown)),
             ([only], _) => Ok(*only),

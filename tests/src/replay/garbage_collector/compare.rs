@@ -81,7 +81,7 @@ impl Replay {
         let Some(simulated) = self.world.gc().queue(queue) else {
             return Ok(());
         };
-        let simulated: Vec<NodeId> = simulated.listed().collect();
+        let simulated: Vec<NodeId> = simulated.queued().collect();
         let group = |node: &NodeId| unordered_groups.iter().position(|group| group.contains(node));
         let mut remaining: Vec<NodeId> = simulated.clone();
         let mut order = Vec::new();

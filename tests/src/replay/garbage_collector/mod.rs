@@ -4,13 +4,13 @@ mod compare;
 mod render;
 
 use super::{SymbolTable, compare_exchange, recorded_event};
-use crate::oracle_cluster;
+use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
 use kubeloupe_core::gc::{Identity, NodeId};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{
-    Action, Call, Config, Effect, EventRecord, InformerId, Injected, Item, QueueName, Watcher, Why, WorkerId,
-    World,
+    Action, Call, Config, Effect, EventRecord, InformerId, Injected, Item, QueueName, QueueReason, Watcher,
+    WorkerId, World,
 };
 use kubeloupe_core::versions::{Overrides, Switch};
 use kubeloupe_formats::wire;
@@ -76,7 +76,7 @@ impl Replay {
             api_latency: Duration::ZERO,
             ..Config::default()
         };
-        let mut world = World::new(config, oracle_cluster(server), 1);
+        let mut world = World::new(config, recording_cluster(server), 1);
         world.cluster_mut().minor = server;
         let mut replay = Replay {
             world,
@@ -148,7 +148,7 @@ impl Replay {
                 } => effects.outcome = Some("requeue"),
                 Effect::Enqueued {
                     item: Item::Node { node, .. },
-                    why: why @ (Why::OwnerRemoved | Why::OwnerWaits),
+                    why: why @ (QueueReason::OwnerRemoved | QueueReason::OwnerWaits),
                     rule,
                     ..
                 } => {
@@ -308,8 +308,8 @@ impl Replay {
                     && text(&metadata["name"]) == names.text(dependent.name)
             })
         };
-        let mapper = self.world.discovering().mapper().clone();
-        let mut order = self.world.gc().orphaning(worker).to_vec();
+        let mapper = self.world.discovery_state().mapper().clone();
+        let mut order = self.world.gc().dependents_to_orphan(worker).to_vec();
         if order.is_empty() {
             return Ok(());
         }

@@ -60,7 +60,7 @@ impl Replay {
         let queue = self.world.gc().queue(queue);
         queue
             .into_iter()
-            .flat_map(|queue| queue.listed())
+            .flat_map(|queue| queue.queued())
             .map(|node| self.format_node(node))
             .collect()
     }

@@ -38,7 +38,7 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
         string_field(recording, "canonical"),
     )?;
     let mut stringified = quantity.clone();
-    stringified.keep_text();
+    stringified.cache_string();
     let after = recording["afterString"]
         .as_str()
         .unwrap_or(string_field(recording, "parsed"));

@@ -3,9 +3,9 @@
 use super::{as_i32, check_eq, template_of};
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{
-    DaemonSetCollision, DeploymentCollision, Form, Integers, NameHolder, Prepared, StatefulSetCollision,
-    controller_revision_name, daemon_set_collision, deployment_collision, prepare, replica_set_name,
-    revision_data, revision_hash, stateful_set_collision,
+    DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, Integers, Prepared,
+    StatefulSetCollision, controller_revision_name, daemon_set_collision, deployment_collision, prepare,
+    replica_set_name, revision_data, revision_hash, stateful_set_collision,
 };
 use serde_json::Value;
 
@@ -80,7 +80,7 @@ pub fn replay_collision(recording: &Value) -> Result<usize, String> {
 fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     // An object that exists in one step still exists in the next.
-    let mut occupied: Vec<(String, NameHolder)> = Vec::new();
+    let mut occupied: Vec<(String, ExistingReplicaSet)> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let before = as_i32(&step["collisionCountBefore"]);
         let hash = template.hash(before).encoded();
@@ -90,9 +90,9 @@ fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, St
                 .iter()
                 .find(|(occupied, _)| *occupied == name)
                 .map(|(_, occupant)| *occupant),
-            "ownedSame" => Some(NameHolder::OwnAndEqual),
-            "notCached" => Some(NameHolder::NotCached),
-            "foreign" | "ownedOther" => Some(NameHolder::Other),
+            "ownedSame" => Some(ExistingReplicaSet::OwnAndEqual),
+            "notCached" => Some(ExistingReplicaSet::NotCached),
+            "foreign" | "ownedOther" => Some(ExistingReplicaSet::Other),
             other => return Err(format!("unknown occupant {other}")),
         };
         occupied.extend(occupant.map(|occupant| (name.clone(), occupant)));

@@ -55,7 +55,7 @@ impl Replay<'_> {
                 self.change_node(text(&input["node"], "node")?, |facts| facts.taints = taints);
             }
             "heartbeat" => {
-                let ready = ConditionStatus::of_text(input["ready"].as_str().unwrap_or("True"));
+                let ready = ConditionStatus::parse(input["ready"].as_str().unwrap_or("True"));
                 for name in names(input) {
                     self.heartbeat(name, ready);
                 }
@@ -229,7 +229,7 @@ impl Replay<'_> {
             ..NodeFacts::default()
         };
         if let Some(std) = node["std"].as_array() {
-            let status = ConditionStatus::of_text(std[0].as_str().unwrap_or_default());
+            let status = ConditionStatus::parse(std[0].as_str().unwrap_or_default());
             let at = parse_micros(&std[1])?;
             facts.conditions = self.kubelet_conditions(status, at, |_, _| at);
         } else if node["cond"].is_array() {
@@ -315,7 +315,7 @@ impl Replay<'_> {
         for row in rows.as_array().into_iter().flatten() {
             conditions.push(NodeCondition {
                 kind: self.model.name(text(&row[0], "type")?),
-                status: ConditionStatus::of_text(text(&row[1], "status")?),
+                status: ConditionStatus::parse(text(&row[1], "status")?),
                 reason: self.model.name(text(&row[2], "reason")?),
                 last_heartbeat: Some(parse_micros(&row[3])?.as_stored()),
                 last_transition: Some(parse_micros(&row[4])?.as_stored()),
@@ -375,7 +375,7 @@ impl Replay<'_> {
     fn ready_condition(&mut self, status: &Value) -> List<PodCondition> {
         let condition = status.as_str().map(|status| PodCondition {
             kind: Name::READY,
-            status: ConditionStatus::of_text(status),
+            status: ConditionStatus::parse(status),
             reason: Name::EMPTY,
             message: Name::EMPTY,
             last_transition: Some(self.model.now.as_stored()),

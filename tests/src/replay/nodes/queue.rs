@@ -1,7 +1,7 @@
 //! Replays recordings of `RateLimitedTimedQueue` and `UniqueQueue` (RQ-1 to RQ-6).
 
 use super::compare::{check_eq, check_limiter, text};
-use kubeloupe_core::nodes::{Limiter, QueueEntry, RateLimitedQueue, Turn, UniqueQueue};
+use kubeloupe_core::nodes::{Limiter, QueueEntry, RateLimitedQueue, TryOutcome, UniqueQueue};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use serde_json::{Value, json};
 
@@ -95,11 +95,11 @@ impl Replay {
         let mut calls = step["calls"].as_array().into_iter().flatten();
         loop {
             let now = self.now;
-            let turn = self.queue.turn(now);
-            if matches!(turn, Turn::NotDue | Turn::Due(_)) {
+            let turn = self.queue.try_next(now);
+            if matches!(turn, TryOutcome::NotDue | TryOutcome::Due(_)) {
                 self.now = self.now + self.clock_step_per_read;
             }
-            let Turn::Due(entry) = turn else { break };
+            let TryOutcome::Due(entry) = turn else { break };
             let Some(call) = calls.next() else {
                 return Err(format!("unrecorded call for {}", self.names.text(entry.value)));
             };

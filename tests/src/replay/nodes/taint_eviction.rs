@@ -330,7 +330,7 @@ impl Replay<'_> {
             };
             conditions.push(PodCondition {
                 kind: Name::DISRUPTION_TARGET,
-                status: ConditionStatus::of_text(status),
+                status: ConditionStatus::parse(status),
                 reason: self
                     .model
                     .name(input["disruptionReason"].as_str().unwrap_or(defaults.0)),
@@ -386,7 +386,7 @@ impl Replay<'_> {
                 key: name("key"),
                 value: name("value"),
                 effect: name("effect"),
-                operator: TolerationOperator::of_text(entry["operator"].as_str().unwrap_or_default()),
+                operator: TolerationOperator::parse(entry["operator"].as_str().unwrap_or_default()),
                 seconds: entry["tolerationSeconds"].as_i64(),
             });
         }

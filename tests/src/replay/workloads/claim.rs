@@ -6,7 +6,7 @@ use super::request_bodies::format_patch;
 use super::{check_eq, strings};
 use kubeloupe_core::apiserver::{Response, Verb};
 use kubeloupe_core::object::{LabelSelector, List, Name, Object, OwnerReference, Time};
-use kubeloupe_core::workloads::{Answered, Claimer, Script, release_patch};
+use kubeloupe_core::workloads::{Claimer, ResponseBatch, SyncContext, release_patch};
 use kubeloupe_formats::text::sync_error;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -60,7 +60,8 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
     };
     let (mut response_batches, mut calls, mut rechecks) = (Vec::new(), Vec::new(), 0);
     let claimed = loop {
-        let mut context: Script<'_, ()> = Script::new(&mut codec.cluster, Time::START, &response_batches);
+        let mut context: SyncContext<'_, ()> =
+            SyncContext::new(&mut codec.cluster, Time::START, &response_batches);
         let result = claimer.claim(&mut context, objects.iter().cloned(), filter_accepts, |_| None);
         let requests = context.finish().wanted;
         if let Ok(claimed) = result {
@@ -94,7 +95,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
             };
             responses.push(response);
         }
-        response_batches.push(Answered {
+        response_batches.push(ResponseBatch {
             responses,
             at: Time::START,
         });

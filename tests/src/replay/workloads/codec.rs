@@ -7,7 +7,7 @@ use kubeloupe_core::object::{
 };
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::wire::{
-    Hashed, WorkloadReader, hash_template, read_deployment, read_pod, read_replica_set,
+    HashedTemplate, WorkloadReader, hash_template, read_deployment, read_pod, read_replica_set,
 };
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,7 +48,7 @@ impl Codec {
             let (group, kind) = (cluster.names.find(group), cluster.names.find(kind));
             let found = group
                 .zip(kind)
-                .and_then(|(group, kind)| cluster.kinds.of_group(group, kind));
+                .and_then(|(group, kind)| cluster.kinds.find_by_group(group, kind));
             found.expect("a built-in kind")
         };
         Codec {
@@ -226,13 +226,13 @@ fn collect_names<'r>(value: &'r Value, into: &mut BTreeSet<&'r str>) {
 }
 
 /// Hashes a recorded template. Some are synthetic and cannot be decoded, so their JSON text is digested instead.
-fn hash_recorded_template(template: &Value) -> Hashed {
+fn hash_recorded_template(template: &Value) -> HashedTemplate {
     hash_template(template, 37, Some(Form::Stored)).unwrap_or_else(|| {
         let text = template.to_string();
         let content = text.bytes().fold(0_u128, |sum, byte| {
             sum.wrapping_mul(0x0100_0000_01b3)
                 .wrapping_add(u128::from(byte) + 1)
         });
-        Hashed { state: 0, content }
+        HashedTemplate { state: 0, content }
     })
 }

@@ -8,7 +8,7 @@ use kubeloupe_core::object::{Duration, Facts, KindId, Object, ReplicaSetFacts, T
 use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_core::workloads::Payload;
 use kubeloupe_core::workloads::deployment::{
-    Deed, DeploymentConfig, DeploymentController, DeploymentEvent, Told,
+    ControllerEvent, DeploymentConfig, DeploymentController, DeploymentEvent, SyncAction,
 };
 use kubeloupe_core::workloads::{SyncError, WorkloadCache};
 use kubeloupe_formats::text::sync_error;
@@ -35,7 +35,7 @@ struct Simulation {
     /// The Deployment's `namespace/name`.
     key: String,
     now: Time,
-    emitted: Vec<Told>,
+    emitted: Vec<ControllerEvent>,
 }
 
 impl Simulation {
@@ -127,12 +127,12 @@ impl Simulation {
         store.remove(meta.namespace, meta.name, meta.resource_version);
     }
 
-    fn run(&mut self, emitted: Vec<Told>) -> Option<SyncError> {
+    fn run(&mut self, emitted: Vec<ControllerEvent>) -> Option<SyncError> {
         let mut emitted = emitted;
         loop {
             for event in emitted {
                 match event {
-                    Told::Did(_, Deed::Ends(sync_result)) => return sync_result,
+                    ControllerEvent::Did(_, SyncAction::Ends(sync_result)) => return sync_result,
                     other => self.emitted.push(other),
                 }
             }
@@ -167,7 +167,7 @@ impl Simulation {
             "enqueue" => {
                 let key = self.codec.intern(&key);
                 self.controller.queue_mut().add(key);
-                self.emitted.push(Told::Added(key));
+                self.emitted.push(ControllerEvent::Added(key));
             }
             "work" => match self
                 .controller
@@ -306,7 +306,7 @@ impl Simulation {
         let mut reported = Vec::new();
         if op(&step["in"]) == "work" && !idle {
             let key = self.emitted.iter().rev().find_map(|event| match event {
-                Told::Forgot(key) | Told::AddedRateLimited { key, .. } => Some(*key),
+                ControllerEvent::Forgot(key) | ControllerEvent::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
             operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
@@ -314,24 +314,24 @@ impl Simulation {
         for event in &self.emitted {
             let text = |key| self.codec.text(key);
             match event {
-                Told::Added(key) => operations.push(json!({ "op": "add", "key": text(*key) })),
-                Told::Did(key, Deed::EnqueuesAfter(delay)) => {
+                ControllerEvent::Added(key) => operations.push(json!({ "op": "add", "key": text(*key) })),
+                ControllerEvent::Did(key, SyncAction::EnqueuesAfter(delay)) => {
                     operations.push(json!({ "op": "addAfter", "key": text(*key), "ns": delay.0 }));
                 }
-                Told::Did(key, Deed::EnqueuesRateLimited) => {
+                ControllerEvent::Did(key, SyncAction::EnqueuesRateLimited) => {
                     operations.push(json!({ "op": "addRateLimited", "key": text(*key) }));
                 }
-                Told::AddedRateLimited { key, .. } => {
+                ControllerEvent::AddedRateLimited { key, .. } => {
                     operations.push(json!({ "op": "addRateLimited", "key": text(*key) }));
                     operations.push(json!({ "op": "done", "key": text(*key) }));
                 }
-                Told::Forgot(key) => {
+                ControllerEvent::Forgot(key) => {
                     operations.push(json!({ "op": "forget", "key": text(*key) }));
                     operations.push(json!({ "op": "done", "key": text(*key) }));
                 }
-                Told::Reported(error) => reported.push(self.error_text(error)),
-                Told::Did(_, Deed::Records(event)) => events.push(self.render_event(event)),
-                Told::Failed(..) | Told::Did(..) => {}
+                ControllerEvent::Reported(error) => reported.push(self.error_text(error)),
+                ControllerEvent::Did(_, SyncAction::Records(event)) => events.push(self.render_event(event)),
+                ControllerEvent::Failed(..) | ControllerEvent::Did(..) => {}
             }
         }
         check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;

@@ -7,7 +7,9 @@ use super::normalize::{compare_reported, merge_duplicates, normalize_calls, sort
 use super::{check_eq, op, strings};
 use kubeloupe_core::object::{Duration, KindId, Object, Time};
 use kubeloupe_core::queue::QueueConfig;
-use kubeloupe_core::workloads::replica_set::{Deed, PodEvent, ReplicaSetConfig, ReplicaSetController, Told};
+use kubeloupe_core::workloads::replica_set::{
+    ControllerEvent, PodEvent, ReplicaSetConfig, ReplicaSetController, SyncAction,
+};
 use kubeloupe_core::workloads::{Payload, PodKey, SyncError, WorkloadCache};
 use kubeloupe_formats::text::sync_error;
 use serde_json::{Value, json};
@@ -37,7 +39,7 @@ pub(super) struct Simulation {
     cache: WorkloadCache,
     controller: ReplicaSetController,
     now: Time,
-    emitted: Vec<Told>,
+    emitted: Vec<ControllerEvent>,
     /// The size of each slow-start batch of pod creations.
     pub(super) batches: Vec<u32>,
 }
@@ -99,8 +101,8 @@ impl Simulation {
                 simulation.api.put(object.clone());
             }
         }
-        simulation.cache.pods.saw(100);
-        simulation.cache.replica_sets.saw(100);
+        simulation.cache.pods.set_last_seen_version(100);
+        simulation.cache.replica_sets.set_last_seen_version(100);
         Ok(simulation)
     }
 
@@ -134,13 +136,13 @@ impl Simulation {
     }
 
     /// Serves the controller's requests until the sync ends.
-    fn run(&mut self, emitted: Vec<Told>) -> Option<SyncError> {
+    fn run(&mut self, emitted: Vec<ControllerEvent>) -> Option<SyncError> {
         let mut emitted = emitted;
         loop {
             for event in emitted {
                 match event {
-                    Told::Did(_, Deed::Ends(sync_result)) => return sync_result,
-                    Told::Did(_, Deed::StartsBatch { size, .. }) => self.batches.push(size),
+                    ControllerEvent::Did(_, SyncAction::Ends(sync_result)) => return sync_result,
+                    ControllerEvent::Did(_, SyncAction::StartsBatch { size, .. }) => self.batches.push(size),
                     other => self.emitted.push(other),
                 }
             }
@@ -213,8 +215,8 @@ impl Simulation {
             "bookmark" => {
                 let version = self.codec.version(&input["rv"]);
                 match input["store"].as_str() {
-                    Some("pods") => self.cache.pods.saw(version),
-                    _ => self.cache.replica_sets.saw(version),
+                    Some("pods") => self.cache.pods.set_last_seen_version(version),
+                    _ => self.cache.replica_sets.set_last_seen_version(version),
                 }
             }
             "liveDeleteRS" => {
@@ -237,8 +239,8 @@ impl Simulation {
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
             self.store(object);
         }
-        self.cache.pods.saw(self.api.version);
-        self.cache.replica_sets.saw(self.api.version);
+        self.cache.pods.set_last_seen_version(self.api.version);
+        self.cache.replica_sets.set_last_seen_version(self.api.version);
     }
 
     fn handle_event(&mut self, event: &str, input: &Value) -> Result<(), String> {
@@ -355,15 +357,18 @@ impl Simulation {
         let mut reported = Vec::new();
         if op(&step["in"]) == "work" && !idle {
             let key = self.emitted.iter().rev().find_map(|event| match event {
-                Told::Forgot(key) | Told::AddedRateLimited { key, .. } => Some(*key),
+                ControllerEvent::Forgot(key) | ControllerEvent::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
             operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
         for event in &self.emitted {
             match event {
-                Told::Added(key) => operations.push(json!({ "op": "add", "key": self.codec.text(*key) })),
-                Told::AddedAfter(key, delay) | Told::Did(key, Deed::EnqueuesAfter(delay)) => {
+                ControllerEvent::Added(key) => {
+                    operations.push(json!({ "op": "add", "key": self.codec.text(*key) }))
+                }
+                ControllerEvent::AddedAfter(key, delay)
+                | ControllerEvent::Did(key, SyncAction::EnqueuesAfter(delay)) => {
                     let mut operation =
                         json!({ "op": "addAfter", "key": self.codec.text(*key), "ns": delay.0 });
                     if delay.0 == 0 {
@@ -371,18 +376,18 @@ impl Simulation {
                     }
                     operations.push(operation);
                 }
-                Told::AddedRateLimited { key, .. } => {
+                ControllerEvent::AddedRateLimited { key, .. } => {
                     operations.push(json!({ "op": "addRateLimited", "key": self.codec.text(*key) }));
                     operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
-                Told::Forgot(key) => {
+                ControllerEvent::Forgot(key) => {
                     operations.push(json!({ "op": "forget", "key": self.codec.text(*key) }));
                     operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
-                Told::Did(_, Deed::Reports(error)) | Told::Reported(error) => {
+                ControllerEvent::Did(_, SyncAction::Reports(error)) | ControllerEvent::Reported(error) => {
                     reported.push(self.error_text(error));
                 }
-                Told::Failed(key, error) => {
+                ControllerEvent::Failed(key, error) => {
                     let error = if out.get("errorAnyOf").is_some() {
                         "<one of errorAnyOf>".to_owned()
                     } else {
@@ -390,7 +395,7 @@ impl Simulation {
                     };
                     reported.push(format!("sync \"{}\" failed with {error}", self.codec.text(*key)));
                 }
-                Told::Did(_, Deed::Records(event)) => events.push(self.render_event(event)),
+                ControllerEvent::Did(_, SyncAction::Records(event)) => events.push(self.render_event(event)),
                 _ => {}
             }
         }

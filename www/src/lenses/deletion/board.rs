@@ -6,7 +6,7 @@ use crate::graph::{
 };
 use crate::hooks::SavedPicture;
 use crate::ui::now_ms;
-use kubeloupe_engine::picture::{Group, Pen, READABLE, svg_file};
+use kubeloupe_engine::picture::{Group, MIN_TEXT_SCALE, Pen, svg_file};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -272,7 +272,7 @@ impl Board {
             return;
         };
         let Some(rect) = scene.rects.get(at) else { return };
-        if camera.scale >= READABLE && camera.seen(screen).covers(rect) {
+        if camera.scale >= MIN_TEXT_SCALE && camera.seen(screen).covers(rect) {
             return;
         }
         let to = camera.bring(*rect, screen, if legible { LEGIBLE } else { 0.0 });

@@ -2,7 +2,7 @@ use crate::cluster::{Source, call, rule_of};
 use crate::components::RuleLink;
 use crate::hooks::use_desk;
 use crate::state::{Difference, Differences, EndOf, Frame, Subject};
-use crate::text::{moment, tell};
+use crate::text::{format_time, tell};
 use crate::ui::use_lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::text::Lang;
@@ -139,7 +139,7 @@ fn side_of(lang: Lang, cluster: &Cluster, difference: &Difference, end: Option<&
             <p class="what" data-live={end.live.word()}><b>{end.live.label(lang)}</b></p>
             <p class="facts">
                 if let Some(at) = end.at {
-                    <span>{tr!(lang, compare_last_written, time = moment(lang, at))}</span>
+                    <span>{tr!(lang, compare_last_written, time = format_time(lang, at))}</span>
                 }
                 if here && differs(|one, other| one.finalizers != other.finalizers) {
                     <span>{tr!(lang, compare_finalizers, list = if finalizers.is_empty() { "[]".to_owned() } else { finalizers.join(", ") })}</span>
@@ -154,7 +154,7 @@ fn side_of(lang: Lang, cluster: &Cluster, difference: &Difference, end: Option<&
                 <ol class="because">
                     for one in &end.reasons {
                         <li>
-                            <span class="when">{moment(lang, one.at)}</span>
+                            <span class="when">{format_time(lang, one.at)}</span>
                             <span>{tell(&one.effect, names, kinds, lang)}</span>
                             if let Some(rule) = rule_of(&one.effect) {
                                 <RuleLink {rule} />

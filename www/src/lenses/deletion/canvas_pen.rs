@@ -1,4 +1,4 @@
-use crate::graph::{Ink, Line, Pen, Piece, Rect, Stroke};
+use crate::graph::{Ink, Line, PathSegment, Pen, Rect, Stroke};
 use js_sys::Array;
 use kubeloupe_engine::picture::Anchor;
 use wasm_bindgen::JsValue;
@@ -89,17 +89,17 @@ impl Pen for CanvasPen<'_> {
         }
     }
 
-    fn path(&mut self, pieces: &[Piece], fill: Option<Ink>, stroke: Option<Stroke>) {
+    fn path(&mut self, pieces: &[PathSegment], fill: Option<Ink>, stroke: Option<Stroke>) {
         let context = self.context;
         context.begin_path();
         for piece in pieces {
             match piece {
-                Piece::Move(to) => context.move_to(to.x, to.y),
-                Piece::Line(to) => context.line_to(to.x, to.y),
-                Piece::Curve(one, two, to) => {
+                PathSegment::Move(to) => context.move_to(to.x, to.y),
+                PathSegment::Line(to) => context.line_to(to.x, to.y),
+                PathSegment::Curve(one, two, to) => {
                     context.bezier_curve_to(one.x, one.y, two.x, two.y, to.x, to.y);
                 }
-                Piece::Close => context.close_path(),
+                PathSegment::Close => context.close_path(),
             }
         }
         if let Some(ink) = fill {

@@ -28,7 +28,7 @@ pub fn GraphNode(props: &Props) -> Html {
     let (look, label) = (&props.look, &props.label);
     let class = classes!(
         "node",
-        look.node.tone.word(),
+        look.node.tone.css_class(),
         look.node.selected.then_some("selected"),
         look.node.target.then_some("questioned"),
         look.node.current.then_some("current"),

@@ -2,7 +2,7 @@ use crate::cluster::{Source, ThingId};
 use crate::hooks::use_desk;
 use crate::text::{format_duration, short_uid};
 use crate::ui::use_lang;
-use kubeloupe_core::object::{Duration, Facts, KnownFrom, Name, Object, Time};
+use kubeloupe_core::object::{Duration, Facts, KindSource, Name, Object, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -112,10 +112,10 @@ impl Shown {
             }
         }
         let kind_source = match kind.known_from {
-            KnownFrom::BuiltIn => None,
-            KnownFrom::Crd => Some("CRD"),
-            KnownFrom::Stated => Some(tr!(lang, meta_kind_declared)),
-            KnownFrom::Objects => Some(tr!(lang, meta_kind_inferred)),
+            KindSource::BuiltIn => None,
+            KindSource::Crd => Some("CRD"),
+            KindSource::Stated => Some(tr!(lang, meta_kind_declared)),
+            KindSource::Objects => Some(tr!(lang, meta_kind_inferred)),
         };
         if let Some(source) = kind_source {
             rows.push((tr!(lang, meta_kind_from), source.to_owned(), String::new()));

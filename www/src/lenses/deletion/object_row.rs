@@ -1,7 +1,7 @@
 use super::name_text::NameText;
 use crate::cluster::{Answer, Live, Mark, Row, RowId, Source, ThingId};
 use crate::components::FateMark;
-use crate::text::{moment, short_kind};
+use crate::text::{format_time, short_kind};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::Fate;
 use kubeloupe_core::object::Name;
@@ -103,7 +103,7 @@ fn thing_row(lang: Lang, props: &Props, thing: ThingId) -> Html {
         (Some(verdict), _) if verdict.fate == Fate::Uncollectable => tr!(lang, outcome_never).to_owned(),
         (Some(verdict), below) if verdict.fate != Fate::Kept || below == 0 => match verdict.at {
             Some(at) if at.0 <= 0 => tr!(lang, outcome_now).to_owned(),
-            Some(at) if verdict.fate != Fate::Kept => moment(lang, at),
+            Some(at) if verdict.fate != Fate::Kept => format_time(lang, at),
             _ => String::new(),
         },
         (None, _) if mark != Mark::Untouched => mark.label(lang).to_owned(),

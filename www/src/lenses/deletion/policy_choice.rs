@@ -2,7 +2,7 @@ use crate::cluster::{Answer, Mark};
 use crate::components::FateMark;
 use crate::hooks::use_desk;
 use crate::state::Policies;
-use crate::text::{moment, policy_description, policy_name};
+use crate::text::{format_time, policy_description, policy_name};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::analyse::{Cascade, Fate, Reason};
 use kubeloupe_formats::text::Lang;
@@ -141,7 +141,7 @@ fn in_a_few_words(lang: Lang, cascade: Cascade, answer: &Answer, all: &Policies)
         Some(at) => tr!(
             lang,
             policy_target_gone,
-            time = moment(lang, at),
+            time = format_time(lang, at),
             count = forecast.question.delete.len()
         ),
         None => tr!(lang, policy_never_ends).to_owned(),

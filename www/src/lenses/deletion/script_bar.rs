@@ -2,7 +2,7 @@ use super::policy_choice::counts;
 use crate::cluster::Source;
 use crate::hooks::use_desk;
 use crate::state::{Act, Frame, Lesson, Sheet, Told, call_detail};
-use crate::text::{describe_action, moment};
+use crate::text::{describe_action, format_time};
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
@@ -64,7 +64,7 @@ pub fn ScriptBar(props: &Props) -> Html {
         html! {
             <li key={number} class={if done { "done" } else { "ahead" }}>
                 <button type="button" disabled={after.is_none()} aria-current={(last == Some(number)).then_some("step")} {onclick}>
-                    <time>{moment(lang, at)}</time><span>{sentence}</span>
+                    <time>{format_time(lang, at)}</time><span>{sentence}</span>
                 </button>
             </li>
         }

@@ -3,7 +3,7 @@ use super::unanswered::Unanswered;
 use crate::cluster::{Answer, Grouping, Live, Mark, Opened, Outline, RowId, Source, ThingId, main_reason};
 use crate::components::FateMark;
 use crate::hooks::use_desk;
-use crate::text::{explain, moment, outcome_name};
+use crate::text::{explain, format_time, outcome_name};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::{Fate, Verdict};
 use std::rc::Rc;
@@ -66,7 +66,7 @@ pub fn StageTree(props: &Props) -> Html {
     let outcome = |verdict: &Verdict| {
         html! {
             <>
-                <span class="said">{outcome_name(lang, verdict.fate)}{verdict.at.map(|at| format!(", {}", moment(lang, at)))}</span>
+                <span class="said">{outcome_name(lang, verdict.fate)}{verdict.at.map(|at| format!(", {}", format_time(lang, at)))}</span>
                 if let Some(because) = main_reason(verdict) {
                     <span class="note">{explain(lang, &answer.impact.cluster.names, because)}</span>
                 }

@@ -1,6 +1,6 @@
 use crate::cluster::{Happened, KEPT_AT_EACH_END, Source};
 use crate::hooks::use_desk;
-use crate::text::{moment, tell};
+use crate::text::{format_time, tell};
 use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -47,7 +47,7 @@ pub fn ThingHistory(
                         html! {
                             <li {class}>
                                 <button type="button" {onclick}>
-                                    <span class="when">{moment(lang, one.at)}</span>
+                                    <span class="when">{format_time(lang, one.at)}</span>
                                     <span>{tell(&one.effect, source.catalog.names(), source.catalog.kinds(), lang)}</span>
                                 </button>
                             </li>

@@ -1,6 +1,6 @@
 use crate::cluster::{Answer, Live, Mark, Source, ThingId, main_reason};
 use crate::components::RuleLink;
-use crate::text::{call_in, explain, format_duration, moment, outcome_name, outcome_sentence};
+use crate::text::{call_in, explain, format_duration, format_time, outcome_name, outcome_sentence};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::{Assumption, Fate, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
@@ -109,7 +109,7 @@ fn details(lang: Lang, cluster: &Cluster, verdict: &Verdict, in_playback: bool) 
                 <ol class="chain">
                     for link in timeline {
                         <li class={classes!(link.of.is_some().then_some("other"))}>
-                            <span class="when">{moment(lang, link.at)}</span>
+                            <span class="when">{format_time(lang, link.at)}</span>
                             <span>
                                 if let Some(about) = &link.of { <b>{call_in(&cluster.names, about)}</b>{": "} }
                                 {explain(lang, &cluster.names, link)}

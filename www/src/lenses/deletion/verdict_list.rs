@@ -3,7 +3,7 @@ use super::unanswered::Unanswered;
 use crate::cluster::{Answer, Live, Mark, Source, ThingId, main_reason};
 use crate::components::{FateMark, RuleLink};
 use crate::hooks::use_desk;
-use crate::text::{explain, moment, outcome_name};
+use crate::text::{explain, format_time, outcome_name};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::{Fate, Verdict};
 use kubeloupe_formats::text::Lang;
@@ -102,7 +102,7 @@ fn when(lang: Lang, verdict: &Verdict) -> String {
         (Fate::Uncollectable, _) => tr!(lang, outcome_never).to_owned(),
         (Fate::Kept, _) | (_, None) => String::new(),
         (_, Some(at)) if at.0 <= 0 => tr!(lang, outcome_now).to_owned(),
-        (_, Some(at)) => moment(lang, at),
+        (_, Some(at)) => format_time(lang, at),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::caption::action_label;
 use super::lanes::legend;
 use super::state::{Comparison, MAX_REPLICAS, SetView, UserAction, WatchedKind};
-use crate::text::{format_duration, moment};
+use crate::text::{format_duration, format_time};
 use crate::ui::{Icon, Select, Shape};
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::object::{Duration, Name};
@@ -178,7 +178,7 @@ fn upcoming(comparison: &Comparison, act: &Callback<UserAction>, lang: Lang) -> 
         let cancel = tr!(lang, ex_cancel, action = label);
         html! {
             <li key={index}>
-                <small>{moment(lang, timed.at)}</small>
+                <small>{format_time(lang, timed.at)}</small>
                 <span>{label}</span>
                 <button type="button" class="square" aria-label={cancel.clone()} title={cancel} onclick={act.reform(move |_| UserAction::Cancel(index))}><Icon shape={Shape::Cross} /></button>
             </li>

@@ -6,7 +6,7 @@ use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, Effect, Fault, World};
+use kubeloupe_core::sim::{Action, ActionKind, Effect, ExtendedAction, Fault, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::{Verdict, WorkloadWhat};
 use kubeloupe_formats::text::Lang;
@@ -95,10 +95,21 @@ pub fn action_label(world: &World, action: &Action, lang: Lang) -> String {
     let cluster = world.cluster();
     let kind_name = |kind| cluster.names.text(cluster.kinds.get(kind).kind);
     match action.kind(&cluster.names) {
-        ActionKind::Extended { action: ExtendedAction::Scale(count), target, .. } => {
-            return tr!(lang, ex_scale, name = cluster.names.text(target.name), count = count);
+        ActionKind::Extended {
+            action: ExtendedAction::Scale(count),
+            target,
+            ..
+        } => {
+            return tr!(
+                lang,
+                ex_scale,
+                name = cluster.names.text(target.name),
+                count = count
+            );
         }
-        ActionKind::LoseNext { loss: EventLoss::Add, .. } => return tr!(lang, ex_lose_add).into(),
+        ActionKind::LoseNext {
+            loss: EventLoss::Add, ..
+        } => return tr!(lang, ex_lose_add).into(),
         ActionKind::LoseNext { .. } => return tr!(lang, ex_lose_deletion).into(),
         _ => {}
     }

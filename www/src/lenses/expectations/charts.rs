@@ -1,7 +1,7 @@
 //! The data of the lens's charts.
 
 use super::state::{Comparison, Sample};
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::chart::{ChartData, Plot, Series, Unit};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::workloads::counter_labels;
@@ -63,7 +63,7 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
     };
     let actions = comparison.session.primary().action_positions().into_iter();
     let mut ticks = [0.0, 0.2, 0.4, 0.6, 0.8, 1.0]
-        .map(|x| (x, moment(lang, axis.time(x))))
+        .map(|x| (x, format_time(lang, axis.time(x))))
         .to_vec();
     ticks.dedup_by(|next, previous| next.1 == previous.1);
     ChartData {

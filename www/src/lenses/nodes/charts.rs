@@ -1,6 +1,6 @@
 use super::state::{Msg, NodesState, SIDES, TimeSeries, ZoneRow};
 use super::{PanelProps, text};
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::chart::{ChartData, Charts, Plot, Series, Unit};
 use crate::ui::use_lang;
 use kubeloupe_core::nodes::ZoneState;
@@ -72,7 +72,7 @@ pub fn ZoneCharts(PanelProps { state, act }: &PanelProps) -> Html {
             {data}
             label={tr!(lang, nodes_charts)}
             cursor={fraction(state.cursor(), until)}
-            time_at={move |x| moment(lang, time(x))}
+            time_at={move |x| format_time(lang, time(x))}
             on_seek={act.reform(move |x| Msg::Seek(time(x)))}
         />
     }
@@ -125,7 +125,9 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
     let ticks = (0..=until.0 / step).map(|index| Time(index * step));
     ChartData {
         plots: plots.into(),
-        ticks: ticks.map(|at| (fraction(at, until), moment(lang, at))).collect(),
+        ticks: ticks
+            .map(|at| (fraction(at, until), format_time(lang, at)))
+            .collect(),
         markers: Vec::new(),
         end: runs()
             .map(|(_, run)| fraction(run.end, until))

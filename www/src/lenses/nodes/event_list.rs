@@ -1,6 +1,6 @@
 use super::state::{Fleet, Msg, TimeSeries};
 use super::text;
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use std::rc::Rc;
@@ -70,7 +70,7 @@ pub fn EventList(
                 for (number, happened) in listed {
                     <li key={from + number} class={classes!((happened.at > *cursor).then_some("ahead"))} aria-current={(from + number + 1 == here).then_some("step")}>
                         <button type="button" class="thing" onclick={act.reform({ let at = happened.at; move |_: MouseEvent| Msg::Seek(at) })}>
-                            <span class="moment">{moment(lang, happened.at)}</span>{text::event(lang, fleet, &happened.what)}
+                            <span class="moment">{format_time(lang, happened.at)}</span>{text::event(lang, fleet, &happened.what)}
                         </button>
                     </li>
                 }

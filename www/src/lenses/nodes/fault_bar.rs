@@ -1,7 +1,7 @@
 use super::fault_form::FaultForm;
 use super::state::{Fleet, Msg, RunEvent};
 use super::{PanelProps, text};
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::{Icon, Shape, use_lang};
 use yew::prelude::*;
 
@@ -25,10 +25,15 @@ pub fn FaultBar(PanelProps { state, act }: &PanelProps) -> Html {
     };
     let item = |fleet: &Fleet, RunEvent { at, what }, removable: Option<usize>| {
         let label = text::event(lang, fleet, &what);
-        let remove = tr!(lang, nodes_remove_fault, fault = label, time = moment(lang, at));
+        let remove = tr!(
+            lang,
+            nodes_remove_fault,
+            fault = label,
+            time = format_time(lang, at)
+        );
         html! {
             <li class="fault">
-                <button type="button" class="thing" onclick={act.reform(move |_| Msg::Seek(at))}><b>{moment(lang, at)}</b>{" "}{label}</button>
+                <button type="button" class="thing" onclick={act.reform(move |_| Msg::Seek(at))}><b>{format_time(lang, at)}</b>{" "}{label}</button>
                 if let Some(index) = removable {
                     <button type="button" class="remove" aria-label={remove.clone()} title={remove} onclick={act.reform(move |_| Msg::Remove(index))}><Icon shape={Shape::Cross} /></button>
                 }

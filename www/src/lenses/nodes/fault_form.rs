@@ -1,6 +1,6 @@
 use super::state::{FaultPlan, Fleet, MAX_SECONDS, Msg, Place, What};
 use super::text;
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::{Select, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
@@ -97,7 +97,7 @@ pub fn FaultForm(props: &Props) -> Html {
             <label>{tr!(lang, nodes_form_duration)}<input ref={duration} type="number" min="0" max={MAX_SECONDS.to_string()} step="any" placeholder={tr!(lang, nodes_form_never)} /></label>
             <button type="submit" class="primary">{tr!(lang, nodes_add_fault)}</button>
             <button type="button" class="ghost" onclick={props.on_close.reform(|_| ())}>{tr!(lang, nodes_form_cancel)}</button>
-            <p class="hint">{tr!(lang, nodes_form_hint, time = moment(lang, props.cursor))}</p>
+            <p class="hint">{tr!(lang, nodes_form_hint, time = format_time(lang, props.cursor))}</p>
         </form>
     }
 }

@@ -1,4 +1,4 @@
-use super::state::{Bits, Fleet, Mark, Msg};
+use super::state::{Fleet, Mark, Msg, NodeStateFlags};
 use super::text;
 use crate::ui::use_lang;
 use kubeloupe_formats::text::Lang;
@@ -20,7 +20,7 @@ pub struct Props {
     /// The numbers of its nodes.
     pub nodes: Range<usize>,
     /// What all nodes are like.
-    pub bits: Rc<[Bits]>,
+    pub bits: Rc<[NodeStateFlags]>,
     /// How many there are of each mark.
     pub marks: [u32; Mark::ALL.len()],
     /// Chosen nodes.
@@ -94,7 +94,7 @@ fn button(
     let bits = props.bits.get(node).copied().unwrap_or_default();
     let mark = bits.mark();
     let told = bits.describe(lang, props.fleet.node_name(node));
-    let lamed = bits.has(Bits::LAMED) && !bits.has(Bits::SILENT);
+    let lamed = bits.has(NodeStateFlags::DEGRADED) && !bits.has(NodeStateFlags::SILENT);
     html! {
         <button
             type="button"
@@ -106,7 +106,7 @@ fn button(
             title={told}
             onclick={props.act.reform(move |_: MouseEvent| Msg::Choose(node))}
             onfocus={ let stop = stop.clone(); move |_: FocusEvent| stop.set(place) }
-        >{mark.sign()}</button>
+        >{mark.symbol()}</button>
     }
 }
 
@@ -197,7 +197,7 @@ fn place_of(number: usize, columns: usize) -> (usize, usize) {
 }
 
 /// For each mark the cells that have it, each in the mark's own shape.
-fn paths(bits: &[Bits], columns: usize) -> Vec<AttrValue> {
+fn paths(bits: &[NodeStateFlags], columns: usize) -> Vec<AttrValue> {
     let mut paths = vec![String::new(); Mark::ALL.len()];
     for (number, bits) in bits.iter().enumerate() {
         let (x, y) = place_of(number, columns);
@@ -232,10 +232,10 @@ mod tests {
     #[test]
     fn every_node_is_drawn_once() {
         let bits = [
-            Bits::default(),
-            Bits(2),
-            Bits(Bits::SILENT),
-            Bits(2 | Bits::TAINTED),
+            NodeStateFlags::default(),
+            NodeStateFlags(2),
+            NodeStateFlags(NodeStateFlags::SILENT),
+            NodeStateFlags(2 | NodeStateFlags::TAINTED),
         ]
         .repeat(25);
         let paths = paths(&bits, columns_of(bits.len()));

@@ -2,7 +2,7 @@ use super::cluster_form::ClusterForm;
 use super::fault_form::zone_select;
 use super::state::{FaultPlan, Flag, Msg, Place, SIDES, Settings, What};
 use super::{PanelProps, text};
-use crate::text::{format_duration, moment};
+use crate::text::{format_duration, format_time};
 use crate::ui::{Segment, Segments, Select, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use web_sys::HtmlInputElement;
@@ -91,8 +91,8 @@ pub fn SettingsPanel(props: &PanelProps) -> Html {
             <ClusterForm ..props.clone() />
             <label class="until">{tr!(lang, nodes_duration)}
                 <Select value={duration.unwrap_or(0).to_string()} on_change={act.reform(|value: String| Msg::Until(value.parse().unwrap_or(DURATIONS[0])))}>
-                    for seconds in DURATIONS { <option value={seconds.to_string()}>{moment(lang, Time::from_secs(seconds))}</option> }
-                    if duration.is_none() { <option value="0">{moment(lang, state.until())}</option> }
+                    for seconds in DURATIONS { <option value={seconds.to_string()}>{format_time(lang, Time::from_secs(seconds))}</option> }
+                    if duration.is_none() { <option value="0">{format_time(lang, state.until())}</option> }
                 </Select>
             </label>
         </aside>

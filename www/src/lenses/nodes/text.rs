@@ -3,7 +3,7 @@
 use super::state::{
     Course, EventKind, Fleet, Mark, NodesState, Outcome, Place, Situation, Swap, SwapCause, What, ZoneNote,
 };
-use crate::text::{format_duration, moment};
+use crate::text::{format_duration, format_time};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
@@ -99,7 +99,7 @@ pub fn event(lang: Lang, fleet: &Fleet, event: &EventKind) -> String {
 }
 
 pub fn swap(lang: Lang, swap: &Swap) -> String {
-    let time = moment(lang, swap.at);
+    let time = format_time(lang, swap.at);
     let cause = match swap.cause {
         SwapCause::Added => return tr!(lang, nodes_limiter_created, time = time),
         SwapCause::State(to) => state(lang, Some(to)),
@@ -186,7 +186,7 @@ pub fn situation(lang: Lang, fleet: &Fleet, situation: &Situation) -> (String, S
             lang,
             nodes_caption_pending,
             count = course.tainted,
-            time = moment(lang, at)
+            time = format_time(lang, at)
         ),
         (0, _) => String::new(),
         (count, _) => tr!(lang, nodes_caption_evicted, count = count),
@@ -200,7 +200,7 @@ pub fn situation(lang: Lang, fleet: &Fleet, situation: &Situation) -> (String, S
                 time = format_duration(lang, fleet.scenario.config.nodes.renew_interval)
             ),
             next_fault
-                .map(|at| tr!(lang, nodes_caption_next_fault, time = moment(lang, at)))
+                .map(|at| tr!(lang, nodes_caption_next_fault, time = format_time(lang, at)))
                 .unwrap_or_default(),
         ],
         Situation::Silent {
@@ -215,13 +215,13 @@ pub fn situation(lang: Lang, fleet: &Fleet, situation: &Situation) -> (String, S
                     nodes_caption_silent_zone,
                     count = nodes,
                     zone = name(zone),
-                    time = moment(lang, since)
+                    time = format_time(lang, since)
                 ),
                 None => tr!(
                     lang,
                     nodes_caption_silent,
                     count = nodes,
-                    time = moment(lang, since)
+                    time = format_time(lang, since)
                 ),
             },
             tr!(lang, nodes_caption_grace, time = format_duration(lang, grace)),
@@ -334,7 +334,7 @@ pub fn outcome(lang: Lang, outcome: &Outcome) -> Vec<(&'static str, String, Opti
         (
             label,
             count.to_string(),
-            first.map(|at| tr!(lang, nodes_first_at, time = moment(lang, at))),
+            first.map(|at| tr!(lang, nodes_first_at, time = format_time(lang, at))),
         )
     };
     let worst = match outcome.worst {
@@ -360,8 +360,8 @@ pub fn outcome(lang: Lang, outcome: &Outcome) -> Vec<(&'static str, String, Opti
 pub fn progress(lang: Lang, state: &NodesState, side: usize) -> String {
     let end = state.current(side).map_or(Time::START, |series| series.end);
     match state.is_complete(side) {
-        true if Some(end) < state.planned_end() => tr!(lang, nodes_step_limit, time = moment(lang, end)),
-        false if state.error.is_none() => tr!(lang, nodes_simulating, time = moment(lang, end)),
+        true if Some(end) < state.planned_end() => tr!(lang, nodes_step_limit, time = format_time(lang, end)),
+        false if state.error.is_none() => tr!(lang, nodes_simulating, time = format_time(lang, end)),
         _ => String::new(),
     }
 }

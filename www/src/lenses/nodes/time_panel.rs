@@ -3,7 +3,7 @@ use super::{PanelProps, text};
 use crate::components::RuleLink;
 use crate::hooks::{Timeline, use_remote};
 use crate::state::Lens;
-use crate::text::{format_clock, moment};
+use crate::text::{format_clock, format_time};
 use crate::ui::{StepBar, Terms, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use yew::prelude::*;
@@ -53,7 +53,7 @@ pub fn TimePanel(PanelProps { state, act }: &PanelProps) -> Html {
                 playing={state.playing}
                 speed={state.speed}
                 clock={format_clock(lang, cursor)}
-                status={tr!(lang, nodes_total_time, time = moment(lang, until))}
+                status={tr!(lang, nodes_total_time, time = format_time(lang, until))}
                 marks={faults.iter().copied().map(position).collect::<Vec<_>>()}
                 on_command={act.reform(Msg::Step)}
                 {buttons}

@@ -1,7 +1,7 @@
 use super::charts::metrics;
 use super::state::{Fleet, Row, TimeSeries};
 use super::text;
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -41,7 +41,7 @@ pub fn Values(Props { fleet, series }: &Props) -> Html {
                     <tbody>
                         for row in rows.iter().take(MOST_ROWS) {
                             <tr data-at={row.at.0.to_string()}>
-                                <th scope="row">{moment(lang, row.at)}</th>
+                                <th scope="row">{format_time(lang, row.at)}</th>
                                 for zone in row.zones.iter() { for (plot, read) in &columns {
                                     <td>{plot.unit.format(read(zone))}</td>
                                 } }

@@ -1,8 +1,8 @@
 use super::node_grid::NodeGrid;
-use super::state::{Bits, Fleet, LimiterRow, Mark, Msg, ZoneNote, ZoneRow};
+use super::state::{Fleet, LimiterRow, Mark, Msg, NodeStateFlags, ZoneNote, ZoneRow};
 use super::text;
 use crate::components::RuleLink;
-use crate::text::moment;
+use crate::text::format_time;
 use crate::ui::use_lang;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
@@ -21,7 +21,7 @@ pub struct Props {
     /// What it is like.
     pub zone: ZoneRow,
     /// All nodes.
-    pub bits: Rc<[Bits]>,
+    pub bits: Rc<[NodeStateFlags]>,
     /// Since when it is like that.
     pub at: Time,
     /// The moment that is shown.
@@ -91,9 +91,9 @@ pub fn ZoneCard(props: &Props) -> Html {
                         <li key={waiting.node}>
                             <span>{fleet.node_name(waiting.node as usize)}</span>
                             <small>{match turn(zone.limiter, place, waiting.process_at) {
-                                Some(at) if at > props.cursor => tr!(lang, nodes_next_at, time = moment(lang, at)),
-                                _ if waiting.process_at > props.cursor => tr!(lang, nodes_not_before, time = moment(lang, waiting.process_at)),
-                                _ => tr!(lang, nodes_queued, time = moment(lang, waiting.added_at)),
+                                Some(at) if at > props.cursor => tr!(lang, nodes_next_at, time = format_time(lang, at)),
+                                _ if waiting.process_at > props.cursor => tr!(lang, nodes_not_before, time = format_time(lang, waiting.process_at)),
+                                _ => tr!(lang, nodes_queued, time = format_time(lang, waiting.added_at)),
                             }}</small>
                         </li>
                     }

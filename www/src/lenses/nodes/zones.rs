@@ -61,7 +61,7 @@ pub fn Zones(PanelProps { state, act }: &PanelProps) -> Html {
             }
             <ul class="node-legend" aria-label={tr!(lang, nodes_legend)}>
                 for mark in marks.iter() {
-                    <li><i class={classes!("nd", mark.class())} aria-hidden="true">{mark.sign()}</i>{mark.label(lang)}</li>
+                    <li><i class={classes!("nd", mark.class())} aria-hidden="true">{mark.symbol()}</i>{mark.label(lang)}</li>
                 }
             </ul>
         </section>

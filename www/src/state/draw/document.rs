@@ -107,7 +107,7 @@ impl Document {
 
     /// The kind of namespaces.
     pub(super) fn namespace_kind(&self) -> Option<KindId> {
-        self.cluster.kinds.of_group(Name::EMPTY, Name::NAMESPACE)
+        self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)
     }
 
     /// The namespaces among the objects.

@@ -1,6 +1,6 @@
 use super::{CustomDraft, Document, Place, Refusal, Why};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{DefaultPolicy, Kind, KindId, KnownFrom, Scope, ServedVersion};
+use kubeloupe_core::object::{DefaultPolicy, Kind, KindId, KindSource, Scope, ServedVersion};
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -60,7 +60,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
                 return None;
             }
             // The common ones, then those that the cluster itself defines, then the rest.
-            let is_builtin = kind.known_from == KnownFrom::BuiltIn;
+            let is_builtin = kind.known_from == KindSource::BuiltIn;
             let common = COMMON.iter().position(|one| is_builtin && *one == choice.kind);
             let rank = common.unwrap_or(if is_builtin { 100 } else { 50 });
             let begins = usize::from(!choice.kind.to_lowercase().starts_with(&typed)) * 1_000;
@@ -108,7 +108,7 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
     let same_resource = kinds.ids().map(|id| kinds.get(id)).any(|other| {
         other.group == group_name && document.cluster.names.text(other.resource) == resource.as_str()
     });
-    if kinds.of_group(group_name, kind_name).is_some() || same_resource {
+    if kinds.find_by_group(group_name, kind_name).is_some() || same_resource {
         return Err(Refusal::at(Place::Kind, Why::KindKnown(kind.clone())));
     }
     Ok(state_kind(
@@ -146,7 +146,7 @@ pub fn state_kind(
         served: true,
     };
     let resource = names.intern(resource);
-    if let Some(known) = cluster.kinds.of_group(group, kind) {
+    if let Some(known) = cluster.kinds.find_by_group(group, kind) {
         return known;
     }
     Arc::make_mut(&mut cluster.kinds).add(Kind {
@@ -159,7 +159,7 @@ pub fn state_kind(
         } else {
             Scope::Cluster
         },
-        known_from: KnownFrom::Stated,
+        known_from: KindSource::Stated,
         custom: true,
         default_policy: DefaultPolicy::DeleteDependents,
         graceful: false,

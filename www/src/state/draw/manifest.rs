@@ -1,6 +1,6 @@
 use super::Document;
 use super::minimal::minimal;
-use kubeloupe_core::object::{Facts, Kind, KnownFrom, Name, Object, Scope};
+use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope};
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::metadata;
@@ -103,7 +103,7 @@ fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
 fn drawn_kinds(document: &Document) -> Vec<&Kind> {
     let used: Set<_> = document.objects.iter().map(|object| object.kind).collect();
     let kinds = &document.cluster.kinds;
-    let drawn = |kind: &&Kind| matches!(kind.known_from, KnownFrom::Stated | KnownFrom::Objects);
+    let drawn = |kind: &&Kind| matches!(kind.known_from, KindSource::Stated | KindSource::Objects);
     kinds
         .ids()
         .filter(|id| used.contains(id))

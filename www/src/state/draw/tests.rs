@@ -7,7 +7,7 @@ use crate::state::share::scenario;
 use crate::state::workspace::Workspace;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Facts, KindId, KnownFrom, Name, Object, ObjectKey, builtin_kinds};
+use kubeloupe_core::object::{Facts, KindId, KindSource, Name, Object, ObjectKey, builtin_kinds};
 use kubeloupe_formats::Source as File;
 use kubeloupe_formats::dump::{Options, read_dump};
 use kubeloupe_formats::limits::Limits;
@@ -383,7 +383,7 @@ fn a_kind_of_ones_own_is_checked_and_known_from_then_on() {
     )
     .expect("it is made");
     let known = document.cluster.kinds.get(key.kind);
-    assert_eq!((known.known_from, known.custom), (KnownFrom::Stated, true));
+    assert_eq!((known.known_from, known.custom), (KindSource::Stated, true));
     assert_eq!(kind_choices(&document.cluster, "databa")[0].kind, "Database");
     assert_eq!(
         refused(&document, &adding(custom("example.com/v1", "Other", "databases"))).place,
@@ -805,7 +805,7 @@ fn what_was_found_stays_as_it_was_found() {
         .find(|object| {
             object.meta.is_deleting()
                 && object.meta.finalizers.len() == 1
-                && object.meta.grace_is_over()
+                && object.meta.grace_period_is_zero()
                 && matches!(object.facts, Facts::None)
         })
         .expect("the sample has one")

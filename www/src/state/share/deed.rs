@@ -6,7 +6,7 @@ use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_action;
-use kubeloupe_formats::wire::{body, written};
+use kubeloupe_formats::wire::{body, object_json};
 use serde_json::{Value, json};
 
 /// A request that somebody made, as scenario files write it; `None` where reading it would not give the same.
@@ -103,7 +103,7 @@ fn worded(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {
             let finalizers: Vec<&str> = finalize.spec_finalizers.iter().map(|one| text(*one)).collect();
             Some(json!({ "finalize": { "name": said["name"], "finalizers": finalizers } }))
         }
-        Verb::Create(create) => Some(json!({ "create": written(cluster, epoch, &[], &create.object) })),
+        Verb::Create(create) => Some(json!({ "create": object_json(cluster, epoch, &[], &create.object) })),
         _ => None,
     }
 }

@@ -7,7 +7,7 @@ use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_core::versions::KNOWN;
+use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::{Value, json};
@@ -106,7 +106,7 @@ impl Shared {
 
     /// The minor that it simulates.
     pub fn minor(&self) -> Option<u32> {
-        parse_minor(self.scenario["kubernetes"].as_str()?).filter(|minor| KNOWN.contains(minor))
+        parse_minor(self.scenario["kubernetes"].as_str()?).filter(|minor| SUPPORTED_MINORS.contains(minor))
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{LensSource, LensState, Shared, SharedPlace, snapshot_controllers};
 use crate::cluster::Sample;
 use crate::state::{Lens, Lesson, Script};
-use kubeloupe_core::versions::KNOWN;
+use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
@@ -71,7 +71,7 @@ impl SavedState {
             Some(minor) => Some(
                 u32::try_from(minor.as_u64()?)
                     .ok()
-                    .filter(|minor| KNOWN.contains(minor))?,
+                    .filter(|minor| SUPPORTED_MINORS.contains(minor))?,
             ),
         };
         let place = || SharedPlace::of_json(&content["place"]);
@@ -143,7 +143,7 @@ fn read_script(value: &Value) -> Option<Script> {
     let (slug, tag, minor): (String, String, Option<u32>) = serde_json::from_value(value.clone()).ok()?;
     let lang = Lang::ALL.into_iter().find(|lang| lang.tag() == tag)?;
     Some(Script {
-        minor: minor.filter(|minor| KNOWN.contains(minor)),
+        minor: minor.filter(|minor| SUPPORTED_MINORS.contains(minor)),
         ..Lesson::of_slug(&slug)?.script(lang)
     })
 }

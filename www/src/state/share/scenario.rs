@@ -2,7 +2,7 @@ use crate::cluster::{Source, ThingId};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Object;
-use kubeloupe_formats::wire::{stated_kind, written};
+use kubeloupe_formats::wire::{kind_declaration, object_json};
 use serde_json::{Map, Value, json};
 
 /// What is open and what is asked, as a scenario file.
@@ -15,7 +15,7 @@ pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Valu
         .filter_map(|&id| source.catalog.get(id).object.as_deref());
     let kinds = cluster.kinds.ids();
     let kinds: Vec<Value> = kinds
-        .filter_map(|id| stated_kind(cluster, cluster.kinds.get(id)))
+        .filter_map(|id| kind_declaration(cluster, cluster.kinds.get(id)))
         .collect();
     let mut scenario = json!({
         "kubeloupe": "v1",
@@ -23,7 +23,7 @@ pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Valu
         "kubernetes": format!("1.{}", cluster.minor),
         "kinds": kinds,
         "objects": objects
-            .map(|object| written(cluster, source.epoch, &source.silent_nodes, object))
+            .map(|object| object_json(cluster, source.epoch, &source.silent_nodes, object))
             .collect::<Vec<Value>>(),
         "actions": deletions
             .map(|object| json!({ "at": "0s", "delete": deletion(source, object, cascade) }))

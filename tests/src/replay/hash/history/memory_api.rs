@@ -2,7 +2,7 @@
 
 use super::{Replay, sortable_time, text};
 use crate::replay::hash::as_i32;
-use kubeloupe_core::workloads::history::{Answer, HistoryCall, LiveParent, Refusal, Revision};
+use kubeloupe_core::workloads::history::{FailureReason, HistoryCall, HistoryResponse, LiveParent, Revision};
 use serde_json::{Value, json};
 
 impl Replay {
@@ -12,7 +12,7 @@ impl Replay {
     }
 
     /// Serves a call as the recorder's in-memory API does, and appends it to the call log.
-    pub(super) fn serve(&mut self, call: &HistoryCall) -> Answer {
+    pub(super) fn serve(&mut self, call: &HistoryCall) -> HistoryResponse {
         let sets = format!("{}s", self.kind.to_lowercase());
         let set_name = text(&self.set["metadata"]["name"]);
         let (verb, resource, subresource, name) = match call {
@@ -83,7 +83,7 @@ impl Replay {
                 let (code, message, failure) = failure(&error, resource, name);
                 logged["code"] = code.into();
                 logged["error"] = message.into();
-                Answer::Refused(failure)
+                HistoryResponse::Refused(failure)
             }
         };
         self.calls.push(logged);
@@ -116,7 +116,11 @@ impl Replay {
     }
 
     /// Applies a call to the live objects. Returns the status code, the recorded `result` and the response.
-    fn apply(&mut self, call: &HistoryCall, logged: &Value) -> Result<(u16, Option<Value>, Answer), String> {
+    fn apply(
+        &mut self,
+        call: &HistoryCall,
+        logged: &Value,
+    ) -> Result<(u16, Option<Value>, HistoryResponse), String> {
         let index = |live: &[Value], name: &str| {
             live.iter()
                 .position(|revision| revision["metadata"]["name"] == name)
@@ -131,18 +135,22 @@ impl Replay {
                     deleted_s: sortable_time(&meta["deletionTimestamp"]),
                     collision_count: as_i32(&self.live_set["status"]["collisionCount"]),
                 };
-                Ok((200, Some(read(meta)), Answer::Parent(live)))
+                Ok((200, Some(read(meta)), HistoryResponse::Parent(live)))
             }
             HistoryCall::WriteCount(count) => {
                 let version = self.next_version();
                 self.live_set["status"]["collisionCount"] = (*count).into();
                 self.live_set["metadata"]["resourceVersion"] = version.clone().into();
-                Ok((200, Some(json!({ "resourceVersion": version })), Answer::Done))
+                Ok((
+                    200,
+                    Some(json!({ "resourceVersion": version })),
+                    HistoryResponse::Done,
+                ))
             }
             HistoryCall::Get(name) => {
                 let index = index(&self.live, name)?;
                 let revision = &self.live[index];
-                let response = Answer::Revision(self.parse_revision(revision));
+                let response = HistoryResponse::Revision(self.parse_revision(revision));
                 Ok((200, Some(read(&revision["metadata"])), response))
             }
             HistoryCall::Create(revision) => {
@@ -157,7 +165,7 @@ impl Replay {
                 object["metadata"]["resourceVersion"] = version.clone().into();
                 object["metadata"]["namespace"] = "ns".into();
                 object["metadata"]["creationTimestamp"] = "2000-01-01T00:00:00Z".into();
-                let response = Answer::Revision(self.parse_revision(&object));
+                let response = HistoryResponse::Revision(self.parse_revision(&object));
                 self.live.push(object);
                 Ok((
                     201,
@@ -173,7 +181,7 @@ impl Replay {
                 }
                 let version = self.next_version();
                 object["metadata"]["resourceVersion"] = version.clone().into();
-                let response = Answer::Revision(self.parse_revision(&object));
+                let response = HistoryResponse::Revision(self.parse_revision(&object));
                 self.live[index] = object;
                 Ok((200, Some(json!({ "resourceVersion": version })), response))
             }
@@ -192,12 +200,16 @@ impl Replay {
                     meta.remove("ownerReferences");
                 }
                 meta["resourceVersion"] = version.clone().into();
-                Ok((200, Some(json!({ "resourceVersion": version })), Answer::Done))
+                Ok((
+                    200,
+                    Some(json!({ "resourceVersion": version })),
+                    HistoryResponse::Done,
+                ))
             }
             HistoryCall::Delete(name) => {
                 let index = index(&self.live, name)?;
                 self.live.remove(index);
-                Ok((200, None, Answer::Done))
+                Ok((200, None, HistoryResponse::Done))
             }
             HistoryCall::WriteStatus {
                 current,
@@ -205,7 +217,7 @@ impl Replay {
                 count,
             } => {
                 self.write_stateful_set_status(*count, (current, update));
-                Ok((200, None, Answer::Done))
+                Ok((200, None, HistoryResponse::Done))
             }
             HistoryCall::LabelPod { name, hash } => {
                 let version = self.next_version();
@@ -214,7 +226,11 @@ impl Replay {
                     pod["metadata"]["labels"]["controller-revision-hash"] = hash.clone().into();
                     pod["metadata"]["resourceVersion"] = version.clone().into();
                 }
-                Ok((200, Some(json!({ "resourceVersion": version })), Answer::Done))
+                Ok((
+                    200,
+                    Some(json!({ "resourceVersion": version })),
+                    HistoryResponse::Done,
+                ))
             }
         }
     }
@@ -268,7 +284,7 @@ impl Replay {
     }
 }
 
-fn failure(error: &str, resource: &str, name: &str) -> (u16, String, Refusal) {
+fn failure(error: &str, resource: &str, name: &str) -> (u16, String, FailureReason) {
     let qualified = if resource == "pods" {
         resource.to_owned()
     } else {
@@ -279,37 +295,41 @@ fn failure(error: &str, resource: &str, name: &str) -> (u16, String, Refusal) {
         "NotFound" => (
             404,
             format!("{qualified} \"{name}\" not found"),
-            Refusal::NotFound,
+            FailureReason::NotFound,
         ),
         "AlreadyExists" => (
             409,
             format!("{qualified} \"{name}\" already exists"),
-            Refusal::AlreadyExists,
+            FailureReason::AlreadyExists,
         ),
         "Conflict" => (
             409,
             format!(
                 "Operation cannot be fulfilled on {qualified} \"{rendered}\": the object has been modified"
             ),
-            Refusal::Conflict,
+            FailureReason::Conflict,
         ),
         "Invalid" => (
             422,
             format!("{qualified} \"{name}\" is invalid"),
-            Refusal::Invalid,
+            FailureReason::Invalid,
         ),
         "Forbidden" => (
             403,
             format!("{qualified} \"{name}\" is forbidden: exceeded quota"),
-            Refusal::Other,
+            FailureReason::Other,
         ),
         "NamespaceTerminating" => (
             403,
             format!(
                 "{qualified} \"{name}\" is forbidden: unable to create new content in namespace ns because it is being terminated"
             ),
-            Refusal::Other,
+            FailureReason::Other,
         ),
-        _ => (500, "Internal error occurred: boom".to_owned(), Refusal::Other),
+        _ => (
+            500,
+            "Internal error occurred: boom".to_owned(),
+            FailureReason::Other,
+        ),
     }
 }

@@ -5,8 +5,8 @@ mod objects;
 
 use super::{as_i32, check_eq};
 use kubeloupe_core::workloads::history::{
-    Calls, CannotAdopt, HistoryError, Parent, Revision, adopt_orphans, choose, clean_up, construct, list,
-    next_status, truncate,
+    CannotAdopt, HistoryContext, HistoryError, Parent, Revision, adopt_orphans, choose, clean_up, construct,
+    list, next_status, truncate,
 };
 use serde_json::{Value, json};
 
@@ -189,7 +189,7 @@ impl Replay {
     /// Runs one phase of a sync to completion, serving its API calls.
     fn run<T>(
         &mut self,
-        phase: impl Fn(&mut Calls<'_>) -> Result<T, HistoryError>,
+        phase: impl Fn(&mut HistoryContext<'_>) -> Result<T, HistoryError>,
     ) -> Result<T, HistoryError> {
         // Errors refer to calls by their index within the phase, so mark the calls of earlier phases.
         self.calls
@@ -197,9 +197,9 @@ impl Replay {
             .for_each(|call| call["earlierPhase"] = true.into());
         let mut responses = Vec::new();
         loop {
-            let mut calls = Calls::new(&responses);
+            let mut calls = HistoryContext::new(&responses);
             let outcome = phase(&mut calls);
-            match calls.wanted() {
+            match calls.pending_call() {
                 Some(call) => responses.push(self.serve(&call)),
                 None => return outcome,
             }

@@ -10,7 +10,7 @@ use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{
-    Scenario, Timed, Until, parse_duration, read_unbound_action, with_actions,
+    Scenario, TimedAction, Until, parse_duration, read_unbound_action, with_actions,
 };
 use kubeloupe_formats::{Source, limits::Limits, text::Lang};
 use serde::{Deserialize, Serialize};
@@ -293,7 +293,7 @@ impl Comparison {
             };
             scenario.actions.splice(
                 replaced.clone(),
-                actions.into_iter().map(|action| Timed { at, action }),
+                actions.into_iter().map(|action| TimedAction { at, action }),
             );
             if let Until::Time(end) = &mut scenario.until {
                 *end = (at + FOLLOW_UP).max(*end);

@@ -8,7 +8,7 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::workloads::queue_key;
 use kubeloupe_engine::{Lens, examples::Example};
 use kubeloupe_formats::text::Lang;
-use kubeloupe_formats::wire::written;
+use kubeloupe_formats::wire::object_json;
 use serde_json::json;
 
 /// The scenario file of a source. `replica_set` selects from the open cluster.
@@ -64,7 +64,7 @@ fn extract(source: &Source, key: &str) -> Option<String> {
         controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid)
             && source.cluster.is_kind(pod.kind, POD)
     });
-    let write = |object| written(&source.cluster, source.epoch, &[], object);
+    let write = |object| object_json(&source.cluster, source.epoch, &[], object);
     let objects: Vec<_> = [set].into_iter().chain(pods).map(write).collect();
     let spec = &objects[0]["spec"];
     // The run without expectations may never become quiescent. Each user action postpones the end.

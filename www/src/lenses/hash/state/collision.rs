@@ -2,8 +2,8 @@ use super::Entry;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
-    DeploymentCollision, HashError, NameHolder, deployment_collision, names_are_cut, prepare,
-    replica_set_name,
+    DeploymentCollision, ExistingReplicaSet, HashError, deployment_collision, prepare, replica_set_name,
+    truncates_replica_set_names,
 };
 use kubeloupe_formats::template::with_image;
 use std::ops::RangeInclusive;
@@ -118,12 +118,12 @@ impl Finder {
             Ok(replica_set_name(
                 entry.object.deployment(),
                 &hash.encoded(),
-                names_are_cut(minor),
+                truncates_replica_set_names(minor),
             ))
         };
         let taken = name(&second, None)?;
         // HS-9: whose template is another one.
-        let count = match deployment_collision(None, NameHolder::Other) {
+        let count = match deployment_collision(None, ExistingReplicaSet::Other) {
             DeploymentCollision::Count(count) => count,
             DeploymentCollision::Use | DeploymentCollision::NotFound => 0,
         };

@@ -220,7 +220,7 @@ impl TemplateReading {
             }
         }
         for (name, why) in inputs.passed_over {
-            reader.pass_over(name, why);
+            reader.note_skipped_file(name, why);
         }
         TemplateReading {
             is_scenario: false,
@@ -253,7 +253,7 @@ impl TemplateReading {
 
     /// The index of the streamed file whose next chunk is needed, if any.
     pub fn wanted(&self) -> Option<usize> {
-        self.reader.as_ref()?.wanted()
+        self.reader.as_ref()?.awaited_source()
     }
 
     /// Supplies the next chunk of that file. An empty chunk ends it.

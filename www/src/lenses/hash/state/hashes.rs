@@ -3,8 +3,8 @@ use super::{Entry, by_revision};
 use kubeloupe_core::hash::analyse::{Difference, Explained, compare};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
-    Certainty, HashError, Integers, Prepared, controller_revision_name, names_are_cut, prepare,
-    replica_set_name, revision_data, revision_hash, safe_decode, unknown_fields,
+    Certainty, HashError, Integers, Prepared, controller_revision_name, prepare, replica_set_name,
+    revision_data, revision_hash, safe_decode, truncates_replica_set_names, unknown_fields,
 };
 use std::rc::Rc;
 
@@ -51,7 +51,7 @@ impl Row {
                 "Deployment" => Some(replica_set_name(
                     &object.name,
                     &hash,
-                    names_are_cut(prepared.minor),
+                    truncates_replica_set_names(prepared.minor),
                 )),
                 "DaemonSet" => Some(format!("{}-{hash}", object.name)),
                 _ => None,

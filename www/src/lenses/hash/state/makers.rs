@@ -1,6 +1,6 @@
 use super::Entry;
 use kubeloupe_core::Set;
-use kubeloupe_core::hash::analyse::{MAX_COUNT, makers_of};
+use kubeloupe_core::hash::analyse::{DEFAULT_MAX_COLLISION_COUNT, find_hash_sources};
 use kubeloupe_core::hash::{Form, HashError};
 use std::rc::Rc;
 
@@ -29,14 +29,14 @@ impl Made {
 /// # Errors
 /// Where the template cannot be read.
 pub fn makers_of_label(entry: &Rc<Entry>, label: &str) -> Result<Made, HashError> {
-    let most = MAX_COUNT.max(entry.object.collision_count.unwrap_or(0).min(MOST_COUNTS));
+    let most = DEFAULT_MAX_COLLISION_COUNT.max(entry.object.collision_count.unwrap_or(0).min(MOST_COUNTS));
     let mut by_count: Vec<(Option<i32>, Vec<u32>)> = Vec::new();
     // Who made a label saw the stored template, whatever is missing in this copy of it.
     let form = match entry.object.hash_label {
         Some(_) => Form::Stored,
         None => entry.object.form,
     };
-    for maker in makers_of(&entry.template, form, label, most)? {
+    for maker in find_hash_sources(&entry.template, form, label, most)? {
         match by_count
             .iter_mut()
             .find(|(count, _)| *count == maker.collision_count)
@@ -107,7 +107,7 @@ impl Tracing {
             .push(makers_of_label(&entry, &label).unwrap_or_else(|_| Made {
                 label,
                 by_count: Vec::new(),
-                most: MAX_COUNT,
+                most: DEFAULT_MAX_COLLISION_COUNT,
                 entry,
             }));
         false

@@ -96,7 +96,7 @@ fn is_scalar(value: &Value) -> bool {
 }
 
 fn is_empty(value: &Value) -> bool {
-    value.members().is_empty() && value.elements().is_empty()
+    value.entries().is_empty() && value.elements().is_empty()
 }
 
 #[cfg(test)]

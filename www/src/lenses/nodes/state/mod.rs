@@ -18,7 +18,7 @@ mod tests;
 pub use export::scenario_file;
 pub use fault::{FaultPlan, Place, What};
 pub use fleet::Fleet;
-pub use kubeloupe_engine::nodes::{Bits, Mark};
+pub use kubeloupe_engine::nodes::{Mark, NodeStateFlags};
 pub use load::load;
 pub use options::{MAX_SECONDS, Options, check_topology};
 pub use preset::Preset;

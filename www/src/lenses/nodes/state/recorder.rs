@@ -1,8 +1,8 @@
 //! Samples a run into a [`TimeSeries`].
 
 use super::{
-    Bits, EventKind, Fleet, LimiterRow, Mark, Row, RunEvent, RunRequest, Stale, Swap, SwapCause, TimeSeries,
-    Waiting, ZoneRow,
+    EventKind, Fleet, LimiterRow, Mark, NodeStateFlags, Row, RunEvent, RunRequest, Stale, Swap, SwapCause,
+    TimeSeries, Waiting, ZoneRow,
 };
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{Limiter, NodeAction, NodeEffect, Zone, ZoneState};
@@ -24,7 +24,7 @@ pub struct NodeRecorder {
     series: TimeSeries,
     /// The actions that are not yet due.
     pending: VecDeque<RunEvent>,
-    bits: Vec<Bits>,
+    bits: Vec<NodeStateFlags>,
     silent_since: Vec<Option<Time>>,
     /// Whether pods were evicted from each node since it was tainted.
     draining: Vec<bool>,
@@ -109,7 +109,7 @@ impl NodeRecorder {
             fleet: fleet.clone(),
             series: TimeSeries::default(),
             pending: pending.into(),
-            bits: vec![Bits::default(); fleet.nodes.len()],
+            bits: vec![NodeStateFlags::default(); fleet.nodes.len()],
             silent_since: vec![None; fleet.nodes.len()],
             draining: vec![false; fleet.nodes.len()],
             zones: vec![ZoneTotals::default(); fleet.zones.len()],
@@ -218,14 +218,15 @@ impl NodeRecorder {
     }
 
     /// Counts the nodes of each zone, and returns those that changed.
-    fn sample_nodes(&mut self, world: &World, events: &mut Vec<EventKind>) -> Vec<(u32, Bits)> {
+    fn sample_nodes(&mut self, world: &World, events: &mut Vec<EventKind>) -> Vec<(u32, NodeStateFlags)> {
         let mut changed = Vec::new();
         self.counts = vec![Counts::default(); self.zones.len()];
         for (&name, &(index, zone)) in &self.fleet.indexes {
             let skipped = self.skipped.binary_search(&index).is_ok();
-            let bits = Bits::of(world, name, self.draining[index], skipped).unwrap_or(Bits(Bits::ABSENT));
-            let (mark, silent) = (bits.mark(), bits.has(Bits::SILENT));
-            self.draining[index] = bits.has(Bits::DRAINING);
+            let bits = NodeStateFlags::of(world, name, self.draining[index], skipped)
+                .unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT));
+            let (mark, silent) = (bits.mark(), bits.has(NodeStateFlags::SILENT));
+            self.draining[index] = bits.has(NodeStateFlags::DRAINING);
             let since = &mut self.silent_since[index];
             *since = silent.then(|| since.unwrap_or(world.now()));
             let counts = &mut self.counts[zone];

@@ -1,4 +1,4 @@
-use super::{Bits, FaultPlan, Mark};
+use super::{FaultPlan, Mark, NodeStateFlags};
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
 use std::rc::Rc;
@@ -15,9 +15,9 @@ pub struct TimeSeries {
     /// What happened, in order.
     pub events: Vec<RunEvent>,
     /// Changes of nodes, in order; each row knows how many belong to it and those before.
-    changes: Vec<(u32, Bits)>,
+    changes: Vec<(u32, NodeStateFlags)>,
     /// All nodes at some rows, so that a moment needs few changes.
-    keyframes: Vec<(usize, Rc<[Bits]>)>,
+    keyframes: Vec<(usize, Rc<[NodeStateFlags]>)>,
 }
 
 /// Changes between two keyframes, in multiples of the number of nodes.
@@ -243,7 +243,7 @@ impl Row {
 
 impl TimeSeries {
     /// Adds a row with the nodes that changed for it; a row that shows nothing new is left out.
-    pub(super) fn push(&mut self, mut row: Row, changed: &[(u32, Bits)], all: &[Bits]) {
+    pub(super) fn push(&mut self, mut row: Row, changed: &[(u32, NodeStateFlags)], all: &[NodeStateFlags]) {
         if changed.is_empty() && self.rows.last().is_some_and(|last| row.shows(last)) {
             return;
         }
@@ -276,7 +276,7 @@ impl TimeSeries {
     }
 
     /// All nodes at a row.
-    pub fn bits(&self, index: usize) -> Rc<[Bits]> {
+    pub fn bits(&self, index: usize) -> Rc<[NodeStateFlags]> {
         let place = self.keyframes.partition_point(|&(at, _)| at <= index);
         let Some(&(from, ref frame)) = place.checked_sub(1).and_then(|place| self.keyframes.get(place))
         else {

@@ -8,7 +8,7 @@ use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::scenario::{Scenario, Timed, Until};
+use kubeloupe_formats::scenario::{Scenario, TimedAction, Until};
 use std::rc::Rc;
 
 /// The most nodes, pods or events that one step handles in a large cluster.
@@ -56,7 +56,7 @@ impl RunRequest {
             let actions = fault.actions(&self.fleet).into_iter();
             scenario
                 .actions
-                .extend(actions.map(|action| Timed { at: fault.at, action }));
+                .extend(actions.map(|action| TimedAction { at: fault.at, action }));
         }
         sort_by_key(&mut scenario.actions, |timed| timed.at);
         let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);

@@ -1,4 +1,4 @@
-use super::{Bits, Row, Settings, Stale, TimeSeries, ZoneRow};
+use super::{NodeStateFlags, Row, Settings, Stale, TimeSeries, ZoneRow};
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
 
@@ -214,7 +214,7 @@ pub fn situation(series: &TimeSeries, settings: &Settings, faults: &[Time], at: 
         let bits = series.bits(index);
         let deceived = bits
             .iter()
-            .filter(|bits| !bits.is_ready() && !bits.has(Bits::SILENT));
+            .filter(|bits| !bits.is_ready() && !bits.has(NodeStateFlags::SILENT));
         let deceived = u32::try_from(deceived.count()).unwrap_or(u32::MAX);
         if deceived > 0 {
             return Some(Situation::Deceived {

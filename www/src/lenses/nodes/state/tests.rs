@@ -312,14 +312,14 @@ fn assert_matches_run(state: &NodesState, text: &str) {
         }
     }
     let mut ours = Vec::new();
-    let mut before: Option<Rc<[Bits]>> = None;
+    let mut before: Option<Rc<[NodeStateFlags]>> = None;
     for (index, row) in series.rows.iter().enumerate() {
         let bits = series.bits(index);
         for (node, bits) in bits.iter().enumerate() {
             let was = before
                 .as_ref()
-                .is_some_and(|before| before[node].has(Bits::TAINTED));
-            if bits.has(Bits::TAINTED) && !was {
+                .is_some_and(|before| before[node].has(NodeStateFlags::TAINTED));
+            if bits.has(NodeStateFlags::TAINTED) && !was {
                 ours.push((row.at.to_string(), fleet.node_name(node).to_owned()));
             }
         }
@@ -362,7 +362,7 @@ fn assert_matches_run(state: &NodesState, text: &str) {
 fn a_moment_is_the_same_whichever_way_it_is_reached() {
     let series = preset("all-zones").samples();
     assert!(series.rows.len() > 100);
-    let mut bits: Vec<Bits> = series.bits(0).to_vec();
+    let mut bits: Vec<NodeStateFlags> = series.bits(0).to_vec();
     for index in 1..series.rows.len() {
         let new = series.bits(index);
         let counted = |mark: Mark| new.iter().filter(|bits| bits.mark() == mark).count();
