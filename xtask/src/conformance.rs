@@ -2,13 +2,13 @@
 
 use std::{env, process::Command};
 
-use crate::{Outcome, npm, process, setup, suite, workspace::Workspace};
+use crate::{Outcome, npm, process, suite, workspace::Workspace};
 
 pub(crate) const SUITE: &str = "tests/conformance";
 
 /// Compares forecasts and diagnoses with a real control plane.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
-    setup::packages(workspace)?;
+    npm::install_packages(workspace)?;
     let bundle = suite::bundle(workspace, SUITE)?;
     // The suite runs `xtask dist` itself, after it has checked its options and found the binaries.
     let xtask = env::current_exe().map_err(|error| format!("cannot locate xtask: {error}"))?;

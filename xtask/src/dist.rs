@@ -7,7 +7,6 @@ use crate::{
     modules::{self, Profile},
     npm,
     process::{self, status},
-    setup,
     site::{self, FileNames},
     sizes::{self, Artifact},
     workspace::Workspace,
@@ -60,7 +59,7 @@ pub(crate) fn app_and_tarball(workspace: &Workspace) -> Outcome<PathBuf> {
 
 /// Builds the npm package in `web/npm/dist`, and returns the folder of the modules' bindings.
 pub(crate) fn package(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
-    setup::packages(workspace)?;
+    npm::install_packages(workspace)?;
     let bindings = modules::build_all(workspace, profile)?;
     let package = workspace.npm_package();
     let modules = package.join("dist/wasm");

@@ -2,13 +2,13 @@
 
 use std::process::Command;
 
-use crate::{Outcome, dist, modules::Profile, npm, process, setup, suite, workspace::Workspace};
+use crate::{Outcome, dist, modules::Profile, npm, process, suite, workspace::Workspace};
 
 pub(crate) const SUITE: &str = "tests/limits";
 
 /// Takes `[--dist FOLDER] [FILTER…]`, and runs the cases whose names contain a filter, or all of them.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
-    setup::packages(workspace)?;
+    npm::install_packages(workspace)?;
     let (build, filters) = match options {
         ["--dist", folder, filters @ ..] => (workspace.path(folder), filters),
         filters => {

@@ -10,6 +10,7 @@ mod bindgen;
 mod bless;
 mod chromium;
 mod conformance;
+mod context;
 mod dist;
 mod files;
 mod fingerprint;

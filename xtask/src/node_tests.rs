@@ -9,12 +9,13 @@ use std::{
 use crate::{
     Outcome, api,
     chromium::Chromium,
-    conformance, dist, files, limits,
+    conformance,
+    context::Context,
+    dist, files, limits,
     modules::{self, Profile},
     npm, process,
     server::Server,
     site::{self, FileNames},
-    stage::Context,
     suite,
     tally::Tally,
 };

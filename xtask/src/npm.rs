@@ -8,6 +8,7 @@ use crate::{
     Outcome,
     process::{self, status},
     tools,
+    workspace::Workspace,
 };
 
 /// Older versions lack features of the test runner and of WebAssembly.
@@ -28,6 +29,13 @@ pub(crate) fn node() -> Outcome<PathBuf> {
         return Err(format!("node is version {}. {remedy}", version.trim()));
     }
     Ok(node)
+}
+
+/// Installs the dependencies of the npm package and of the browser tests.
+pub(crate) fn install_packages(workspace: &Workspace) -> Outcome {
+    node()?;
+    install(&workspace.npm_package())?;
+    install(&workspace.browser_tests())
 }
 
 /// Runs `npm ci` in `package`, unless its lock file is unchanged since the last installation.

@@ -6,13 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use crate::{
-    Outcome,
-    modules::Profile,
-    stage::{Context, Stage},
-    tally::Tally,
-    workspace::Workspace,
-};
+use crate::{Outcome, context::Context, modules::Profile, stage::Stage, tally::Tally, workspace::Workspace};
 
 struct StageResult {
     stage: Stage,

@@ -2,10 +2,7 @@
 
 use std::time::Instant;
 
-use crate::{Outcome, npm, process::status, stage::Stage, tools, trunk, workspace::Workspace};
-
-/// A target that has no standard library.
-pub(crate) const NO_STD: &str = "wasm32v1-none";
+use crate::{Outcome, process::status, stage::Stage, tools, trunk, workspace::Workspace};
 
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
     let start = Instant::now();
@@ -16,11 +13,4 @@ pub(crate) fn run(workspace: &Workspace) -> Outcome {
     trunk::find_or_install(workspace)?;
     status("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())
-}
-
-/// Installs the dependencies of the npm package and of the browser tests.
-pub(crate) fn packages(workspace: &Workspace) -> Outcome {
-    npm::node()?;
-    npm::install(&workspace.npm_package())?;
-    npm::install(&workspace.browser_tests())
 }

@@ -5,14 +5,12 @@ use std::process::Command;
 use crate::{
     Outcome, api,
     chromium::Chromium,
-    dist,
-    modules::Profile,
-    node_tests, npm,
+    context::Context,
+    dist, node_tests, npm,
     process::{self, cargo},
     recipes,
-    setup::{self, NO_STD},
     tally::Tally,
-    tools::{self, WASM},
+    tools::{self, NO_STD, WASM},
     trunk, wasm_tests,
     workspace::Workspace,
 };
@@ -33,15 +31,6 @@ pub(crate) enum Stage {
     Browser,
     Smoke,
     Recipes,
-}
-
-/// What the stages of one run share.
-pub(crate) struct Context<'a> {
-    pub(crate) workspace: &'a Workspace,
-    /// Runs only the tests whose names contain one of these. If empty, runs all tests.
-    pub(crate) test_names: Vec<&'a str>,
-    /// The build that `node` and `e2e` test.
-    pub(crate) profile: Profile,
 }
 
 impl Stage {
@@ -137,10 +126,10 @@ impl Stage {
             Self::Biome => npm::install(&workspace.lint_package()),
             Self::Lint => tools::rust_targets(&[WASM]),
             Self::NoStd => tools::rust_targets(&[NO_STD]),
-            Self::Api => setup::packages(workspace),
+            Self::Api => npm::install_packages(workspace),
             Self::Dist => {
                 tools::rust_targets(&[WASM])?;
-                setup::packages(workspace)
+                npm::install_packages(workspace)
             }
             Self::Trunk => tools::rust_targets(&[WASM]),
             Self::Wasm => {
@@ -149,7 +138,7 @@ impl Stage {
             }
             Self::Node | Self::Browser | Self::Smoke | Self::Recipes => {
                 tools::rust_targets(&[WASM])?;
-                setup::packages(workspace)?;
+                npm::install_packages(workspace)?;
                 Chromium::find_or_install().map(drop)
             }
         }

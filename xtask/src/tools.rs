@@ -13,6 +13,9 @@ use crate::{
 /// The compilation target for browsers and Node.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
+/// A target that has no standard library.
+pub(crate) const NO_STD: &str = "wasm32v1-none";
+
 pub(crate) fn on_path(name: &str) -> Option<PathBuf> {
     let paths = env::var_os("PATH")?;
     env::split_paths(&paths)

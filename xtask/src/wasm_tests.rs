@@ -3,9 +3,9 @@
 use crate::{
     Outcome,
     chromium::Chromium,
+    context::Context,
     modules::{APP, Profile},
     process,
-    stage::Context,
     tally::Tally,
     tools,
 };

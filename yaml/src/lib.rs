@@ -46,7 +46,7 @@ mod request;
 #[cfg(feature = "parser")]
 mod scalar;
 
-pub use compat::*;
+pub use compat::renamed::*;
 pub use event::{DecodeError, Event, Events, Fault};
 #[cfg(feature = "handed")]
 pub use external::{parse, set_external_parser};

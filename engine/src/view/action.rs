@@ -88,7 +88,7 @@ enum_view! {
         /// The controller that owns `finalizer` or, if `controller` is set, that built-in controller syncs the object.
         Finalizer { key, finalizer } =>
             #[serde(serialize_with = "crate::compat::serialize_finalizer_agent")]
-            #[cfg_attr(test, ts(type = "{ ref: string, finalizer: string, controller?: string }"))]
+            #[cfg_attr(test, ts(type = r#"{ type: "finalizer", ref: string, finalizer: string, controller?: string }"#))]
             "finalizer" { r#ref: String = key, finalizer: String }
         /// The API server deletes the custom resources of a CRD.
         CrdCleanup(r#ref) => "cleanup" { r#ref: String }
@@ -118,7 +118,7 @@ enum_view! {
         /// The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
         LoseEvents { kind, count } =>
             #[serde(serialize_with = "crate::compat::serialize_lose_events")]
-            #[cfg_attr(test, ts(type = r#"{ kind: string, count: number, next?: "add" | "deletion" }"#))]
+            #[cfg_attr(test, ts(type = r#"{ type: "loseEvents", kind: string, count: number, next?: "add" | "deletion" }"#))]
             "loseEvents" { kind: String, count: u32 }
         /// The workload controllers' informer relists a resource.
         Relist(kind) => "relist" { kind: String }

@@ -1,13 +1,11 @@
 // Generated from the Rust types by `cargo xtask bless typescript`. Do not edit.
 
-/** The part of a text that its position refers to, if not its start. */
+/** The alignment of text relative to its position, as in SVG's `text-anchor`. The default is the start. */
 export type Anchor = "middle" | "end";
 
 /** A picture in CSS pixels. */
 export interface Drawing {
-  /** The width. */
   readonly width: number,
-  /** The height. */
   readonly height: number,
   /** The content, from back to front. */
   readonly groups: ReadonlyArray<Group>,
@@ -33,7 +31,6 @@ export interface FrameFile {
   readonly title: string,
   /** The language of captions and labels. */
   readonly lang: "en" | "zh-Hans",
-  /** The view. */
   readonly lens: "deletion" | "nodes" | "expectations" | "hash",
   /** The scenario, for the full player. */
   readonly source: ScenarioFile,
@@ -74,7 +71,7 @@ export interface ScenarioFile {
   readonly files: Record<string, string>,
 }
 
-/** An SVG element. The `y` of a text is its baseline. */
+/** An SVG element. For text, `y` is the baseline. */
 export type Shape = { readonly type: "rect", readonly x: number, readonly y: number, readonly width: number, readonly height: number, readonly radius: number, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
   | { readonly type: "path", readonly d: string, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
   | { readonly type: "text", readonly x: number, readonly y: number, readonly size: number, readonly text: string, readonly fill: Ink, readonly anchor?: Anchor, readonly bold?: boolean, readonly mono?: boolean, readonly struck?: boolean, readonly opacity?: number, };
@@ -93,9 +90,7 @@ export interface Sheet {
 
 /** The style of a line or border. */
 export interface Stroke {
-  /** The colour. */
   readonly ink: Ink,
-  /** The width. */
   readonly width: number,
   /** The length of dashes and gaps; 0 for a continuous line. */
   readonly dash?: number,

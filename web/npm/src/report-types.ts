@@ -362,9 +362,9 @@ export interface ImpactForecast {
   readonly summary: ForecastSummary,
   /** The objects whose fate is different once operators remove their finalizers. */
   readonly ifFinalized: ReadonlyArray<ObjectForecast>,
-  /** Dangers of the deletion, a sentence each. */
+  /** Risks of the deletion, one sentence each. */
   readonly warnings: ReadonlyArray<string>,
-  /** What the forecast assumes, a sentence each. */
+  /** What the forecast assumes, one sentence each. */
   readonly assumptions: ReadonlyArray<string>,
   /** The policy. */
   readonly cascade: Cascade,
@@ -421,8 +421,8 @@ export interface LeftOut {
   /**
    * For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (stray lines) or `message`
    * (a kubectl message). For a whole file: `file`, or if it was not opened, `name`, `link`, `special` or
-   * `unreadable`. `more` counts the parts that are not listed individually. `duplicateKey` is an overridden YAML key,
-   * and `missing` is input that is forbidden, failed or cut off.
+   * `unreadable`. `more` counts the parts that are not listed individually. `duplicateKey` is an overridden YAML
+   * key, and `missing` is input that is forbidden, failed or cut off.
    */
   readonly reason: string,
   /** The number of skipped parts that this entry covers. */
@@ -519,13 +519,9 @@ export interface ObjectResult {
 
 /** The identifying fields of an owner reference. */
 export interface OwnerCoordinates {
-  /** `apiVersion`. */
   readonly apiVersion: string,
-  /** `kind`. */
   readonly kind: string,
-  /** `name`. */
   readonly name: string,
-  /** `uid`. */
   readonly uid: string,
 }
 

@@ -38,12 +38,12 @@ export type Actor = "client" | "garbagecollector" | "namespace" | "kubelet" | "f
 /**
  * A timer-driven actor.
  * - `kubelet`: The kubelet removes a Pod whose grace period has ended.
- * - `finalizer`: The controller that owns a finalizer.
+ * - `finalizer`: The controller that owns `finalizer` or, if `controller` is set, that built-in controller syncs the object.
  * - `cleanup`: The API server deletes the custom resources of a CRD.
  * - `start`: The scheduler and kubelet start a Pod.
  */
 export type Agent = { readonly type: "kubelet", readonly ref: string, }
-  | { readonly type: "finalizer", readonly ref: string, readonly finalizer: string, }
+  | { readonly type: "finalizer", readonly ref: string, readonly finalizer: string, readonly controller?: string }
   | { readonly type: "cleanup", readonly ref: string, }
   | { readonly type: "start", readonly ref: string, };
 
@@ -210,10 +210,10 @@ export interface Expected {
  * - `discovery`: Discovery fails for these group versions. An empty list means all of them, and `null` means recovery.
  * - `monitor`: The garbage collector's list and watch of a resource fail or recover.
  * - `lag`: The workload controllers receive a resource's watch events with extra delay.
- * - `loseEvents`: The workload controllers lose a resource's next watch events.
+ * - `loseEvents`: The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
  * - `relist`: The workload controllers' informer relists a resource.
  * - `quota`: Sets or removes a namespace's quota of non-terminal Pods.
- * - `expectations`: Turns the ReplicaSet controller's expectations on or off.
+ * - `expectations`: Turns the ReplicaSet controller's expectations on (`heeded` is true) or off.
  * - `nodes`: A node fault.
  */
 export type Fault = { readonly type: "restartControllers", }
@@ -221,7 +221,7 @@ export type Fault = { readonly type: "restartControllers", }
   | { readonly type: "discovery", readonly fails: ReadonlyArray<string> | null, }
   | { readonly type: "monitor", readonly kind: string, readonly fails: boolean, }
   | { readonly type: "lag", readonly kind: string, readonly by: string, }
-  | { readonly type: "loseEvents", readonly kind: string, readonly count: number, }
+  | { readonly type: "loseEvents", readonly kind: string, readonly count: number, readonly next?: "add" | "deletion" }
   | { readonly type: "relist", readonly kind: string, }
   | { readonly type: "quota", readonly namespace: string, readonly pods: number | null, }
   | { readonly type: "expectations", readonly heeded: boolean, }

@@ -33,3 +33,33 @@ test("errors use the language of the call", async () => {
   assert.throws(() => simulation.seek(9), { reason: "noSuchStep", message: /该步骤不存在/ });
   await assert.rejects(run({ kubeloupe: "v1" }, { lang: "zh", seed: -1 }), { code: "option", message: /随机种子 -1/ });
 });
+
+/** The actions of the first hundred steps of a scenario with one protected claim. */
+async function actionsOf(action) {
+  const metadata = { name: "data", namespace: "shop", finalizers: ["kubernetes.io/pvc-protection"] };
+  const objects = [{ apiVersion: "v1", kind: "PersistentVolumeClaim", metadata }];
+  const controllers = ["pvc-protection", "replicaset"];
+  const simulation = await simulate({ kubeloupe: "v1", controllers, objects, actions: [action] });
+  return Array.from({ length: 100 }, () => simulation.step()?.action ?? {});
+}
+
+test("a lost event has a decoded key beside its reserved count", async () => {
+  for (const [fault, expected] of [
+    [{ loseNextAdd: { kind: "Pod" } }, { count: 4294967294, next: "add" }],
+    [{ loseNextDeletion: { kind: "Pod" } }, { count: 4294967293, next: "deletion" }],
+    [{ loseEvents: { kind: "Pod", count: 2 } }, { count: 2 }],
+  ]) {
+    const action = (await actionsOf({ fault })).find((action) => action.fault?.type === "loseEvents");
+    assert.deepEqual(action.fault, { type: "loseEvents", kind: "pods", ...expected });
+  }
+});
+
+test("a controller's sync has a decoded key beside its finalizer", async () => {
+  const actions = await actionsOf({ delete: { kind: "PersistentVolumeClaim", namespace: "shop", name: "data" } });
+  assert.deepEqual(actions.find(({ type }) => type === "wake").agent, {
+    type: "finalizer",
+    ref: "PersistentVolumeClaim shop/data",
+    finalizer: "controller:pvc-protection",
+    controller: "pvc-protection",
+  });
+});

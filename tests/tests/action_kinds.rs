@@ -1,0 +1,129 @@
+//! The actions and effect details that have no variant of their own: their decoding, encoding and description.
+
+use kubeloupe_core::informer::EventLoss;
+use kubeloupe_core::sim::{Action, ActionKind, Agent, Effect, EffectDetail, ExtendedAction, Fault, Schedule};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::result::StepResult;
+use kubeloupe_formats::scenario::{Scenario, as_scale, bind_action, read_scenario};
+
+fn scenario(action: &str) -> Scenario {
+    let text = format!(
+        "
+kubeloupe: v1
+controllers: [pvc-protection]
+objects:
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata: {{ namespace: shop, name: data, finalizers: [kubernetes.io/pvc-protection] }}
+- apiVersion: apps/v1
+  kind: ReplicaSet
+  metadata: {{ namespace: shop, name: web }}
+actions:
+- {action}"
+    );
+    let source = Source {
+        name: "scenario",
+        bytes: text.as_bytes(),
+    };
+    read_scenario(source, &mut |_| Ok(Vec::new()), Limits::default()).unwrap()
+}
+
+fn describe(scenario: &Scenario, action: &Action) -> String {
+    let world = scenario.world(1);
+    StepResult::of(world.cluster(), 0, world.now(), action, &[]).action
+}
+
+#[test]
+fn scale_is_an_extended_action_until_it_is_bound() {
+    let scenario = scenario("scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 7 }");
+    let (names, action) = (&scenario.cluster.names, &scenario.actions[0].action);
+    let (
+        ActionKind::Extended {
+            action: extended,
+            target,
+            ..
+        },
+        Action::Client(request),
+    ) = (action.kind(names), action)
+    else {
+        panic!("{action:?}");
+    };
+    assert_eq!(
+        (extended, names.text(target.name)),
+        (ExtendedAction::Scale(7), "web")
+    );
+    assert_eq!(as_scale(names, request), Some(("web", 7)));
+    assert_eq!(
+        bind_action(&scenario.world(1), action).kind(names),
+        ActionKind::Basic
+    );
+}
+
+#[test]
+fn selective_loss_keeps_its_reserved_count() {
+    for (fault, expected, reserved, text) in [
+        (
+            "loseNextAdd",
+            EventLoss::Add,
+            4_294_967_294,
+            "lose the next add event of pods",
+        ),
+        (
+            "loseNextDeletion",
+            EventLoss::Deletion,
+            4_294_967_293,
+            "lose the next deletion of pods",
+        ),
+    ] {
+        let scenario = scenario(&format!("fault: {{ {fault}: {{ kind: Pod }} }}"));
+        let action = &scenario.actions[0].action;
+        assert!(
+            matches!(action.kind(&scenario.cluster.names), ActionKind::LoseNext { loss, .. } if loss == expected)
+        );
+        assert!(matches!(action, Action::Fault(Fault::LoseEvents { count, .. }) if *count == reserved));
+        assert_eq!(describe(&scenario, action), text);
+    }
+}
+
+#[test]
+fn count_in_a_scenario_never_selects_a_loss() {
+    let scenario = scenario("fault: { loseEvents: { kind: Pod, count: 4294967294 } }");
+    assert_eq!(
+        scenario.actions[0].action.kind(&scenario.cluster.names),
+        ActionKind::Basic
+    );
+}
+
+#[test]
+fn sync_names_its_controller_in_the_action_and_in_the_details_of_its_calls() {
+    let scenario = scenario("delete: { kind: PersistentVolumeClaim, namespace: shop, name: data }");
+    let mut world = scenario.world(1);
+    world.apply(&scenario.actions[0].action).unwrap();
+    assert_eq!(world.last_details(), []);
+    let mut callers = Vec::new();
+    while let Some(action) = world.next(Schedule::Fair) {
+        let step = world.apply(&action).unwrap();
+        let names = &world.cluster().names;
+        for (index, detail) in world.last_details() {
+            assert!(matches!(step.effects[*index], Effect::Call(_)));
+            assert!(matches!(
+                action.kind(names),
+                ActionKind::Sync {
+                    controller: "pvc-protection",
+                    ..
+                }
+            ));
+            let Action::Wake(Agent::Finalizer { finalizer, .. }) = action else {
+                panic!("{action:?}")
+            };
+            assert_eq!(names.text(finalizer), "controller:pvc-protection");
+            assert_eq!(
+                describe(&scenario, &action),
+                "sync pvc-protection PersistentVolumeClaim shop/data"
+            );
+            callers.push(detail.clone());
+        }
+    }
+    assert_eq!(callers, [EffectDetail::Caller("pvc-protection")]);
+}

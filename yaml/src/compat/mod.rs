@@ -1,0 +1,3 @@
+//! Keeps released programs working.
+
+pub(crate) mod renamed;
