@@ -5,7 +5,7 @@ use kubeloupe_formats::dump::{DumpReader, Options};
 use kubeloupe_formats::forecast::built_in;
 use kubeloupe_formats::template::{TemplateReader, Templates};
 use kubeloupe_formats::text::{Lang, describe_notes};
-use kubeloupe_formats::wire::written;
+use kubeloupe_formats::wire::object_json;
 use kubeloupe_fuzz::{seeds, small_limits};
 
 libfuzzer_sys::fuzz_target!(init: seeds::write(files), |bytes: &[u8]| {
@@ -58,7 +58,7 @@ macro_rules! feed {
                 .advance(size * 5)
                 .is_ok_and(|progress| !$is_done(progress))
             {
-                if $reader.wanted().is_some() {
+                if $reader.awaited_source().is_some() {
                     $reader.supply(chunks.next().unwrap_or_default());
                 }
             }
@@ -87,7 +87,7 @@ fn dump(file: &[u8], chunk: Option<usize>) -> Result<String, String> {
     let objects = dump
         .objects
         .iter()
-        .map(|object| written(&cluster, dump.epoch, &dump.silent_nodes, object).to_string());
+        .map(|object| object_json(&cluster, dump.epoch, &dump.silent_nodes, object).to_string());
     Ok(objects
         .chain(describe_notes(&dump.notes, &cluster, Lang::En))
         .collect::<Vec<_>>()

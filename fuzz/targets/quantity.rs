@@ -23,7 +23,7 @@ fn check(quantity: &Quantity) {
     }
     let mut rounded = quantity.clone();
     assert_eq!(rounded.round_up_to_milli(), rounded.compare(quantity).is_eq());
-    rounded.keep_text();
+    rounded.cache_string();
 }
 
 fn recorded() -> Vec<Vec<u8>> {

@@ -70,7 +70,9 @@ function changedSignatures(current: Exports, release: Exports, name: string): st
   // A type that a release did not export cannot have been named by its users, so it may move.
   const identify = (path: string) => (!path.startsWith("kubeloupe_") || exported.has(path) ? path : "unexported");
   return pairs
-    .filter(({ before, after }) => signature(before, (old) => identify(moved.get(old) ?? old)) !== signature(after, identify))
+    .filter(
+      ({ before, after }) => signature(before, (old) => identify(moved.get(old) ?? old)) !== signature(after, identify),
+    )
     .map(({ path }) => `${path} has other types than in ${name}. Restore them, and add a new item instead.`);
 }
 

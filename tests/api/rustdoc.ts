@@ -100,7 +100,12 @@ export function exportsOf(crates: Iterable<Crate>): Map<string, Export> {
     }
     const parent = throughAlias(crate, item);
     for (const child of associatedItems(crate, parent)) {
-      visit(`${path}::${child.name}`, { crate, item: child, hidden, parent: item.inner.variant ? entry.parent : parent });
+      visit(`${path}::${child.name}`, {
+        crate,
+        item: child,
+        hidden,
+        parent: item.inner.variant ? entry.parent : parent,
+      });
     }
   };
   for (const crate of crates) {
