@@ -135,7 +135,7 @@ pub fn complete<T>(work: impl Future<Output = T>) -> T {
     }
 }
 
-/// Copies a shared value of `len` entries now if that is worth a slice of its own, and returns whether it did.
+/// Copies a shared value of `len` entries if it is large enough to need its own slice. Returns whether it did.
 pub(crate) fn unshare<T: Clone>(len: usize, value: &mut Arc<T>) -> bool {
     let copies = len >= SLICE && Arc::strong_count(value) > 1;
     if copies {

@@ -5,7 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use std::borrow::Cow;
 
-/// The prefix that `!!` stands for.
+/// The prefix that `!!` expands to.
 pub(crate) const CORE_TAGS: &str = "tag:yaml.org,2002:";
 
 /// A scalar as it was written.

@@ -27,7 +27,7 @@ pub enum Caveat {
     NodeControllersIgnored,
 }
 
-/// What a [`Caveat::About`] says about its object.
+/// What a [`Caveat::About`] reports about its object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub enum Concern {

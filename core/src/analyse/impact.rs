@@ -27,7 +27,7 @@ pub struct Impact {
 }
 
 impl Impact {
-    /// A forecast with no second stage.
+    /// Wraps a forecast, leaving `if_finalized` and `caveats` empty.
     pub fn new(cluster: Cluster, forecast: Forecast) -> Self {
         Impact {
             cluster,
@@ -43,7 +43,7 @@ impl Impact {
         is_relevant(&self.cluster, &self.forecast, verdict)
     }
 
-    /// Returns the relevant verdicts of both stages.
+    /// Returns the relevant verdicts of `forecast` and `if_finalized`.
     pub fn caused(&self) -> impl Iterator<Item = &Verdict> {
         self.forecast
             .verdicts

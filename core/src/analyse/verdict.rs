@@ -90,7 +90,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// A reconciler acted on the object. The accompanying rule says why: see [`Rule::is_of_reconciler`].
+    /// A reconciler acted on the object. The accompanying rule says why: see [`Rule::is_reconciler_rule`].
     pub const RECONCILED: Reason = Reason::ServiceRemoved;
 }
 

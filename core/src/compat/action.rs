@@ -18,11 +18,11 @@ use alloc::format;
 
 const SYNC_PREFIX: &str = "controller:";
 
-/// What an [`Action`] means; see [`Action::kind`].
+/// The decoded form of an [`Action`]; see [`Action::kind`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ActionKind {
-    /// The action means what its own variant says.
+    /// The action encodes no newer kind. Match on its variant directly.
     Basic,
     /// A built-in controller reconciles one object.
     #[non_exhaustive]

@@ -72,7 +72,7 @@ pub enum Difference {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Flag {
-    /// The node stands for an owner that is not in the graph.
+    /// The node is a placeholder for an owner that is not in the graph.
     Missing,
     /// The object has a `deletionTimestamp`.
     BeingDeleted,
@@ -130,7 +130,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     for edge in &real.edges {
         let pair = (edge.dependent.clone(), edge.owner.clone());
         if let Some(candidates) = dependents.get(edge.owner.as_str()) {
-            // One edge may stand for several, because a strict digraph merges edges with the same ends.
+            // One edge may represent several, because a strict digraph merges edges with the same ends.
             let before = unmatched.len();
             unmatched.retain(|(dependent, owner)| {
                 *dependent != edge.dependent || !candidates.contains(&owner.as_str())

@@ -23,7 +23,7 @@ pub struct DotVertex {
     /// Empty for cluster-scoped objects and missing owners.
     pub namespace: String,
     pub name: String,
-    /// The node stands for an owner that is not in the graph.
+    /// The node is a placeholder for an owner that is not in the graph.
     pub is_missing: bool,
     /// The object has a `deletionTimestamp`.
     pub being_deleted: bool,

@@ -324,7 +324,7 @@ impl PartialDocument {
         Ok(())
     }
 
-    /// Whether it has no apiVersion, kind or name so far.
+    /// Whether no apiVersion, kind or name has been read yet.
     fn is_untyped(&self) -> bool {
         [self.api_version, self.kind, self.metadata.meta.name] == [Name::EMPTY; 3]
     }

@@ -155,9 +155,9 @@ impl Note {
     }
 }
 
-/// What a [`Note`] means; see [`Note::kind`].
+/// The decoded form of a [`Note`]; see [`Note::kind`].
 pub(crate) enum NoteKind {
-    /// The note means what its own variant says.
+    /// The note encodes no newer kind. Match on its variant directly.
     Basic,
     /// A file was read despite this issue.
     Warning(Issue),

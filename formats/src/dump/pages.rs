@@ -1,4 +1,4 @@
-//! Finds lists of which the input has only some pages.
+//! Finds paginated lists with missing pages.
 
 use crate::error::Place;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ pub(crate) struct Page {
     /// The list's kind and resourceVersion, which all its pages share.
     pub(crate) list: (String, u64),
     pub(crate) items: u64,
-    /// It has a continue token.
+    /// Whether the response has a continue token.
     pub(crate) continues: bool,
     /// `remainingItemCount`, or 0. The server omits it if the request has a selector.
     pub(crate) remaining: u64,

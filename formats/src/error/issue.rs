@@ -2,11 +2,11 @@
 
 use crate::catalogue::Lang;
 
-/// What a [`Problem`](super::Problem) means; see [`Problem::kind`](super::Problem::kind).
+/// The decoded form of a [`Problem`](super::Problem); see [`Problem::kind`](super::Problem::kind).
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ProblemKind<'a> {
-    /// The problem means what its own variant says.
+    /// The problem encodes no newer kind. Match on its variant directly.
     Basic,
     Issue(Issue),
     /// A scenario's `scale` action names a kind that it does not support.

@@ -115,7 +115,7 @@ impl<'de, S: Seed> Visitor<'de> for Serde<S> {
         self.visit_unit()
     }
 
-    // Only readers of strings ask for an option.
+    // Only string readers call `deserialize_option`.
     fn visit_some<D: Deserializer<'de>>(self, input: D) -> Result<S::Value, D::Error> {
         input.deserialize_str(self)
     }

@@ -255,7 +255,7 @@ impl YamlDocument {
         Ok(())
     }
 
-    /// A part of the text as a document of its own. Items get the line `items:` before them.
+    /// Returns a range of the text as a standalone document. List items are prefixed with an `items:` line.
     fn piece(&self, from: usize, to: usize) -> Result<String, LoadError> {
         let bytes = &self.text[from..to];
         let text = std::str::from_utf8(bytes).map_err(|error| {
@@ -269,7 +269,7 @@ impl YamlDocument {
         })
     }
 
-    /// Reads the fields and items of a piece, and returns how many items are parsed then.
+    /// Reads the fields and items of a piece, and returns the total number of items parsed.
     fn read_piece(&self, piece: &str, documents: &mut dyn Documents<'_>) -> Result<u32, LoadError> {
         let mut index = self.parsed.unwrap_or(0);
         let place = Place {

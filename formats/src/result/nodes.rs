@@ -108,7 +108,7 @@ pub(crate) fn zone_result(cluster: &Cluster, effect: &Effect, at: Time) -> Optio
             at: at.to_string(),
             zone: zone_text(zone, &cluster.names),
             state: state.map(ZoneState::text),
-            // The shortest decimal of the 32-bit float.
+            // Convert through a string, so that the `f32` 0.1 is not widened to 0.10000000149011612.
             qps: parse_decimal(&qps.get().to_string()).unwrap_or(0.0),
             not_ready: counted.map(|(not_ready, _)| not_ready),
             size: counted.map(|(_, size)| size),

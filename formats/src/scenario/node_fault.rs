@@ -41,7 +41,7 @@ pub(super) struct DraftNodeFault {
 impl Record for DraftNodeFault {}
 
 impl DraftNodeFault {
-    /// The zone, if this stands for one fault per node of that zone.
+    /// The zone, if this fault expands to one fault per node of that zone.
     pub(super) fn expands_over(&self) -> Option<&str> {
         let expands = match self.fault {
             "zoneOutage" | "zoneRecovers" => self.count.is_some(),

@@ -115,7 +115,7 @@ pub(super) async fn prepare(
     gaps
 }
 
-/// A reader that gives the template of each uid a content digest of its own.
+/// A reader that derives a template's content digest from `uid`, so that it differs between objects.
 pub(super) fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
     let content = names.hash_of(uid).into();
     WorkloadReader {

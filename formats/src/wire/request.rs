@@ -109,7 +109,7 @@ pub fn resolve(
     found.next().is_none().then_some(first)
 }
 
-/// Reads the body of a DELETE. `null` stands for no body, and a string for a malformed one.
+/// Reads the body of a DELETE. `null` means no body, and a string means a malformed one.
 pub fn read_delete_options(names: &mut Names, body: &Value) -> Result<DeleteOptions, WireError> {
     if body.is_string() {
         return Ok(DeleteOptions {

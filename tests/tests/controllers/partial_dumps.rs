@@ -14,7 +14,7 @@ fn metadata_only(object: &mut Value) -> bool {
 }
 
 #[test]
-fn a_missing_kind_makes_no_controller_act() {
+fn controllers_do_not_act_on_a_missing_kind() {
     for kind in [
         "Pod",
         "ReplicaSet",
@@ -50,7 +50,7 @@ fn a_claim_is_not_freed_when_its_users_are_unknown() {
 }
 
 #[test]
-fn an_incomplete_workload_invents_no_pods() {
+fn an_incomplete_workload_creates_no_pods() {
     let pod = "web-67cd7f8d8f-cs8ll";
     for dump in [
         edited(|object| object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"),
@@ -146,7 +146,7 @@ fn volume_reveals_a_claim_at_risk_from_namespace_deletion() {
 }
 
 #[test]
-fn no_omission_hides_data_loss() {
+fn data_loss_is_reported_for_partial_dumps() {
     let without_claim_refs = edited(|object| {
         object.pointer_mut("/spec/claimRef").map(Value::take);
         true

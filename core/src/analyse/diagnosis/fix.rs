@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 /// A sequence of edits that together resolve a problem.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Fix {
+    /// The intended result.
     pub aim: FixGoal,
     /// The edits, in the order in which to apply them.
     pub edits: Vec<Edit>,

@@ -143,7 +143,7 @@ impl Pairing {
             sources: alloc::vec![None; after.len()],
             paired: alloc::vec![false; before.len()],
         };
-        // The common ends come first, so that a repeated element, such as a flag, does not appear to move.
+        // Match the common prefix and suffix first, so that a repeated element does not appear to move.
         let same = |&(old, new): &(usize, usize)| equal(ty, before.get(old), after.get(new), minor);
         let start = (0..before.len()).zip(0..after.len()).take_while(same).count();
         let end = (start..before.len()).rev().zip((start..after.len()).rev());

@@ -8,6 +8,7 @@ use crate::limits::Limit;
 use kubeloupe_core::object::{ConditionFact, ConditionMessage, Name, Time};
 use serde::Deserializer;
 
+/// The `spec.parentRef` of an IPAddress.
 #[derive(Default)]
 pub(super) struct Parent {
     pub(super) namespace: Name,
@@ -25,6 +26,7 @@ struct TemplateLabels<'p>(&'p mut Template);
 #[derive(Default)]
 pub(super) struct Strings(pub(super) Vec<Name>);
 
+/// The `spec.versions` of a CRD: each name, and whether it is served.
 #[derive(Default)]
 pub(super) struct Versions(pub(super) Vec<(Name, bool)>);
 

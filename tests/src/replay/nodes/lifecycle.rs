@@ -25,6 +25,7 @@ pub(super) struct Replay<'r> {
     pub(super) leases_relist: bool,
     /// The resourceVersion of the latest lease event.
     pub(super) last_lease: String,
+    /// Makes the lease informer's last synced resourceVersion read as empty.
     pub(super) last_sync_empty: bool,
     pass: usize,
     compared: usize,
@@ -40,6 +41,7 @@ pub(super) struct Config {
     eval_step: Duration,
     ticks_in_pass: Vec<(usize, usize)>,
     pub(super) health_recorded: bool,
+    /// How API calls were recorded: `full`, `noBodies` or `counts`.
     pub(super) calls: String,
 }
 
