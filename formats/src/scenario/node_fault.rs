@@ -42,7 +42,7 @@ impl Record for DraftNodeFault {}
 
 impl DraftNodeFault {
     /// The zone, if this fault expands to one fault per node of that zone.
-    pub(super) fn expands_over(&self) -> Option<&str> {
+    pub(super) fn zone_to_expand(&self) -> Option<&str> {
         let expands = match self.fault {
             "zoneOutage" | "zoneRecovers" => self.count.is_some(),
             "apiErrors" | "cacheStalls" | "cacheResumes" => false,

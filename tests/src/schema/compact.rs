@@ -165,9 +165,9 @@ fn field_row(row: &Row, indexes: &mut TypeIndexes) -> String {
         .map(|(bit, &set)| u8::from(set) << bit);
     format!(
         "f({:?}, {:?}, {}, {}, {}, {})",
-        row.field.go,
+        row.field.go_name,
         row.field.json,
-        indexes.index_of(&row.field.of),
+        indexes.index_of(&row.field.go_type),
         flags.sum::<u8>(),
         row.since,
         row.until

@@ -30,11 +30,11 @@ pub struct Definition {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FieldDefinition {
     /// The Go name.
-    pub go: String,
+    pub go_name: String,
     /// The JSON name, or empty.
     pub json: String,
     /// The field's type, named as in [`Tables`].
-    pub of: String,
+    pub go_type: String,
     /// The field's type, as Go reflection prints it.
     pub printed: String,
     /// Whether the field is embedded, inline, omitempty and exported, in that order.
@@ -73,9 +73,9 @@ fn definitions(table: &Value) -> BTreeMap<String, Definition> {
 fn field_definition(field: &Value) -> FieldDefinition {
     let flag = |name: &str| field[name].as_bool().unwrap_or(false);
     FieldDefinition {
-        go: text(field, "goName"),
+        go_name: text(field, "goName"),
         json: text(field, "jsonName"),
-        of: text(field, "goType"),
+        go_type: text(field, "goType"),
         printed: text(field, "dumpType"),
         flags: [
             flag("embedded"),

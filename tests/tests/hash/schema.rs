@@ -77,9 +77,9 @@ fn collect(ty: &'static Type, minor: u32, table: &mut BTreeMap<String, Definitio
             fields: struct_fields
                 .iter()
                 .map(|field| FieldDefinition {
-                    go: field.go.to_owned(),
+                    go_name: field.go.to_owned(),
                     json: field.json.to_owned(),
-                    of: part(field.of),
+                    go_type: part(field.of),
                     printed: type_at(field.of).printed.to_owned(),
                     flags: [Field::EMBEDDED, Field::INLINE, Field::OMITEMPTY, Field::EXPORTED]
                         .map(|bit| flag(field, bit)),

@@ -2,7 +2,7 @@
 
 mod nested;
 
-use self::nested::{Conditions, DefinitionNames, Parent, Strings, Template, Versions};
+use self::nested::{Conditions, DefinitionNames, ParentRef, Strings, Template, Versions};
 use crate::dump::allow_list::{Captured, Filter};
 use crate::dump::draft::{DraftDefinition, DraftFacts, DraftNamespace};
 use crate::dump::node_parts::NodeParts;
@@ -49,7 +49,7 @@ pub(crate) struct Parts {
     definition: DraftDefinition,
     /// `spec.version` of an APIService, whose group is in `definition`.
     version: Name,
-    parent: Parent,
+    parent: ParentRef,
     /// `spec.renewTime` of a Lease, which is the newest timestamp in most dumps.
     pub(super) renewed: Option<i64>,
     template: Template,

@@ -10,7 +10,7 @@ use serde::Deserializer;
 
 /// The `spec.parentRef` of an IPAddress.
 #[derive(Default)]
-pub(super) struct Parent {
+pub(super) struct ParentRef {
     pub(super) namespace: Name,
     pub(super) name: Name,
 }
@@ -56,7 +56,7 @@ impl Fields for DefinitionNames<'_> {
     }
 }
 
-impl Fields for Parent {
+impl Fields for ParentRef {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,

@@ -147,7 +147,7 @@ impl Resolver<'_> {
         fault_name: &'static str,
         draft: &DraftNodeFault,
     ) -> Result<NodeFault, LoadError> {
-        if draft.expands_over().is_some() {
+        if draft.zone_to_expand().is_some() {
             // `read_action` returns a single action.
             return Err(self.error_at(field, Problem::MissingField("node")));
         }

@@ -118,7 +118,7 @@ pub(super) fn resolve(
     for (index, (draft, defined)) in drafts.into_iter().zip(defined).enumerate() {
         let at = draft.at;
         if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
-            && let Some(zone) = fault.expands_over()
+            && let Some(zone) = fault.zone_to_expand()
         {
             let field = format!("actions[{index}].fault");
             let nodes = objects.iter().filter(|object| Some(object.kind) == node_kind);

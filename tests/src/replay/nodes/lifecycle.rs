@@ -22,7 +22,7 @@ pub(super) struct Replay<'r> {
     pub(super) frozen: Frozen,
     pub(super) lease_events: VecDeque<(Change, Arc<Object>)>,
     /// The lease cache was cleared, and is relisted at its next sync.
-    pub(super) leases_relist: bool,
+    pub(super) leases_need_relist: bool,
     /// The resourceVersion of the latest lease event.
     pub(super) last_lease: String,
     /// Makes the lease informer's last synced resourceVersion read as empty.
@@ -75,7 +75,7 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
         runs: runs.into_iter().peekable(),
         frozen: Frozen::default(),
         lease_events: VecDeque::new(),
-        leases_relist: false,
+        leases_need_relist: false,
         last_lease: String::new(),
         last_sync_empty: false,
         pass: 0,

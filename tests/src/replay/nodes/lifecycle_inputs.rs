@@ -152,12 +152,12 @@ impl Replay<'_> {
         caches.leases.clear();
         caches.last_sync.clear();
         self.lease_events.clear();
-        self.leases_relist = true;
+        self.leases_need_relist = true;
     }
 
     /// Applies up to `count` pending lease events to the cache.
     pub(super) fn sync_leases(&mut self, count: usize) {
-        if std::mem::take(&mut self.leases_relist) {
+        if std::mem::take(&mut self.leases_need_relist) {
             let leases = self.model.stored(self.model.kinds.lease);
             if !leases.is_empty() || !self.last_lease.is_empty() {
                 self.model.caches.last_sync = self.last_lease.clone();
