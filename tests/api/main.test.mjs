@@ -52,6 +52,13 @@ test("a type can move and be renamed if it keeps an alias", (t) => {
   assert.deepEqual(check(t, released, current).rejected, []);
 });
 
+test("a struct can gain a type parameter that defaults to the released type", (t) => {
+  const released = "pub struct S { pub a: Vec<u8> } pub struct Outer { pub s: S }";
+  const current = (type) => `pub struct S<T = ${type}> { pub a: Vec<T> } pub struct Outer<T = u8> { pub s: S<T> }`;
+  assert.deepEqual(check(t, released, current("u8")).rejected, []);
+  assert.deepEqual(check(t, released, current("i8")).rejected, ["S::a"]);
+});
+
 test("changed types of parameters, results, fields and constants are rejected, even if hidden", (t) => {
   const source = (type, attribute) => `
     pub struct A; pub struct B;

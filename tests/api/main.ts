@@ -16,6 +16,7 @@ import {
 } from "./rustdoc.ts";
 
 type Exports = Map<string, Export>;
+type TypeArguments = { angle_bracketed?: { args: { type?: { generic?: string } }[] } } | null;
 
 const definitionPath = (crate: Crate, id: number): string => crate.paths[id]?.path.join("::") ?? "";
 const definitionOf = ({ crate, item }: Export): string => definitionPath(crate, throughAlias(crate, item).id);
@@ -45,16 +46,22 @@ function newExhaustiveTypes(current: Exports, releases: Exports[]): string[] {
 function signature({ crate, item, parent }: Export, rename: (definition: string) => string): string | undefined {
   const { function: fn, struct_field, constant, assoc_const } = item.inner;
   const types = fn ? [fn.sig.inputs.map(([, type]) => type), fn.sig.output] : struct_field;
-  const named = (id: number, args: unknown) => {
+  // A struct may gain a type parameter whose default is the released type.
+  const defaultOf = (name?: string) =>
+    parent?.inner.struct?.generics.params.find((parameter) => parameter.name === name)?.kind.type?.default;
+  const named = (id: number, args: TypeArguments) => {
     const local = crate.index[id];
-    return { type: rename(definitionPath(crate, local ? throughAlias(crate, local).id : id)), args };
+    const type = rename(definitionPath(crate, local ? throughAlias(crate, local).id : id));
+    const areDefaults = local && args?.angle_bracketed?.args.every((argument) => defaultOf(argument.type?.generic));
+    return { type, args: areDefaults ? null : args };
   };
   return JSON.stringify(types ?? (constant ?? assoc_const)?.type, (key, value) => {
     if (key === "lifetime" || key === "param_names") {
       return value === "'static" ? value : undefined;
     }
     if (typeof value?.generic === "string") {
-      return value.generic === "Self" && parent ? { resolved_path: named(parent.id, null) } : "type parameter";
+      const isSelf = value.generic === "Self" && parent !== undefined;
+      return isSelf ? { resolved_path: named(parent.id, null) } : (defaultOf(value.generic) ?? "type parameter");
     }
     return typeof value?.id === "number" ? named(value.id, value.args) : value;
   });

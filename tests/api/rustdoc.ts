@@ -7,6 +7,11 @@ type Id = number;
 /** The fields of a struct or variant. Exactly one key is present, except in the unit forms, which are strings. */
 type Fields = string | { tuple?: (Id | null)[]; plain?: { fields: Id[] }; struct?: { fields: Id[] } };
 
+interface TypeParameter {
+  name: string;
+  kind: { type?: { default: unknown } };
+}
+
 /** The parts of an item that the checks read. `inner` has exactly one key. */
 export interface Item {
   id: Id;
@@ -16,7 +21,7 @@ export interface Item {
   inner: {
     module?: { items: Id[] };
     use?: { id: Id | null; name: string; is_glob: boolean };
-    struct?: { kind: Fields; impls: Id[] };
+    struct?: { kind: Fields; impls: Id[]; generics: { params: TypeParameter[] } };
     enum?: { variants: Id[]; impls: Id[] };
     variant?: { kind: Fields };
     trait?: { items: Id[] };
