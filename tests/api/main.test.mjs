@@ -43,12 +43,12 @@ test("new types that cannot grow are rejected", (t) => {
 test("a type can move and be renamed if it keeps an alias", (t) => {
   const released = `
     pub enum E { A { a: S } } pub struct S { pub a: u8 }
-    impl S { pub fn new(old: &E) -> S { todo!() } }`;
+    impl S { pub fn new(old: &E) -> S { S { a: 0 } } }`;
   const current = `
     mod moved { pub enum NewE { A { a: NewS } } pub struct NewS { pub a: u8 } }
     pub use moved::{NewE, NewS, NewE as E};
     pub type S = NewS;
-    impl NewS { pub fn new(new: &NewE) -> Self { todo!() } }`;
+    impl NewS { pub fn new(new: &NewE) -> Self { Self { a: 0 } } }`;
   assert.deepEqual(check(t, released, current).rejected, []);
 });
 
