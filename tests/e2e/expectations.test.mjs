@@ -4,6 +4,7 @@ import { after, test } from "node:test";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
 
 const browser = await startBrowser(after);
 const WIDE = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"] };
@@ -252,7 +253,7 @@ async function assertRestored(t, page, { isFile = false } = {}) {
   for (const restored of [page, await openApp(browser, t, { ...WIDE, hash })]) {
     const { step, steps } = expected.step;
     await lens(restored).locator(`[data-complete="true"][data-step="${step}"][data-steps="${steps}"]`).waitFor();
-    assert.deepEqual(await shown(restored), expected);
+    await eventuallyEqual(() => shown(restored), expected);
   }
   return hash;
 }
