@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse, Visitor } from "@fluent/syntax";
 import { build, transformSync } from "esbuild";
+import { checkStageScript } from "./stage-script.mjs";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -66,6 +67,7 @@ const [english, chinese] = ["en", "zh-Hans"].map(readMessages);
 copyFileSync(join(folder, "src/lesson.schema.json"), join(folder, "dist/lesson.schema.json"));
 writeMessages();
 checkBootMessages();
+await checkStageScript();
 // The element lists the built-in figures, which this entry point draws.
 await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });
 writeElementData(writeFrames((await import("./dist/figure.js")).figure));
@@ -117,6 +119,7 @@ function shipReachableTypes() {
   }
   rmSync(join(out, "cli"), { recursive: true });
   rmSync(join(out, "element"), { recursive: true });
+  rmSync(join(out, "stage"), { recursive: true });
 }
 
 /** Writes the frames of each built-in scenario as a module, which browsers and bundlers can both import on demand. */

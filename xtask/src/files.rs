@@ -33,20 +33,6 @@ pub(crate) fn recreate_folder(folder: &Path) -> Outcome {
     fs::create_dir_all(folder).map_err(|error| format!("cannot create {}: {error}", folder.display()))
 }
 
-/// Replaces `to` with a copy of `from`.
-pub(crate) fn copy_folder(from: &Path, to: &Path) -> Outcome {
-    recreate_folder(to)?;
-    for source in list(from)? {
-        let target = to.join(source.file_name().unwrap_or_default());
-        if source.is_dir() {
-            copy_folder(&source, &target)?;
-        } else {
-            write(&target, &read(&source)?)?;
-        }
-    }
-    Ok(())
-}
-
 /// Whether both files exist, and `output` was modified after `input`.
 pub(crate) fn is_newer(output: &Path, input: &Path) -> bool {
     let [output, input] = [output, input].map(|path| fs::metadata(path).and_then(|file| file.modified()));

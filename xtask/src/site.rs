@@ -7,7 +7,7 @@ use std::{
 
 use crate::{
     Outcome,
-    files::{self, copy_folder, read, read_text, recreate_folder, write},
+    files::{self, read, read_text, recreate_folder, write},
     modules::{APP, ENGINE, YAML},
     page::{Asset, AssetKind, Page},
     workspace::Workspace,
@@ -42,10 +42,6 @@ pub(crate) fn assemble(workspace: &Workspace, bindings: &Path, out: &Path, names
         }
     }
     let (script_name, module_name) = (&renamed[0].1, &renamed[1].1);
-    let snippets = bindings.join("snippets");
-    if snippets.is_dir() {
-        copy_folder(&snippets, &out.join("snippets"))?;
-    }
     let html = page.with_tags(|asset| {
         if asset.kind == AssetKind::Rust {
             // The YAML parser loads on demand.
@@ -186,12 +182,11 @@ mod tests {
         let workspace = Workspace::find().unwrap();
         let folder = std::env::temp_dir().join(format!("kubeloupe-site-{}-{name}", std::process::id()));
         let (bindings, out) = (folder.join("bindings"), folder.join("out"));
-        recreate_folder(&bindings.join("snippets/one")).unwrap();
+        recreate_folder(&bindings).unwrap();
         write(&bindings.join("kubeloupe-www_bg.wasm"), module).unwrap();
         write(&bindings.join("kubeloupe-www.js"), b"export default 1;").unwrap();
         write(&bindings.join("kubeloupe-yaml_bg.wasm"), b"0").unwrap();
         write(&bindings.join("kubeloupe-yaml.js"), b"export default 1;").unwrap();
-        write(&bindings.join("snippets/one/inline.js"), b"export const a = 1;").unwrap();
         assemble(&workspace, &bindings, &out, names).unwrap();
         let read = |file: &str| fs::read_to_string(out.join(file)).unwrap();
         let (worker, html) = (read("offline.js"), read("index.html"));
@@ -209,16 +204,13 @@ mod tests {
     #[test]
     fn hosted_app_registers_a_worker_that_caches_all_files() {
         let (worker, html) = assembled("hashed", b"1", FileNames::Hashed);
-        assert!(
-            worker.contains("\"./\",") && worker.contains("\"./snippets/one/inline.js\","),
-            "{worker}"
-        );
+        assert!(worker.contains("\"./\","), "{worker}");
         for part in [
             "/kubeloupe-www-",
             "/kubeloupe-yaml-",
             "_bg.wasm\",",
             "/boot-",
-            "/time-",
+            "/main-",
             "/icon-",
             "/register-",
         ] {

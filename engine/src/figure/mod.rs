@@ -19,6 +19,6 @@ pub use crate::picture::Drawing;
 pub use error::FigureError;
 pub use frame_file::{Frame, FrameFile, Sheet};
 pub use hash::{HashPipeline, scenario_objects};
-pub use options::{StoryOptions, Width};
+pub use options::{StoryOptions, Viewport, Width};
 pub use still::Theme;
 pub use story::Story;

@@ -19,6 +19,33 @@ impl Width {
     }
 }
 
+/// The space that a painter fills, in CSS pixels.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Viewport {
+    /// The drawing has exactly this width.
+    pub width: f64,
+    /// The drawing grows to this height, and exceeds it only if its content needs more. Without a height, it is compact.
+    pub height: Option<f64>,
+    /// Whether the drawing has the workbench's controls, such as "Fail zone".
+    pub interactive: bool,
+}
+
+impl Viewport {
+    pub fn is_narrow(self) -> bool {
+        self.width < Width::Wide.pixels()
+    }
+}
+
+impl From<Width> for Viewport {
+    fn from(width: Width) -> Self {
+        Viewport {
+            width: width.pixels(),
+            height: None,
+            interactive: false,
+        }
+    }
+}
+
 /// Selects the view of a story and its optional parts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoryOptions {

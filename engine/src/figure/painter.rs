@@ -1,8 +1,8 @@
 //! The interface between a story and a view.
 
-use super::{FigureError, StoryOptions, Width};
+use super::{FigureError, StoryOptions, Viewport};
 use crate::events::{EventLog, KeyEvent};
-use crate::picture::{Drawing, Ink, Line, Pen};
+use crate::picture::{Clip, Drawing, Ink, Line, Pen, Transition};
 use crate::recorder::RecordedStep;
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
@@ -16,7 +16,25 @@ use std::collections::BTreeMap;
 /// Draws the events of one story.
 pub(super) trait Painter {
     /// The size must not depend on the event.
-    fn draw(&self, index: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing;
+    fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing;
+
+    /// Appends the motion from the event `from` to the later event `to`. It must end with the drawing of `to`.
+    fn animate(
+        &self,
+        clip: &mut Clip,
+        events: &[KeyEvent],
+        (_from, to): (usize, usize),
+        viewport: Viewport,
+        lang: Lang,
+    ) {
+        let event = &events[to];
+        clip.push(
+            self.draw(to, event, viewport, lang),
+            Transition::TRAVEL,
+            event.position,
+            event.time,
+        );
+    }
 
     /// The indexes of the events that a figure shows.
     fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {

@@ -1,8 +1,8 @@
 use super::painter::{FinishedRun, Painter};
-use super::{FigureError, StoryOptions, Width, deletion, hash, nodes, workloads};
+use super::{FigureError, StoryOptions, Viewport, Width, deletion, hash, nodes, workloads};
 use crate::events::{EventLog, KeyEvent};
 use crate::lens::Lens;
-use crate::picture::Drawing;
+use crate::picture::{Clip, Drawing};
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::sim::World;
@@ -92,8 +92,20 @@ impl Story {
 
     /// Draws the event with this index, or the last one. All drawings of one width have the same height.
     pub fn draw(&self, event: usize, width: Width, lang: Lang) -> Drawing {
+        self.draw_in(event, width.into(), lang)
+    }
+
+    /// Like [`Self::draw`], for any viewport.
+    pub fn draw_in(&self, event: usize, viewport: Viewport, lang: Lang) -> Drawing {
         let index = event.min(self.events.len() - 1);
-        self.painter.draw(index, &self.events[index], width, lang)
+        self.painter.draw(index, &self.events[index], viewport, lang)
+    }
+
+    /// Appends the motion from the event `from` to the later event `to`.
+    pub fn animate(&self, clip: &mut Clip, from: usize, to: usize, viewport: Viewport, lang: Lang) {
+        let to = to.min(self.events.len() - 1);
+        self.painter
+            .animate(clip, &self.events, (from.min(to), to), viewport, lang);
     }
 
     /// The world at the end.

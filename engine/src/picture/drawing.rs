@@ -1,7 +1,7 @@
 //! A serializable display list.
 
 use super::svg::path_data;
-use super::{Anchor, Ink, Line, PathSegment, Pen, Rect, Stroke};
+use super::{Anchor, Ink, Line, PathSegment, Pen, Point, Rect, Stroke};
 use serde::Serialize;
 
 /// A picture in CSS pixels.
@@ -32,8 +32,38 @@ pub struct Group {
     pub label: Option<String>,
     /// The shapes, from back to front.
     pub shapes: Vec<Shape>,
+    /// Circular gauges, in front of the shapes.
+    #[serde(default, skip_serializing_if = "is_default")]
+    dials: Vec<Dial>,
+    /// The key of the group from which this one travels when it appears.
+    #[serde(default, skip_serializing_if = "is_default")]
+    from: Option<String>,
+    /// The key of the group to which this one travels when it disappears.
+    #[serde(default, skip_serializing_if = "is_default")]
+    to: Option<String>,
+    /// The control point of the quadratic curve on which the group's centre travels to this place.
+    #[serde(default, skip_serializing_if = "is_default")]
+    via: Option<[f64; 2]>,
+    /// Makes the group a button in the app, and identifies it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    control: Option<String>,
+    /// Whether the user can drag a line between this control and another that has a handle.
+    #[serde(default, skip_serializing_if = "is_default")]
+    handle: bool,
     #[serde(skip)]
     opacity: Option<f64>,
+}
+
+/// An arc that starts at the top of a circle and runs clockwise.
+#[derive(Clone, Copy, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Dial {
+    pub x: f64,
+    pub y: f64,
+    pub radius: f64,
+    /// The share of the circle, from 0 to 1.
+    pub fraction: f64,
+    pub stroke: Stroke,
 }
 
 /// An SVG element. For text, `y` is the baseline.
@@ -118,6 +148,56 @@ impl Group {
     pub fn describe(&mut self, subject: impl Into<String>, label: impl Into<String>) -> &mut Self {
         self.subject = Some(subject.into()).filter(|text| !text.is_empty());
         self.label = Some(label.into()).filter(|text| !text.is_empty());
+        self
+    }
+
+    /// Adds a gauge in front of the shapes.
+    pub fn dial(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
+        self.dials.push(Dial {
+            x: round(centre.x),
+            y: round(centre.y),
+            radius,
+            fraction: (fraction.clamp(0.0, 1.0) * 1000.0).round() / 1000.0,
+            stroke,
+        });
+        self
+    }
+
+    pub fn dials(&self) -> &[Dial] {
+        &self.dials
+    }
+
+    /// When this group appears, it travels from the centre of the group with this key.
+    pub fn enter_from(&mut self, key: impl Into<String>) -> &mut Self {
+        self.from = Some(key.into());
+        self
+    }
+
+    /// When this group disappears, it travels to the centre of the group with this key.
+    pub fn exit_to(&mut self, key: impl Into<String>) -> &mut Self {
+        self.to = Some(key.into());
+        self
+    }
+
+    /// Bends the way to this place into a quadratic curve. The control point is in the drawing's coordinates.
+    pub fn via(&mut self, point: Point) -> &mut Self {
+        self.via = Some([round(point.x), round(point.y)]);
+        self
+    }
+
+    /// Makes the group a button, which the app identifies by `id`. Its label is the accessible name.
+    pub fn control(&mut self, id: impl Into<String>) -> &mut Self {
+        self.control = Some(id.into());
+        self
+    }
+
+    pub fn control_id(&self) -> Option<&str> {
+        self.control.as_deref()
+    }
+
+    /// Lets the user drag a line between this control and another that has a handle.
+    pub fn handle(&mut self) -> &mut Self {
+        self.handle = true;
         self
     }
 

@@ -1,6 +1,6 @@
 //! Writes shapes as SVG.
 
-use super::{Anchor, Group, Ink, PathSegment, Rect, Shape};
+use super::{Anchor, Dial, Group, Ink, PathSegment, Rect, Shape};
 use std::fmt::Write;
 
 impl Shape {
@@ -94,7 +94,10 @@ pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(
          width=\"{width:.0}\" height=\"{height:.0}\" role=\"img\" xml:space=\"preserve\" \
          font-family=\"Inter, Segoe UI, system-ui, sans-serif\">{head}"
     );
-    for group in groups.iter().filter(|group| !group.shapes.is_empty()) {
+    for group in groups
+        .iter()
+        .filter(|group| !group.shapes.is_empty() || !group.dials().is_empty())
+    {
         // Writing to a string cannot fail.
         let _ = write!(file, "<g transform=\"translate({} {})\">", group.x, group.y);
         for shape in &group.shapes {
@@ -104,6 +107,23 @@ pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(
                 let _ = write!(file, " {name}=\"{}\"", escape_xml(&value));
             }
             let _ = write!(file, ">{}</{tag}>", escape_xml(text));
+        }
+        for dial in group.dials() {
+            let Dial {
+                x,
+                y,
+                radius,
+                fraction,
+                stroke,
+            } = *dial;
+            let _ = write!(
+                file,
+                "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" transform=\"rotate(-90 {x} {y})\" fill=\"none\" \
+                 stroke=\"{}\" stroke-width=\"{}\" stroke-dasharray=\"{:.1} 9999\"/>",
+                escape_xml(colour(stroke.ink)),
+                stroke.width,
+                fraction * radius * std::f64::consts::TAU
+            );
         }
         file += "</g>";
     }

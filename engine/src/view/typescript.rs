@@ -29,6 +29,7 @@ fn view_types_are_up_to_date() {
 fn figure_types_are_up_to_date() {
     let mut module = module::Module::default();
     module.visit::<crate::figure::Drawing>();
+    module.visit::<crate::picture::Clip>();
     module.visit::<crate::figure::FrameFile>();
     let text = module
         .render(&[])

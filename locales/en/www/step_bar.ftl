@@ -10,3 +10,6 @@ step_bar_count = step { $position } of { $length }
 step_bar_speed = Speed
 step_bar_rate = { $rate } steps/s
 step_bar_fastest = Fastest
+dock_back = Back
+dock_next = Next
+dock_label = Playback

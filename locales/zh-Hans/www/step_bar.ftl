@@ -10,3 +10,6 @@ step_bar_count = 第 { $position } 步，共 { $length } 步
 step_bar_speed = 速度
 step_bar_rate = { $rate } 步/秒
 step_bar_fastest = 最快
+dock_back = 上一步
+dock_next = 下一步
+dock_label = 播放控制

@@ -6,7 +6,7 @@ export const VIEWPORT = { width: 1440, height: 900 };
 /** The Deletion view: the simulation state, and the number of objects per fate under each propagation policy. */
 export const appState = (page) =>
   page.evaluate(() => {
-    const { step, steps, time, digest } = document.querySelector(".transport")?.dataset ?? {};
+    const { step, steps, time, digest } = document.querySelector("[data-steps]")?.dataset ?? {};
     const counts = {};
     for (const policy of document.querySelectorAll("[data-policy]")) {
       for (const fate of ["deleted", "orphaned", "stuck", "uncollectable"]) {
@@ -48,7 +48,7 @@ const nodesState = (page) =>
 const expectationsState = (page) =>
   page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(`.expectations-lens ${selector}`)];
-    const { step, steps, time, complete } = all(".transport")[0]?.dataset ?? {};
+    const { step, steps, time, complete } = all("[data-steps]")[0]?.dataset ?? {};
     return {
       position: { step, steps, time },
       runs: all(".ex-world").map((run) => ({

@@ -143,7 +143,12 @@ impl Painter for DeletionPainter {
             .collect()
     }
 
-    fn draw(&self, index: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing {
+    fn draw(&self, index: usize, event: &KeyEvent, viewport: super::Viewport, lang: Lang) -> Drawing {
+        let width = if viewport.is_narrow() {
+            Width::Narrow
+        } else {
+            Width::Wide
+        };
         let (placement, lanes) = self.layouts[width as usize].get_or_init(|| self.layout(width));
         let mut drawing = Drawing::new(width.pixels(), graph::bottom(placement).max(lanes.bottom));
         let model = &self.model;

@@ -60,7 +60,12 @@ pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + us
 }
 
 impl Painter for HashPainter {
-    fn draw(&self, index: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing {
+    fn draw(&self, index: usize, event: &KeyEvent, viewport: super::Viewport, lang: Lang) -> Drawing {
+        let width = if viewport.is_narrow() {
+            Width::Narrow
+        } else {
+            Width::Wide
+        };
         let (frame, width) = (&self.0[index], width.pixels());
         let mut drawing = Drawing::new(width, 0.0);
         clock(&mut drawing, event.time, lang);

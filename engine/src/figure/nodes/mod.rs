@@ -73,7 +73,12 @@ pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + us
 }
 
 impl Painter for NodePainter {
-    fn draw(&self, _: usize, event: &KeyEvent, width: Width, lang: Lang) -> Drawing {
+    fn draw(&self, _: usize, event: &KeyEvent, viewport: super::Viewport, lang: Lang) -> Drawing {
+        let width = if viewport.is_narrow() {
+            Width::Narrow
+        } else {
+            Width::Wide
+        };
         let (sample, empty) = (&self.samples[&event.position], Zone::default());
         let mut drawing = Drawing::new(width.pixels(), 0.0);
         clock(&mut drawing, event.time, lang);

@@ -1,0 +1,149 @@
+//! Motion as data: a sequence of drawings, which the player blends by the keys of their groups.
+
+use super::{Drawing, Group};
+use kubeloupe_core::object::{Duration, Time};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The motion of one step. Its last drawing is the state after the step.
+///
+/// From one drawing to the next, a group that keeps its key moves to its new place, and its rectangles, paths and dials
+/// change size smoothly. Other groups fade in or out, or travel as [`Group::enter_from`] and [`Group::exit_to`] say.
+#[derive(Clone, PartialEq, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Clip {
+    /// Each distinct group, once.
+    groups: Vec<Group>,
+    beats: Vec<Beat>,
+    #[serde(skip)]
+    by_key: BTreeMap<String, Vec<usize>>,
+}
+
+/// A drawing, and the transition that leads to it.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Beat {
+    width: f64,
+    height: f64,
+    /// Indexes into the clip's groups, from back to front.
+    groups: Vec<usize>,
+    /// The real time that the transition takes.
+    millis: u32,
+    /// Whether virtual time elapses. Motion is then linear, numbers in text count, and other changes come at the end.
+    elapses: bool,
+    /// The position on the timeline.
+    position: usize,
+    /// The virtual time.
+    seconds: f64,
+}
+
+/// How a drawing is reached. Both variants hold real milliseconds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Transition {
+    /// Something happens. Text and colours change at the start, and motion is eased.
+    Change(u32),
+    /// Virtual time elapses. Motion is linear, numbers in text count, and other changes come at the end.
+    Elapse(u32),
+}
+
+impl Transition {
+    /// Long enough to follow one item across the picture.
+    pub const TRAVEL: Self = Self::Change(650);
+    /// A change in place.
+    pub const CHANGE: Self = Self::Change(350);
+
+    /// Compresses idle time: 1 s takes 0.7 s, 30 s take 2.1 s, and 5 minutes take 3.3 s.
+    pub fn elapse(duration: Duration) -> Self {
+        let seconds = duration.0.max(0) as f64 / 1e9;
+        Self::Elapse((300.0 + 520.0 * seconds.ln_1p()).min(4000.0) as u32)
+    }
+}
+
+impl Clip {
+    /// A clip that shows a drawing at once.
+    pub fn still(drawing: Drawing) -> Self {
+        let mut clip = Clip::default();
+        clip.push(drawing, Transition::Change(0), 0, Time::START);
+        clip
+    }
+
+    /// Appends a drawing of the state at `position` and `time`.
+    pub fn push(&mut self, drawing: Drawing, transition: Transition, position: usize, time: Time) {
+        let (Transition::Change(millis) | Transition::Elapse(millis)) = transition;
+        let groups = drawing
+            .groups
+            .into_iter()
+            .map(|group| self.intern(group))
+            .collect();
+        self.beats.push(Beat {
+            width: drawing.width,
+            height: drawing.height,
+            groups,
+            millis,
+            elapses: matches!(transition, Transition::Elapse(_)),
+            position,
+            seconds: time.0 as f64 / 1e9,
+        });
+    }
+
+    /// The drawings, in order.
+    pub fn drawings(&self) -> impl DoubleEndedIterator<Item = Drawing> + ExactSizeIterator {
+        self.beats.iter().map(|beat| Drawing {
+            width: beat.width,
+            height: beat.height,
+            groups: beat
+                .groups
+                .iter()
+                .map(|&index| self.groups[index].clone())
+                .collect(),
+        })
+    }
+
+    /// The real time that the clip takes, in milliseconds.
+    pub fn millis(&self) -> u32 {
+        self.beats.iter().map(|beat| beat.millis).sum()
+    }
+
+    /// Changes the groups of all drawings.
+    pub fn groups_mut(&mut self) -> &mut [Group] {
+        &mut self.groups
+    }
+
+    fn intern(&mut self, group: Group) -> usize {
+        let versions = self.by_key.entry(group.key.clone()).or_default();
+        let known = versions.iter().rev().find(|&&index| self.groups[index] == group);
+        known.copied().unwrap_or_else(|| {
+            versions.push(self.groups.len());
+            self.groups.push(group);
+            self.groups.len() - 1
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_clip_stores_each_group_once_and_returns_its_drawings() {
+        let drawings = [0.0, 50.0].map(|x| {
+            let mut drawing = Drawing::new(100.0, 100.0);
+            drawing.group("queue", 0.0, 0.0);
+            drawing.group("item", x, 0.0);
+            drawing
+        });
+        let mut clip = Clip::default();
+        for drawing in &drawings {
+            clip.push(drawing.clone(), Transition::TRAVEL, 0, Time::START);
+        }
+        assert_eq!(clip.groups.len(), 3);
+        assert_eq!(clip.drawings().collect::<Vec<_>>(), drawings);
+    }
+
+    #[test]
+    fn idle_time_is_compressed() {
+        let transitions =
+            [1, 30, 300, 86_400].map(|seconds| Transition::elapse(Duration::from_secs(seconds)));
+        assert_eq!(transitions, [660, 2085, 3267, 4000].map(Transition::Elapse));
+    }
+}

@@ -1,0 +1,116 @@
+// Plays motion. The app, lessons and figures all use this class.
+import type { Beat, Clip, Drawing, Group } from "../figure-types.js";
+import { atRest, blend, type Sprite } from "./blend.js";
+import { createSvg, drawGroup, update } from "./svg.js";
+
+/** Where a clip is on the timeline. */
+export interface Progress {
+  position: number;
+  seconds: number;
+}
+
+/** A group's element, and what it shows. */
+export interface Layer {
+  readonly element: SVGElement;
+  sprite?: Sprite;
+}
+
+export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+const drawingOf = (clip: Clip, { width, height, groups }: Beat): Drawing => ({
+  width,
+  height,
+  groups: groups.flatMap((index) => clip.groups[index] ?? []),
+});
+
+/** An SVG element that shows a drawing, or plays a clip. It has the attribute `data-moving` while it plays. */
+export class Picture {
+  readonly element = createSvg("svg", { class: "picture", part: "picture" });
+  protected readonly layers = new Map<string, Layer>();
+  /** The drawing at which the picture rests, or will rest. */
+  #drawing: Drawing | undefined;
+  #frame = 0;
+
+  /** Stops any motion, and shows a drawing. */
+  show(drawing: Drawing): void {
+    cancelAnimationFrame(this.#frame);
+    this.#drawing = drawing;
+    this.element.removeAttribute("data-moving");
+    this.#render(drawing, drawing.groups.map(atRest));
+  }
+
+  /**
+   * Plays a clip from the end of the previous one, which is cut short. `start` is where that one ended on the timeline.
+   * `onProgress` is called in every frame, and with `undefined` at the end.
+   */
+  play(clip: Clip, start: Progress | undefined, onProgress: (progress?: Progress) => void): void {
+    const [initial, last] = [this.#drawing, clip.beats.at(-1)];
+    if (!last) return;
+    const final = drawingOf(clip, last);
+    const finish = () => {
+      this.show(final);
+      onProgress(undefined);
+    };
+    if (initial?.width !== final.width || prefersReducedMotion() || clip.beats.every(({ millis }) => millis === 0)) {
+      finish();
+      return;
+    }
+    cancelAnimationFrame(this.#frame);
+    this.#drawing = final;
+    this.element.setAttribute("data-moving", "");
+    let index = 0;
+    let since = performance.now();
+    let sprites: ((progress: number) => Sprite[]) | undefined;
+    const tick = () => {
+      const now = performance.now();
+      let beat = clip.beats[index];
+      while (beat && now - since >= beat.millis) {
+        since += beat.millis;
+        sprites = undefined;
+        beat = clip.beats[++index];
+      }
+      if (!beat) return finish();
+      const previous = clip.beats[index - 1];
+      sprites ??= blend(previous ? drawingOf(clip, previous) : initial, drawingOf(clip, beat), beat.elapses);
+      const t = (now - since) / beat.millis;
+      this.#render(beat, sprites(t));
+      const { position, seconds } = previous ?? start ?? beat;
+      onProgress({ position: position + (beat.position - position) * t, seconds: seconds + (beat.seconds - seconds) * t });
+      this.#frame = requestAnimationFrame(tick);
+    };
+    tick();
+  }
+
+  /** Sets the role and the accessible name of a group's element. */
+  protected describe(element: SVGElement, { label, subject }: Group): void {
+    update(element, { role: label && "img", "aria-label": label, "data-subject": subject });
+  }
+
+  /** Called after the picture has changed. */
+  protected rendered(): void {}
+
+  #render({ width, height }: { width: number; height: number }, sprites: Sprite[]): void {
+    update(this.element, { width, height, viewBox: `0 0 ${width} ${height}` });
+    const keys = new Set(sprites.map(({ group }) => group.key));
+    for (const [key, { element }] of this.layers) {
+      if (!keys.has(key) && this.layers.delete(key)) element.remove();
+    }
+    let next = this.element.firstChild;
+    for (const sprite of sprites) {
+      const { group, x, y, opacity } = sprite;
+      const layer = this.layers.get(group.key) ?? { element: createSvg("g", { "data-key": group.key }) };
+      const { element, sprite: old } = layer;
+      if (old?.group !== group) {
+        drawGroup(element, group);
+        this.describe(element, group);
+      }
+      if (old?.x !== x || old.y !== y) element.setAttribute("transform", `translate(${x} ${y})`);
+      if (old?.opacity !== opacity) update(element, { opacity: opacity < 1 ? opacity : undefined });
+      layer.sprite = sprite;
+      this.layers.set(group.key, layer);
+      if (element === next) next = element.nextSibling;
+      else this.element.insertBefore(element, next);
+    }
+    this.rendered();
+  }
+}

@@ -1,0 +1,68 @@
+// Turns display lists into SVG. Element and attribute names come from this file, never from the data.
+import type { Dial, Group, Ink, Shape } from "../figure-types.js";
+
+type Attributes = Record<string, string | number | undefined>;
+
+interface Markup {
+  tag: "rect" | "path" | "text" | "circle";
+  attributes: Attributes;
+  fill?: Ink;
+  stroke?: Ink;
+  text?: string;
+}
+
+export function createSvg(tag: "svg" | "g" | Markup["tag"], attributes: Attributes = {}): SVGElement {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  update(element, attributes);
+  return element;
+}
+
+/** Writes the attributes that have changed, and removes those that are `undefined`. */
+export function update(element: Element, attributes: Attributes): void {
+  for (const [name, value] of Object.entries(attributes)) {
+    if (value === undefined) element.removeAttribute(name);
+    else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value));
+  }
+}
+
+function shapeMarkup(shape: Shape): Markup {
+  const { type: tag, fill, opacity } = shape;
+  if (shape.type === "text") {
+    const styles = (["bold", "mono", "struck"] as const).filter((style) => shape[style]);
+    const font = { "font-size": shape.size, "text-anchor": shape.anchor, class: styles.join(" ") || undefined };
+    return { tag, fill, text: shape.text, attributes: { x: shape.x, y: shape.y, opacity, ...font } };
+  }
+  const outline =
+    shape.type === "path"
+      ? { d: shape.d }
+      : { x: shape.x, y: shape.y, width: shape.width, height: shape.height, rx: shape.radius };
+  const { ink, width, dash } = shape.stroke ?? {};
+  return { tag, fill, stroke: ink, attributes: { ...outline, opacity, "stroke-width": width, "stroke-dasharray": dash } };
+}
+
+function dialMarkup({ x, y, radius, fraction, stroke }: Dial): Markup {
+  const arc = { "stroke-width": stroke.width, "stroke-dasharray": `${2 * Math.PI * radius * fraction} 9999` };
+  const attributes = { cx: x, cy: y, r: radius, transform: `rotate(-90 ${x} ${y})`, ...arc };
+  return { tag: "circle", stroke: stroke.ink, attributes };
+}
+
+const colour = (ink: Ink | undefined) => (ink ? `var(--${ink})` : "none");
+
+/** Makes the children of `parent` show the shapes and dials of `group`. Existing elements are reused. */
+export function drawGroup(parent: SVGElement, group: Group): void {
+  const children = [...group.shapes.map(shapeMarkup), ...(group.dials ?? []).map(dialMarkup)];
+  children.forEach(({ tag, attributes, fill, stroke, text }, index) => {
+    let element = parent.children[index] as SVGElement | undefined;
+    if (element?.tagName !== tag) {
+      const created = createSvg(tag);
+      if (element) element.replaceWith(created);
+      else parent.append(created);
+      element = created;
+    }
+    update(element, attributes);
+    element.style.fill = colour(fill);
+    element.style.stroke = colour(stroke);
+    if (text !== undefined && element.textContent !== text) element.textContent = text;
+  });
+  while (parent.children.length > children.length) parent.lastChild?.remove();
+}

@@ -1,0 +1,173 @@
+//! The bar below the stage: the caption, the playback controls and the timeline.
+
+use super::stage::{Playhead, Progress};
+use super::{StepCommand, prefers_reduced_motion, use_lang};
+use gloo_timers::callback::Interval;
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::text::format_time;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// How long playback rests after a step's motion, in milliseconds.
+const REST_MS: u32 = 900;
+/// Without motion, the rest is all the time that there is to read the caption.
+const REDUCED_MOTION_REST_MS: u32 = 2200;
+/// More marks than this would merge into a line.
+const MAX_MARKS: usize = 60;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub position: usize,
+    /// The last known position.
+    pub length: usize,
+    /// Whether the timeline has been simulated to its end.
+    pub complete: bool,
+    pub playing: bool,
+    /// The virtual time at the position.
+    pub time: Time,
+    pub caption: Html,
+    /// During playback, this receives `Tick(1)` whenever the stage is ready for the next key step.
+    pub on_command: Callback<StepCommand>,
+    pub playhead: Playhead,
+    /// The positions of the key steps.
+    #[prop_or_default]
+    pub marks: Vec<usize>,
+    /// Whether Next and Play start a run that has no steps yet.
+    #[prop_or_default]
+    pub can_start: bool,
+    /// The world's digest, as `data-digest`.
+    #[prop_or_default]
+    pub digest: Option<u128>,
+    /// The kubectl prompt.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// Owns the playback timer. While the stage moves, the clock and the slider follow it.
+#[component]
+pub fn Dock(props: &Props) -> Html {
+    let lang = use_lang();
+    let &Props {
+        position,
+        length,
+        playing,
+        ref on_command,
+        ..
+    } = props;
+    let motion = use_state_eq(|| None::<Progress>);
+    let setter = motion.setter();
+    use_effect_with(props.playhead.clone(), move |playhead| {
+        playhead
+            .0
+            .replace(Callback::from(move |progress| setter.set(progress)));
+    });
+    let at_end = position >= length;
+    use_playback(
+        playing && motion.is_none(),
+        position,
+        at_end && props.complete,
+        on_command.clone(),
+    );
+
+    let emit = on_command.clone();
+    let on_play = move |_| {
+        if at_end && !playing && length > 0 {
+            emit.emit(StepCommand::Seek(0));
+        }
+        emit.emit(StepCommand::Play(!playing));
+    };
+    // A button with the `disabled` attribute would lose the keyboard focus.
+    let button = |class: &'static str, label: &'static str, enabled: bool, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" {class} aria-disabled={(!enabled).then_some("true")} onclick={enabled.then_some(onclick)}>{label}</button> }
+    };
+    let oninput = on_command.reform(|event: InputEvent| {
+        StepCommand::Seek(
+            event
+                .target_unchecked_into::<HtmlInputElement>()
+                .value_as_number() as usize,
+        )
+    });
+    let (shown, time) = motion.map_or((position as f64, props.time), |Progress { position, seconds }| {
+        (position, running_time(seconds))
+    });
+    let clock = format_time(lang, time);
+    let percent = |position: f64| format!("{:.2}%", position * 100.0 / length.max(1) as f64);
+    let marks = props
+        .marks
+        .iter()
+        .filter(|&&mark| props.marks.len() <= MAX_MARKS && mark <= length);
+    let play = if playing {
+        tr!(lang, step_bar_pause)
+    } else {
+        tr!(lang, step_bar_play)
+    };
+    let count = tr!(lang, step_bar_count, position = position, length = length);
+    html! {
+        <section
+            class="dock"
+            aria-label={tr!(lang, dock_label)}
+            data-step={position.to_string()}
+            data-steps={length.to_string()}
+            data-complete={props.complete.to_string()}
+            data-time={props.time.0.to_string()}
+            data-digest={props.digest.map(|digest| format!("{digest:032x}"))}
+        >
+            <div class="dock-caption" aria-live="polite">{props.caption.clone()}</div>
+            <div class="dock-buttons">
+                {button("ghost", tr!(lang, dock_back), position > 0, on_command.reform(|_| StepCommand::Back))}
+                {button("ghost", play, length > 0 || props.can_start, on_play.into())}
+                {button("primary", tr!(lang, dock_next), !at_end || props.can_start, on_command.reform(|_| StepCommand::Next))}
+            </div>
+            <div class="dock-timeline" ~style={format!("--done:{}", percent(shown))}>
+                <div class="dock-track" aria-hidden="true">
+                    for &mark in marks {
+                        <i class={classes!((mark as f64 <= shown).then_some("passed"))} ~style={format!("left:{}", percent(mark as f64))}></i>
+                    }
+                    <b></b>
+                </div>
+                <input
+                    type="range" min="0" max={length.to_string()} ~value={position.to_string()}
+                    disabled={length == 0}
+                    aria-label={tr!(lang, step_bar_position)}
+                    aria-valuetext={format!("{count}, {}", format_time(lang, props.time))}
+                    {oninput}
+                />
+            </div>
+            <b class="dock-clock">{clock}</b>
+            {props.children.clone()}
+        </section>
+    }
+}
+
+/// Rounds to whole seconds after the first few, so that a running clock does not flicker.
+fn running_time(seconds: f64) -> Time {
+    let millis = if seconds < 3.0 {
+        (seconds * 1e3).round()
+    } else {
+        seconds.floor() * 1e3
+    };
+    Time(millis as i64 * 1_000_000)
+}
+
+/// While playback `rests`, asks for the next step after a pause, or stops it if it has `ended`.
+#[hook]
+fn use_playback(rests: bool, position: usize, ended: bool, on_command: Callback<StepCommand>) {
+    // A new callback must not restart the timer.
+    let latest = use_mut_ref(Callback::noop);
+    latest.replace(on_command);
+    use_effect_with((rests, position, ended), move |_| {
+        let (command, rest) = match (ended, prefers_reduced_motion()) {
+            (true, _) => (StepCommand::Play(false), 100),
+            (false, _) if position == 0 => (StepCommand::Tick(1), 300),
+            (false, false) => (StepCommand::Tick(1), REST_MS),
+            (false, true) => (StepCommand::Tick(1), REDUCED_MOTION_REST_MS),
+        };
+        let timer = rests.then(|| {
+            Interval::new(rest, move || {
+                let on_command: Callback<StepCommand> = latest.borrow().clone();
+                on_command.emit(command);
+            })
+        });
+        move || drop(timer)
+    });
+}

@@ -1,0 +1,187 @@
+//! Shows the engine's clips. The script that plays them is shared with figures: see `web/npm/src/stage`.
+
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::figure::Viewport;
+use kubeloupe_engine::picture::{Clip, Rect};
+use serde::Deserialize;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[wasm_bindgen(module = "/src/ui/stage.js")]
+extern "C" {
+    #[wasm_bindgen(js_name = Stage)]
+    type Script;
+    #[wasm_bindgen(constructor, js_class = "Stage")]
+    fn new(host: &Element, listener: &Closure<dyn Fn(String)>) -> Script;
+    #[wasm_bindgen(method, js_class = "Stage")]
+    fn load(this: &Script, clip: &str, position: usize, seconds: f64);
+    #[wasm_bindgen(method, js_class = "Stage")]
+    fn select(this: &Script, controls: Vec<String>);
+    #[wasm_bindgen(method, js_class = "Stage")]
+    fn close(this: &Script);
+}
+
+#[derive(Deserialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+enum StageEvent {
+    Resize {
+        width: f64,
+        height: f64,
+    },
+    Activate {
+        control: String,
+        x: f64,
+        y: f64,
+        width: f64,
+        height: f64,
+    },
+    Connect {
+        from: String,
+        to: String,
+    },
+    Progress {
+        progress: Option<Progress>,
+    },
+    Dismiss,
+}
+
+/// Where the motion is on the timeline.
+#[derive(Clone, Copy, PartialEq, Debug, Deserialize)]
+pub(super) struct Progress {
+    pub position: f64,
+    pub seconds: f64,
+}
+
+/// A click or key press on a control.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Activation {
+    pub control: String,
+    /// The control's place in the stage, to which a [`Menu`](super::Menu) can be anchored.
+    pub anchor: Rect,
+}
+
+/// Carries the progress of motion from a [`Stage`] to a [`Dock`](super::Dock), without rendering their parent.
+#[derive(Clone, Default)]
+pub struct Playhead(pub(super) Rc<RefCell<Callback<Option<Progress>>>>);
+
+impl PartialEq for Playhead {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[hook]
+pub fn use_playhead() -> Playhead {
+    (*use_state(Playhead::default)).clone()
+}
+
+#[derive(Properties, Clone)]
+pub struct Props {
+    /// A new `Rc` starts playing, even if its content is the same.
+    pub clip: Option<Rc<Clip>>,
+    /// The accessible name.
+    pub label: AttrValue,
+    /// The position at the end of the clip.
+    #[prop_or_default]
+    pub position: usize,
+    /// The virtual time at the end of the clip.
+    #[prop_or_default]
+    pub time: Time,
+    /// The ids of the controls that have a ring.
+    #[prop_or_default]
+    pub selected: Vec<String>,
+    #[prop_or_default]
+    pub playhead: Playhead,
+    /// Reports the space for the picture, except while the stage is hidden.
+    #[prop_or_default]
+    pub on_resize: Callback<Viewport>,
+    #[prop_or_default]
+    pub on_activate: Callback<Activation>,
+    /// Reports a drag from one control to another.
+    #[prop_or_default]
+    pub on_connect: Callback<(String, String)>,
+    /// Reports a click beside all controls.
+    #[prop_or_default]
+    pub on_dismiss: Callback<()>,
+    /// Menus, drawers and notices, which lie over the picture.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+impl PartialEq for Props {
+    /// Comparing clips would cost more than rendering this component.
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+/// The picture. It fills its container, and scrolls if the drawing is taller.
+#[component]
+pub fn Stage(props: &Props) -> Html {
+    let (host, script) = (use_node_ref(), use_mut_ref(|| None::<Script>));
+    let latest = use_mut_ref(|| props.clone());
+    latest.replace(props.clone());
+    let slot = script.clone();
+    use_effect_with(host.clone(), move |host| {
+        let listener = Closure::<dyn Fn(String)>::new(move |json: String| {
+            let props = latest.borrow().clone();
+            if let Ok(event) = serde_json::from_str(&json) {
+                dispatch(&props, event);
+            }
+        });
+        slot.replace(host.cast::<Element>().map(|host| Script::new(&host, &listener)));
+        move || {
+            slot.take().inspect(Script::close);
+            drop(listener);
+        }
+    });
+    let (slot, clip, position, time) = (script.clone(), props.clip.clone(), props.position, props.time);
+    // The cleanup keeps the clip alive, so that a later clip cannot have the same address.
+    use_effect_with(clip.as_ref().map(Rc::as_ptr), move |_| {
+        if let (Some(script), Some(clip)) = (&*slot.borrow(), &clip) {
+            let json = serde_json::to_string(&**clip).unwrap_or_default();
+            script.load(&json, position, time.0 as f64 / 1e9);
+        }
+        move || drop(clip)
+    });
+    use_effect_with(props.selected.clone(), move |selected| {
+        if let Some(script) = &*script.borrow() {
+            script.select(selected.clone());
+        }
+    });
+    html! {
+        <div class="stage-area">
+            <div ref={host} class="stage-picture" role="group" aria-label={&props.label} data-empty={props.clip.is_none().then_some("")}></div>
+            {props.children.clone()}
+        </div>
+    }
+}
+
+fn dispatch(props: &Props, event: StageEvent) {
+    match event {
+        StageEvent::Resize { width, height } => props.on_resize.emit(Viewport {
+            width,
+            height: Some(height),
+            interactive: true,
+        }),
+        StageEvent::Activate {
+            control,
+            x,
+            y,
+            width,
+            height,
+        } => props.on_activate.emit(Activation {
+            control,
+            anchor: Rect { x, y, width, height },
+        }),
+        StageEvent::Connect { from, to } => props.on_connect.emit((from, to)),
+        StageEvent::Progress { progress } => {
+            let listener = props.playhead.0.borrow().clone();
+            listener.emit(progress);
+        }
+        StageEvent::Dismiss => props.on_dismiss.emit(()),
+    }
+}
