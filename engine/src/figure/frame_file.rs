@@ -1,11 +1,12 @@
 use super::{FigureError, Story, Width};
-use crate::picture::{Drawing, Group};
+use crate::picture::{Beat, Clip, Drawing, Group};
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
-use std::collections::BTreeMap;
 
 const MAX_FRAMES: usize = 120;
+/// About 80 kB with gzip. The frames of a larger file are blended directly.
+const MAX_ANIMATED_BYTES: usize = 1_200_000;
 
 /// The key frames of a scenario in one language.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -61,27 +62,45 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    fn new(drawings: impl Iterator<Item = Drawing>) -> Self {
+    /// Draws the key frames, and returns the motion to each of them if it is wanted. Both share the sheet's groups.
+    fn new(story: &Story, width: Width, lang: Lang, animated: bool) -> (Self, Vec<Vec<Beat>>) {
+        let (indexes, mut clip) = (story.key_frames(), Clip::default());
         let mut sheet = Sheet::default();
-        let mut by_key: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for drawing in drawings {
+        for &index in &indexes {
+            let drawing = story.draw(index, width, lang);
             (sheet.width, sheet.height) = (drawing.width, drawing.height);
-            let indexes = drawing.groups.into_iter().map(|group| {
-                let versions = by_key.entry(group.key.clone()).or_default();
-                let known = versions
-                    .iter()
-                    .copied()
-                    .find(|&index| sheet.groups[index] == group);
-                known.unwrap_or_else(|| {
-                    versions.push(sheet.groups.len());
-                    sheet.groups.push(group);
-                    sheet.groups.len() - 1
-                })
-            });
-            sheet.frames.push(indexes.collect());
+            sheet.frames.push(clip.intern(drawing.groups));
         }
-        sheet
+        let steps = indexes.windows(2).filter(|_| animated).map(|step| {
+            story.animate(&mut clip, step[0], step[1], width.into(), lang);
+            clip.take_beats()
+        });
+        let motion = steps.collect();
+        sheet.groups = clip.into_groups();
+        (sheet, motion)
     }
+}
+
+/// A frame file with motion. A viewer that knows only the frames ignores it.
+#[derive(Serialize)]
+struct AnimatedFile {
+    #[serde(flatten)]
+    file: FrameFile,
+    motion: Motion,
+}
+
+/// For each sheet, the beats that lead to each frame after the first.
+#[derive(Serialize)]
+struct Motion {
+    narrow: Vec<Vec<Beat>>,
+    wide: Vec<Vec<Beat>>,
+}
+
+/// `<` is escaped, so that the text can be pasted into a `script` element.
+fn to_json(file: &impl Serialize) -> String {
+    serde_json::to_string(file)
+        .unwrap_or_default()
+        .replace('<', "\\u003c")
 }
 
 impl FrameFile {
@@ -104,7 +123,7 @@ impl FrameFile {
                 position: event.position,
                 seconds: event.time.0 as f64 / 1e9,
             });
-        let sheet = |width| Sheet::new(indexes.iter().map(|&index| story.draw(index, width, lang)));
+        let sheet = |width| Sheet::new(story, width, lang, false).0;
         Ok(FrameFile {
             kubeloupe_figure: 1,
             title: story.scenario().title.clone(),
@@ -119,9 +138,29 @@ impl FrameFile {
 
     /// The file's content. `<` is escaped, so that it can be pasted into a `script` element.
     pub fn to_json(&self) -> String {
-        serde_json::to_string(self)
-            .unwrap_or_default()
-            .replace('<', "\\u003c")
+        to_json(self)
+    }
+
+    /// Like [`Self::to_json`], with the motion between the frames of `story`, unless that makes the file too large.
+    pub fn to_animated_json(&self, story: &Story, lang: Lang) -> String {
+        let [(narrow, narrow_motion), (wide, wide_motion)] =
+            [Width::Narrow, Width::Wide].map(|width| Sheet::new(story, width, lang, true));
+        let json = to_json(&AnimatedFile {
+            file: FrameFile {
+                narrow,
+                wide,
+                ..self.clone()
+            },
+            motion: Motion {
+                narrow: narrow_motion,
+                wide: wide_motion,
+            },
+        });
+        if json.len() <= MAX_ANIMATED_BYTES {
+            json
+        } else {
+            self.to_json()
+        }
     }
 
     /// The drawing of a frame, if it exists.

@@ -70,11 +70,7 @@ impl Clip {
     /// Appends a drawing of the state at `position` and `time`.
     pub fn push(&mut self, drawing: Drawing, transition: Transition, position: usize, time: Time) {
         let (Transition::Change(millis) | Transition::Elapse(millis)) = transition;
-        let groups = drawing
-            .groups
-            .into_iter()
-            .map(|group| self.intern(group))
-            .collect();
+        let groups = self.intern(drawing.groups);
         self.beats.push(Beat {
             width: drawing.width,
             height: drawing.height,
@@ -109,7 +105,21 @@ impl Clip {
         &mut self.groups
     }
 
-    fn intern(&mut self, group: Group) -> usize {
+    /// Removes the beats. Their indexes stay valid, because the groups remain.
+    pub(crate) fn take_beats(&mut self) -> Vec<Beat> {
+        std::mem::take(&mut self.beats)
+    }
+
+    pub(crate) fn into_groups(self) -> Vec<Group> {
+        self.groups
+    }
+
+    /// Stores the groups that are new, and returns the indexes of all.
+    pub(crate) fn intern(&mut self, groups: Vec<Group>) -> Vec<usize> {
+        groups.into_iter().map(|group| self.index_of(group)).collect()
+    }
+
+    fn index_of(&mut self, group: Group) -> usize {
         let versions = self.by_key.entry(group.key.clone()).or_default();
         let known = versions.iter().rev().find(|&&index| self.groups[index] == group);
         known.copied().unwrap_or_else(|| {

@@ -141,12 +141,14 @@ export async function openFile(page, path) {
 export const openLessonFile = (page, path) => page.locator('.lesson-list input[type="file"]').setInputFiles(path);
 
 /** The caption of the figure in a `<kube-loupe>`, and the number of shapes and the texts in its picture. */
-export const figureState = (element) =>
-  element.evaluate(({ shadowRoot }) => ({
+export async function figureState(element) {
+  await element.locator("[data-moving]").waitFor({ state: "detached" });
+  return element.evaluate(({ shadowRoot }) => ({
     caption: shadowRoot.querySelector('[part="caption"]')?.textContent,
     shapes: shadowRoot.querySelectorAll('[part="picture"] :is(rect, path, text)').length,
     texts: [...shadowRoot.querySelectorAll('[part="picture"] text')].map(({ textContent }) => textContent),
   }));
+}
 
 /** The parts of a `<kube-loupe>`, such as `::part(caption)`. */
 export const partNames = (element) =>

@@ -3,6 +3,44 @@
 /** The alignment of text relative to its position, as in SVG's `text-anchor`. The default is the start. */
 export type Anchor = "middle" | "end";
 
+/** A drawing, and the transition that leads to it. */
+export interface Beat {
+  readonly width: number,
+  readonly height: number,
+  /** Indexes into the clip's groups, from back to front. */
+  readonly groups: ReadonlyArray<number>,
+  /** The real time that the transition takes. */
+  readonly millis: number,
+  /** Whether virtual time elapses. Motion is then linear, numbers in text count, and other changes come at the end. */
+  readonly elapses: boolean,
+  /** The position on the timeline. */
+  readonly position: number,
+  /** The virtual time. */
+  readonly seconds: number,
+}
+
+/**
+ * The motion of one step. Its last drawing is the state after the step.
+ *
+ * From one drawing to the next, a group that keeps its key moves to its new place, and its rectangles, paths and dials
+ * change size smoothly. Other groups fade in or out, or travel as [`Group::enter_from`] and [`Group::exit_to`] say.
+ */
+export interface Clip {
+  /** Each distinct group, once. */
+  readonly groups: ReadonlyArray<Group>,
+  readonly beats: ReadonlyArray<Beat>,
+}
+
+/** An arc that starts at the top of a circle and runs clockwise. */
+export interface Dial {
+  readonly x: number,
+  readonly y: number,
+  readonly radius: number,
+  /** The share of the circle, from 0 to 1. */
+  readonly fraction: number,
+  readonly stroke: Stroke,
+}
+
 /** A picture in CSS pixels. */
 export interface Drawing {
   readonly width: number,
@@ -56,6 +94,18 @@ export interface Group {
   readonly label?: string,
   /** The shapes, from back to front. */
   readonly shapes: ReadonlyArray<Shape>,
+  /** Circular gauges, in front of the shapes. */
+  readonly dials?: ReadonlyArray<Dial>,
+  /** The key of the group from which this one travels when it appears. */
+  readonly from?: string,
+  /** The key of the group to which this one travels when it disappears. */
+  readonly to?: string,
+  /** The control point of the quadratic curve on which the group's centre travels to this place. */
+  readonly via?: [number, number],
+  /** Makes the group a button in the app, and identifies it. */
+  readonly control?: string,
+  /** Whether the user can drag a line between this control and another that has a handle. */
+  readonly handle?: boolean,
 }
 
 /** A colour, named after its CSS custom property. */

@@ -27,14 +27,14 @@ impl Embed {
     fn new(file: ScenarioFile, lens: Lens, lang: Lang) -> Result<Self, String> {
         let snippet = |attributes: String| format!("{SETUP}\n<kube-loupe {attributes}></kube-loupe>");
         match frames(&file, lens, lang) {
-            Ok(frames) => {
+            Ok((frames, story)) => {
                 let (wide, narrow) = (frames.wide.height, frames.narrow.height);
                 let style = format!("--picture-height:{wide}px;--picture-height-narrow:{narrow}px");
                 let file_name = format!("{}-figure.json", lens.slug());
                 Ok(Embed {
                     snippet: snippet(format!(r#"controls="figure" src="{file_name}" style="{style}""#)),
                     file_name,
-                    file: frames.to_json(),
+                    file: frames.to_animated_json(&story, lang),
                     note: None,
                 })
             }
@@ -54,12 +54,12 @@ impl Embed {
     }
 }
 
-fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<FrameFile, String> {
+fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<(FrameFile, Story), String> {
     if file.text.len() + file.files.values().map(String::len).sum::<usize>() > MAX_SCENARIO_BYTES {
         return Err(tr!(lang, embed_too_large, limit = MAX_SCENARIO_BYTES / 1_000_000));
     }
     Story::open(file.clone(), lens.into())
-        .and_then(|story| FrameFile::new(&story, lang))
+        .and_then(|story| Ok((FrameFile::new(&story, lang)?, story)))
         .map_err(|error| error.describe(lang))
 }
 

@@ -142,7 +142,7 @@ pub fn Workbench(Props { view, opening }: &Props) -> Html {
                 <LessonList />
             }
             if let Some(open) = &view.lesson {
-                <LessonPlayer key={open.id.as_str()} open={open.clone()} hidden={view.screen != Screen::Lesson} presenting={view.presenting} />
+                <LessonPlayer key={open.id.as_str()} open={open.clone()} hidden={view.screen != Screen::Lesson} />
             }
             if *was_workbench.borrow() {
                 <DeletionLens view={view.clone()} hidden={hidden(Lens::Deletion)} />

@@ -14,6 +14,7 @@ use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 /// The key frames of a scenario. The `cause` of each error is `{ code, problems: [{ message, line? }] }`.
 #[wasm_bindgen]
 pub struct FigureHandle {
+    story: Story,
     frames: FrameFile,
     lang: Lang,
 }
@@ -49,17 +50,17 @@ impl FigureHandle {
             file.files.insert(name.to_owned(), text.clone());
             Ok(text.into_bytes())
         };
-        let frames = read_scenario(source, &mut load, Limits::default())
+        let (frames, story) = read_scenario(source, &mut load, Limits::default())
             .map_err(FigureError::Load)
             .and_then(|scenario| Story::new(file, Arc::new(scenario), lens.into()))
-            .and_then(|story| FrameFile::new(&story, lang))
+            .and_then(|story| Ok((FrameFile::new(&story, lang)?, story)))
             .map_err(|error| scenario_error(error, source, lang))?;
-        Ok(Self { frames, lang })
+        Ok(Self { story, frames, lang })
     }
 
     /// The frame file.
     pub fn frames(&self) -> String {
-        self.frames.to_json()
+        self.frames.to_animated_json(&self.story, self.lang)
     }
 
     /// One frame as SVG, if it exists.

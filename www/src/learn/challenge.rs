@@ -1,17 +1,13 @@
 //! A lesson's last page: the task, the controls to solve it, and the verdict.
 
+use super::pictures::{Picture, Pictures};
 use super::rich_text::{label, prose};
-use super::stage::{Picture, Stage};
-use crate::ui::{Prompt, PromptEntry, prefers_reduced_motion};
-use gloo_timers::callback::Timeout;
+use crate::ui::{Prompt, PromptEntry};
+use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::lesson::{Attempt, Challenge, Lesson, LessonError};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The effects of a change are replayed in at most this many frames, each shown for `FRAME_MS`.
-const REPLAY_FRAMES: usize = 8;
-const FRAME_MS: u32 = 450;
 
 #[derive(Clone, Default)]
 pub struct ChallengeState {
@@ -21,8 +17,8 @@ pub struct ChallengeState {
     log: Rc<Vec<PromptEntry>>,
     /// Whether the reader has changed the cluster or a setting.
     has_acted: bool,
-    /// The events that remain to be replayed, latest first.
-    replay: Vec<usize>,
+    /// The last event that the latest change left as it was.
+    replay_from: Option<usize>,
     selected: Option<String>,
     /// 1 shows the hint, and 2 also a solution.
     help: u8,
@@ -34,7 +30,6 @@ pub enum ChallengeAction {
     Choose { setting: usize, option: usize },
     Select(String),
     Help,
-    NextFrame,
 }
 
 type Handle = UseReducerHandle<ChallengeState>;
@@ -68,19 +63,18 @@ impl Reducible for ChallengeState {
                     let unchanged = pairs
                         .take_while(|(event, before)| (event.time, event.name) == *before)
                         .count();
-                    state.replay_from(unchanged);
+                    state.changed_from(unchanged);
                 }
                 Rc::make_mut(&mut state.log).push(PromptEntry { command, outcome });
             }
             (ChallengeAction::Choose { setting, option }, Some(attempt)) => {
                 state.error = attempt.choose(setting, option).err().map(Rc::new);
-                state.replay_from(0);
+                state.changed_from(0);
             }
             (ChallengeAction::Select(subject), _) => {
                 state.selected = (state.selected.as_ref() != Some(&subject)).then_some(subject)
             }
             (ChallengeAction::Help, _) => state.help = (state.help + 1) % 3,
-            (ChallengeAction::NextFrame, _) => drop(state.replay.pop()),
             (_, None) => {}
         }
         state.into()
@@ -88,13 +82,9 @@ impl Reducible for ChallengeState {
 }
 
 impl ChallengeState {
-    fn replay_from(&mut self, first: usize) {
+    fn changed_from(&mut self, first: usize) {
         (self.has_acted, self.selected) = (true, None);
-        let animated = self.attempt.as_ref().filter(|_| !prefers_reduced_motion());
-        let mut frames = animated.map_or_else(Vec::new, |attempt| attempt.story().key_frames());
-        frames.retain(|&event| event >= first);
-        let stride = frames.len().div_ceil(REPLAY_FRAMES).max(1);
-        self.replay = frames.into_iter().step_by(stride).rev().collect();
+        self.replay_from = Some(first.saturating_sub(1));
     }
 
     /// Changes whenever the text column has something new to scroll to.
@@ -119,12 +109,6 @@ pub fn use_challenge(lesson: &Rc<Lesson>, is_shown: bool) -> Handle {
             dispatcher.dispatch(ChallengeAction::Start(lesson));
         }
     });
-    let dispatcher = state.dispatcher();
-    use_effect_with(state.replay.len(), |&frames| {
-        let timer = (frames > 0)
-            .then(|| Timeout::new(FRAME_MS, move || dispatcher.dispatch(ChallengeAction::NextFrame)));
-        move || drop(timer)
-    });
     state
 }
 
@@ -134,19 +118,21 @@ fn dispatch<T>(state: &Handle, action: impl Fn(T) -> ChallengeAction + 'static) 
 }
 
 /// The picture, above the kubectl prompt or the settings.
-pub fn workspace(state: &Handle, challenge: &Challenge, presenting: bool, lang: Lang) -> Html {
+pub fn workspace(state: &Handle, challenge: &Challenge, lang: Lang) -> Html {
     let Some(attempt) = &state.attempt else {
         return Html::default();
     };
-    let event = state
-        .replay
-        .last()
-        .copied()
-        .unwrap_or(attempt.story().events().len() - 1);
-    let picture = Picture::new(attempt.story(), event, tr!(lang, learn_picture).to_owned(), lang);
+    let (story, name) = (attempt.story(), tr!(lang, learn_picture).to_owned());
+    let picture = Picture {
+        replay_from: state.replay_from,
+        ..Picture::new(story, story.events().len() - 1, name)
+    };
     let has_prompt = challenge.settings.is_empty();
-    let selectable: Vec<_> = picture
-        .subjects()
+    let selectable: Vec<_> = story
+        .draw(picture.event, Width::Wide, lang)
+        .groups
+        .into_iter()
+        .filter_map(|group| group.subject)
         .filter(|subject| has_prompt && !attempt.commands(subject).is_empty())
         .collect();
     let commands = state
@@ -157,7 +143,7 @@ pub fn workspace(state: &Handle, challenge: &Challenge, presenting: bool, lang: 
     let completer = attempt.clone();
     html! {
         <>
-            <Stage pictures={vec![picture]} current={Some(0)} {presenting} {selectable} selected={Vec::from_iter(state.selected.clone())} onselect={dispatch(state, ChallengeAction::Select)} />
+            <Pictures pictures={vec![picture]} current={Some(0)} {selectable} selected={Vec::from_iter(state.selected.clone())} onselect={dispatch(state, ChallengeAction::Select)} />
             <div class="lesson-controls">
                 if state.selected.is_some() {
                     <div class="lesson-commands" role="group" aria-label={tr!(lang, learn_commands)}>

@@ -1,17 +1,13 @@
 //! The first screen.
 
-use super::stage::{Picture, Stage};
+use super::pictures::{Picture, Pictures};
 use crate::hooks::use_desk;
 use crate::lessons::BUILT_IN;
 use crate::state::{LEARN_ROUTE, Sheet};
-use crate::ui::use_lang;
-use gloo_timers::callback::Timeout;
+use crate::ui::{use_lang, use_playhead, use_rest};
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{Story, StoryOptions};
 use yew::prelude::*;
-
-/// How long the demo shows each caption.
-const FRAME_MS: u32 = 2_800;
 
 /// One sentence, a live deletion, and three ways to continue.
 #[component]
@@ -39,21 +35,19 @@ fn Demo() -> Html {
         // JSON, so that the first screen does not load the YAML module.
         let file = ScenarioFile::new("home.json", include_str!("../../samples/home.json"));
         let options = StoryOptions {
-            queues: false,
             cache: false,
             ..StoryOptions::default()
         };
         Story::open(file, options).expect("the built-in scenario is valid")
     });
-    let mut frames = story.key_frames();
-    frames.retain(|&event| story.events()[event].name != "queued");
+    let (frames, playhead) = (story.key_frames(), use_playhead());
     let (frame, playing) = (use_state_eq(|| 0), use_state_eq(|| false));
     let has_ended = *frame + 1 == frames.len();
-    use_effect_with((frame.clone(), *playing && !has_ended), |(frame, advances)| {
+    let advance = {
         let frame = frame.clone();
-        let timer = advances.then(|| Timeout::new(FRAME_MS, move || frame.set(*frame + 1)));
-        move || drop(timer)
-    });
+        Callback::from(move |()| frame.set(*frame + 1))
+    };
+    use_rest(&playhead, (*playing && !has_ended).then_some(*frame), advance);
     let (action, next_frame, plays) = match (*frame, *playing) {
         (0, _) => (tr!(lang, home_delete), 1, true),
         _ if has_ended => (tr!(lang, learn_reset), 0, false),
@@ -74,7 +68,7 @@ fn Demo() -> Html {
     };
     html! {
         <div class="home-demo">
-            <Stage pictures={vec![Picture::new(&story, event, tr!(lang, learn_picture).to_owned(), lang)]} />
+            <Pictures {playhead} pictures={vec![Picture::new(&story, event, tr!(lang, learn_picture).to_owned())]} />
             <p aria-live="polite">{caption}</p>
             <button type="button" class={if event == 0 { "primary" } else { "ghost" }} {onclick}>{action}</button>
         </div>

@@ -3,11 +3,11 @@
 mod challenge;
 mod home;
 mod list;
+mod pictures;
 mod player;
 mod prediction;
 mod progress;
 mod rich_text;
-mod stage;
 
 pub use home::Home;
 pub use list::LessonList;

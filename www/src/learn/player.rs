@@ -1,10 +1,10 @@
 //! The layout and navigation of a lesson.
 
 use super::challenge::{self, use_challenge};
+use super::pictures::{Picture, Pictures};
 use super::prediction::prediction;
 use super::progress::Progress;
 use super::rich_text::{label, prose};
-use super::stage::{Picture, Stage};
 use crate::components::CopyButton;
 use crate::hooks::{Desk, page_url, use_desk, use_lens_keys, use_main_tag};
 use crate::lessons::BUILT_IN;
@@ -21,20 +21,13 @@ pub struct Props {
     pub open: Rc<OpenLesson>,
     /// A hidden player renders nothing and keeps its state.
     pub hidden: bool,
-    pub presenting: bool,
 }
 
 type Handle = UseStateHandle<Player>;
 
 /// Plays one lesson. Another lesson needs another `key`.
 #[component]
-pub fn LessonPlayer(
-    Props {
-        open,
-        hidden,
-        presenting,
-    }: &Props,
-) -> Html {
+pub fn LessonPlayer(Props { open, hidden }: &Props) -> Html {
     let (lang, desk, main) = (use_lang(), use_desk(), use_main_tag());
     let (lesson, is_page) = (&open.lesson, desk.host().is_page());
     let player = use_state(|| {
@@ -95,14 +88,14 @@ pub fn LessonPlayer(
             (
                 asked.map(|_| tr!(lang, learn_predict)),
                 &step.text,
-                stage(&player, step, *presenting, lang),
+                pictures(&player, step, lang),
                 details,
             )
         }
         (None, Some(task)) => (
             Some(tr!(lang, learn_challenge)),
             &task.task,
-            challenge::workspace(&state, task, *presenting, lang),
+            challenge::workspace(&state, task, lang),
             Some(challenge::status(&state, lesson, task, lang)),
         ),
         (None, None) => return Html::default(),
@@ -197,7 +190,7 @@ fn scroll_to_latest(root: &NodeRef) -> Option<()> {
     Some(())
 }
 
-fn stage(player: &Handle, step: &Step, presenting: bool, lang: Lang) -> Html {
+fn pictures(player: &Handle, step: &Step, lang: Lang) -> Html {
     let pictures = player
         .lesson()
         .variants
@@ -208,7 +201,7 @@ fn stage(player: &Handle, step: &Step, presenting: bool, lang: Lang) -> Html {
                 .label
                 .as_ref()
                 .map_or_else(|| tr!(lang, learn_picture).to_owned(), |label| label.plain(lang));
-            Picture::new(&variant.story, event, label, lang)
+            Picture::new(&variant.story, event, label)
         });
     let (mut selectable, mut selected) = (Vec::new(), Vec::new());
     for (index, choice) in step
@@ -227,7 +220,7 @@ fn stage(player: &Handle, step: &Step, presenting: bool, lang: Lang) -> Html {
         selected.extend(choice.subject.clone().filter(|_| is_highlighted));
     }
     let onselect = update(player, |player, subject: String| player.toggle_subject(&subject));
-    html! { <Stage pictures={pictures.collect::<Vec<_>>()} current={step.variant} {presenting} {selectable} {selected} {onselect} /> }
+    html! { <Pictures pictures={pictures.collect::<Vec<_>>()} current={step.variant} {selectable} {selected} {onselect} /> }
 }
 
 /// The buttons use `aria-disabled`, so that they keep the focus at either end.

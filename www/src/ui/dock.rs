@@ -8,7 +8,9 @@ use kubeloupe_engine::text::format_time;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// How long playback rests after a step's motion, in milliseconds.
+/// How long playback waits at the first position, in milliseconds.
+const START_MS: u32 = 300;
+/// How long playback rests after a step's motion.
 const REST_MS: u32 = 900;
 /// Without motion, the rest is all the time that there is to read the caption.
 const REDUCED_MOTION_REST_MS: u32 = 2200;
@@ -54,19 +56,16 @@ pub fn Dock(props: &Props) -> Html {
         ref on_command,
         ..
     } = props;
-    let motion = use_state_eq(|| None::<Progress>);
-    let setter = motion.setter();
-    use_effect_with(props.playhead.clone(), move |playhead| {
-        playhead
-            .0
-            .replace(Callback::from(move |progress| setter.set(progress)));
-    });
     let at_end = position >= length;
-    use_playback(
-        playing && motion.is_none(),
-        position,
-        at_end && props.complete,
-        on_command.clone(),
+    let rested = if at_end && props.complete {
+        StepCommand::Play(false)
+    } else {
+        StepCommand::Tick(1)
+    };
+    let motion = use_rest(
+        &props.playhead,
+        playing.then_some(position),
+        on_command.reform(move |()| rested),
     );
 
     let emit = on_command.clone();
@@ -149,25 +148,33 @@ fn running_time(seconds: f64) -> Time {
     Time(millis as i64 * 1_000_000)
 }
 
-/// While playback `rests`, asks for the next step after a pause, or stops it if it has `ended`.
+/// While the stage plays, calls `on_rested` whenever its motion has ended and the caption could be read. `step` is
+/// `None` during a pause. Returns the progress of the motion.
 #[hook]
-fn use_playback(rests: bool, position: usize, ended: bool, on_command: Callback<StepCommand>) {
+pub fn use_rest(playhead: &Playhead, step: Option<usize>, on_rested: Callback<()>) -> Option<Progress> {
+    let motion = use_state_eq(|| None::<Progress>);
+    let setter = motion.setter();
+    use_effect_with(playhead.clone(), move |playhead| {
+        playhead
+            .0
+            .replace(Callback::from(move |progress| setter.set(progress)));
+    });
     // A new callback must not restart the timer.
     let latest = use_mut_ref(Callback::noop);
-    latest.replace(on_command);
-    use_effect_with((rests, position, ended), move |_| {
-        let (command, rest) = match (ended, prefers_reduced_motion()) {
-            (true, _) => (StepCommand::Play(false), 100),
-            (false, _) if position == 0 => (StepCommand::Tick(1), 300),
-            (false, false) => (StepCommand::Tick(1), REST_MS),
-            (false, true) => (StepCommand::Tick(1), REDUCED_MOTION_REST_MS),
-        };
-        let timer = rests.then(|| {
+    latest.replace(on_rested);
+    use_effect_with(step.filter(|_| motion.is_none()), move |step| {
+        let timer = step.map(|step| {
+            let rest = match (step, prefers_reduced_motion()) {
+                (0, _) => START_MS,
+                (_, false) => REST_MS,
+                (_, true) => REDUCED_MOTION_REST_MS,
+            };
             Interval::new(rest, move || {
-                let on_command: Callback<StepCommand> = latest.borrow().clone();
-                on_command.emit(command);
+                let on_rested: Callback<()> = latest.borrow().clone();
+                on_rested.emit(());
             })
         });
         move || drop(timer)
     });
+    *motion
 }

@@ -20,7 +20,7 @@ mod stage;
 mod step_bar;
 mod terms;
 
-pub use dock::Dock;
+pub use dock::{Dock, use_rest};
 pub use drawer::{Drawer, DrawerButton};
 pub use figure::{Figure, svg_shapes};
 pub use icon::{Icon, Shape};

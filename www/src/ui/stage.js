@@ -113,7 +113,12 @@ function shapeMarkup(shape) {
   }
   const outline = shape.type === "path" ? { d: shape.d } : { x: shape.x, y: shape.y, width: shape.width, height: shape.height, rx: shape.radius };
   const { ink, width, dash } = shape.stroke ?? {};
-  return { tag, fill, stroke: ink, attributes: { ...outline, opacity, "stroke-width": width, "stroke-dasharray": dash } };
+  return {
+    tag,
+    fill,
+    stroke: ink,
+    attributes: { ...outline, opacity, "stroke-width": width, "stroke-dasharray": dash }
+  };
 }
 function dialMarkup({ x, y, radius, fraction, stroke }) {
   const arc = { "stroke-width": stroke.width, "stroke-dasharray": `${2 * Math.PI * radius * fraction} 9999` };
@@ -146,7 +151,9 @@ function listenForConnections(picture, connect) {
   let drag;
   const handleAt = ({ clientX, clientY }) => picture.getRootNode().elementFromPoint(clientX, clientY)?.closest("[data-handle]") ?? void 0;
   const coordinates = ({ clientX, clientY }) => {
-    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(picture.getScreenCTM()?.inverse());
+    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(
+      picture.getScreenCTM()?.inverse()
+    );
     return `${x} ${y}`;
   };
   const end = () => {
@@ -192,23 +199,24 @@ var Picture = class {
   /** The drawing at which the picture rests, or will rest. */
   #drawing;
   #frame = 0;
-  /** Stops any motion, and shows a drawing. */
-  show(drawing) {
+  /** Jumps to the end of the motion. */
+  stop() {
     cancelAnimationFrame(this.#frame);
-    this.#drawing = drawing;
     this.element.removeAttribute("data-moving");
-    this.#render(drawing, drawing.groups.map(atRest));
+    if (this.#drawing) this.#render(this.#drawing, this.#drawing.groups.map(atRest));
   }
   /**
    * Plays a clip from the end of the previous one, which is cut short. `start` is where that one ended on the timeline.
    * `onProgress` is called in every frame, and with `undefined` at the end.
    */
-  play(clip, start, onProgress) {
+  play(clip, start, onProgress = () => {
+  }) {
     const [initial, last] = [this.#drawing, clip.beats.at(-1)];
     if (!last) return;
     const final = drawingOf(clip, last);
+    this.#drawing = final;
     const finish = () => {
-      this.show(final);
+      this.stop();
       onProgress(void 0);
     };
     if (initial?.width !== final.width || prefersReducedMotion() || clip.beats.every(({ millis }) => millis === 0)) {
@@ -216,7 +224,6 @@ var Picture = class {
       return;
     }
     cancelAnimationFrame(this.#frame);
-    this.#drawing = final;
     this.element.setAttribute("data-moving", "");
     let index = 0;
     let since = performance.now();
@@ -235,7 +242,10 @@ var Picture = class {
       const t = (now - since) / beat.millis;
       this.#render(beat, sprites(t));
       const { position, seconds } = previous ?? start ?? beat;
-      onProgress({ position: position + (beat.position - position) * t, seconds: seconds + (beat.seconds - seconds) * t });
+      onProgress({
+        position: position + (beat.position - position) * t,
+        seconds: seconds + (beat.seconds - seconds) * t
+      });
       this.#frame = requestAnimationFrame(tick);
     };
     tick();
@@ -297,6 +307,7 @@ var Stage = class extends Picture {
     this.#emit = (event) => queueMicrotask(() => this.#closed || listener(JSON.stringify(event)));
     this.#resized = new ResizeObserver(() => {
       const [width, height] = [host.offsetWidth, host.offsetHeight];
+      this.#updateScrolling();
       if (width > 0) this.#emit({ type: "resize", width, height });
     });
     this.#resized.observe(host);
@@ -316,6 +327,7 @@ var Stage = class extends Picture {
       this.#emit({ type: "progress", progress: progress ?? null });
     });
     this.#end = { position, seconds };
+    this.#updateScrolling();
   }
   /** Marks the controls with these ids. */
   select(controls) {
@@ -326,7 +338,7 @@ var Stage = class extends Picture {
   close() {
     this.#closed = true;
     this.#resized.disconnect();
-    this.show({ width: 0, height: 0, groups: [] });
+    this.stop();
     this.element.remove();
   }
   describe(element, group) {
@@ -345,6 +357,10 @@ var Stage = class extends Picture {
   rendered() {
     if (!this.#tabStop?.isConnected) this.#moveTabStop(this.element.querySelector("[data-control]") ?? void 0);
     this.#drawRings();
+  }
+  /** A picture that overflows needs a tab stop, so that it can be scrolled by keyboard. */
+  #updateScrolling() {
+    update(this.#host, { tabindex: this.#host.scrollHeight > this.#host.clientHeight ? 0 : void 0 });
   }
   #controls() {
     return [...this.layers.values()].flatMap(
@@ -366,14 +382,16 @@ var Stage = class extends Picture {
       const handle = createSvg("circle", { cx: box.x + box.width / 2, cy: box.y, r: 5 });
       return sprite.group.handle ? [ring, handle] : [ring];
     });
-    if (rings.length === 0) return this.#rings.remove();
     this.#rings.replaceChildren(...rings);
     if (this.element.lastChild !== this.#rings) this.element.append(this.#rings);
   }
   #activate(target) {
     const element = target.closest("[data-control]");
     const control = element?.getAttribute("data-control");
-    if (!element || !control) return this.#emit({ type: "dismiss" });
+    if (!element || !control) {
+      this.#emit({ type: "dismiss" });
+      return;
+    }
     const [box, origin] = [element.getBoundingClientRect(), this.#host.getBoundingClientRect()];
     const [x, y] = [box.x - origin.x, box.y - origin.y];
     this.#emit({ type: "activate", control, x, y, width: box.width, height: box.height });

@@ -50,7 +50,7 @@ enum StageEvent {
 
 /// Where the motion is on the timeline.
 #[derive(Clone, Copy, PartialEq, Debug, Deserialize)]
-pub(super) struct Progress {
+pub struct Progress {
     pub position: f64,
     pub seconds: f64,
 }

@@ -1,10 +1,13 @@
 import * as messages from "../../dist/locales/messages.js";
-import type { FrameFile } from "../figure-types.js";
+import type { Beat, Sheet } from "../figure-types.js";
+import { Picture } from "../stage/picture.js";
 import { button, create, setAttributes } from "./dom.js";
-import { Picture } from "./picture.js";
+import type { FrameFile } from "./frame-file.js";
 
-/** Playback shows a frame for this long, plus the time to read its caption. */
+/** Playback shows a frame for this long, plus the time to read its caption or to watch its motion. */
 const FRAME_MS = 1200;
+/** The time to blend two frames that have no motion of their own. */
+const BLEND_MS = 350;
 const CHARACTER_MS = { en: 35, "zh-Hans": 70 };
 
 export interface FigureOptions {
@@ -25,6 +28,8 @@ export class FigureView {
   readonly #buttons: Record<"back" | "next" | "play", HTMLElement>;
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#draw()));
   #frame = 0;
+  #shown: { sheet: Sheet; frame: number } | undefined;
+  #motionMs = 0;
   #timer: number | undefined;
 
   constructor(options: FigureOptions) {
@@ -82,13 +87,14 @@ export class FigureView {
   close(): void {
     this.pause();
     this.#resized.disconnect();
+    this.#picture.stop();
     this.element.remove();
   }
 
   #playFrom(frame: number): void {
     this.#show(frame);
     const reading = this.#caption.textContent.length * CHARACTER_MS[this.#options.file.lang];
-    this.#timer = window.setTimeout(() => this.#playFrom(frame + 1), FRAME_MS + reading);
+    this.#timer = window.setTimeout(() => this.#playFrom(frame + 1), FRAME_MS + Math.max(reading, this.#motionMs));
     if (frame === this.#last) this.pause();
   }
 
@@ -106,9 +112,17 @@ export class FigureView {
   }
 
   #draw(): void {
-    const { wide, narrow } = this.#options.file;
-    const width = Number.parseFloat(getComputedStyle(this.element).width);
-    this.#picture.show(width < wide.width ? narrow : wide, this.#frame);
+    const { file } = this.#options;
+    const size = Number.parseFloat(getComputedStyle(this.element).width) < file.wide.width ? "narrow" : "wide";
+    const [sheet, frame, shown] = [file[size], this.#frame, this.#shown];
+    if (shown?.sheet === sheet && shown.frame === frame) return;
+    const { width, height, groups, frames } = sheet;
+    const blend = { width, height, groups: frames[frame] ?? [], millis: BLEND_MS, elapses: false };
+    const motion = shown?.frame === frame - 1 ? file.motion?.[size][frame - 1] : undefined;
+    const beats: Beat[] = motion?.length ? motion : [{ ...blend, position: 0, seconds: 0 }];
+    this.#picture.play({ groups, beats });
+    this.#shown = { sheet, frame };
+    this.#motionMs = beats.reduce((sum, { millis }) => sum + millis, 0);
   }
 
   #onKey(event: KeyboardEvent): void {

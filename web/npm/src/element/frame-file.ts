@@ -1,6 +1,11 @@
 // Validates frame files, which are untrusted. The viewer reads only the fields that are checked here.
 import * as messages from "../../dist/locales/messages.js";
-import type { FrameFile, Ink } from "../figure-types.js";
+import type { Beat, Ink, FrameFile as StillFile } from "../figure-types.js";
+
+/** `motion` has the beats that lead to each frame after the first. They refer to the groups of the same sheet. */
+export interface FrameFile extends StillFile {
+  readonly motion?: Record<"narrow" | "wide", Beat[][]>;
+}
 
 const VERSION = 1;
 const MAX_CHARACTERS = 16_000_000;
@@ -50,9 +55,10 @@ const flag = oneOf(undefined, true, false);
 const ink = oneOf(...NEUTRALS, "on-accent", "virtual", ...ROLES.flatMap((role): Ink[] => [role, `${role}-bg`]));
 const point = { x: coordinate, y: coordinate };
 const size = { width: length, height: length };
+const stroke = object({ ink, width: length, dash: optional(between(0.5, 20_000)) });
 const paint = {
   fill: optional(ink),
-  stroke: optional(object({ ink, width: length, dash: optional(between(0.5, 20_000)) })),
+  stroke: optional(stroke),
   opacity: optional(between(0, 1)),
 };
 const font = { size: length, anchor: oneOf(undefined, "middle", "end"), bold: flag, mono: flag, struck: flag };
@@ -63,29 +69,41 @@ const SHAPES = new Map<unknown, Check>([
   ["text", object({ ...paint, ...point, ...font, text: string })],
 ]);
 const shape: Check = (value) => (isObject(value) ? (SHAPES.get(value.type) ?? (() => ".type"))(value) : "");
-const sheet = object({
-  ...size,
-  groups: list(object({ ...point, key: string, label: optional(string), shapes: list(shape) })),
-  frames: list(list(matching(Number.isInteger))),
+const group = object({
+  ...point,
+  key: string,
+  label: optional(string),
+  subject: optional(string),
+  shapes: list(shape),
+  dials: optional(list(object({ ...point, radius: length, fraction: between(0, 1), stroke }))),
+  from: optional(string),
+  to: optional(string),
+  via: optional(list(coordinate, 2, 2)),
 });
+const indexes = list(matching(Number.isInteger));
+const moment = { position: between(0, 2 ** 31), seconds: between(0, 1e10) };
+const sheet = object({ ...size, groups: list(group), frames: list(indexes) });
+const beats = list(list(object({ ...size, ...moment, groups: indexes, millis: between(0, 10_000), elapses: flag })));
 const files = matching((value) => isObject(value) && Object.values(value).every((text) => typeof text === "string"));
 const frameFile = object({
   title: string,
   lang: oneOf("en", "zh-Hans"),
   lens: oneOf("deletion", "nodes", "expectations", "hash"),
   source: object({ name: string, text: string, files }),
-  frames: list(object({ caption: string, position: between(0, 2 ** 31), seconds: between(0, 1e10) }), 1, MAX_FRAMES),
+  frames: list(object({ caption: string, ...moment }), 1, MAX_FRAMES),
   narrow: sheet,
   wide: sheet,
+  motion: optional(object({ narrow: beats, wide: beats })),
 });
 
 /** Checks that each frame has a drawing, that its groups exist, and that it is small enough to render. */
 function checkDrawings(file: FrameFile, width: "narrow" | "wide"): string | undefined {
   const { groups, frames } = file[width];
-  const count = (frame: readonly number[]) =>
-    frame.reduce((sum, index) => sum + 1 + (groups[index]?.shapes.length ?? Infinity), 0);
-  const isValid = frames.length === file.frames.length && frames.every((frame) => count(frame) <= MAX_SHAPES_PER_FRAME);
-  return isValid ? undefined : `.${width}.frames`;
+  const sizes = groups.map(({ shapes, dials }) => 1 + shapes.length + (dials?.length ?? 0));
+  const fits = (frame: readonly number[]) =>
+    frame.reduce((sum, index) => sum + (sizes[index] ?? Infinity), 0) <= MAX_SHAPES_PER_FRAME;
+  if (frames.length !== file.frames.length || !frames.every(fits)) return `.${width}.frames`;
+  return file.motion?.[width].flat().some((beat) => !fits(beat.groups)) ? `.motion.${width}` : undefined;
 }
 
 /** Whether a text is meant to be a frame file, even a damaged one. */

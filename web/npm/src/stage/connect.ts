@@ -14,7 +14,9 @@ export function listenForConnections(picture: SVGElement, connect: (from: string
   const handleAt = ({ clientX, clientY }: PointerEvent) =>
     (picture.getRootNode() as Document).elementFromPoint(clientX, clientY)?.closest("[data-handle]") ?? undefined;
   const coordinates = ({ clientX, clientY }: PointerEvent) => {
-    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform((picture as SVGSVGElement).getScreenCTM()?.inverse());
+    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(
+      (picture as SVGSVGElement).getScreenCTM()?.inverse(),
+    );
     return `${x} ${y}`;
   };
   const end = () => {

@@ -23,7 +23,7 @@ const drawingOf = (clip: Clip, { width, height, groups }: Beat): Drawing => ({
   groups: groups.flatMap((index) => clip.groups[index] ?? []),
 });
 
-/** An SVG element that shows a drawing, or plays a clip. It has the attribute `data-moving` while it plays. */
+/** An SVG element that plays clips. It has the attribute `data-moving` while it plays. */
 export class Picture {
   readonly element = createSvg("svg", { class: "picture", part: "picture" });
   protected readonly layers = new Map<string, Layer>();
@@ -31,24 +31,24 @@ export class Picture {
   #drawing: Drawing | undefined;
   #frame = 0;
 
-  /** Stops any motion, and shows a drawing. */
-  show(drawing: Drawing): void {
+  /** Jumps to the end of the motion. */
+  stop(): void {
     cancelAnimationFrame(this.#frame);
-    this.#drawing = drawing;
     this.element.removeAttribute("data-moving");
-    this.#render(drawing, drawing.groups.map(atRest));
+    if (this.#drawing) this.#render(this.#drawing, this.#drawing.groups.map(atRest));
   }
 
   /**
    * Plays a clip from the end of the previous one, which is cut short. `start` is where that one ended on the timeline.
    * `onProgress` is called in every frame, and with `undefined` at the end.
    */
-  play(clip: Clip, start: Progress | undefined, onProgress: (progress?: Progress) => void): void {
+  play(clip: Clip, start?: Progress, onProgress: (progress?: Progress) => void = () => {}): void {
     const [initial, last] = [this.#drawing, clip.beats.at(-1)];
     if (!last) return;
     const final = drawingOf(clip, last);
+    this.#drawing = final;
     const finish = () => {
-      this.show(final);
+      this.stop();
       onProgress(undefined);
     };
     if (initial?.width !== final.width || prefersReducedMotion() || clip.beats.every(({ millis }) => millis === 0)) {
@@ -56,7 +56,6 @@ export class Picture {
       return;
     }
     cancelAnimationFrame(this.#frame);
-    this.#drawing = final;
     this.element.setAttribute("data-moving", "");
     let index = 0;
     let since = performance.now();
@@ -75,7 +74,10 @@ export class Picture {
       const t = (now - since) / beat.millis;
       this.#render(beat, sprites(t));
       const { position, seconds } = previous ?? start ?? beat;
-      onProgress({ position: position + (beat.position - position) * t, seconds: seconds + (beat.seconds - seconds) * t });
+      onProgress({
+        position: position + (beat.position - position) * t,
+        seconds: seconds + (beat.seconds - seconds) * t,
+      });
       this.#frame = requestAnimationFrame(tick);
     };
     tick();

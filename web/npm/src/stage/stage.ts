@@ -40,6 +40,7 @@ export class Stage extends Picture {
     this.#emit = (event) => queueMicrotask(() => this.#closed || listener(JSON.stringify(event)));
     this.#resized = new ResizeObserver(() => {
       const [width, height] = [host.offsetWidth, host.offsetHeight];
+      this.#updateScrolling();
       if (width > 0) this.#emit({ type: "resize", width, height });
     });
     this.#resized.observe(host);
@@ -60,6 +61,7 @@ export class Stage extends Picture {
       this.#emit({ type: "progress", progress: progress ?? null });
     });
     this.#end = { position, seconds };
+    this.#updateScrolling();
   }
 
   /** Marks the controls with these ids. */
@@ -72,7 +74,7 @@ export class Stage extends Picture {
   close(): void {
     this.#closed = true;
     this.#resized.disconnect();
-    this.show({ width: 0, height: 0, groups: [] });
+    this.stop();
     this.element.remove();
   }
 
@@ -93,6 +95,11 @@ export class Stage extends Picture {
   protected override rendered(): void {
     if (!this.#tabStop?.isConnected) this.#moveTabStop(this.element.querySelector("[data-control]") ?? undefined);
     this.#drawRings();
+  }
+
+  /** A picture that overflows needs a tab stop, so that it can be scrolled by keyboard. */
+  #updateScrolling(): void {
+    update(this.#host, { tabindex: this.#host.scrollHeight > this.#host.clientHeight ? 0 : undefined });
   }
 
   #controls(): { element: SVGElement; group: Group }[] {
@@ -117,7 +124,6 @@ export class Stage extends Picture {
       const handle = createSvg("circle", { cx: box.x + box.width / 2, cy: box.y, r: 5 });
       return sprite.group.handle ? [ring, handle] : [ring];
     });
-    if (rings.length === 0) return this.#rings.remove();
     this.#rings.replaceChildren(...rings);
     if (this.element.lastChild !== this.#rings) this.element.append(this.#rings);
   }
@@ -125,7 +131,10 @@ export class Stage extends Picture {
   #activate(target: EventTarget | null): void {
     const element = (target as Element).closest("[data-control]");
     const control = element?.getAttribute("data-control");
-    if (!element || !control) return this.#emit({ type: "dismiss" });
+    if (!element || !control) {
+      this.#emit({ type: "dismiss" });
+      return;
+    }
     const [box, origin] = [element.getBoundingClientRect(), this.#host.getBoundingClientRect()];
     const [x, y] = [box.x - origin.x, box.y - origin.y];
     this.#emit({ type: "activate", control, x, y, width: box.width, height: box.height });

@@ -37,7 +37,12 @@ function shapeMarkup(shape: Shape): Markup {
       ? { d: shape.d }
       : { x: shape.x, y: shape.y, width: shape.width, height: shape.height, rx: shape.radius };
   const { ink, width, dash } = shape.stroke ?? {};
-  return { tag, fill, stroke: ink, attributes: { ...outline, opacity, "stroke-width": width, "stroke-dasharray": dash } };
+  return {
+    tag,
+    fill,
+    stroke: ink,
+    attributes: { ...outline, opacity, "stroke-width": width, "stroke-dasharray": dash },
+  };
 }
 
 function dialMarkup({ x, y, radius, fraction, stroke }: Dial): Markup {
