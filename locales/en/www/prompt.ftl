@@ -1,4 +1,4 @@
-prompt_simulated = Simulated
+prompt_simulated = simulated
 prompt_label = Simulated kubectl command
 prompt_log = kubectl output
 prompt_about = Commands run in the simulation, never in a real cluster. The default namespace is { $namespace }.

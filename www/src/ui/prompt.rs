@@ -7,6 +7,8 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 const MAX_COMPLETIONS: usize = 8;
+/// The number of characters that fit in the dock's field. A longer line is repeated above it.
+const FIELD_CHARS: usize = 36;
 
 /// A command in the log.
 #[derive(Clone, PartialEq, Debug)]
@@ -38,6 +40,8 @@ struct Line {
 }
 
 /// A prompt with history and completion. Tab completes a started word if it can, and otherwise moves the focus.
+///
+/// In a [`Dock`](super::Dock) it is one field, whose log opens while it has the focus. Elsewhere it is a terminal.
 #[component]
 pub fn Prompt(props: &Props) -> Html {
     let (lang, input, log) = (props.lang, use_node_ref(), use_node_ref());
@@ -109,7 +113,7 @@ pub fn Prompt(props: &Props) -> Html {
     let oninput =
         replace.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let placeholder = if props.equivalents.is_empty() {
-        "kubectl get all".to_owned()
+        "kubectl …".to_owned()
     } else {
         props.equivalents.join("; ")
     };
@@ -118,28 +122,41 @@ pub fn Prompt(props: &Props) -> Html {
             .entries
             .last()
             .is_some_and(|entry| !entry.outcome.actions.is_empty());
+    let shows_equivalent = !props.equivalents.is_empty();
     html! {
-        <div class={classes!("prompt", acted.then_some("acted"))}>
-            <div ref={log} class="prompt-log" role="log" tabindex="0" aria-label={tr!(lang, prompt_log)}>
-                <p class="prompt-note">{tr!(lang, prompt_about, namespace = props.namespace.as_str())}</p>
-                {props.entries.iter().map(log_entry).collect::<Html>()}
-                if !props.equivalents.is_empty() {
-                    <div class="prompt-entry">
-                        <p class="prompt-note">{tr!(lang, prompt_equivalent)}</p>
-                        <code>{props.equivalents.join("\n")}</code>
-                    </div>
-                }
+        <div class={classes!("prompt", acted.then_some("acted"), shows_equivalent.then_some("equivalent"))}>
+            <div class="prompt-popup">
+                <div ref={log} class="prompt-log" role="log" tabindex="0" aria-label={tr!(lang, prompt_log)}>
+                    <p class="prompt-note">{tr!(lang, prompt_about, namespace = props.namespace.as_str())}</p>
+                    {props.entries.iter().map(log_entry).collect::<Html>()}
+                    if shows_equivalent {
+                        <div class="prompt-entry">
+                            <p class="prompt-note">{tr!(lang, prompt_equivalent)}</p>
+                            <code>{props.equivalents.join("\n")}</code>
+                        </div>
+                    }
+                </div>
+                <code class="prompt-echo" aria-hidden="true">{if text.len() > FIELD_CHARS { text.as_str() } else { "" }}</code>
+                {completion_buttons(lang, &completions, &replace)}
             </div>
-            <form {onsubmit}>
-                <span class="prompt-badge">{tr!(lang, prompt_simulated)}</span>
-                <input ref={input} type="text" value={text} {placeholder} {oninput} {onkeydown} onfocus={scroll.reform(drop)}
+            <form {onsubmit} title={shows_equivalent.then(|| placeholder.clone())}>
+                <span aria-hidden="true">{"$"}</span>
+                <input ref={input} type="text" value={text.clone()} placeholder={placeholder.clone()} {oninput} {onkeydown} onfocus={scroll.reform(drop)}
                     aria-label={tr!(lang, prompt_label)} enterkeyhint="go"
                     autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" />
-                {completion_buttons(lang, &completions, &replace)}
-                <button type="submit" class="ghost">{tr!(lang, prompt_run)}</button>
+                if text.is_empty() {
+                    <span class="prompt-badge">{tr!(lang, prompt_simulated)}</span>
+                } else {
+                    <button type="submit" onmousedown={keep_focus}>{tr!(lang, prompt_run)}</button>
+                }
             </form>
         </div>
     }
+}
+
+/// Keeps the focus in the input, and a phone's keyboard open.
+fn keep_focus(event: MouseEvent) {
+    event.prevent_default();
 }
 
 fn log_entry(PromptEntry { command, outcome }: &PromptEntry) -> Html {
@@ -155,10 +172,8 @@ fn log_entry(PromptEntry { command, outcome }: &PromptEntry) -> Html {
 }
 
 fn completion_buttons(lang: Lang, completions: &[Completion], replace: &Callback<String>) -> Html {
-    // Keeps the focus in the input, and a phone's keyboard open.
-    let onmousedown = |event: MouseEvent| event.prevent_default();
     html! {
-        <div class="prompt-completions" role="group" aria-label={tr!(lang, prompt_completions)} {onmousedown}>
+        <div class="prompt-completions" role="group" aria-label={tr!(lang, prompt_completions)} onmousedown={keep_focus}>
             for Completion { word, line } in completions.iter().take(MAX_COMPLETIONS).cloned() {
                 <button type="button" onclick={replace.reform(move |_| line.clone())}>{word}</button>
             }
