@@ -5,6 +5,7 @@ mod fate_mark;
 mod input_notes;
 mod rule_link;
 mod sheet_frame;
+mod source_name;
 mod thing_picker;
 
 pub use copy_button::CopyButton;
@@ -12,4 +13,5 @@ pub use fate_mark::FateMark;
 pub use input_notes::{InputNotes, MissingInput};
 pub use rule_link::RuleLink;
 pub use sheet_frame::SheetFrame;
+pub use source_name::{SourceNameListener, use_source_name};
 pub use thing_picker::ThingPicker;
