@@ -29,6 +29,10 @@ impl EventLog {
         self.steps.edges()
     }
 
+    pub(crate) fn key_steps(&self) -> &KeySteps {
+        &self.steps
+    }
+
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
     pub fn closing(&self, world: &World, position: usize) -> KeyEvent {
         self.steps.closing(world, position)

@@ -7,6 +7,7 @@ mod timeline;
 mod view_names;
 
 pub use deletion::KeySteps;
+pub(crate) use deletion::{Check, ObjectRecord, finalizers, is_visible_write, verb_name};
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
 pub(crate) use timeline::Importance;

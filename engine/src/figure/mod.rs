@@ -16,6 +16,7 @@ mod story;
 mod workloads;
 
 pub use crate::picture::Drawing;
+pub use deletion::{DeletionPicture, Forecast, Marks, Playback, Step, TooManyObjects};
 pub use error::FigureError;
 pub use frame_file::{Frame, FrameFile, Sheet};
 pub use hash::{HashPipeline, scenario_objects};

@@ -48,6 +48,18 @@ impl Rect {
         Rect { x, y, width, height }
     }
 
+    pub(crate) fn right(&self) -> f64 {
+        self.x + self.width
+    }
+
+    pub(crate) fn bottom(&self) -> f64 {
+        self.y + self.height
+    }
+
+    pub(crate) fn centre(&self) -> Point {
+        Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
+    }
+
     /// Returns the rectangle with a margin added on every side.
     #[must_use]
     pub fn expanded(&self, by: f64) -> Rect {

@@ -5,7 +5,6 @@ picture_removed = removed
 figure_absent = absent
 figure_virtual = virtual
 figure_deleted = deleted
-figure_blocking = blocking
 figure_reference = owner reference
 figure_blocking_reference = blocking owner reference
 figure_owns = owns

@@ -5,7 +5,6 @@ picture_removed = 已移除
 figure_absent = 不存在
 figure_virtual = 虚拟节点
 figure_deleted = 已删除
-figure_blocking = 阻塞删除
 figure_reference = 属主引用
 figure_blocking_reference = 阻塞删除的属主引用
 figure_owns = 拥有

@@ -163,7 +163,7 @@ fn modified(subject: Identity, before: &Object, after: &Object, by: Actor, event
 }
 
 /// Includes a Namespace's `spec.finalizers`.
-pub(super) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
+pub(crate) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
     let of_spec: &[Name] = match &object.facts {
         Facts::Namespace(facts) => &facts.spec_finalizers,
         _ => &[],

@@ -1,3 +1,5 @@
+use super::affected::AffectedObjects;
+use super::attempts::AttemptLog;
 use super::event::{Consequence, Event, Kind, full_name};
 use super::{caption, closing, extract};
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
@@ -20,6 +22,8 @@ pub struct KeySteps {
     /// Events that retries repeat, each with the position at which it was important.
     shown: Map<(Name, Kind), usize>,
     changes: Vec<(usize, closing::Change, Name)>,
+    pub(crate) affected: AffectedObjects,
+    pub(crate) attempts: AttemptLog,
 }
 
 impl KeySteps {
@@ -51,6 +55,17 @@ impl KeySteps {
     /// The classifications of owner references.
     pub fn edges(&self) -> &Arc<EdgeStates> {
         &self.edges
+    }
+
+    /// Whether the run has affected this UID at or before `position`. The initial list and unrelated retries do not count.
+    pub(crate) fn involves(&self, uid: Name, position: usize) -> bool {
+        self.involved.get(&uid).is_some_and(|&since| since <= position)
+    }
+
+    /// Whether the run destroys the data of the volume with this UID.
+    pub(crate) fn destroys_volume(&self, uid: Name) -> bool {
+        let mut changes = self.changes.iter();
+        changes.any(|change| change.2 == uid && matches!(change.1, closing::Change::VolumeDeleted))
     }
 
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
@@ -128,6 +143,8 @@ impl KeySteps {
                 .extend(repeat_key(&main).map(|key| (key, step.position)));
             self.steps.push((step.position, events[index]));
         }
+        self.affected.record(step, &self.involved);
+        self.attempts.record(step);
         (events, best.map(|best| best.1))
     }
 
@@ -223,6 +240,8 @@ impl Recorder for KeySteps {
         self.involved.retain(|_, position| *position <= length);
         self.shown.retain(|_, position| *position <= length);
         self.changes.retain(|change| change.0 <= length);
+        self.affected.truncate(length);
+        self.attempts.truncate(length);
     }
 }
 

@@ -1,11 +1,16 @@
 //! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, and `caption` and `closing`
-//! describe them.
+//! describe them. `attempts` and `affected` keep what the picture needs from other steps than the one that it shows.
 
+mod affected;
+mod attempts;
 mod caption;
 mod closing;
 mod event;
 mod extract;
 mod key_steps;
 
+pub(crate) use affected::{ObjectRecord, is_visible_write};
+pub(crate) use attempts::{Check, verb_name};
 pub(super) use event::{NAMES, full_name};
+pub(crate) use extract::finalizers;
 pub use key_steps::KeySteps;

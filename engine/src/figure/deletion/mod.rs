@@ -1,175 +1,207 @@
-//! The deletion view: the ownership graph and the garbage collector's queues.
+//! The deletion view: the ownership graph, and the garbage collector beside it.
+//!
+//! `select` and `model` choose the objects, and `layout` places them. `state` reads one step of the simulation, which
+//! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a live
+//! run, and `story` for a finished one.
 
-mod graph;
+mod activity;
+mod draw;
+mod layout;
 mod model;
-mod queues;
+mod motion;
+mod select;
+mod state;
+mod story;
 
-use super::painter::{FinishedRun, Painter, clock};
-use super::{FigureError, Width};
-use crate::events::KeyEvent;
-use crate::lens::Lens;
-use crate::nodes::NodeEvents;
-use crate::picture::{Drawing, EdgeStyle, Ink, Line, Pen, Placement, Point, Rect, Row, text_width};
+pub(super) use story::{MAX_BOXES, painter};
+
+use super::Viewport;
+use crate::events::KeySteps;
+use crate::picture::{Clip, Drawing};
 use crate::recorder::Recorder;
-use graph::Graph;
+use crate::run::Run;
+use draw::Scene;
+use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::sim::{Action, Effect, World};
 use kubeloupe_formats::text::Lang;
+use layout::{CollectorParts, LayoutCache};
 use model::Model;
-use queues::Lanes;
-use std::cell::OnceCell;
+use state::State;
 
-pub(super) const MAX_BOXES: usize = 24;
-const MAX_EDGES: usize = 60;
-/// Room for the highlight around a box.
-const MARGIN: f64 = 4.0;
-/// Room for the legend, the clock and the badges of the first row.
-const TOP: f64 = 34.0;
-/// The width of the queues when they are beside the graph.
-const COLUMN: f64 = 200.0;
+/// A clip reads this many steps at each end of its range, and skips those between.
+const STEPS_AT_EACH_END: usize = 120;
 
-struct DeletionPainter {
+/// The simulation at one position.
+#[derive(Clone, Copy)]
+pub struct Step<'a> {
+    pub world: &'a World,
+    /// The action that led to the position.
+    pub action: Option<&'a Action>,
+    /// The effects of that action.
+    pub effects: &'a [Effect],
+    /// The key steps of the current branch, or `None` before playback.
+    pub key_steps: Option<&'a KeySteps>,
+    pub position: usize,
+    /// The times in a clip are relative to this time.
+    pub origin: Time,
+}
+
+impl<'a> Step<'a> {
+    /// A world before playback.
+    pub fn before(world: &'a World) -> Self {
+        Step {
+            world,
+            action: None,
+            effects: &[],
+            key_steps: None,
+            position: 0,
+            origin: world.now(),
+        }
+    }
+
+    /// The current position of a run.
+    pub fn of<R: Recorder>(run: &'a Run<R>, key_steps: &'a KeySteps, origin: Time) -> Self {
+        Step {
+            world: run.world(),
+            action: run.last_action(),
+            effects: run.effects(),
+            key_steps: Some(key_steps),
+            position: run.position(),
+            origin,
+        }
+    }
+}
+
+/// A run that a picture can move through.
+pub trait Playback {
+    /// Seeks to a position. Returns whether that succeeded.
+    fn go_to(&mut self, position: usize) -> bool;
+    fn step(&self) -> Step<'_>;
+}
+
+/// What a deletion will do to an object.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Forecast {
+    Deleted,
+    /// The object goes even without the deletion.
+    DeletedAnyway,
+    Stuck,
+    Orphaned,
+    /// The object loses an owner, but keeps another.
+    LosesOwner,
+    /// The object is deleted, and a controller creates another.
+    Replaced,
+}
+
+/// What the workbench adds to the state of the simulation. Objects are identified by UID.
+#[derive(Clone, Copy, Default)]
+pub struct Marks<'a> {
+    pub forecast: Option<&'a dyn Fn(Name) -> Option<Forecast>>,
+    /// Whether the deletion destroys the data of a volume.
+    pub destroys_data: Option<&'a dyn Fn(Name) -> bool>,
+    /// A list of tiles shows the edges of this object.
+    pub selected: Option<Name>,
+    /// Draws only the garbage collector, with the items of the whole cluster.
+    pub collector_only: bool,
+}
+
+/// There are more than [`DeletionPicture::MAX_OBJECTS`] objects to draw.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct TooManyObjects;
+
+/// The objects that the workbench draws, and their places.
+#[derive(Clone, Debug, Default)]
+pub struct DeletionPicture {
+    /// The objects before playback, unless there are too many.
+    selected: Option<Model>,
+    /// Those objects, and the ones that the run affects.
     model: Model,
-    lanes: Vec<usize>,
-    /// Indexed by [`Width`].
-    layouts: [OnceCell<(Placement, Lanes)>; 2],
+    layout: LayoutCache,
 }
 
-pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
-    if finished.scenario.config.nodes.lifecycle {
-        add_node_events(&mut finished)?;
-    }
-    let model = Model::new(&mut finished)?;
-    if model.entities.is_empty() {
-        return Err(FigureError::NothingToShow(Lens::Deletion));
-    }
-    Ok(DeletionPainter {
-        lanes: Lanes::shown(&model, finished.options),
-        model,
-        layouts: Default::default(),
-    })
-}
+impl DeletionPicture {
+    pub const MAX_OBJECTS: usize = 200;
 
-/// Adds the events that explain an eviction. They replace the generic event of a node fault.
-fn add_node_events(finished: &mut FinishedRun<'_>) -> Result<(), FigureError> {
-    const NAMES: [&str; 8] = [
-        "nodeDown",
-        "nodeUp",
-        "nodeNotReady",
-        "nodeReady",
-        "tainted",
-        "untainted",
-        "evictionScheduled",
-        "evictionCancelled",
-    ];
-    let mut log = NodeEvents::default();
-    finished.replay(|step| log.record(step))?;
-    let added: Vec<KeyEvent> = log
-        .timeline
-        .events()
-        .filter(|event| NAMES.contains(&event.name))
-        .collect();
-    let is_replaced =
-        |event: &KeyEvent| event.name == "fault" && added.iter().any(|new| new.position == event.position);
-    finished.events.retain(|event| !is_replaced(event));
-    finished.events.extend(added);
-    finished
-        .events
-        .sort_by_key(|event| (event.position, event.name == "end"));
-    Ok(())
-}
-
-impl DeletionPainter {
-    /// The queues are beside the graph if that does not make the graph wrap, and otherwise below it.
-    fn layout(&self, width: Width) -> (Placement, Lanes) {
-        let inner = width.pixels() - 2.0 * MARGIN;
-        let place = |width| {
-            let mut placement = graph::place(&self.model, width);
-            placement.shift(Point::new(MARGIN, TOP));
-            placement
-        };
-        let full = place(inner);
-        if width == Width::Wide && !self.lanes.is_empty() {
-            let beside = place(inner - COLUMN - 16.0);
-            if graph::bottom(&beside) <= graph::bottom(&full) {
-                let corner = Point::new(MARGIN + inner - COLUMN, TOP - 12.0);
-                return (beside, Lanes::new(&self.model, &self.lanes, corner, COLUMN, true));
-            }
-        }
-        let corner = Point::new(MARGIN, graph::bottom(&full) + 2.0);
-        (full, Lanes::new(&self.model, &self.lanes, corner, inner, false))
+    /// Chooses the objects with the UIDs `roots` and those related to them, or the whole cluster if there are no roots.
+    /// This scans the cluster. Boxes that were drawn before keep their places. After an error, the picture is empty.
+    pub fn select(&mut self, world: &World, roots: &[Name]) -> Result<(), TooManyObjects> {
+        self.selected = select::select(world, roots, Self::MAX_OBJECTS);
+        self.show(self.selected.clone())
     }
 
-    /// Draws a legend for the unlabelled symbols that occur in the story.
-    fn legend(&self, drawing: &mut Drawing, width: Width, lang: Lang) {
-        let objects = || {
-            self.model
-                .snapshots
-                .iter()
-                .flat_map(|snapshot| &snapshot.objects)
-                .flatten()
-        };
-        let pen = drawing.group("legend", MARGIN, 0.0);
-        let mut x = 0.0;
-        let arrows: &[_] = match width {
-            Width::Narrow => &[(true, tr!(lang, figure_blocking))],
-            Width::Wide => &[
-                (false, tr!(lang, figure_reference)),
-                (true, tr!(lang, figure_blocking_reference)),
-            ],
-        };
-        for &(blocks, text) in arrows {
-            let mut references = objects().flat_map(|(object, _)| &object.meta.owner_references);
-            if references.any(|reference| reference.blocks() == blocks) {
-                let style = EdgeStyle {
-                    blocks,
-                    ..EdgeStyle::default()
-                };
-                style.draw(&[Point::new(x + 22.0, 9.0), Point::new(x, 9.0)], false, 1.0, pen);
-                pen.text(Line::new(text, x + 26.0, 13.0, Ink::Kind));
-                x += text_width(text, 12.0) + 38.0;
-            }
-        }
-        if objects().any(|(_, style)| matches!(style.rows.last(), Some(Row::Finalizer(_)))) {
-            pen.rect(Rect::new(x, 4.0, 16.0, 10.0), 3.0, Some(Ink::Heading), None);
-            pen.text(Line::new("finalizer", x + 20.0, 13.0, Ink::Kind));
-        }
-    }
-}
-
-impl Painter for DeletionPainter {
-    fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
-        let is_visible = |event: &KeyEvent| event.name != "queued" || self.lanes.contains(&0);
-        (0..events.len())
-            .filter(|&index| events[index].important && is_visible(&events[index]))
-            .collect()
+    /// Adds the objects and references that a run affects, instead of those of any earlier run. After an error, the
+    /// picture is empty.
+    pub fn include_run(&mut self, world: &World, key_steps: &KeySteps) -> Result<(), TooManyObjects> {
+        let model = self.selected.as_ref();
+        self.show(model.and_then(|model| model.with_run(world, key_steps, Self::MAX_OBJECTS)))
     }
 
-    fn draw(&self, index: usize, event: &KeyEvent, viewport: super::Viewport, lang: Lang) -> Drawing {
-        let width = if viewport.is_narrow() {
-            Width::Narrow
+    fn show(&mut self, model: Option<Model>) -> Result<(), TooManyObjects> {
+        let result = if model.is_some() {
+            Ok(())
         } else {
-            Width::Wide
+            Err(TooManyObjects)
         };
-        let (placement, lanes) = self.layouts[width as usize].get_or_init(|| self.layout(width));
-        let mut drawing = Drawing::new(width.pixels(), graph::bottom(placement).max(lanes.bottom));
-        let model = &self.model;
-        let by_name = || {
-            model
-                .entities
-                .iter()
-                .position(|entity| entity.reference.to_string() == event.subject)
+        self.model = model.unwrap_or_default();
+        result
+    }
+
+    /// Forgets the places of the boxes, so that the next drawing has a new layout.
+    pub fn tidy(&mut self) {
+        self.layout = LayoutCache::default();
+    }
+
+    /// Whether the object or owner with this UID has a box.
+    pub fn contains(&self, uid: Name) -> bool {
+        self.model.find(uid).is_some()
+    }
+
+    pub fn draw(&self, step: Step<'_>, marks: &Marks<'_>, viewport: Viewport, lang: Lang) -> Drawing {
+        let state = State::read(&self.model, step, marks.collector_only);
+        self.scene(marks, viewport, lang).draw(&state)
+    }
+
+    /// The motion from the position `from` to `to`, where it leaves the playback. It ends with the drawing of `to`.
+    pub fn animate(
+        &self,
+        playback: &mut dyn Playback,
+        from: usize,
+        to: usize,
+        marks: &Marks<'_>,
+        viewport: Viewport,
+        lang: Lang,
+    ) -> Clip {
+        let mut states = Vec::new();
+        let is_near_end = |position: &usize| (position - from).min(to - position) <= STEPS_AT_EACH_END;
+        for position in (from..to).filter(is_near_end) {
+            if playback.step().position != position && !playback.go_to(position) {
+                break;
+            }
+            states.push(State::read(&self.model, playback.step(), marks.collector_only));
+        }
+        playback.go_to(to);
+        let step = playback.step();
+        states.push(State::read(&self.model, step, marks.collector_only));
+        let mut clip = Clip::default();
+        motion::animate(
+            &self.scene(marks, viewport, lang),
+            &states,
+            step.origin,
+            &mut clip,
+        );
+        clip
+    }
+
+    fn scene<'a>(&'a self, marks: &Marks<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
+        let parts = CollectorParts {
+            alone: marks.collector_only,
+            ..CollectorParts::ALL
         };
-        let graph = Graph {
-            model,
-            snapshot: &model.snapshots[index],
-            placement,
-            position: event.position,
-            current: event.uid.map_or_else(by_name, |uid| model.find(uid)),
+        Scene {
+            model: &self.model,
+            layout: self.layout.get(&self.model, parts, viewport),
+            marks: *marks,
             lang,
-        };
-        self.legend(&mut drawing, width, lang);
-        clock(&mut drawing, event.time, lang);
-        graph.draw(&mut drawing);
-        lanes.draw(&graph, &mut drawing);
-        drawing
+        }
     }
 }

@@ -1,0 +1,125 @@
+//! The objects that a run changes. A picture reserves room for them without replaying the run.
+
+use super::extract::finalizers;
+use crate::recorder::RecordedStep;
+use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::controllers::kinds::{CLAIM, POD};
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::sim::{Effect, World};
+use std::sync::Arc;
+
+/// Several times the number of objects that a picture can show.
+const MAX_RECORDS: usize = 1_000;
+
+/// An object and its relations, from a position onwards.
+#[derive(Clone, Debug)]
+pub(crate) struct ObjectRecord {
+    pub position: usize,
+    pub object: Arc<Object>,
+    /// The names of a Pod's claims, or of a claim's volume.
+    pub storage: Vec<String>,
+}
+
+impl ObjectRecord {
+    pub(crate) fn new(world: &World, object: &Arc<Object>, position: usize) -> Self {
+        let mut storage = Vec::new();
+        if world.cluster().is_kind(object.kind, POD) {
+            let fields = world.fields(object);
+            let volumes = fields["spec"]["volumes"].as_array().into_iter().flatten();
+            let claims = volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
+            storage.extend(claims.map(str::to_owned));
+        } else if world.cluster().is_kind(object.kind, CLAIM) {
+            storage.extend(
+                world.fields(object)["spec"]["volumeName"]
+                    .as_str()
+                    .map(str::to_owned),
+            );
+        }
+        ObjectRecord {
+            position,
+            object: object.clone(),
+            storage,
+        }
+    }
+
+    /// The Node that runs a Pod.
+    pub(crate) fn node(&self) -> Option<Name> {
+        match &self.object.facts {
+            Facts::Pod(pod) => Some(pod.node),
+            _ => None,
+        }
+    }
+
+    fn adds_relations_to(&self, earlier: &ObjectRecord) -> bool {
+        let known = &earlier.object.meta.owner_references;
+        let mut owners = self.object.meta.owner_references.iter();
+        owners.any(|owner| known.iter().all(|other| other.uid != owner.uid))
+            || self.node() != earlier.node()
+            || self.storage.iter().any(|name| !earlier.storage.contains(name))
+    }
+}
+
+/// Whether a write creates or removes an object, starts its deletion, or changes its finalizers or owners.
+pub(crate) fn is_visible_write(change: Change, before: Option<&Object>, after: &Object) -> bool {
+    change != Change::Modified
+        || before.is_some_and(|before| {
+            before.meta.deletion_timestamp != after.meta.deletion_timestamp
+                || before.meta.owner_references != after.meta.owner_references
+                || !finalizers(before).eq(finalizers(after))
+        })
+}
+
+/// Has a record for each object that the run changes, and another whenever that object gains a relation.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct AffectedObjects {
+    /// Each record, with the position of the step that added it.
+    records: Vec<(usize, ObjectRecord)>,
+}
+
+impl AffectedObjects {
+    /// `None` if there are too many.
+    pub(crate) fn records(&self) -> Option<impl Iterator<Item = &ObjectRecord>> {
+        (self.records.len() < MAX_RECORDS).then(|| self.records.iter().map(|(_, record)| record))
+    }
+
+    pub(super) fn record(&mut self, step: &RecordedStep<'_>, involved: &Map<Name, usize>) {
+        for effect in step.effects {
+            let Effect::Written {
+                change,
+                before,
+                after,
+                ..
+            } = effect
+            else {
+                continue;
+            };
+            let uid = after.meta.uid;
+            if self.records.len() >= MAX_RECORDS || !involved.contains_key(&uid) {
+                continue;
+            }
+            let known = self
+                .records
+                .iter()
+                .rposition(|(_, record)| record.object.meta.uid == uid);
+            if known.is_none() {
+                if !is_visible_write(*change, before.as_deref(), after) {
+                    continue;
+                }
+                let first = match change {
+                    Change::Added => ObjectRecord::new(step.world, after, step.position),
+                    _ => ObjectRecord::new(step.world, before.as_ref().unwrap_or(after), 0),
+                };
+                self.records.push((step.position, first));
+            }
+            let latest = ObjectRecord::new(step.world, after, step.position);
+            if latest.adds_relations_to(&self.records[known.unwrap_or(self.records.len() - 1)].1) {
+                self.records.push((step.position, latest));
+            }
+        }
+    }
+
+    pub(super) fn truncate(&mut self, length: usize) {
+        self.records.retain(|&(position, _)| position <= length);
+    }
+}

@@ -1,0 +1,156 @@
+//! What a garbage collector worker does during one attempt, which can span several steps.
+
+use crate::recorder::RecordedStep;
+use kubeloupe_core::apiserver::{Policy, Verb};
+use kubeloupe_core::gc::Identity;
+use kubeloupe_core::object::{Name, ObjectKey};
+use kubeloupe_core::sim::{
+    Action, ClassReason, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, WorkerId,
+};
+
+/// Bounds the memory of a large run. Later attempts that span several steps are not drawn.
+const MAX_ENTRIES: usize = 50_000;
+/// How many entries a lookup searches, from the newest.
+const SEARCH_LIMIT: usize = 2_000;
+
+/// One part of an attempt.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Check {
+    /// The worker takes an item from a queue. Every attempt starts with this.
+    Take(QueueName, Identity),
+    Request {
+        verb: &'static str,
+        /// The propagation policy or the patched field. It can be empty.
+        detail: &'static str,
+        key: ObjectKey,
+        code: u16,
+    },
+    Classified(Identity, ReferenceClass, ClassReason),
+    Decided(Decision),
+    /// The worker finds nothing to do.
+    Skipped(QueueReason),
+    Requeued,
+}
+
+/// The HTTP method of a request.
+pub(crate) fn verb_name(verb: &Verb) -> &'static str {
+    match verb {
+        Verb::Get | Verb::List => "GET",
+        Verb::Create(_) => "POST",
+        Verb::Patch(_) => "PATCH",
+        Verb::Delete(_) | Verb::DeleteCollection(_) => "DELETE",
+        _ => "PUT",
+    }
+}
+
+fn request_detail(verb: &Verb) -> &'static str {
+    match verb {
+        Verb::Delete(options) => match options.policy {
+            Some(Policy::Foreground) => "Foreground",
+            Some(Policy::Background) => "Background",
+            Some(Policy::Orphan) => "Orphan",
+            _ => "",
+        },
+        Verb::Patch(patch) if patch.owner_references.is_some() => "ownerReferences",
+        Verb::Patch(_) => "finalizers",
+        _ => "",
+    }
+}
+
+impl Check {
+    /// The garbage collector worker that takes a step, and its checks in that step.
+    pub(crate) fn of_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Check>)> {
+        let (Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. }) = *action else {
+            return None;
+        };
+        matches!(
+            worker.queue,
+            QueueName::AttemptToDelete | QueueName::AttemptToOrphan
+        )
+        .then(|| (worker, effects.iter().filter_map(Check::of_effect).collect()))
+    }
+
+    fn of_effect(effect: &Effect) -> Option<Check> {
+        Some(match effect {
+            Effect::Dequeued {
+                queue,
+                item: Item::Node { identity, .. },
+            } => Check::Take(*queue, *identity),
+            Effect::Call(call) => Check::Request {
+                verb: verb_name(&call.request.verb),
+                detail: request_detail(&call.request.verb),
+                key: call.request.target.key(),
+                code: call.response.code,
+            },
+            Effect::Classified {
+                item,
+                reference,
+                class,
+                because,
+                ..
+            } => Check::Classified(
+                Identity::of_reference(reference, item.namespace),
+                *class,
+                *because,
+            ),
+            Effect::Decided { decision, .. } => Check::Decided(decision.clone()),
+            Effect::Forgotten {
+                why: why @ (QueueReason::AlreadyDeleting | QueueReason::StaleVirtual | QueueReason::Gone),
+                ..
+            } => Check::Skipped(*why),
+            Effect::Enqueued {
+                failures: Some(_), ..
+            } => Check::Requeued,
+            _ => return None,
+        })
+    }
+}
+
+/// The checks of all steps that leave their attempt unfinished, each with its position.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Check)>);
+
+impl AttemptLog {
+    pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
+        if self.0.len() < MAX_ENTRIES
+            && let Some((worker, checks)) = Check::of_step(step.action, step.effects)
+            && step.world.gc().item_of(worker).is_some()
+        {
+            self.0
+                .extend(checks.into_iter().map(|check| (step.position, worker, check)));
+        }
+    }
+
+    pub(super) fn truncate(&mut self, length: usize) {
+        self.0.truncate(self.0.partition_point(|entry| entry.0 <= length));
+    }
+
+    /// The entries before `position`, newest first.
+    fn before(&self, position: usize) -> impl Iterator<Item = &(usize, WorkerId, Check)> {
+        let end = self.0.partition_point(|entry| entry.0 < position);
+        self.0[..end]
+            .iter()
+            .rev()
+            .take(if end < MAX_ENTRIES { SEARCH_LIMIT } else { 0 })
+    }
+
+    /// The worker that last took this item before `position`.
+    pub(crate) fn worker_of(&self, uid: Name, position: usize) -> Option<WorkerId> {
+        let mut entries = self.before(position);
+        let entry = entries.find(|entry| matches!(entry.2, Check::Take(_, item) if item.uid == uid))?;
+        Some(entry.1)
+    }
+
+    /// The checks of a worker's unfinished attempt before `position`.
+    pub(crate) fn checks(&self, worker: WorkerId, position: usize) -> Vec<Check> {
+        let mut checks = Vec::new();
+        for (_, _, check) in self.before(position).filter(|entry| entry.1 == worker) {
+            checks.push(check.clone());
+            if matches!(check, Check::Take(..)) {
+                break;
+            }
+        }
+        checks.reverse();
+        checks
+    }
+}

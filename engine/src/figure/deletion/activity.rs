@@ -1,0 +1,280 @@
+//! What the controllers do in one step, and what waits in the garbage collector's queues.
+
+use super::Step;
+use super::model::Model;
+use crate::events::{Check, is_visible_write, verb_name};
+use crate::text::short_kind;
+use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::gc::{GraphChangeKind, Identity};
+use kubeloupe_core::object::{Name, ObjectKey, Time};
+use kubeloupe_core::sim::{ActionKind, Actor, Call, Effect, Item, QueueName, World};
+
+/// How many items of a queue are examined. This bounds the work for a drawing in a large cluster.
+const SCAN_LIMIT: usize = 1_000;
+
+/// A queue, or the absent-owner cache.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Lane {
+    Changes,
+    Delete,
+    Orphan,
+    Cache,
+}
+
+impl Lane {
+    pub(super) fn name(self) -> &'static str {
+        [
+            "graphChanges",
+            "attemptToDelete",
+            "attemptToOrphan",
+            "absentOwnerCache",
+        ][self as usize]
+    }
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct QueueItem {
+    pub uid: Name,
+    /// For example, `rs/web-1`.
+    pub name: String,
+    /// The type of an event in `graphChanges`.
+    pub change: Option<GraphChangeKind>,
+    /// The end of a requeued item's back-off.
+    pub due: Option<Time>,
+}
+
+impl QueueItem {
+    fn new(world: &World, identity: Identity) -> Self {
+        QueueItem {
+            uid: identity.uid,
+            name: short_name(world, identity.kind, identity.name),
+            change: None,
+            due: None,
+        }
+    }
+}
+
+fn short_name(world: &World, kind: Name, name: Name) -> String {
+    let names = &world.cluster().names;
+    format!("{}/{}", short_kind(names.text(kind)), names.text(name))
+}
+
+/// The items of each lane, next first.
+pub(super) fn read_queues(
+    world: &World,
+    shows_item: &dyn Fn(Name) -> bool,
+    shows_absent_owner: &dyn Fn(Name) -> bool,
+) -> [Vec<QueueItem>; 4] {
+    let gc = world.gc();
+    let item = |identity: Identity| shows_item(identity.uid).then(|| QueueItem::new(world, identity));
+    let attempts = |name| {
+        let Some(queue) = gc.queue(name) else {
+            return Vec::new();
+        };
+        let queued = queue.queued().take(SCAN_LIMIT).map(|node| (node, None));
+        let delayed = queue
+            .delayed()
+            .take(SCAN_LIMIT)
+            .map(|delayed| (delayed.item, Some(delayed.due)));
+        let items = queued.chain(delayed).filter_map(|(node, due)| {
+            let item = item(gc.graph().get(node)?.identity())?;
+            Some(QueueItem { due, ..item })
+        });
+        items.collect()
+    };
+    let changes = gc.graph_changes().take(SCAN_LIMIT).filter_map(|change| {
+        Some(QueueItem {
+            change: Some(change.kind()),
+            ..item(change.identity(world.cluster()))?
+        })
+    });
+    let absent = gc.absent_owners().owners().take(SCAN_LIMIT);
+    let absent = absent.filter(|owner| shows_absent_owner(owner.uid));
+    [
+        changes.collect(),
+        attempts(QueueName::AttemptToDelete),
+        attempts(QueueName::AttemptToOrphan),
+        absent.map(|owner| QueueItem::new(world, owner)).collect(),
+    ]
+}
+
+/// A worker's attempt, as far as it has come.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Attempt {
+    pub item: QueueItem,
+    pub lane: Lane,
+    /// Each check, with the name of the object that it is about.
+    pub checks: Vec<(Check, String)>,
+    /// How many checks earlier steps made, or `None` if this step took the item.
+    pub resumed_at: Option<usize>,
+    pub is_finished: bool,
+}
+
+/// A request that changes an object, or that is refused.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Request {
+    pub by: Actor,
+    /// The name of the built-in controller, where `by` does not identify it.
+    pub controller: Option<&'static str>,
+    pub verb: &'static str,
+    pub code: u16,
+    /// The entity that it is about.
+    pub target: usize,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct Activity {
+    /// The event that the graph builder processes.
+    pub building: Option<QueueItem>,
+    pub attempt: Option<Attempt>,
+    pub requests: Vec<Request>,
+    /// Whether the latest requests are still on their way.
+    pub in_flight: bool,
+    /// The entities that the step is about.
+    pub focus: Vec<usize>,
+}
+
+impl Activity {
+    pub(super) fn read(model: &Model, step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Self {
+        let mut activity = Activity {
+            attempt: read_attempt(step, shows_item),
+            ..Activity::default()
+        };
+        for effect in step.effects {
+            match effect {
+                &Effect::Dequeued {
+                    item: Item::GraphChange { change, identity },
+                    ..
+                } if shows_item(identity.uid) => {
+                    activity.building = Some(QueueItem {
+                        change: Some(change),
+                        ..QueueItem::new(step.world, identity)
+                    });
+                }
+                Effect::Call(call) => activity.add_requests(model, step, call),
+                _ => {}
+            }
+        }
+        let item = activity.attempt.as_ref().map(|attempt| attempt.item.uid);
+        activity.focus = activity.requests.iter().map(|request| request.target).collect();
+        if activity.focus.is_empty() {
+            activity.focus.extend(item.and_then(|uid| model.find(uid)));
+        }
+        activity
+    }
+
+    /// Keeps only an attempt that is still in progress.
+    pub(super) fn settled(&self) -> Self {
+        let attempt = self.attempt.clone().filter(|attempt| !attempt.is_finished);
+        Activity {
+            attempt: attempt.map(|attempt| Attempt {
+                resumed_at: Some(attempt.checks.len()),
+                ..attempt
+            }),
+            ..Activity::default()
+        }
+    }
+
+    fn add_requests(&mut self, model: &Model, step: Step<'_>, call: &Call) {
+        if matches!(call.request.verb, Verb::Get | Verb::List) {
+            return;
+        }
+        let path = call.request.target.key();
+        // A POST and the DELETE of a collection have no name.
+        let matches = |key: ObjectKey| {
+            key == path
+                || ObjectKey {
+                    name: Name::EMPTY,
+                    ..key
+                } == path
+        };
+        let written = step.effects.iter().filter_map(|effect| match effect {
+            Effect::Written {
+                change,
+                before,
+                after,
+                ..
+            } if matches(after.key()) && is_visible_write(*change, before.as_deref(), after) => {
+                model.find(after.meta.uid)
+            }
+            _ => None,
+        });
+        let mut targets: Vec<usize> = written.collect();
+        if targets.is_empty()
+            && (call.by == Actor::Client || call.by == Actor::GarbageCollector && self.attempt.is_some())
+        {
+            let mut entities = model.entities.iter();
+            targets.extend(
+                entities.rposition(|entity| entity.key == Some(path) && entity.since <= step.position),
+            );
+        }
+        let controller = match step.action.map(|action| action.kind(&step.world.cluster().names)) {
+            Some(ActionKind::Sync { controller, .. }) => Some(controller),
+            _ => None,
+        };
+        for target in targets {
+            self.requests.retain(|request| request.target != target);
+            self.requests.push(Request {
+                by: call.by,
+                controller,
+                verb: verb_name(&call.request.verb),
+                code: call.response.code,
+                target,
+            });
+        }
+    }
+}
+
+/// The attempt that this step belongs to, or else one that is in progress.
+fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Attempt> {
+    let (world, log) = (step.world, &step.key_steps?.attempts);
+    let assemble = |worker, new: Vec<Check>| {
+        let is_taken_now = matches!(new.first(), Some(Check::Take(..)));
+        let mut checks = if is_taken_now {
+            Vec::new()
+        } else {
+            log.checks(worker, step.position)
+        };
+        let resumed_at = checks.len().checked_sub(1);
+        checks.extend(new);
+        let Check::Take(queue, identity) = *checks.first()? else {
+            return None;
+        };
+        let name = |check: &Check| match check {
+            Check::Request { key, .. } => {
+                short_name(world, world.cluster().kinds.get(key.kind).kind, key.name)
+            }
+            Check::Classified(owner, ..) => short_name(world, owner.kind, owner.name),
+            _ => String::new(),
+        };
+        shows_item(identity.uid).then(|| Attempt {
+            item: QueueItem::new(world, identity),
+            lane: if queue == QueueName::AttemptToOrphan {
+                Lane::Orphan
+            } else {
+                Lane::Delete
+            },
+            checks: checks[1..]
+                .iter()
+                .map(|check| (check.clone(), name(check)))
+                .collect(),
+            resumed_at,
+            is_finished: world.gc().item_of(worker).is_none(),
+        })
+    };
+    let own = step
+        .action
+        .and_then(|action| Check::of_step(action, step.effects));
+    own.and_then(|(worker, checks)| assemble(worker, checks))
+        .or_else(|| {
+            let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan].into_iter();
+            let nodes = queues
+                .filter_map(|name| world.gc().queue(name))
+                .flat_map(|queue| queue.processing());
+            let mut uids = nodes.filter_map(|&node| Some(world.gc().graph().get(node)?.identity().uid));
+            assemble(
+                log.worker_of(uids.find(|&uid| shows_item(uid))?, step.position)?,
+                Vec::new(),
+            )
+        })
+}

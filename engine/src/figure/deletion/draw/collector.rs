@@ -1,0 +1,269 @@
+//! Draws the garbage collector: its queues, the graph builder and the absent-owner cache.
+
+use super::routes::Route;
+use super::{Scene, at_origin, baseline};
+use crate::figure::deletion::activity::{Lane, QueueItem};
+use crate::figure::deletion::state::{Countdown, State};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::text::format_duration;
+use kubeloupe_core::gc::GraphChangeKind;
+use kubeloupe_core::object::{Name, Time};
+
+/// Room for the number of items that do not fit.
+const COUNT_WIDTH: f64 = 26.0;
+/// The most items that a description names.
+const MAX_DESCRIBED: usize = 12;
+
+/// The number in the key of an item that the graph builder or the worker holds.
+const IN_PROGRESS: usize = 9_999;
+
+/// An item as it is drawn.
+struct Chip {
+    name: String,
+    /// The type of an event, or the remaining back-off.
+    suffix: String,
+    width: f64,
+}
+
+/// The key of an item's group. `number` distinguishes several items for one object.
+fn item_key(lane: Lane, uid: Name, number: usize) -> String {
+    format!("{}:{}:{number}", lane.name(), uid.index())
+}
+
+impl Scene<'_> {
+    /// Converts from the coordinates of the collector's panel.
+    pub(super) fn in_panel(&self, rect: Rect) -> Rect {
+        let panel = self.layout.collector.panel;
+        Rect::new(panel.x + rect.x, panel.y + rect.y, rect.width, rect.height)
+    }
+
+    pub(super) fn draw_collector(&self, state: &State, drawing: &mut Drawing) {
+        let layout = &self.layout.collector;
+        if layout.tracks.is_empty() {
+            return;
+        }
+        let pen = drawing.group("collector", layout.panel.x, layout.panel.y);
+        pen.rect(
+            at_origin(layout.panel),
+            if layout.is_column { 12.0 } else { 8.0 },
+            Some(Ink::Sunk),
+            None,
+        );
+        if let Some(at) = layout.title_at {
+            let title = Line::new(tr!(self.lang, deletion_collector), at.x, at.y, Ink::Text);
+            pen.text(title.size(layout.font + 2.0).bold());
+        }
+        for track in &layout.tracks {
+            let name = Line::new(track.lane.name(), track.name_at.x, track.name_at.y, Ink::Kind);
+            pen.text(name.size(layout.font).mono());
+        }
+        self.draw_builder(state, drawing);
+        self.draw_worker(state, drawing);
+        // Items travel, so they are in front of everything else.
+        let mut items = Drawing::default();
+        for track in &layout.tracks {
+            self.draw_lane(track.lane, self.in_panel(track.rect), state, drawing, &mut items);
+        }
+        drawing.groups.append(&mut items.groups);
+        self.draw_current_items(state, drawing);
+    }
+
+    /// The graph builder, and the arrows from queue to queue.
+    fn draw_builder(&self, state: &State, drawing: &mut Drawing) {
+        let layout = &self.layout.collector;
+        let (Some(builder), Some(worker)) = (layout.builder, layout.worker) else {
+            return;
+        };
+        let is_building = state.activity.building.is_some();
+        let active_lane = state.activity.attempt.as_ref().map(|attempt| attempt.lane);
+        let pen = drawing.group("arrows", layout.panel.x, layout.panel.y);
+        let mut arrow = |x: f64, top: f64, bottom: f64, is_active: bool| {
+            let stroke = Stroke::new(if is_active { Ink::Accent } else { Ink::Border }, 1.6);
+            Route::straight(Point::new(x, top + 2.0), Point::new(x, bottom - 2.0)).draw(stroke, true, pen);
+        };
+        arrow(builder.x + 18.0, builder.y + 1.0, builder.bottom(), is_building);
+        for track in layout
+            .tracks
+            .iter()
+            .filter(|track| matches!(track.lane, Lane::Delete | Lane::Orphan))
+        {
+            arrow(
+                track.rect.x + 18.0,
+                track.rect.bottom(),
+                worker.y,
+                active_lane == Some(track.lane),
+            );
+        }
+        let ink = if is_building { Ink::Accent } else { Ink::Kind };
+        let y = baseline(builder.centre().y + 1.0, layout.font);
+        pen.text(Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font));
+    }
+
+    fn draw_lane(&self, lane: Lane, track: Rect, state: &State, drawing: &mut Drawing, front: &mut Drawing) {
+        let (layout, items) = (&self.layout.collector, &state.queues[lane as usize]);
+        let names: Vec<&str> = items.iter().take(MAX_DESCRIBED).map(|item| &*item.name).collect();
+        let names = names.join(self.lang.comma());
+        let label = tr!(
+            self.lang,
+            figure_queue,
+            queue = lane.name(),
+            count = items.len(),
+            items = names
+        );
+        let pen = drawing.group(lane.name(), track.x, track.y).describe("", label);
+        pen.rect(
+            at_origin(track),
+            7.0,
+            Some(Ink::Panel),
+            Some(Stroke::new(Ink::Line, 1.0)),
+        );
+
+        let pitch = layout.item_height + 3.0;
+        let rows = ((track.height / pitch) as usize).max(1);
+        let inset = ((track.height + 3.0 - rows as f64 * pitch) / 2.0).floor();
+        let (mut x, mut row) = (inset, 0);
+        for (index, item) in items.iter().enumerate() {
+            let end = |row: usize| match row + 1 == rows && index + 1 < items.len() {
+                true => track.width - inset - COUNT_WIDTH,
+                false => track.width - inset,
+            };
+            if x > inset && row + 1 < rows && x + self.chip(item, state.time, track.width).width > end(row) {
+                (x, row) = (inset, row + 1);
+            }
+            let chip = self.chip(item, state.time, end(row) - inset);
+            let y = inset + row as f64 * pitch;
+            if x > inset && x + chip.width > end(row) {
+                let (more, y) = (format!("+{}", items.len() - index), y + layout.item_height / 2.0);
+                let line = Line::new(&more, track.width - 4.0, baseline(y, layout.font), Ink::Heading);
+                pen.text(line.size(layout.font).right());
+                break;
+            }
+            let number = items[..index]
+                .iter()
+                .filter(|other| other.uid == item.uid)
+                .count();
+            let group = front.group(item_key(lane, item.uid, number), track.x + x, track.y + y);
+            group.enter_from(self.source_of(item, lane, state));
+            let colours = match (lane, item.due) {
+                (Lane::Cache, _) => (Ink::Deleted, Stroke::new(Ink::Deleted, 1.0), Ink::Panel),
+                (_, Some(_)) => (Ink::Heading, Stroke::new(Ink::Kind, 1.0).dashed(3.0), Ink::Panel),
+                _ => (Ink::Text, Stroke::new(Ink::Kind, 1.0), Ink::Panel),
+            };
+            self.draw_chip(&chip, colours, group);
+            x += chip.width + 4.0;
+        }
+    }
+
+    /// The key of the group from which a new item comes.
+    fn source_of(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
+        let is_watch_event = lane == Lane::Changes && item.change != Some(GraphChangeKind::VirtualDelete);
+        match (self.model.find(item.uid), &state.activity.building) {
+            (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
+            _ if is_watch_event => String::new(),
+            (_, Some(event)) if self.layout.collector.is_column => {
+                item_key(Lane::Changes, event.uid, IN_PROGRESS)
+            }
+            (_, Some(_)) => Lane::Changes.name().to_owned(),
+            _ => "worker".to_owned(),
+        }
+    }
+
+    /// The items that the graph builder and the worker hold.
+    fn draw_current_items(&self, state: &State, drawing: &mut Drawing) {
+        let layout = &self.layout.collector;
+        let mut draw = |item: &QueueItem, lane: Lane, space: Rect, title: &str| {
+            let x = space.x + text_width(title, layout.font) + 10.0;
+            let chip = self.chip(item, state.time, space.right() - x);
+            let y = space.centre().y - layout.item_height / 2.0;
+            let group = drawing.group(item_key(lane, item.uid, IN_PROGRESS), x, y);
+            group.enter_from(item_key(lane, item.uid, 0));
+            self.draw_chip(
+                &chip,
+                (Ink::Accent, Stroke::new(Ink::Accent, 1.2), Ink::AccentBg),
+                group,
+            );
+        };
+        if let Some((event, builder)) = state.activity.building.as_ref().zip(layout.builder) {
+            let space = Rect::new(
+                builder.x + 32.0,
+                builder.y + 1.0,
+                builder.width - 32.0,
+                builder.height,
+            );
+            draw(
+                event,
+                Lane::Changes,
+                self.in_panel(space),
+                tr!(self.lang, deletion_builder),
+            );
+        }
+        if let Some((attempt, header)) = state.activity.attempt.as_ref().zip(self.worker_header()) {
+            draw(
+                &attempt.item,
+                attempt.lane,
+                header,
+                tr!(self.lang, deletion_worker),
+            );
+        }
+    }
+
+    fn chip(&self, item: &QueueItem, now: Time, max_width: f64) -> Chip {
+        let (font, lang) = (self.layout.collector.font, self.lang);
+        let padding = self.layout.collector.item_height * 0.7;
+        let mut suffix = match (item.change, item.due) {
+            (Some(GraphChangeKind::Add), _) => tr!(lang, deletion_event_added).to_owned(),
+            (Some(GraphChangeKind::Update), _) => tr!(lang, deletion_event_updated).to_owned(),
+            (Some(GraphChangeKind::Delete), _) => tr!(lang, figure_deleted).to_owned(),
+            (Some(GraphChangeKind::VirtualDelete), _) => tr!(lang, figure_absent).to_owned(),
+            (_, Some(due)) if (due - now).0 < 900_000_000 && due > now => format_duration(lang, due - now),
+            (_, Some(due)) => tr!(
+                lang,
+                deletion_countdown,
+                purpose = "",
+                seconds = Countdown::seconds_left(due, now)
+            ),
+            _ => String::new(),
+        };
+        let suffix_width = |suffix: &str| {
+            if suffix.is_empty() {
+                0.0
+            } else {
+                text_width(suffix, font) + 4.0
+            }
+        };
+        if item.change.is_some() && text_width(&item.name, font) + suffix_width(&suffix) + padding > max_width
+        {
+            suffix.clear();
+        }
+        let name = fit(&item.name, font, max_width - padding - suffix_width(&suffix));
+        Chip {
+            width: (text_width(&name, font) + suffix_width(&suffix) + padding).floor(),
+            name,
+            suffix,
+        }
+    }
+
+    fn draw_chip(&self, chip: &Chip, (ink, border, fill): (Ink, Stroke, Ink), pen: &mut Group) {
+        let (font, height) = (self.layout.collector.font, self.layout.collector.item_height);
+        let y = baseline(height / 2.0, font);
+        pen.rect(
+            Rect::new(0.0, 0.0, chip.width, height),
+            height / 2.0,
+            Some(fill),
+            Some(border),
+        );
+        if chip.suffix.is_empty() {
+            return pen.text(
+                Line::new(&chip.name, chip.width / 2.0, y, ink)
+                    .size(font)
+                    .centred(),
+            );
+        }
+        pen.text(Line::new(&chip.name, 0.35 * height, y, ink).size(font));
+        pen.text(
+            Line::new(&chip.suffix, chip.width - 0.35 * height, y, Ink::Kind)
+                .size(font)
+                .right(),
+        );
+    }
+}

@@ -1,0 +1,343 @@
+//! Draws owner references and other relations, and their labels.
+
+use super::objects::ObjectBox;
+use super::routes::Route;
+use super::{Scene, baseline};
+use crate::events::{Check, EdgeState};
+use crate::figure::deletion::model::{Edge, Relation};
+use crate::figure::deletion::state::{Presence, State};
+use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
+
+/// The most edges that a list of tiles shows at once.
+const MAX_LIST_EDGES: usize = 8;
+
+#[derive(Clone, Copy)]
+struct Style {
+    stroke: Stroke,
+    label: Option<&'static str>,
+    blocks: bool,
+    is_removed: bool,
+}
+
+/// An edge in one drawing.
+pub(super) struct RoutedEdge {
+    edge: Edge,
+    style: Style,
+    /// It ends at the arrowhead.
+    pub route: Route,
+}
+
+pub(super) fn reference_stroke(ink: Ink, blocks: bool) -> Stroke {
+    Stroke::new(ink, if blocks { 2.8 } else { 1.3 })
+}
+
+impl Scene<'_> {
+    pub(super) fn edges(&self, state: &State, boxes: &[Option<ObjectBox>]) -> Vec<RoutedEdge> {
+        let graph = &self.layout.graph;
+        let outline = |entity: usize| {
+            let place = graph.places[entity];
+            let own = boxes[entity].as_ref().map_or(place.rect, |object| object.rect);
+            place.frame.map_or(own, |frame| graph.frames[frame].rect)
+        };
+        // The edges of siblings in a frame merge. Edges that are not drawn now keep their ports.
+        let mut links: Vec<Link> = Vec::new();
+        for (index, &edge) in self.model.edges.iter().enumerate() {
+            if !self.has_room_for(edge, state) || graph.is_list && links.len() == MAX_LIST_EDGES {
+                continue;
+            }
+            let (ends, style) = (
+                [outline(edge.from), outline(edge.to)],
+                self.edge_style(state, index),
+            );
+            let rank = |style: Option<Style>| style.map(|style| (!style.is_removed, style.label.is_some()));
+            match links
+                .iter_mut()
+                .find(|link| link.ends == ends && link.edge.relation == edge.relation)
+            {
+                Some(link) if rank(style) > rank(link.style) => link.style = style,
+                Some(_) => {}
+                None => links.push(Link { edge, ends, style }),
+            }
+        }
+        let obstacles: Vec<Rect> = (0..boxes.len()).map(outline).collect();
+        let routed = links.iter().enumerate().filter_map(|(index, link)| {
+            let (edge, style) = (link.edge, link.style?);
+            let target = if edge.relation == Relation::Owns {
+                edge.from
+            } else {
+                edge.to
+            };
+            let rise = boxes[target]
+                .as_ref()
+                .map_or(0.0, |object| object.rect.y - object.outline().y);
+            let route = match graph.is_list {
+                true => link.route_between_tiles(),
+                false => route(&links, index, rise, &obstacles, self.layout.area),
+            };
+            // An owner reference points from the dependent to its owner.
+            let route = if edge.relation == Relation::Owns {
+                route.reversed()
+            } else {
+                route
+            };
+            Some(RoutedEdge { edge, style, route })
+        });
+        routed.collect()
+    }
+
+    /// A border replaces the edges of a Namespace. A list shows those of the selection and of the worker's item.
+    fn has_room_for(&self, edge: Edge, state: &State) -> bool {
+        let graph = &self.layout.graph;
+        if edge.relation == Relation::Contains && (graph.is_list || graph.namespace.is_some()) {
+            return false;
+        }
+        let [from, to] = [edge.from, edge.to].map(|entity| Some(self.model.entities[entity].uid));
+        let item = state.activity.attempt.as_ref().map(|attempt| attempt.item.uid);
+        !graph.is_list
+            || [from, to].contains(&self.marks.selected)
+            || edge.relation == Relation::Owns && to == item
+    }
+
+    /// `None` for an edge that is not drawn in this state.
+    fn edge_style(&self, state: &State, index: usize) -> Option<Style> {
+        let (edge, lang) = (self.model.edges[index], self.lang);
+        let (owner, dependent) = (&state.objects[edge.from], &state.objects[edge.to]);
+        if edge.since > state.position || [owner.presence, dependent.presence].contains(&Presence::Future) {
+            return None;
+        }
+        if edge.relation != Relation::Owns {
+            return (owner.presence == Presence::Stored && dependent.presence == Presence::Stored).then(
+                || Style {
+                    stroke: Stroke::new(Ink::Kind, 1.3).dashed(2.0),
+                    label: Some(self.verb(edge.relation)),
+                    blocks: false,
+                    is_removed: false,
+                },
+            );
+        }
+        let [owner_uid, dependent_uid] = [edge.from, edge.to].map(|entity| self.model.entities[entity].uid);
+        let reference = dependent.owners.iter().find(|reference| reference.0 == owner_uid);
+        // A classification is shown only while it is still true.
+        let is_stored = owner.presence == Presence::Stored;
+        let class = match state.classes[index] {
+            EdgeState::Solid if is_stored && !owner.waits_for_dependents => {
+                Some((tr!(lang, picture_solid), Ink::Kept))
+            }
+            EdgeState::Waiting if owner.waits_for_dependents => {
+                Some((tr!(lang, picture_waiting), Ink::Waiting))
+            }
+            EdgeState::Dangling => Some((tr!(lang, picture_dangling), Ink::Deleted)),
+            _ => None,
+        };
+        let attempt = state
+            .activity
+            .attempt
+            .as_ref()
+            .filter(|attempt| attempt.item.uid == dependent_uid);
+        let is_just_classified = attempt.is_some_and(|attempt| {
+            let mut checks = attempt.checks[attempt.resumed_at.unwrap_or(0)..].iter();
+            checks.any(|(check, _)| matches!(check, Check::Classified(owner, ..) if owner.uid == owner_uid))
+        });
+        // The attempt that removes a reference or its dependent still shows the reason.
+        let label = match (reference, dependent.presence) {
+            (Some(_), _) => class,
+            (None, Presence::Stored) if is_just_classified => class,
+            (None, Presence::Stored) if edge.since == state.position && state.activity.in_flight => {
+                return None;
+            }
+            (None, Presence::Stored) => Some((tr!(lang, picture_removed), Ink::Orphaned)),
+            (None, _) => class.filter(|_| attempt.is_some()),
+        };
+        let ink = label.map(|(_, ink)| ink);
+        Some(Style {
+            stroke: match reference {
+                Some(&(_, blocks)) => reference_stroke(ink.unwrap_or(Ink::Kind), blocks),
+                None => Stroke::new(ink.unwrap_or(Ink::Border), 1.2).dashed(4.0),
+            },
+            label: label.map(|(text, _)| text),
+            blocks: reference.is_some_and(|reference| reference.1),
+            is_removed: reference.is_none(),
+        })
+    }
+
+    fn verb(&self, relation: Relation) -> &'static str {
+        match relation {
+            Relation::Owns => tr!(self.lang, figure_owns),
+            Relation::Contains => tr!(self.lang, figure_contains),
+            Relation::Runs => tr!(self.lang, figure_runs),
+            Relation::Uses => tr!(self.lang, figure_uses),
+            Relation::BoundTo => tr!(self.lang, figure_bound_to),
+        }
+    }
+
+    /// For example, `edge:<owner's UID>:<dependent's UID>`.
+    fn edge_key(&self, prefix: &str, edge: Edge) -> String {
+        let [from, to] =
+            [edge.from, edge.to].map(|entity| &self.model.entities[entity].id["object:".len()..]);
+        let suffix = if edge.relation == Relation::Owns {
+            ""
+        } else {
+            ":other"
+        };
+        format!("{prefix}:{from}:{to}{suffix}")
+    }
+
+    pub(super) fn draw_edges(&self, edges: &[RoutedEdge], drawing: &mut Drawing) {
+        for RoutedEdge { edge, style, route } in edges {
+            let [from, to] = [edge.from, edge.to].map(|entity| &self.model.entities[entity].reference);
+            let relation = format!("{from} {} {to}", self.verb(edge.relation));
+            let parts = [
+                (!style.is_removed || style.label.is_some()).then_some(&*relation),
+                style.blocks.then_some("blockOwnerDeletion"),
+                style.label.filter(|_| edge.relation == Relation::Owns),
+            ];
+            let description = parts
+                .into_iter()
+                .flatten()
+                .collect::<Vec<_>>()
+                .join(self.lang.comma());
+            let pen = drawing.group(self.edge_key("edge", *edge), 0.0, 0.0);
+            route.draw(style.stroke, !style.is_removed, pen.describe("", description));
+        }
+    }
+
+    /// Puts each label beside or on its edge, where it covers the least. Adds the labels to `occupied`.
+    pub(super) fn draw_labels(&self, edges: &[RoutedEdge], occupied: &mut Vec<Rect>, drawing: &mut Drawing) {
+        let font = self.font();
+        let page = self.layout.area.expanded(3.0);
+        for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
+            let is_reference = edge.relation == Relation::Owns;
+            let Some(text) = style.label.filter(|_| is_reference || !self.layout.graph.is_list) else {
+                continue;
+            };
+            let (width, height) = ((text_width(text, font * 1.05) + 4.0).ceil(), font + 2.0);
+            let aside = width / 2.0 + 7.0;
+            let shifts = [
+                (-aside, 0.0),
+                (aside, 0.0),
+                (0.0, 0.0),
+                (0.0, -height),
+                (0.0, height),
+            ];
+            let candidates = [0.42, 0.28, 0.6, 0.14, 0.78].into_iter().flat_map(|t| {
+                let at = route.point(is_reference, t);
+                shifts.map(|(x, y)| {
+                    let left = (at.x + x - width / 2.0).min(page.right() - width).max(page.x);
+                    let top = (at.y + y - height / 2.0)
+                        .min(page.bottom() - height - 3.0)
+                        .max(page.y);
+                    Rect::new(left, top, width, height)
+                })
+            });
+            let cost = |rect: &Rect| {
+                let crossings = edges.iter().enumerate().map(|(other, edge)| {
+                    let (area, weight) = if other == index {
+                        (*rect, 1)
+                    } else {
+                        (rect.expanded(8.0), 3)
+                    };
+                    weight * usize::from(edge.route.samples().any(|point| area.contains(point)))
+                });
+                100 * occupied.iter().filter(|other| other.intersects(rect)).count()
+                    + crossings.sum::<usize>()
+            };
+            let rect = candidates.min_by_key(cost).unwrap_or_default();
+            occupied.push(rect);
+            let pen = drawing.group(self.edge_key("label", *edge), rect.x, rect.y);
+            pen.rect(Rect::new(0.0, 0.0, width, height), 4.0, Some(Ink::Panel), None);
+            let line = Line::new(text, width / 2.0, baseline(height / 2.0, font), style.stroke.ink);
+            pen.text(Line {
+                bold: is_reference,
+                ..line.size(font).centred()
+            });
+        }
+    }
+}
+
+/// An edge between two boxes or frames.
+struct Link {
+    edge: Edge,
+    ends: [Rect; 2],
+    style: Option<Style>,
+}
+
+impl Link {
+    /// From the side of one tile to the facing side of the other.
+    fn route_between_tiles(&self) -> Route {
+        let [from, to] = self.ends;
+        let side = |own: Rect, other: Rect| match other.right() <= own.x || own.x == other.x && own.x > 100.0
+        {
+            true => (Point::new(own.x, own.centre().y), Point::new(-26.0, 0.0)),
+            false => (Point::new(own.right(), own.centre().y), Point::new(26.0, 0.0)),
+        };
+        let ((start, start_offset), (end, end_offset)) = (side(from, to), side(to, from));
+        Route::bent(start, start_offset, end, end_offset)
+    }
+}
+
+/// The x coordinate at which one end of a link meets its box. The links on one side are ordered by their other ends.
+fn port(links: &[Link], index: usize, end: usize) -> f64 {
+    let own = links[index].ends[end];
+    let is_top = |other: Rect| other.y < own.y;
+    let order = |index: usize, end: usize| (links[index].ends[1 - end].centre().x as i64, index, end);
+    let all = (0..links.len()).flat_map(|index| [(index, 0), (index, 1)]);
+    let same_side = all.filter(|&(other, other_end)| {
+        let ends = links[other].ends;
+        ends[other_end] == own && is_top(ends[1 - other_end]) == is_top(links[index].ends[1 - end])
+    });
+    let count = same_side.clone().count() as f64;
+    let rank = same_side
+        .filter(|&(other, other_end)| order(other, other_end) < order(index, end))
+        .count() as f64;
+    (own.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * own.width / count).min(40.0)).round()
+}
+
+/// The route from `edge.from` to `edge.to`. An arrowhead on top of a box ends `rise` above it, clear of the badge.
+fn route(links: &[Link], index: usize, rise: f64, obstacles: &[Rect], area: Rect) -> Route {
+    let Link {
+        edge,
+        ends: [from, to],
+        ..
+    } = links[index];
+    let (start, end) = (port(links, index, 0), port(links, index, 1));
+    let is_reference = edge.relation == Relation::Owns;
+    if from.y < to.y {
+        let top = to.y - if is_reference { 0.0 } else { rise };
+        return Route::downwards(
+            Point::new(start, from.bottom()),
+            Point::new(end, top),
+            obstacles,
+            area,
+        );
+    }
+    if to.y < from.y {
+        let top = from.y - if is_reference { rise } else { 0.0 };
+        return Route::downwards(
+            Point::new(end, to.bottom()),
+            Point::new(start, top),
+            obstacles,
+            area,
+        )
+        .reversed();
+    }
+    let (left, right) = (from.right().min(to.right()), from.x.max(to.x));
+    let is_between = |rect: &Rect| rect.y == from.y && left < rect.right() && rect.x < right;
+    if right - left >= 36.0 && !obstacles.iter().any(is_between) {
+        let (start, end, y) = if from.x < to.x {
+            (left, right, from.y + 22.0)
+        } else {
+            (right, left, from.y + 36.0)
+        };
+        return Route::straight(Point::new(start, y), Point::new(end, y));
+    }
+    let lowest = obstacles.iter().filter(|rect| is_between(rect)).map(Rect::bottom);
+    let dip = lowest.fold(from.bottom().max(to.bottom()), f64::max) + if from.x < to.x { 26.0 } else { 36.0 };
+    let leave = |x: f64, rect: Rect| {
+        (
+            Point::new(x, rect.bottom()),
+            Point::new(0.0, dip.min(area.bottom() + 8.0) - rect.bottom()),
+        )
+    };
+    let ((start, start_offset), (end, end_offset)) = (leave(start, from), leave(end, to));
+    Route::bent(start, start_offset, end, end_offset)
+}

@@ -1,0 +1,152 @@
+//! Draws one state.
+
+mod collector;
+mod edges;
+mod objects;
+mod requests;
+mod routes;
+mod worker;
+
+use super::Marks;
+use super::layout::Layout;
+use super::model::Model;
+use super::state::State;
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::text::{format_time, short_kind};
+use kubeloupe_formats::text::Lang;
+use routes::Route;
+use std::rc::Rc;
+
+/// What all drawings of a clip share.
+pub(super) struct Scene<'a> {
+    pub model: &'a Model,
+    pub layout: Rc<Layout>,
+    pub marks: Marks<'a>,
+    pub lang: Lang,
+}
+
+impl Scene<'_> {
+    pub(super) fn draw(&self, state: &State) -> Drawing {
+        let layout = &*self.layout;
+        let mut drawing = Drawing::new(layout.viewport.width, layout.height);
+        if self.marks.collector_only {
+            self.draw_collector(state, &mut drawing);
+            return drawing;
+        }
+        if !layout.viewport.interactive {
+            self.draw_header(state, &mut drawing);
+        }
+        self.draw_frames(&mut drawing);
+        let boxes = self.boxes(state);
+        let edges = self.edges(state, &boxes);
+        // A list has no gaps for edges, so they are in front of its tiles.
+        if layout.graph.is_list {
+            self.draw_objects(state, &boxes, &mut drawing);
+            self.draw_edges(&edges, &mut drawing);
+        } else {
+            self.draw_edges(&edges, &mut drawing);
+            self.draw_objects(state, &boxes, &mut drawing);
+        }
+        let mut occupied: Vec<Rect> = boxes.iter().flatten().map(objects::ObjectBox::outline).collect();
+        occupied.extend(layout.graph.frames.iter().map(|frame| frame.rect));
+        self.draw_labels(&edges, &mut occupied, &mut drawing);
+        self.draw_collector(state, &mut drawing);
+        self.draw_requests(state, &boxes, &edges, occupied, &mut drawing);
+        drawing
+    }
+
+    /// The size of all text in the graph but the names.
+    fn font(&self) -> f64 {
+        self.layout.graph.metrics.font
+    }
+
+    /// Draws the clock, and a legend for the thickness of arrows.
+    fn draw_header(&self, state: &State, drawing: &mut Drawing) {
+        let font = self.layout.collector.font;
+        if self.model.has_reference.contains(&true) {
+            let pen = drawing.group("legend", self.layout.area.x, 0.0);
+            let (mut x, lang) = (0.0, self.lang);
+            for blocks in [false, true]
+                .into_iter()
+                .filter(|&blocks| self.model.has_reference[usize::from(blocks)])
+            {
+                let text = match (blocks, self.layout.viewport.is_narrow()) {
+                    (false, true) if self.model.has_reference[1] => continue,
+                    (false, _) => tr!(lang, figure_reference),
+                    (true, true) => "blockOwnerDeletion",
+                    (true, false) => tr!(lang, figure_blocking_reference),
+                };
+                let route = Route::straight(Point::new(x, 9.0), Point::new(x + 22.0, 9.0));
+                route.draw(edges::reference_stroke(Ink::Kind, blocks), true, pen);
+                pen.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font));
+                x += text_width(text, font) + 40.0;
+            }
+        }
+        let time = format_time(self.lang, state.time);
+        drawing
+            .group("clock", drawing.width - 4.0, 13.0)
+            .describe("", tr!(self.lang, figure_time, time = time))
+            .text(Line::new(&time, 0.0, 0.0, Ink::Heading).size(font).bold().right());
+    }
+
+    fn draw_frames(&self, drawing: &mut Drawing) {
+        let (graph, font) = (&self.layout.graph, self.font());
+        if let Some((_, border)) = graph.namespace {
+            let stroke = Stroke::new(Ink::Border, 1.2);
+            drawing
+                .group("namespace", 0.0, 0.0)
+                .rect(border, 12.0, None, Some(stroke));
+        }
+        for (index, frame) in graph.frames.iter().enumerate() {
+            let pen = drawing.group(format!("frame:{index}"), frame.rect.x, frame.rect.y);
+            let inset = if graph.is_list { 1.0 } else { 8.0 };
+            if !graph.is_list {
+                pen.rect(
+                    at_origin(frame.rect),
+                    10.0,
+                    Some(Ink::Sunk),
+                    Some(Stroke::new(Ink::Line, 1.0)),
+                );
+            }
+            let count = if frame.count > 1 {
+                format!(" ×{}", frame.count)
+            } else {
+                String::new()
+            };
+            let kind = fit_kind(
+                &frame.kind,
+                font,
+                frame.rect.width - 2.0 * inset - text_width(&count, font),
+            );
+            pen.text(Line::new(&(kind + &count), inset, 18.0, Ink::Kind).size(font));
+        }
+    }
+}
+
+fn at_origin(rect: Rect) -> Rect {
+    Rect::new(0.0, 0.0, rect.width, rect.height)
+}
+
+/// The baseline that centres text of this size on `y`.
+fn baseline(y: f64, font: f64) -> f64 {
+    y + 0.35 * font
+}
+
+/// A kind, or its short name if there is no room.
+fn fit_kind(kind: &str, font: f64, width: f64) -> String {
+    if text_width(kind, font) <= width {
+        kind.to_owned()
+    } else {
+        fit(&short_kind(kind), font, width)
+    }
+}
+
+/// Draws centred text on a rounded background.
+fn draw_badge(pen: &mut Group, rect: Rect, text: &str, font: f64, ink: Ink, fill: Ink) {
+    pen.rect(rect, 5.0, Some(fill), None);
+    pen.text(
+        Line::new(text, rect.centre().x, baseline(rect.centre().y, font), ink)
+            .size(font)
+            .centred(),
+    );
+}

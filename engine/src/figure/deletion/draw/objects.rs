@@ -1,0 +1,332 @@
+//! Draws the objects, as boxes or as tiles.
+
+use super::{Scene, at_origin, baseline, draw_badge, fit_kind};
+use crate::figure::deletion::Forecast;
+use crate::figure::deletion::layout::TAG_RISE;
+use crate::figure::deletion::state::{Countdown, Presence, Row, State};
+use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Point, Rect, Stroke, Tone, fit, text_width};
+use kubeloupe_core::object::Time;
+
+/// The appearance of an object in one drawing.
+pub(super) struct ObjectBox {
+    pub rect: Rect,
+    pub is_tile: bool,
+    /// The badge on the top border, with the colours of its text and background.
+    pub tag: Option<(&'static str, Ink, Ink)>,
+    tone: Tone,
+    forecast: Option<Forecast>,
+    rows: Vec<Row>,
+    /// The rows for which there is room.
+    shown_rows: Vec<Row>,
+}
+
+impl ObjectBox {
+    /// The box with its badge.
+    pub(super) fn outline(&self) -> Rect {
+        let rise = if self.tag.is_some() && !self.is_tile {
+            TAG_RISE
+        } else {
+            0.0
+        };
+        Rect {
+            y: self.rect.y - rise,
+            height: self.rect.height + rise,
+            ..self.rect
+        }
+    }
+}
+
+/// Keeps the most important rows, in their order. The last finalizer counts those that are dropped.
+fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
+    let is_finalizer = |row: &Row| matches!(row, Row::Finalizer(_));
+    let (mut kept, mut dropped) = (rows.to_vec(), 0);
+    while kept.len() > limit {
+        let first_finalizer = kept.iter().position(is_finalizer);
+        let least_important = (0..kept.len()).max_by_key(|&index| match kept[index] {
+            Row::DataLoss => 0,
+            Row::Countdown(_) => 1,
+            Row::Finalizer(_) if first_finalizer == Some(index) => 2,
+            Row::Note(_) => 3,
+            Row::Finalizer(_) => 4,
+        });
+        dropped += usize::from(is_finalizer(&kept.remove(least_important.unwrap_or(0))));
+    }
+    if let Some(Row::Finalizer(name)) = kept
+        .iter_mut()
+        .rfind(|row| is_finalizer(row))
+        .filter(|_| dropped > 0)
+    {
+        *name += &format!(" +{dropped}");
+    }
+    kept
+}
+
+impl Scene<'_> {
+    /// `None` for an object that does not exist yet.
+    pub(super) fn boxes(&self, state: &State) -> Vec<Option<ObjectBox>> {
+        (0..state.objects.len())
+            .map(|index| self.object_box(state, index))
+            .collect()
+    }
+
+    fn object_box(&self, state: &State, index: usize) -> Option<ObjectBox> {
+        let (object, uid, lang) = (&state.objects[index], self.model.entities[index].uid, self.lang);
+        let forecast = self.marks.forecast.and_then(|forecast| forecast(uid));
+        let forecast = forecast.filter(|_| object.presence == Presence::Stored);
+        let tag = match (object.presence, forecast) {
+            (Presence::Future, _) => return None,
+            (_, Some(forecast)) => Some(match forecast {
+                Forecast::Deleted => (tr!(lang, deletion_will_be_deleted), Ink::Deleted, Ink::DeletedBg),
+                Forecast::DeletedAnyway => (tr!(lang, deletion_deleted_anyway), Ink::Heading, Ink::Sunk),
+                Forecast::Stuck => (tr!(lang, deletion_will_be_stuck), Ink::Stuck, Ink::StuckBg),
+                Forecast::Orphaned => (
+                    tr!(lang, deletion_will_be_orphaned),
+                    Ink::Orphaned,
+                    Ink::OrphanedBg,
+                ),
+                Forecast::LosesOwner => (tr!(lang, deletion_loses_owner), Ink::Orphaned, Ink::OrphanedBg),
+                Forecast::Replaced => (tr!(lang, deletion_will_be_replaced), Ink::Waiting, Ink::WaitingBg),
+            }),
+            _ if object.is_virtual => Some((tr!(lang, figure_virtual), Ink::OnAccent, Ink::Virtual)),
+            (Presence::Absent, _) => Some((tr!(lang, figure_absent), Ink::OnAccent, Ink::Virtual)),
+            _ => object
+                .status
+                .map(|status| (status, Ink::OnAccent, object.tone.colours().1)),
+        };
+        let mut rows = object.rows.clone();
+        if !rows.contains(&Row::DataLoss) && self.marks.destroys_data.is_some_and(|destroys| destroys(uid)) {
+            rows.push(Row::DataLoss);
+        }
+        let place = self.layout.graph.places[index];
+        let shown_rows = limit_rows(&rows, place.max_rows.unwrap_or(0));
+        let mut rect = place.rect;
+        if place.max_rows.is_some() {
+            rect.height = self.layout.graph.metrics.height(shown_rows.len());
+        }
+        Some(ObjectBox {
+            rect,
+            is_tile: place.max_rows.is_none(),
+            tag,
+            tone: object.tone,
+            forecast,
+            rows,
+            shown_rows,
+        })
+    }
+
+    pub(super) fn draw_objects(&self, state: &State, boxes: &[Option<ObjectBox>], drawing: &mut Drawing) {
+        for (index, (entity, object)) in self.model.entities.iter().zip(boxes).enumerate() {
+            let Some(object) = object else { continue };
+            let pen = drawing.group(&entity.id, object.rect.x, object.rect.y);
+            let subject = entity.reference.to_string();
+            pen.describe(
+                &subject,
+                self.describe(&subject, state.objects[index].status, object),
+            );
+            if self.layout.viewport.interactive {
+                pen.control(&entity.id);
+                if state.objects[index].presence == Presence::Stored && !object.is_tile {
+                    pen.handle();
+                }
+            }
+            let (fill, mut ink) = object.tone.colours();
+            if let Some((_, marked, _)) = object.tag.filter(|_| object.forecast.is_some()) {
+                ink = marked;
+            }
+            let stroke = match object.tone {
+                Tone::Gone | Tone::Virtual => Stroke::new(ink, 1.2).dashed(4.0),
+                _ => Stroke::new(ink, 1.2),
+            };
+            let stroke = match state.activity.focus.contains(&index) {
+                true if object.tone == Tone::Plain => Stroke::new(Ink::Accent, 2.4),
+                true => Stroke { width: 2.4, ..stroke },
+                false => stroke,
+            };
+            let radius = if object.is_tile {
+                5.0
+            } else {
+                self.layout.graph.metrics.padding()
+            };
+            // A fill hides the border of a Namespace behind a deleted box.
+            pen.rect(
+                at_origin(object.rect),
+                radius,
+                fill.or(Some(Ink::Panel)),
+                Some(stroke),
+            );
+            if object.is_tile {
+                self.draw_tile(index, object, state.time, pen);
+            } else {
+                self.draw_box(index, object, state.time, pen);
+            }
+        }
+    }
+
+    fn describe(&self, subject: &str, status: Option<&str>, object: &ObjectBox) -> String {
+        let deleted = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
+        let tag = object.tag.map(|tag| tag.0).filter(|&tag| Some(tag) != status);
+        let words = [Some(subject), deleted, status, tag]
+            .into_iter()
+            .flatten()
+            .map(str::to_owned);
+        let rows = object.rows.iter().filter_map(|row| match row {
+            Row::Note(text) => Some(text.clone()),
+            Row::Finalizer(name) => Some(format!("finalizer {name}")),
+            Row::DataLoss => Some(self.data_loss(object).to_owned()),
+            Row::Countdown(_) => None,
+        });
+        words.chain(rows).collect::<Vec<_>>().join(self.lang.comma())
+    }
+
+    fn data_loss(&self, object: &ObjectBox) -> &'static str {
+        match object.tone {
+            Tone::Gone => tr!(self.lang, deletion_data_lost),
+            _ => tr!(self.lang, deletion_data_at_risk),
+        }
+    }
+
+    /// The name. Without room, it first loses the owner's name at its start.
+    fn fit_name(&self, index: usize, font: f64, width: f64) -> String {
+        let name = &self.model.entities[index].reference.name;
+        if text_width(name, font) <= width + 0.01 {
+            return name.clone();
+        }
+        // A list does not show the owner next to the object.
+        let owner = self.model.owner(index).filter(|_| !self.layout.graph.is_list);
+        let owner = owner.map(|owner| self.model.entities[owner].reference.name.as_str());
+        fit(&Label::relative_name(name, owner), font, width)
+    }
+
+    fn draw_box(&self, index: usize, object: &ObjectBox, now: Time, pen: &mut Group) {
+        let metrics = self.layout.graph.metrics;
+        let (font, padding) = (metrics.font, metrics.padding());
+        let (width, header) = (object.rect.width - 2.0 * padding, metrics.height(0));
+        let kind = fit_kind(&self.model.entities[index].reference.kind, font, width);
+        pen.text(Line::new(&kind, padding, (0.42 * header).round(), Ink::Kind).size(font));
+        let name = self.fit_name(index, metrics.name_font * 1.1, width);
+        let struck = object.tone == Tone::Gone;
+        let ink = if matches!(object.tone, Tone::Gone | Tone::Virtual) {
+            Ink::Kind
+        } else {
+            Ink::Text
+        };
+        pen.text(Line {
+            struck,
+            bold: !struck,
+            ..Line::new(&name, padding, (0.79 * header).round(), ink).size(metrics.name_font)
+        });
+        for (number, row) in object.shown_rows.iter().enumerate() {
+            let y = metrics.height(number) - 4.0;
+            let rect = Rect::new(padding - 4.0, y, width + 8.0, metrics.row_height() - 3.0);
+            match row {
+                Row::Note(text) => {
+                    let y = baseline(rect.centre().y, font);
+                    pen.text(Line::new(&fit(text, font, width), padding, y, Ink::Heading).size(font));
+                }
+                Row::Finalizer(name) => {
+                    let text = match name.split_once('/') {
+                        Some((_, rest)) if text_width(name, font) > width + 0.01 => format!("…/{rest}"),
+                        _ => name.clone(),
+                    };
+                    draw_badge(
+                        pen,
+                        rect,
+                        &fit(&text, font, width),
+                        font,
+                        Ink::OnAccent,
+                        Ink::Heading,
+                    );
+                }
+                Row::DataLoss => {
+                    let text = fit(self.data_loss(object), font, rect.width);
+                    draw_badge(pen, rect, &text, font, Ink::OnAccent, Ink::Deleted);
+                }
+                Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, pen),
+            }
+        }
+        if let Some((text, ink, fill)) = object.tag {
+            let text = fit(text, font, object.rect.width - 8.0);
+            let width = (text_width(&text, font) + 8.0).ceil();
+            let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
+            draw_badge(
+                pen,
+                Rect::new(x, -TAG_RISE, width, font + 5.0),
+                &text,
+                font,
+                ink,
+                fill,
+            );
+        }
+    }
+
+    /// A bar that empties, with the remaining seconds on it.
+    fn draw_countdown(&self, countdown: &Countdown, now: Time, rect: Rect, tone: Tone, pen: &mut Group) {
+        let (font, lang) = (self.font(), self.lang);
+        pen.rect(rect, 5.0, Some(Ink::Panel), None);
+        if let Some(fraction) = countdown.fraction_left(now) {
+            pen.opacity(0.28);
+            let width = rect.width * fraction;
+            pen.rect(Rect { width, ..rect }, 5.0, Some(tone.colours().1), None);
+            pen.opacity(1.0);
+        }
+        let label =
+            |purpose: &str, seconds: i64| tr!(lang, deletion_countdown, purpose = purpose, seconds = seconds);
+        // The choice must not change while the number counts down.
+        let has_room = text_width(&label(countdown.purpose, 30), font) <= rect.width;
+        let text = label(
+            if has_room { countdown.purpose } else { "" },
+            Countdown::seconds_left(countdown.end, now),
+        );
+        let centre = rect.centre();
+        pen.text(
+            Line::new(&text, centre.x, baseline(centre.y, font), Ink::Text)
+                .size(font)
+                .centred(),
+        );
+    }
+
+    /// A tile has a name if there is room, and a symbol or a dial for its state.
+    fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, pen: &mut Group) {
+        let (font, Rect { width, height, .. }) = (self.font(), object.rect);
+        let (is_named, y) = (width > 2.0 * height, baseline(height / 2.0, font));
+        let is_gone = object.tone == Tone::Gone;
+        if is_named {
+            let ink = if is_gone || object.tone == Tone::Virtual {
+                Ink::Kind
+            } else {
+                Ink::Text
+            };
+            pen.text(Line {
+                struck: is_gone,
+                ..Line::new(&self.fit_name(index, font, width - 24.0), 6.0, y, ink).size(font)
+            });
+        }
+        let centre = Point::new(width - height / 2.0, height / 2.0);
+        let remaining = object.rows.iter().find_map(|row| match row {
+            Row::Countdown(countdown) => countdown.fraction_left(now),
+            _ => None,
+        });
+        let symbol = match (object.forecast, remaining, object.tone) {
+            _ if object.rows.contains(&Row::DataLoss) => {
+                let rect = Rect::new(centre.x - 8.0, 3.0, 16.0, height - 6.0);
+                return draw_badge(pen, rect, "!", font, Ink::OnAccent, Ink::Deleted);
+            }
+            (Some(Forecast::Deleted | Forecast::DeletedAnyway | Forecast::Replaced), ..) => "×",
+            (Some(Forecast::Orphaned | Forecast::LosesOwner), ..) => "−",
+            (Some(Forecast::Stuck), ..) => "!",
+            (_, Some(fraction), tone) => {
+                pen.dial(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
+                return;
+            }
+            (_, _, Tone::Waiting | Tone::Stuck) => "…",
+            (_, _, Tone::Virtual) => "?",
+            _ if is_gone && !is_named => "×",
+            _ => return,
+        };
+        let ink = object
+            .tag
+            .filter(|_| object.forecast.is_some())
+            .map_or(object.tone.colours().1, |tag| tag.1);
+        pen.text(Line::new(symbol, centre.x, y, ink).size(font).bold().centred());
+    }
+}

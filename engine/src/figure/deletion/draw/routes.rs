@@ -1,0 +1,148 @@
+//! The curves between boxes.
+
+use crate::picture::{PathSegment, Pen, Point, Rect, Stroke};
+
+/// The straight part at each end of a vertical route, for the arrowhead.
+const STEM: f64 = 9.0;
+/// The preferred distance between a route and a box that it passes.
+const CLEARANCE: f64 = 14.0;
+
+/// Cubic Bézier curves, each with its start, control points and end.
+#[derive(Clone, Debug)]
+pub(super) struct Route(Vec<[Point; 4]>);
+
+fn mix(a: Point, b: Point, t: f64) -> Point {
+    Point::new(a.x + (b.x - a.x) * t, a.y + (b.y - a.y) * t)
+}
+
+impl Route {
+    pub(super) fn straight(from: Point, to: Point) -> Self {
+        Route(vec![[from, mix(from, to, 0.3), mix(from, to, 0.7), to]])
+    }
+
+    pub(super) fn quadratic(from: Point, control: Point, to: Point) -> Self {
+        Route(vec![[
+            from,
+            mix(from, control, 2.0 / 3.0),
+            mix(to, control, 2.0 / 3.0),
+            to,
+        ]])
+    }
+
+    /// A curve whose ends leave in the directions of these offsets.
+    pub(super) fn bent(from: Point, from_offset: Point, to: Point, to_offset: Point) -> Self {
+        let moved = |point: Point, by: Point| Point::new(point.x + by.x, point.y + by.y);
+        Route(vec![[from, moved(from, from_offset), moved(to, to_offset), to]])
+    }
+
+    /// From the bottom of an upper box to the top of a lower one, through the gaps in the rows between them.
+    pub(super) fn downwards(from: Point, to: Point, obstacles: &[Rect], area: Rect) -> Self {
+        // A taller box in the upper row can be in the way.
+        let (left, right) = (from.x.min(to.x), from.x.max(to.x));
+        let beside = obstacles
+            .iter()
+            .filter(|rect| rect.y < from.y && rect.x < right && left < rect.right());
+        let start = beside.map(Rect::bottom).fold(from.y, f64::max) + STEM;
+        let mut points = vec![from, Point::new(from.x, start.min(to.y))];
+        let mut row_top = from.y;
+        while let Some(top) = obstacles
+            .iter()
+            .map(|rect| rect.y)
+            .filter(|&y| y > row_top)
+            .reduce(f64::min)
+        {
+            let row: Vec<&Rect> = obstacles.iter().filter(|rect| rect.y == top).collect();
+            let bottom = row.iter().map(|rect| rect.bottom()).fold(top, f64::max);
+            if bottom >= to.y {
+                break;
+            }
+            let x = nearest_gap(&row, to.x, area);
+            points.extend([Point::new(x, top - STEM), Point::new(x, bottom)]);
+            row_top = top;
+        }
+        points.push(to);
+        let curves = points.windows(2).map(|ends| {
+            let middle = f64::midpoint(ends[0].y, ends[1].y);
+            [
+                ends[0],
+                Point::new(ends[0].x, middle),
+                Point::new(ends[1].x, middle),
+                ends[1],
+            ]
+        });
+        Route(curves.collect())
+    }
+
+    #[must_use]
+    pub(super) fn reversed(self) -> Self {
+        Route(
+            self.0
+                .into_iter()
+                .rev()
+                .map(|[a, b, c, d]| [d, c, b, a])
+                .collect(),
+        )
+    }
+
+    /// Evenly spaced points of each curve.
+    pub(super) fn samples(&self) -> impl Iterator<Item = Point> {
+        self.0
+            .iter()
+            .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
+    }
+
+    /// The point at the fraction `t` of the first or last curve that is more than a stem.
+    pub(super) fn point(&self, at_start: bool, t: f64) -> Point {
+        let is_long =
+            |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM;
+        let mut curves = self.0.iter().filter(is_long);
+        match at_start {
+            true => point_on(curves.next().unwrap_or(&self.0[0]), t),
+            false => point_on(curves.next_back().unwrap_or(&self.0[0]), 1.0 - t),
+        }
+    }
+
+    pub(super) fn draw(&self, stroke: Stroke, has_arrowhead: bool, pen: &mut dyn Pen) {
+        let mut curves = self.0.clone();
+        let mut head = Vec::new();
+        if let Some([_, _, control, tip]) = curves.last_mut().filter(|_| has_arrowhead) {
+            let size = 5.5 + 2.0 * stroke.width;
+            let length = (tip.x - control.x).hypot(tip.y - control.y).max(0.01);
+            let base = mix(*tip, *control, size / length);
+            let (x, y) = ((tip.y - base.y) * 0.45, (base.x - tip.x) * 0.45);
+            head = vec![
+                PathSegment::Move(*tip),
+                PathSegment::Line(Point::new(base.x + x, base.y + y)),
+                PathSegment::Line(Point::new(base.x - x, base.y - y)),
+                PathSegment::Close,
+            ];
+            // A thick line would blunt the tip.
+            *tip = mix(*tip, base, 0.45);
+        }
+        let mut segments = vec![PathSegment::Move(curves[0][0])];
+        segments.extend(
+            curves
+                .iter()
+                .map(|&[_, first, second, end]| PathSegment::Curve(first, second, end)),
+        );
+        pen.path(&segments, None, Some(stroke));
+        pen.path(&head, Some(stroke.ink), None);
+    }
+}
+
+fn point_on(&[a, b, c, d]: &[Point; 4], t: f64) -> Point {
+    let middle = mix(b, c, t);
+    mix(mix(mix(a, b, t), middle, t), mix(middle, mix(c, d, t), t), t)
+}
+
+/// The position nearest to `x` at which a vertical line passes between the boxes of a row.
+fn nearest_gap(row: &[&Rect], x: f64, area: Rect) -> f64 {
+    let starts = row.iter().map(|rect| rect.right()).chain([area.x - 6.0]);
+    let gaps = starts.map(|start| {
+        let lefts = row.iter().map(|rect| rect.x).filter(|&left| left >= start);
+        let end = lefts.fold(area.right() + 6.0, f64::min);
+        let margin = CLEARANCE.min((end - start) / 2.0);
+        x.max(start + margin).min(end - margin)
+    });
+    gaps.min_by_key(|gap| (gap - x).abs() as i64).unwrap_or(x)
+}

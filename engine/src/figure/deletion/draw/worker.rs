@@ -1,0 +1,190 @@
+//! Draws a worker, and the checks of its attempt.
+
+use super::{Scene, at_origin, baseline};
+use crate::events::Check;
+use crate::figure::deletion::activity::Attempt;
+use crate::figure::deletion::state::State;
+use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, fit, text_width};
+use kubeloupe_core::sim::{ClassReason, Decision, QueueReason, ReferenceClass};
+
+/// One line in the worker.
+struct CheckLine {
+    /// The HTTP method, or empty.
+    verb: &'static str,
+    text: String,
+    /// The outcome, and a detail before it that is shown if there is room.
+    result: String,
+    detail: String,
+    ink: Ink,
+}
+
+impl Scene<'_> {
+    /// The line for the worker's title and item.
+    pub(super) fn worker_header(&self) -> Option<Rect> {
+        let layout = &self.layout.collector;
+        let worker = self.in_panel(layout.worker?);
+        let inset = (layout.line_height / 2.0 - 3.0).floor();
+        let height = worker.height - self.line_count() as f64 * layout.line_height - inset / 2.0;
+        Some(Rect::new(
+            worker.x + inset + 2.0,
+            worker.y + 1.0,
+            worker.width - 2.0 * inset - 4.0,
+            height,
+        ))
+    }
+
+    fn line_count(&self) -> usize {
+        let layout = &self.layout.collector;
+        layout.worker.map_or(0, |worker| {
+            ((worker.height - layout.item_height) / layout.line_height) as usize
+        })
+    }
+
+    pub(super) fn draw_worker(&self, state: &State, drawing: &mut Drawing) {
+        let (layout, lang) = (&self.layout.collector, self.lang);
+        let (Some(worker), Some(header)) = (layout.worker, self.worker_header()) else {
+            return;
+        };
+        let (worker, font, attempt) = (
+            self.in_panel(worker),
+            layout.font,
+            state.activity.attempt.as_ref(),
+        );
+        let lines = attempt.map_or_else(Vec::new, |attempt| self.lines(attempt, state.activity.in_flight));
+        let described = lines.iter().map(|line| {
+            let words = [line.verb, &line.text, &line.detail, &line.result];
+            words
+                .into_iter()
+                .filter(|word| !word.is_empty())
+                .collect::<Vec<_>>()
+                .join(" ")
+        });
+        let checks: Vec<String> = attempt
+            .map(|attempt| attempt.item.name.clone())
+            .into_iter()
+            .chain(described)
+            .collect();
+        let label = tr!(
+            lang,
+            deletion_worker_label,
+            count = checks.len(),
+            checks = checks.join(lang.comma())
+        );
+        let pen = drawing.group("worker", worker.x, worker.y).describe("", label);
+        let border = if attempt.is_some() {
+            Stroke::new(Ink::Accent, 1.8)
+        } else {
+            Stroke::new(Ink::Line, 1.0)
+        };
+        pen.rect(at_origin(worker), 9.0, Some(Ink::Panel), Some(border));
+        let y = baseline(header.centre().y - worker.y, font);
+        pen.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font));
+        if attempt.is_none() {
+            let idle = Line::new(tr!(lang, deletion_idle), header.right() - worker.x, y, Ink::Kind);
+            pen.text(idle.size(font).right());
+        }
+
+        let first = lines.len().saturating_sub(self.line_count());
+        for (index, line) in lines.iter().enumerate().skip(first) {
+            let top = header.bottom() - 1.0 + (index - first) as f64 * layout.line_height;
+            let pen = drawing.group(format!("check:{index}"), header.x, top);
+            let (is_latest, y) = (index + 1 == lines.len(), baseline(layout.line_height / 2.0, font));
+            let highlight = Rect::new(-4.0, 0.0, header.width + 8.0, layout.line_height);
+            pen.rect(highlight, 5.0, is_latest.then_some(Ink::AccentBg), None);
+            let ink = if is_latest { Ink::Accent } else { Ink::Text };
+            let indent = if line.verb.is_empty() {
+                0.0
+            } else {
+                (line.verb.len() as f64 * 0.61 + 0.5) * font
+            };
+            let room = |result: &str| header.width - indent - text_width(result, font) - 8.0;
+            // A long name is shortened to make room for the detail.
+            let has_room = |result: &&String| text_width(&line.text, font).min(90.0) <= room(result);
+            let both = [&*line.detail, &line.result]
+                .into_iter()
+                .filter(|part| !part.is_empty());
+            let both = both.collect::<Vec<_>>().join(" · ");
+            let is_success = line.result.starts_with('2') && !line.detail.is_empty();
+            let results = [&both, if is_success { &line.detail } else { &line.result }];
+            let result = results.into_iter().find(has_room).unwrap_or(&line.result);
+            if !line.verb.is_empty() {
+                pen.text(Line::new(line.verb, 0.0, y, ink).size(font).mono().bold());
+            }
+            pen.text(Line::new(&fit(&line.text, font, room(result)), indent, y, ink).size(font));
+            if !result.is_empty() {
+                pen.text(Line::new(result, header.width, y, line.ink).size(font).right());
+            }
+        }
+    }
+
+    /// The GET of an owner and its classification share a line. A request that is `in_flight` has no response yet.
+    fn lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<CheckLine> {
+        let lang = self.lang;
+        let mut lines: Vec<CheckLine> = Vec::new();
+        for (index, (check, name)) in attempt.checks.iter().enumerate() {
+            let mut line = CheckLine {
+                verb: "",
+                text: name.clone(),
+                result: String::new(),
+                detail: String::new(),
+                ink: Ink::Kind,
+            };
+            match check {
+                &Check::Request {
+                    verb, detail, code, ..
+                } => {
+                    (line.verb, line.detail) = (verb, detail.to_owned());
+                    if !in_flight || index + 1 < attempt.checks.len() {
+                        line.result = code.to_string();
+                        line.ink = if code < 300 { Ink::Kind } else { Ink::Deleted };
+                    }
+                }
+                Check::Classified(_, class, reason) => {
+                    if *reason == ClassReason::CachedAbsent {
+                        line.detail = tr!(lang, deletion_cached).to_owned();
+                    } else if let Some(get) = lines.pop_if(|last| last.verb == "GET" && last.text == *name) {
+                        (line.verb, line.detail) = (get.verb, get.result);
+                    }
+                    if *reason == ClassReason::OtherUid {
+                        line.detail = tr!(lang, deletion_other_uid).to_owned();
+                    }
+                    let (word, ink) = match class {
+                        ReferenceClass::Solid => (tr!(lang, picture_solid), Ink::Kept),
+                        ReferenceClass::Dangling => (tr!(lang, picture_dangling), Ink::Deleted),
+                        ReferenceClass::Waiting => (tr!(lang, picture_waiting), Ink::Waiting),
+                    };
+                    (line.result, line.ink) = (word.to_owned(), ink);
+                }
+                _ => {
+                    let (outcome, count) = outcome(check);
+                    line.text = tr!(lang, deletion_outcome, outcome = outcome, count = count);
+                }
+            }
+            lines.push(line);
+        }
+        lines
+    }
+}
+
+/// The variant of the message `deletion_outcome`, and its count.
+fn outcome(check: &Check) -> (&'static str, u32) {
+    let outcome = match check {
+        Check::Decided(decision) => match *decision {
+            Decision::WaitForDependents { blocking } => return ("blocked", blocking),
+            Decision::OrphanDependents { dependents } => return ("orphan", dependents),
+            Decision::Keep | Decision::StripReferences { .. } => "keep",
+            Decision::Delete(_) => "delete",
+            Decision::Unblock => "cycle",
+            Decision::RemoveFinalizer(_) => "unblocked",
+            Decision::NoOwners => "noOwners",
+            Decision::UnmappedKind { .. } | Decision::Unreadable => "unknownKind",
+            Decision::ScopeMismatch { .. } => "scope",
+            Decision::RetryWithUidOnly | Decision::Namespace(_) => "conflict",
+        },
+        Check::Skipped(QueueReason::AlreadyDeleting) => "terminating",
+        Check::Skipped(QueueReason::Gone) => "gone",
+        Check::Skipped(_) => "stale",
+        _ => "requeued",
+    };
+    (outcome, 0)
+}

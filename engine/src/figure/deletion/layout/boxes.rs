@@ -1,0 +1,330 @@
+//! The layered layout: finds the largest boxes that fit, and spreads them over the area.
+
+use super::layers::{GAP, Graph};
+use super::tiles::Grid;
+use super::{Frame, GraphLayout, Metrics, Place, TAG_RISE};
+use crate::figure::Viewport;
+use crate::figure::deletion::model::{Entity, Model, Relation};
+use crate::picture::{Rect, text_width};
+
+/// The fewest siblings that can become tiles in a frame.
+const MIN_GROUP: usize = 5;
+/// With more boxes and frames than this, the layered layout is not tried.
+const MAX_BLOCKS: usize = 40;
+const MAX_ROW_GAP: f64 = 110.0;
+/// The workbench leaves room for this many rows, so that dependents can be added.
+const MIN_WORKBENCH_ROWS: usize = 3;
+/// The distance between a Namespace's border and its contents.
+pub(super) const BORDER_PADDING: f64 = 9.0;
+/// Room below the last row, for a self-reference.
+const LOOP_HEIGHT: f64 = 34.0;
+
+/// One way to draw the boxes.
+#[derive(Clone, Copy)]
+struct Variant {
+    metrics: Metrics,
+    max_width: f64,
+    max_rows: usize,
+    groups_siblings: bool,
+}
+
+/// The width of a box that shows all its text.
+pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
+    let name = text_width(&entity.reference.name, metrics.name_font * 1.1);
+    let kind = text_width(&entity.reference.kind, metrics.font);
+    let text = name.max(kind).max(entity.row_width * metrics.font);
+    (text + 2.0 * metrics.padding()).ceil().max(metrics.min_width)
+}
+
+/// The first variant that fits the area, or else the lowest one.
+pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
+    let scales = match viewport.height {
+        None => &[Metrics::FIGURE][..],
+        Some(_) => &Metrics::SCALES[usize::from(viewport.interactive)..],
+    };
+    let smallest = scales[scales.len() - 1];
+    let variant = |metrics, max_width: f64, max_rows, groups_siblings| Variant {
+        metrics,
+        max_width: max_width.min(area.width - 2.0 * BORDER_PADDING),
+        max_rows,
+        groups_siblings,
+    };
+    let mut variants: Vec<_> = scales
+        .iter()
+        .map(|&metrics| variant(metrics, 300.0, 3, false))
+        .collect();
+    let share = |columns: f64| {
+        ((area.width + GAP) / columns - GAP)
+            .floor()
+            .max(smallest.min_width)
+    };
+    let widths = [190.0, share(2.0).min(160.0), share(3.0).min(124.0)];
+    for (max_rows, groups_siblings) in [(3, false), (2, false), (3, true), (1, true)] {
+        if max_rows == 3 || viewport.height.is_some() {
+            variants.extend(widths.map(|width| variant(smallest, width, max_rows, groups_siblings)));
+        }
+    }
+    let mut lowest: Option<GraphLayout> = None;
+    for (index, variant) in variants.into_iter().enumerate() {
+        let Some((layout, wraps)) = variant.place(model, area, viewport) else {
+            continue;
+        };
+        if layout.bottom <= area.bottom() + 0.5 && (!wraps || index + 1 >= scales.len()) {
+            return layout;
+        }
+        if lowest.as_ref().is_none_or(|lowest| layout.bottom < lowest.bottom) {
+            lowest = Some(layout);
+        }
+    }
+    lowest.unwrap_or_else(|| super::tiles::list(model, area))
+}
+
+/// Each entity alone, except for leaves of one kind that have the same owners.
+fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
+    let mut blocks: Vec<Vec<usize>> = Vec::new();
+    if !groups_siblings {
+        return (0..model.entities.len()).map(|entity| vec![entity]).collect();
+    }
+    let signatures: Vec<_> = (model.entities.iter().enumerate())
+        .map(|(index, entity)| {
+            let sources: Vec<usize> = model
+                .edges
+                .iter()
+                .filter(|edge| edge.to == index)
+                .map(|edge| edge.from)
+                .collect();
+            let is_leaf = model.edges.iter().all(|edge| edge.from != index) && !entity.is_volume;
+            is_leaf.then_some((&entity.reference.kind, sources))
+        })
+        .collect();
+    for (entity, signature) in signatures.iter().enumerate() {
+        let is_similar = |&other: &usize| signature.is_some() && signatures[other] == *signature;
+        let siblings: Vec<usize> = (0..signatures.len()).filter(is_similar).collect();
+        if siblings.len() < MIN_GROUP {
+            blocks.push(vec![entity]);
+        } else if siblings[0] == entity {
+            blocks.push(siblings);
+        }
+    }
+    blocks
+}
+
+impl Variant {
+    /// The layout, and whether it wraps.
+    fn place(self, model: &Model, area: Rect, viewport: Viewport) -> Option<(GraphLayout, bool)> {
+        let (metrics, blocks) = (self.metrics, blocks(model, self.groups_siblings));
+        if blocks.len() > MAX_BLOCKS {
+            return None;
+        }
+        let has_border = model.entities.iter().filter(|entity| entity.is_namespace).count() == 1;
+        let inset = if has_border { BORDER_PADDING } else { 0.0 };
+        let width = area.width - 2.0 * inset;
+        let group_count = blocks.iter().filter(|block| block.len() > 1).count().clamp(1, 3) as f64;
+        let grid_width = ((width + GAP) / group_count - GAP).max(width.min(260.0));
+        let grids: Vec<Option<Grid>> = (blocks.iter())
+            .map(|block| {
+                (block.len() > 1).then(|| Grid::new(model, block, metrics, grid_width, self.max_width))
+            })
+            .collect();
+        let first = |block: usize| &model.entities[blocks[block][0]];
+        let row_count = |block| {
+            first(block)
+                .row_count
+                .min(self.max_rows)
+                .max(usize::from(viewport.interactive))
+        };
+        let (widths, heights): (Vec<f64>, Vec<f64>) = (grids.iter().enumerate())
+            .map(|(block, grid)| match grid {
+                Some(grid) => (grid.width, grid.height),
+                None => (
+                    natural_width(first(block), metrics).min(self.max_width),
+                    metrics.height(row_count(block)),
+                ),
+            })
+            .unzip();
+
+        let mut block_of = vec![0; model.entities.len()];
+        for (block, members) in blocks.iter().enumerate() {
+            members.iter().for_each(|&entity| block_of[entity] = block);
+        }
+        let mut edges: Vec<_> = model
+            .edges
+            .iter()
+            .map(|edge| (block_of[edge.from], block_of[edge.to]))
+            .collect();
+        edges.dedup();
+        let sinks: Vec<bool> = (0..blocks.len())
+            .map(|block| has_border && first(block).is_volume)
+            .collect();
+        let graph = Graph {
+            widths: &widths,
+            edges: &edges,
+            sinks: &sinks,
+        };
+        let arranged = graph.arrange(width);
+
+        let mut row_heights = vec![0.0; arranged.rows.iter().max().map_or(0, |last| last + 1)];
+        for (&row, &height) in arranged.rows.iter().zip(&heights) {
+            row_heights[row] = height.max(row_heights[row]);
+        }
+        // Rows need a gap for edges and their labels only where an edge ends.
+        let is_linked = |row: usize| {
+            let mut ends = edges
+                .iter()
+                .map(|&(from, to)| (arranged.rows[from], arranged.rows[to]));
+            viewport.interactive
+                || ends.any(|(a, b)| a.min(b) <= row && row < a.max(b) || a == row && b == row)
+        };
+        let linked: Vec<bool> = (0..row_heights.len()).map(is_linked).collect();
+        let has_loop = edges.iter().any(|edge| edge.0 == edge.1);
+        let below = if has_loop { LOOP_HEIGHT } else { inset + 2.0 };
+        let (rows, bottom) = self.spread_rows(row_heights, &linked, below, area, viewport);
+        let lefts = spread_columns(&arranged.centres, &widths, width, viewport.height.is_some());
+
+        let mut layout = GraphLayout {
+            metrics,
+            places: vec![Place::default(); model.entities.len()],
+            frames: Vec::new(),
+            namespace: None,
+            is_list: false,
+            rows,
+            bottom,
+        };
+        for (block, members) in blocks.iter().enumerate() {
+            let (y, max_rows) = layout.rows[arranged.rows[block]];
+            let rect = Rect::new(
+                (area.x + inset + lefts[block]).round(),
+                y,
+                widths[block],
+                heights[block],
+            );
+            let Some(grid) = &grids[block] else {
+                layout.places[members[0]] = Place {
+                    rect,
+                    max_rows: Some(max_rows),
+                    frame: None,
+                };
+                continue;
+            };
+            for (index, &entity) in members.iter().enumerate() {
+                layout.places[entity] = Place {
+                    rect: grid.tile(rect, index),
+                    max_rows: None,
+                    frame: Some(layout.frames.len()),
+                };
+            }
+            layout.frames.push(Frame {
+                rect,
+                kind: first(block).reference.kind.clone(),
+                count: members.len(),
+            });
+        }
+        layout.namespace = namespace_border(model, &layout);
+        Some((layout, arranged.wraps))
+    }
+
+    /// Returns the top of each row with the most rows that its boxes can show, and the bottom of the last.
+    fn spread_rows(
+        self,
+        mut heights: Vec<f64>,
+        linked: &[bool],
+        below: f64,
+        area: Rect,
+        viewport: Viewport,
+    ) -> (Vec<(f64, usize)>, f64) {
+        let metrics = self.metrics;
+        let min_gap = 2.0 * metrics.name_font + 8.0;
+        let gap_after = |row: usize| {
+            if linked.get(row) == Some(&false) {
+                TAG_RISE + 5.0
+            } else {
+                min_gap
+            }
+        };
+        let needed = |heights: &[f64]| {
+            let gaps: f64 = (1..heights.len()).map(|row| gap_after(row - 1)).sum();
+            TAG_RISE + 2.0 + heights.iter().sum::<f64>() + gaps + below
+        };
+        while viewport.interactive
+            && heights.len() < MIN_WORKBENCH_ROWS
+            && needed(&heights) + min_gap + metrics.height(1) <= area.height
+        {
+            heights.push(metrics.height(1));
+        }
+        let spare = (area.height - needed(&heights)).max(0.0);
+        // The margins above and below together get the share of one gap.
+        let extra = (spare / heights.len().max(1) as f64)
+            .min(MAX_ROW_GAP - min_gap)
+            .floor();
+        let margin = ((spare - extra * heights.len().saturating_sub(1) as f64) / 2.0).floor();
+        let (mut rows, mut y, mut bottom) = (Vec::new(), area.y + TAG_RISE + 2.0 + margin, area.y);
+        for (row, height) in heights.iter().enumerate() {
+            let room = height + if row + 1 == heights.len() { margin } else { extra };
+            rows.push((
+                y,
+                (((room - metrics.height(0)) / metrics.row_height()) as usize).min(4),
+            ));
+            bottom = y + height + below;
+            y += height + gap_after(row) + extra;
+        }
+        (rows, bottom)
+    }
+}
+
+/// Moves the boxes apart as far as there is room, and centres them. Returns their left edges.
+fn spread_columns(centres: &[f64], widths: &[f64], width: f64, is_roomy: bool) -> Vec<f64> {
+    let extent = |factor: f64| {
+        let sides = centres
+            .iter()
+            .zip(widths)
+            .map(|(x, own)| (x * factor - own / 2.0, x * factor + own / 2.0));
+        sides.fold((f64::MAX, f64::MIN), |all, own| {
+            (all.0.min(own.0), all.1.max(own.1))
+        })
+    };
+    let factors = (0..=if is_roomy { 10 } else { 4 }).map(|step| 1.0 + 0.04 * f64::from(step));
+    let factor = factors
+        .rev()
+        .find(|&factor| extent(factor).1 - extent(factor).0 <= width)
+        .unwrap_or(1.0);
+    let (left, right) = extent(factor);
+    let shift = (width - left - right) / 2.0;
+    centres
+        .iter()
+        .zip(widths)
+        .map(|(x, own)| x * factor - own / 2.0 + shift)
+        .collect()
+}
+
+/// The border around the contents of the only Namespace, unless it would enclose other objects.
+pub(super) fn namespace_border(model: &Model, layout: &GraphLayout) -> Option<(usize, Rect)> {
+    let namespace = model
+        .edges
+        .iter()
+        .find(|edge| edge.relation == Relation::Contains)?
+        .from;
+    let outline = |entity: usize| {
+        let place = layout.places[entity];
+        place.frame.map_or(place.rect, |frame| layout.frames[frame].rect)
+    };
+    let (inside, outside): (Vec<usize>, Vec<usize>) =
+        (0..model.entities.len()).partition(|&entity| entity == namespace || model.is_in(entity, namespace));
+    let content = inside
+        .iter()
+        .map(|&entity| outline(entity))
+        .reduce(|a, b| a.union(&b))?;
+    let own = outline(namespace);
+    // The border starts behind the Namespace's box.
+    let top = own.y + layout.metrics.height(0) / 2.0;
+    let border = Rect {
+        y: top,
+        height: content.bottom() + BORDER_PADDING - top,
+        ..content.expanded(BORDER_PADDING)
+    };
+    let is_above = inside
+        .iter()
+        .all(|&entity| entity == namespace || outline(entity).y > own.y);
+    let is_only = model.entities.iter().filter(|entity| entity.is_namespace).count() == 1;
+    (is_only && is_above && outside.iter().all(|&entity| !outline(entity).intersects(&border)))
+        .then_some((namespace, border))
+}

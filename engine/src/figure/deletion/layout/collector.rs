@@ -1,0 +1,217 @@
+//! The layout of the garbage collector: a column beside the graph, or compact rows below it.
+
+use crate::figure::Viewport;
+use crate::figure::deletion::activity::Lane;
+use crate::figure::deletion::state::State;
+use crate::picture::{Point, Rect};
+
+/// The narrowest viewport with a height in which the collector is beside the graph.
+const MIN_WIDTH_FOR_COLUMN: f64 = 700.0;
+/// Monospaced characters are this wide, relative to the font size.
+const MONO_WIDTH: f64 = 0.61;
+
+/// What is drawn of the collector.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(in crate::figure::deletion) struct CollectorParts {
+    /// Indexed by [`Lane`].
+    pub lanes: [bool; 4],
+    /// Whether the collector fills the viewport, without a graph.
+    pub alone: bool,
+}
+
+impl CollectorParts {
+    pub(in crate::figure::deletion) const ALL: Self = CollectorParts {
+        lanes: [true; 4],
+        alone: false,
+    };
+
+    pub(in crate::figure::deletion) fn has_worker(self) -> bool {
+        self.lanes[Lane::Changes as usize]
+    }
+
+    /// Removes from a state what these parts do not show.
+    pub(in crate::figure::deletion) fn hide_unused(self, state: &mut State) {
+        for (items, _) in state
+            .queues
+            .iter_mut()
+            .zip(self.lanes)
+            .filter(|(_, shown)| !shown)
+        {
+            items.clear();
+        }
+        if !self.has_worker() {
+            state.activity.building = None;
+        }
+    }
+
+    fn shown(self, lanes: &[Lane]) -> Vec<Lane> {
+        lanes
+            .iter()
+            .copied()
+            .filter(|&lane| self.lanes[lane as usize])
+            .collect()
+    }
+}
+
+/// The place of a queue or of the cache.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::figure::deletion) struct Track {
+    pub lane: Lane,
+    /// The start of the baseline of its name.
+    pub name_at: Point,
+    pub rect: Rect,
+}
+
+/// Apart from `panel`, all coordinates are relative to the panel.
+#[derive(Clone, Debug, Default)]
+pub(in crate::figure::deletion) struct CollectorLayout {
+    pub parts: CollectorParts,
+    pub panel: Rect,
+    pub is_column: bool,
+    pub font: f64,
+    pub item_height: f64,
+    /// The height of a line in the worker.
+    pub line_height: f64,
+    /// Where the title is, if there is room for it.
+    pub title_at: Option<Point>,
+    pub tracks: Vec<Track>,
+    /// The space between `graphChanges` and the other queues. Only a column has it.
+    pub builder: Option<Rect>,
+    pub worker: Option<Rect>,
+}
+
+impl CollectorLayout {
+    /// Returns the area that remains for the graph, and the layout of the collector.
+    pub(super) fn split(content: Rect, parts: CollectorParts, viewport: Viewport) -> (Rect, Self) {
+        let (has_height, mut area) = (viewport.height.is_some(), content);
+        let mut layout = CollectorLayout {
+            parts,
+            font: if has_height { 13.0 } else { 12.0 },
+            ..CollectorLayout::default()
+        };
+        if !parts.lanes.contains(&true) {
+            return (area, layout);
+        }
+        let is_wide = if has_height {
+            viewport.width >= MIN_WIDTH_FOR_COLUMN
+        } else {
+            !viewport.is_narrow()
+        };
+        if parts.alone && content.height >= 330.0 {
+            layout.place_column(content);
+        } else if is_wide && parts.has_worker() && !parts.alone {
+            let width = (0.3 * viewport.width)
+                .clamp(if has_height { 310.0 } else { 262.0 }, 400.0)
+                .floor();
+            area.width -= width + if has_height { 20.0 } else { 10.0 };
+            layout.place_column(Rect {
+                x: content.right() - width,
+                width,
+                ..content
+            });
+        } else {
+            layout.place_rows(content);
+            area.height = (area.height - layout.panel.height - 6.0).max(0.0);
+        }
+        (area, layout)
+    }
+
+    /// Moves compact rows below the graph, once its height is known.
+    pub(super) fn move_below(&mut self, graph: Rect) {
+        if !self.is_column && !self.tracks.is_empty() {
+            self.panel.y = graph.bottom() + 6.0;
+        }
+    }
+
+    fn place_rows(&mut self, content: Rect) {
+        let is_roomy = content.height >= 560.0 || self.parts.alone;
+        let padding = if content.height > 0.0 { 7.0 } else { 4.0 };
+        (self.item_height, self.line_height) = (self.font + 6.0, self.font + 5.0);
+        let (width, indent) = (
+            content.width - 2.0 * padding,
+            (16.0 * MONO_WIDTH * self.font + 4.0).ceil(),
+        );
+        let mut y = padding;
+        for lane in [Lane::Changes, Lane::Delete, Lane::Orphan, Lane::Cache] {
+            if lane == Lane::Cache && self.parts.has_worker() {
+                let lines = if is_roomy { 4.0 } else { 2.0 };
+                let worker = Rect::new(
+                    padding,
+                    y,
+                    width,
+                    self.item_height + 6.0 + lines * self.line_height,
+                );
+                y = worker.bottom() + 2.0;
+                self.worker = Some(worker);
+            }
+            if self.parts.lanes[lane as usize] {
+                let rect = Rect::new(padding + indent, y, width - indent, self.item_height + 4.0);
+                let name_at = Point::new(padding, rect.centre().y + 4.0);
+                self.tracks.push(Track { lane, name_at, rect });
+                y = rect.bottom() + 2.0;
+            }
+        }
+        self.panel = Rect {
+            height: y - 2.0 + padding,
+            ..content
+        };
+    }
+
+    /// Uses the most generous spacing that fits.
+    fn place_column(&mut self, space: Rect) {
+        for step in (0..=10).rev() {
+            self.place_column_with(space, f64::from(step) / 10.0);
+            if self.panel.height <= space.height {
+                break;
+            }
+        }
+        self.panel.y += ((space.height - self.panel.height) / 2.0).max(0.0).floor();
+    }
+
+    /// `spacing` is 0 for the most compact column, and 1 for the most generous.
+    fn place_column_with(&mut self, space: Rect, spacing: f64) {
+        let between = |compact: f64, generous: f64| (compact + (generous - compact) * spacing).round();
+        let (padding, name_height) = (between(7.0, 18.0), self.font + between(5.0, 10.0));
+        (self.item_height, self.line_height) =
+            (self.font + between(6.0, 14.0), self.font + between(5.0, 16.0));
+        let width = space.width - 2.0 * padding;
+        let (parts, item_height) = (self.parts, self.item_height);
+        let mut tracks = Vec::new();
+        let mut add_tracks = |lanes: &[Lane], top: f64, item_rows: f64| {
+            let lanes = parts.shown(lanes);
+            let height = item_rows * (item_height + 3.0) + between(3.0, 9.0);
+            let orphan_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font).ceil();
+            for &lane in &lanes {
+                let (x, width) = match lane {
+                    Lane::Delete if lanes.len() > 1 => (padding, width - orphan_width - 8.0),
+                    Lane::Orphan if lanes.len() > 1 => (padding + width - orphan_width, orphan_width),
+                    _ => (padding, width),
+                };
+                tracks.push(Track {
+                    lane,
+                    name_at: Point::new(x, top + name_height - 6.0),
+                    rect: Rect::new(x, top + name_height, width, height),
+                });
+            }
+            if lanes.is_empty() {
+                top
+            } else {
+                top + name_height + height
+            }
+        };
+        let mut y = padding + self.font;
+        self.title_at = Some(Point::new(padding, y - 1.0));
+        y = add_tracks(&[Lane::Changes], y + between(2.0, 10.0), 1.0);
+        let builder = Rect::new(padding, y, width, item_height + between(4.0, 12.0));
+        y = add_tracks(&[Lane::Delete, Lane::Orphan], builder.bottom() - 2.0, 2.0);
+        let height = item_height + between(8.0, 20.0) + 4.0 * self.line_height;
+        let worker = Rect::new(padding, y + between(14.0, 34.0), width, height);
+        y = add_tracks(&[Lane::Cache], worker.bottom() + between(0.0, 8.0), 1.0);
+        (self.tracks, self.builder, self.worker, self.is_column) =
+            (tracks, Some(builder), Some(worker), true);
+        self.panel = Rect {
+            height: y + padding,
+            ..space
+        };
+    }
+}

@@ -1,0 +1,210 @@
+//! Arranges a graph in rows of limited width, with owners above their dependents.
+
+use crate::picture::find_root;
+
+/// The smallest distance between two nodes in a row.
+pub(super) const GAP: f64 = 10.0;
+
+/// A directed graph whose nodes have widths.
+pub(super) struct Graph<'a> {
+    pub widths: &'a [f64],
+    pub edges: &'a [(usize, usize)],
+    /// The nodes that go below all others of their component.
+    pub sinks: &'a [bool],
+}
+
+pub(super) struct Arrangement {
+    pub rows: Vec<usize>,
+    /// The horizontal centre of each node. The leftmost node starts at 0.
+    pub centres: Vec<f64>,
+    /// Whether a level or a component needed further rows.
+    pub wraps: bool,
+}
+
+impl Graph<'_> {
+    pub(super) fn arrange(&self, width: f64) -> Arrangement {
+        let count = self.widths.len();
+        let (levels, order) = self.levels();
+        let mut parents: Vec<usize> = (0..count).collect();
+        for &(from, to) in self.edges {
+            let (a, b) = (find_root(&mut parents, from), find_root(&mut parents, to));
+            parents[a.max(b)] = a.min(b);
+        }
+        let mut components = vec![Vec::new(); count];
+        for node in order {
+            components[find_root(&mut parents, node)].push(node);
+        }
+        let (connected, single): (Vec<_>, Vec<_>) = components.into_iter().partition(|nodes| nodes.len() > 1);
+        let mut result = Arrangement {
+            rows: vec![0; count],
+            centres: vec![0.0; count],
+            wraps: false,
+        };
+        // Where the free part of each row starts.
+        let mut free = vec![0.0; count + 1];
+        for nodes in connected.iter().chain(&single).filter(|nodes| !nodes.is_empty()) {
+            let rows = self.rows(nodes, &levels, width, &mut result.wraps);
+            let used = self.align(&rows, width, &mut result.centres);
+            let start = |top: usize| free[top..top + rows.len()].iter().copied().fold(0.0, f64::max);
+            let fits = |&top: &usize| start(top) == 0.0 || start(top) + used <= width;
+            let top = (0..=count - rows.len()).find(fits).unwrap_or(0);
+            let left = start(top);
+            result.wraps |= top > 0 && nodes.len() > 1;
+            for (index, row) in rows.iter().enumerate() {
+                free[top + index] = left + used + GAP;
+                for &node in row {
+                    result.rows[node] = top + index;
+                    result.centres[node] += left;
+                }
+            }
+        }
+        result
+    }
+
+    /// The level of each node, and the nodes in depth-first order. Edges that close a cycle are ignored.
+    fn levels(&self) -> (Vec<usize>, Vec<usize>) {
+        let count = self.widths.len();
+        let is_root = |&node: &usize| self.edges.iter().all(|&(from, to)| to != node || from == node);
+        let (mut order, mut finished) = (Vec::new(), Vec::new());
+        for node in (0..count).filter(is_root).chain(0..count) {
+            self.visit(node, &mut order, &mut finished);
+        }
+        let mut ranks = vec![0; count];
+        for (rank, &node) in finished.iter().enumerate() {
+            ranks[node] = rank;
+        }
+        let ranks = &ranks;
+        let below = |node: usize| {
+            let edges = self
+                .edges
+                .iter()
+                .filter(move |&&(from, to)| from == node && ranks[to] < ranks[from]);
+            edges.map(|&(_, to)| to)
+        };
+        let mut levels = vec![0; count];
+        for &node in finished.iter().rev() {
+            for child in below(node) {
+                levels[child] = levels[child].max(levels[node] + 1);
+            }
+        }
+        for node in (0..count).filter(is_root) {
+            levels[node] = below(node).map(|child| levels[child] - 1).min().unwrap_or(0);
+        }
+        for node in (0..count).filter(|&node| self.sinks[node]) {
+            levels[node] = count;
+        }
+        (levels, order)
+    }
+
+    fn visit(&self, node: usize, order: &mut Vec<usize>, finished: &mut Vec<usize>) {
+        if !order.contains(&node) {
+            order.push(node);
+            for &(_, child) in self.edges.iter().filter(|edge| edge.0 == node) {
+                self.visit(child, order, finished);
+            }
+            finished.push(node);
+        }
+    }
+
+    fn span(&self, row: &[usize]) -> f64 {
+        row.iter().map(|&node| self.widths[node] + GAP).sum::<f64>() - GAP
+    }
+
+    /// Splits the levels of a component into rows that fit.
+    fn rows(&self, nodes: &[usize], levels: &[usize], width: f64, wraps: &mut bool) -> Vec<Vec<usize>> {
+        let mut rows = Vec::new();
+        for level in 0..=levels.len() {
+            let mut rest: Vec<usize> = nodes
+                .iter()
+                .copied()
+                .filter(|&node| levels[node] == level)
+                .collect();
+            if self.span(&rest) > width {
+                *wraps = true;
+                // Owners go last, next to their dependents.
+                let is_leaf = |&node: &usize| self.edges.iter().all(|edge| edge.0 != node);
+                let (leaves, owners): (Vec<usize>, Vec<usize>) = rest.into_iter().partition(is_leaf);
+                rest = [leaves, owners].concat();
+            }
+            while !rest.is_empty() {
+                let fitting = (1..=rest.len())
+                    .rfind(|&count| self.span(&rest[..count]) <= width)
+                    .unwrap_or(1);
+                let balanced = rest.len().div_ceil(rest.len().div_ceil(fitting));
+                rows.push(rest.drain(..balanced).collect());
+            }
+        }
+        rows
+    }
+
+    /// Moves each node towards its neighbours in the rows above and below. Returns the width of the component.
+    fn align(&self, rows: &[Vec<usize>], width: f64, centres: &mut [f64]) -> f64 {
+        let mut rows = rows.to_vec();
+        for row in &rows {
+            self.separate(row, centres);
+        }
+        for downwards in [true, false, true, false] {
+            for step in 0..rows.len() {
+                let index = if downwards { step } else { rows.len() - 1 - step };
+                let others = if downwards {
+                    rows[..index].concat()
+                } else {
+                    rows[index + 1..].concat()
+                };
+                for &node in &rows[index] {
+                    let ends = self.edges.iter().flat_map(|&(from, to)| [(from, to), (to, from)]);
+                    let neighbours = ends.filter(|(own, other)| *own == node && others.contains(other));
+                    let xs: Vec<f64> = neighbours.map(|(_, other)| centres[other]).collect();
+                    if !xs.is_empty() {
+                        centres[node] = xs.iter().sum::<f64>() / xs.len() as f64;
+                    }
+                }
+                if downwards {
+                    rows[index].sort_by_key(|&node| centres[node].round() as i64);
+                }
+                self.separate(&rows[index], centres);
+            }
+        }
+        let sides = |side: f64| {
+            rows.iter()
+                .flatten()
+                .map(move |&node| (node, side * self.widths[node] / 2.0))
+        };
+        let left = sides(-1.0)
+            .map(|(node, offset)| centres[node] + offset)
+            .fold(f64::MAX, f64::min);
+        let used = sides(1.0)
+            .map(|(node, offset)| centres[node] + offset - left)
+            .fold(0.0, f64::max);
+        for row in &rows {
+            let mut start = 0.0;
+            for (index, &node) in row.iter().enumerate() {
+                let preferred = (centres[node] - left) * (width / used).min(1.0) - self.widths[node] / 2.0;
+                let x = preferred.min(width - self.span(&row[index..])).max(start);
+                centres[node] = x + self.widths[node] / 2.0;
+                start = x + self.widths[node] + GAP;
+            }
+        }
+        used.min(width)
+    }
+
+    /// Removes overlaps with the least movement, and keeps the order. Nodes that touch move as one cluster.
+    fn separate(&self, row: &[usize], centres: &mut [f64]) {
+        let offset = |index: usize| self.span(&row[..=index]) - self.widths[row[index]] / 2.0;
+        // Each cluster has the sum of the starts of the row that its nodes prefer, and their number.
+        let mut clusters: Vec<(f64, f64)> = Vec::new();
+        for (index, &node) in row.iter().enumerate() {
+            let (mut sum, mut count) = (centres[node] - offset(index), 1.0);
+            while let Some(previous) = clusters.pop_if(|previous| previous.0 / previous.1 > sum / count) {
+                (sum, count) = (sum + previous.0, count + previous.1);
+            }
+            clusters.push((sum, count));
+        }
+        let starts = clusters
+            .iter()
+            .flat_map(|&(sum, count)| std::iter::repeat_n(sum / count, count as usize));
+        for (index, start) in starts.enumerate() {
+            centres[row[index]] = start + offset(index);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+//! Divides the viewport between the graph and the collector, and places the boxes.
+
+mod boxes;
+mod collector;
+mod incremental;
+mod layers;
+mod tiles;
+
+pub(super) use collector::{CollectorLayout, CollectorParts};
+
+use super::model::{Edge, Entity, Model};
+use crate::figure::Viewport;
+use crate::picture::Rect;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The height of the legend and the clock.
+const HEADER_HEIGHT: f64 = 20.0;
+/// How far a badge extends above its box.
+pub(super) const TAG_RISE: f64 = 11.0;
+
+/// The sizes of a box's parts.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Metrics {
+    /// The font size of everything but the name.
+    pub font: f64,
+    pub name_font: f64,
+    pub min_width: f64,
+}
+
+impl Metrics {
+    const FIGURE: Self = Self::new(12.0, 13.0, 86.0);
+    /// For viewports with a height, from large to small.
+    const SCALES: [Self; 4] = [
+        Self::new(16.0, 20.0, 170.0),
+        Self::new(14.0, 17.0, 144.0),
+        Self::new(13.0, 15.0, 116.0),
+        Self::new(13.0, 14.0, 96.0),
+    ];
+
+    const fn new(font: f64, name_font: f64, min_width: f64) -> Self {
+        Metrics {
+            font,
+            name_font,
+            min_width,
+        }
+    }
+
+    pub(super) fn padding(self) -> f64 {
+        self.name_font - 5.0
+    }
+
+    pub(super) fn row_height(self) -> f64 {
+        self.font + self.name_font - 6.0
+    }
+
+    /// The height of a box with this many rows below its name.
+    pub(super) fn height(self, rows: usize) -> f64 {
+        (self.font + 2.5 * self.name_font).floor() + rows as f64 * self.row_height()
+    }
+}
+
+/// Where an entity is drawn.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub(super) struct Place {
+    /// The room for its largest state.
+    pub rect: Rect,
+    /// The most rows that a box shows, or `None` for a tile, which shows only the name.
+    pub max_rows: Option<usize>,
+    /// The frame of its siblings, at which its edges end.
+    pub frame: Option<usize>,
+}
+
+/// An area with a heading, for tiles of one kind.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Frame {
+    pub rect: Rect,
+    pub kind: String,
+    pub count: usize,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct GraphLayout {
+    pub metrics: Metrics,
+    /// Indexed like the entities.
+    pub places: Vec<Place>,
+    pub frames: Vec<Frame>,
+    /// The border around a Namespace's contents, with its entity.
+    pub namespace: Option<(usize, Rect)>,
+    /// Whether this is a list by kind, which has room only for the edges of a few objects.
+    pub is_list: bool,
+    /// The top of each row of boxes, and the most rows that its boxes show.
+    rows: Vec<(f64, usize)>,
+    /// The bottom of the content.
+    bottom: f64,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Layout {
+    pub viewport: Viewport,
+    pub height: f64,
+    /// The part of the drawing that belongs to the graph.
+    pub area: Rect,
+    pub graph: GraphLayout,
+    pub collector: CollectorLayout,
+    /// What the layout was made for.
+    entities: Vec<Entity>,
+    edges: Vec<Edge>,
+}
+
+impl Layout {
+    /// With `previous`, its boxes stay where they are if possible.
+    fn new(model: &Model, parts: CollectorParts, viewport: Viewport, previous: Option<&Layout>) -> Self {
+        let margin = match (viewport.interactive, viewport.is_narrow()) {
+            (false, _) => 4.0,
+            (true, true) => 12.0,
+            (true, false) => 20.0,
+        };
+        let (top, bottom) = if viewport.interactive {
+            (4.0, 8.0)
+        } else {
+            (HEADER_HEIGHT, 2.0)
+        };
+        let height = viewport
+            .height
+            .map_or(0.0, |height| (height - top - bottom).max(0.0));
+        let content = Rect::new(margin, top, viewport.width - 2.0 * margin, height);
+        let (mut area, mut collector) = CollectorLayout::split(content, parts, viewport);
+        let graph = previous
+            .and_then(|previous| incremental::update(previous, model, area))
+            .unwrap_or_else(|| place_graph(model, area, viewport));
+        if !parts.alone {
+            area.height = area.height.max(graph.bottom - area.y);
+            collector.move_below(area);
+        }
+        Layout {
+            viewport,
+            height: area.bottom().max(collector.panel.bottom()) + bottom,
+            area,
+            graph,
+            collector,
+            entities: model.entities.clone(),
+            edges: model.edges.clone(),
+        }
+    }
+}
+
+/// Uses the most detailed layout that fits: boxes, boxes with grouped siblings, or a list of tiles.
+fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
+    /// Up to this many objects keep their boxes and edges, even if the picture then scrolls.
+    const ALWAYS_BOXES: usize = 12;
+    let graph = boxes::place(model, area, viewport);
+    if viewport.height.is_none()
+        || graph.bottom <= area.bottom() + 0.5
+        || model.entities.len() <= ALWAYS_BOXES
+    {
+        return graph;
+    }
+    tiles::list(model, area)
+}
+
+/// The latest layout.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LayoutCache(RefCell<Option<Rc<Layout>>>);
+
+impl LayoutCache {
+    pub(super) fn get(&self, model: &Model, parts: CollectorParts, viewport: Viewport) -> Rc<Layout> {
+        let cached = self.0.take();
+        let layout =
+            match cached.filter(|layout| layout.viewport == viewport && layout.collector.parts == parts) {
+                Some(layout) if layout.entities == model.entities && layout.edges == model.edges => layout,
+                previous => Rc::new(Layout::new(model, parts, viewport, previous.as_deref())),
+            };
+        self.0.replace(Some(layout.clone()));
+        layout
+    }
+}

@@ -1,0 +1,236 @@
+//! Layouts of tiles, which show only a name: a grid of siblings, and a list of all objects by kind.
+
+use super::boxes::BORDER_PADDING;
+use super::{Frame, GraphLayout, Metrics, Place, TAG_RISE};
+use crate::figure::deletion::model::Model;
+use crate::picture::{Rect, text_width};
+
+const TILE_HEIGHT: f64 = 22.0;
+const GAP: f64 = 3.0;
+const HEADING_HEIGHT: f64 = 24.0;
+const GRID_PADDING: f64 = 7.0;
+const COLUMN_GAP: f64 = 10.0;
+const MIN_COLUMN_WIDTH: f64 = 104.0;
+const METRICS: Metrics = Metrics::SCALES[3];
+
+/// The tiles in a frame.
+pub(super) struct Grid {
+    pub width: f64,
+    pub height: f64,
+    columns: usize,
+    tile_width: f64,
+}
+
+impl Grid {
+    pub(super) fn new(
+        model: &Model,
+        members: &[usize],
+        metrics: Metrics,
+        max_width: f64,
+        max_tile_width: f64,
+    ) -> Self {
+        let names = members
+            .iter()
+            .map(|&entity| text_width(&model.entities[entity].reference.name, metrics.font));
+        let inner = max_width - 2.0 * GRID_PADDING;
+        let tile_width = (names.fold(60.0, f64::max) + 28.0)
+            .ceil()
+            .min(max_tile_width)
+            .min(inner);
+        let fitting = (((inner + GAP) / (tile_width + GAP)) as usize).max(1);
+        let rows = members.len().div_ceil(fitting);
+        let columns = members.len().div_ceil(rows);
+        Grid {
+            width: columns as f64 * (tile_width + GAP) - GAP + 2.0 * GRID_PADDING,
+            height: HEADING_HEIGHT + rows as f64 * (TILE_HEIGHT + GAP) - GAP + GRID_PADDING,
+            columns,
+            tile_width,
+        }
+    }
+
+    pub(super) fn tile(&self, frame: Rect, index: usize) -> Rect {
+        Rect::new(
+            frame.x + GRID_PADDING + (index % self.columns) as f64 * (self.tile_width + GAP),
+            frame.y + HEADING_HEIGHT + (index / self.columns) as f64 * (TILE_HEIGHT + GAP),
+            self.tile_width,
+            TILE_HEIGHT,
+        )
+    }
+}
+
+/// Lists the objects in columns, as few as possible. If they do not fit, the largest kinds become squares without names.
+pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
+    let most = (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (MIN_COLUMN_WIDTH + COLUMN_GAP))
+        as usize)
+        .max(1);
+    let fewest = ((area.width / 230.0) as usize).clamp(1, most);
+    let mut variants = [usize::MAX, 40, 16, 8].into_iter().flat_map(|max_named| {
+        (fewest..=most).map(move |columns| List::place(model, area, columns, max_named))
+    });
+    let fitting = variants.find(|layout| layout.bottom <= area.bottom());
+    fitting.unwrap_or_else(|| List::place(model, area, most, 8))
+}
+
+struct List<'a> {
+    model: &'a Model,
+    layout: GraphLayout,
+    left: f64,
+    columns: usize,
+    column_width: f64,
+    /// Kinds with more objects than this are drawn as squares.
+    max_named: usize,
+}
+
+impl List<'_> {
+    fn place(model: &Model, area: Rect, columns: usize, max_named: usize) -> GraphLayout {
+        let count = model.entities.len();
+        let mut list = List {
+            model,
+            layout: GraphLayout {
+                metrics: METRICS,
+                places: vec![Place::default(); count],
+                frames: Vec::new(),
+                namespace: None,
+                is_list: true,
+                rows: Vec::new(),
+                bottom: area.y,
+            },
+            left: area.x + BORDER_PADDING,
+            columns,
+            column_width: ((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / columns as f64 - COLUMN_GAP)
+                .floor(),
+            max_named,
+        };
+        let namespaces: Vec<usize> = (0..count)
+            .filter(|&entity| model.entities[entity].is_namespace)
+            .collect();
+        let &[namespace] = &namespaces[..] else {
+            list.layout.bottom = list.add_section(&Vec::from_iter(0..count), area.y, 0.0);
+            return list.layout;
+        };
+        let others = (0..count).filter(|&entity| entity != namespace);
+        let (inside, outside): (Vec<usize>, Vec<usize>) =
+            others.partition(|&entity| model.is_in(entity, namespace));
+        let top = area.y + TAG_RISE + 6.0;
+        let first = list.add_box(namespace, 0, top) - top;
+        let mut bottom = list.add_section(&inside, top, first) + BORDER_PADDING;
+        list.layout.namespace = Some((namespace, Rect::new(area.x, area.y, area.width, bottom - area.y)));
+        if outside.len() <= columns {
+            let top = bottom + TAG_RISE + 6.0;
+            for (column, &entity) in outside.iter().enumerate() {
+                bottom = list.add_box(entity, column, top);
+            }
+        } else {
+            bottom = list.add_section(&outside, bottom, 0.0);
+        }
+        list.layout.bottom = bottom;
+        list.layout
+    }
+
+    fn column_left(&self, column: usize) -> f64 {
+        self.left + column as f64 * (self.column_width + COLUMN_GAP)
+    }
+
+    /// Returns the bottom of the box.
+    fn add_box(&mut self, entity: usize, column: usize, top: f64) -> f64 {
+        let rows = if self.model.entities[entity].is_namespace {
+            2
+        } else {
+            1
+        };
+        let rect = Rect::new(
+            self.column_left(column),
+            top,
+            self.column_width,
+            METRICS.height(rows),
+        );
+        self.layout.places[entity] = Place {
+            rect,
+            max_rows: Some(rows),
+            frame: None,
+        };
+        rect.bottom()
+    }
+
+    /// Lists entities by kind in columns of similar height. The first column starts `indent` lower. Returns the bottom.
+    fn add_section(&mut self, entities: &[usize], top: f64, indent: f64) -> f64 {
+        let kinds = by_kind(self.model, entities);
+        let known_frames = self.layout.frames.len();
+        let mut height = indent.max(HEADING_HEIGHT + TILE_HEIGHT);
+        while !self.fill_columns(&kinds, top, indent, height) {
+            self.layout.frames.truncate(known_frames);
+            height += 12.0;
+        }
+        let bottoms = entities
+            .iter()
+            .map(|&entity| self.layout.places[entity].rect.bottom());
+        bottoms.fold(top + indent, f64::max)
+    }
+
+    /// Returns whether everything fits in columns of this height.
+    fn fill_columns(&mut self, kinds: &[Vec<usize>], top: f64, indent: f64, height: f64) -> bool {
+        let (mut column, mut y) = (0, indent);
+        for members in kinds {
+            let squares = (((self.column_width + GAP) / (TILE_HEIGHT + GAP)) as usize).max(1);
+            let (per_line, width) = match members.len() > self.max_named {
+                true => (squares, TILE_HEIGHT),
+                false => (1, self.column_width),
+            };
+            for (index, line) in members.chunks(per_line).enumerate() {
+                let heading = if index == 0 { HEADING_HEIGHT } else { 0.0 };
+                let starts_column = y + heading + TILE_HEIGHT > height;
+                if starts_column {
+                    (column, y) = (column + 1, 0.0);
+                }
+                if column >= self.columns {
+                    return false;
+                }
+                let x = self.column_left(column);
+                if index == 0 || starts_column {
+                    self.layout.frames.push(Frame {
+                        rect: Rect::new(x, top + y, self.column_width, HEADING_HEIGHT),
+                        kind: self.model.entities[members[0]].reference.kind.clone(),
+                        count: members.len(),
+                    });
+                    y += HEADING_HEIGHT;
+                }
+                for (offset, &entity) in line.iter().enumerate() {
+                    let rect = Rect::new(x + offset as f64 * (width + GAP), top + y, width, TILE_HEIGHT);
+                    self.layout.places[entity].rect = rect;
+                }
+                y += TILE_HEIGHT + GAP;
+            }
+        }
+        true
+    }
+}
+
+/// Groups entities by kind. Workloads come first, from owners to Pods and their storage.
+fn by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
+    const FIRST: [&str; 9] = [
+        "Deployment",
+        "ReplicaSet",
+        "StatefulSet",
+        "DaemonSet",
+        "CronJob",
+        "Job",
+        "Pod",
+        "PersistentVolumeClaim",
+        "PersistentVolume",
+    ];
+    let kind = |entity: usize| model.entities[entity].reference.kind.as_str();
+    let mut kinds: Vec<&str> = FIRST.to_vec();
+    for &entity in entities {
+        if !kinds.contains(&kind(entity)) {
+            kinds.push(kind(entity));
+        }
+    }
+    let members = |own: &&str| {
+        entities
+            .iter()
+            .copied()
+            .filter(|&entity| kind(entity) == *own)
+            .collect()
+    };
+    kinds.iter().map(members).collect()
+}

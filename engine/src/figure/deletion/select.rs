@@ -1,0 +1,172 @@
+//! Chooses the objects to draw.
+
+use super::model::Model;
+use crate::events::ObjectRecord;
+use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::{Map, Set};
+use std::sync::Arc;
+
+/// The roots and their related objects, or all objects if there are no roots. `None` if they exceed `limit`.
+pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Model> {
+    let mut objects: Vec<&Arc<Object>> = if roots.is_empty() {
+        let objects = world
+            .api()
+            .objects()
+            .filter(|object| !is_background(world, object));
+        objects.take(limit + 1).collect()
+    } else {
+        let index = Index::new(world);
+        index
+            .related(roots, true, limit)
+            .or_else(|| index.related(roots, false, limit))?
+    };
+    // A Namespace is background, unless it is an owner.
+    if roots.is_empty() && objects.len() <= limit {
+        let references = objects.iter().flat_map(|object| &object.meta.owner_references);
+        let owners: Set<Name> = references.map(|owner| owner.uid).collect();
+        let background = world
+            .api()
+            .objects()
+            .filter(|object| is_background(world, object));
+        objects.extend(background.filter(|object| owners.contains(&object.meta.uid)));
+    }
+    let records: Vec<_> = objects
+        .iter()
+        .map(|object| ObjectRecord::new(world, object, 0))
+        .collect();
+    Model::new(world, records, limit)
+}
+
+/// Node Leases, and Namespaces that are not being deleted.
+pub(super) fn is_background(world: &World, object: &Object) -> bool {
+    match object.facts {
+        Facts::Namespace(_) => !object.meta.is_deleting(),
+        _ => world.cluster().names.text(object.meta.namespace) == "kube-node-lease",
+    }
+}
+
+struct Index<'a> {
+    world: &'a World,
+    by_uid: Map<Name, &'a Arc<Object>>,
+}
+
+impl<'a> Index<'a> {
+    fn new(world: &'a World) -> Self {
+        let by_uid = world
+            .api()
+            .objects()
+            .map(|object| (object.meta.uid, object))
+            .collect();
+        Index { world, by_uid }
+    }
+
+    /// The roots, what they contain, own and use, and all their owners. `with_siblings` adds the other dependents of the
+    /// roots' owners.
+    fn related(&self, roots: &[Name], with_siblings: bool, limit: usize) -> Option<Vec<&'a Arc<Object>>> {
+        let mut chosen: Set<Name> = roots.iter().copied().collect();
+        for root in roots
+            .iter()
+            .take(limit + 1)
+            .filter_map(|uid| self.by_uid.get(uid))
+        {
+            chosen.extend(self.contents(root).into_iter().take(limit + 1));
+        }
+        if with_siblings {
+            self.add_owners(&mut chosen);
+        }
+        // Each pass adds at least one level of dependents.
+        let mut count = 0;
+        while count < chosen.len() {
+            count = chosen.len();
+            for (&uid, object) in self.by_uid.iter() {
+                if object
+                    .meta
+                    .owner_references
+                    .iter()
+                    .any(|owner| chosen.contains(&owner.uid))
+                {
+                    chosen.insert(uid);
+                }
+                if chosen.len() > limit {
+                    return None;
+                }
+            }
+        }
+        for kind in [CLAIM, VOLUME] {
+            let users: Vec<_> = chosen.iter().filter_map(|uid| self.by_uid.get(uid)).collect();
+            for user in users {
+                let namespace = if kind == CLAIM {
+                    user.meta.namespace
+                } else {
+                    Name::EMPTY
+                };
+                let is_pod = self.world.cluster().is_kind(user.kind, POD);
+                if is_pod == (kind == CLAIM) {
+                    let names = ObjectRecord::new(self.world, user, 0).storage;
+                    chosen.extend(names.iter().filter_map(|name| self.named(kind, namespace, name)));
+                }
+            }
+        }
+        self.add_owners(&mut chosen);
+        let objects = self
+            .by_uid
+            .values()
+            .filter(|object| chosen.contains(&object.meta.uid));
+        (chosen.len() <= limit).then(|| objects.copied().collect())
+    }
+
+    fn add_owners(&self, chosen: &mut Set<Name>) {
+        let mut pending: Vec<Name> = chosen.iter().copied().collect();
+        while let Some(uid) = pending.pop() {
+            let owners = self
+                .by_uid
+                .get(&uid)
+                .into_iter()
+                .flat_map(|object| &object.meta.owner_references);
+            pending.extend(
+                owners
+                    .map(|owner| owner.uid)
+                    .filter(|&owner| chosen.insert(owner)),
+            );
+        }
+    }
+
+    fn named(&self, kind: (&str, &str), namespace: Name, name: &str) -> Option<Name> {
+        let cluster = self.world.cluster();
+        let key = ObjectKey {
+            kind: cluster.kind_named(kind)?,
+            namespace,
+            name: cluster.names.find(name)?,
+        };
+        Some(self.world.api().get(&key)?.meta.uid)
+    }
+
+    /// The objects in a Namespace, the Pods on a Node, or the users of a claim or volume.
+    fn contents(&self, root: &Object) -> Vec<Name> {
+        let cluster = self.world.cluster();
+        let [is_namespace, is_node, is_claim, is_volume] =
+            [NAMESPACE, NODE, CLAIM, VOLUME].map(|kind| cluster.is_kind(root.kind, kind));
+        if !(is_namespace || is_node || is_claim || is_volume) {
+            return Vec::new();
+        }
+        let uses_root = |object: &Arc<Object>| {
+            let names = ObjectRecord::new(self.world, object, 0).storage;
+            names
+                .iter()
+                .any(|name| name == cluster.names.text(root.meta.name))
+        };
+        let belongs = |object: &&&Arc<Object>| match &object.facts {
+            _ if is_namespace => object.meta.namespace == root.meta.name,
+            Facts::Pod(pod) if is_node => pod.node == root.meta.name,
+            Facts::Pod(_) => is_claim && object.meta.namespace == root.meta.namespace && uses_root(object),
+            _ => is_volume && uses_root(object),
+        };
+        self.by_uid
+            .values()
+            .filter(belongs)
+            .map(|object| object.meta.uid)
+            .collect()
+    }
+}

@@ -1,0 +1,242 @@
+//! Everything that a drawing shows about one step, independent of the layout and the language.
+
+use super::Step;
+use super::activity::{Activity, QueueItem, read_queues};
+use super::model::{Entity, Model, Relation};
+use crate::events::{EdgeState, finalizers};
+use crate::picture::Tone;
+use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Time};
+use kubeloupe_core::sim::{Agent, World};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) enum Presence {
+    /// The object is created later, and is not drawn yet.
+    #[default]
+    Future,
+    /// An owner that never exists.
+    Absent,
+    Stored,
+    Deleted,
+}
+
+/// A line below an object's name.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) enum Row {
+    Note(String),
+    Finalizer(String),
+    Countdown(Countdown),
+    DataLoss,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Countdown {
+    /// The variant of the message `deletion_countdown`.
+    pub purpose: &'static str,
+    pub end: Time,
+    /// The whole duration, if it is known.
+    pub total: Option<Duration>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct ObjectState {
+    pub presence: Presence,
+    pub tone: Tone,
+    /// `Terminating` or `NotReady`.
+    pub status: Option<&'static str>,
+    /// Whether the garbage collector has a virtual node for it.
+    pub is_virtual: bool,
+    /// Whether it is being deleted in the foreground.
+    pub waits_for_dependents: bool,
+    pub rows: Vec<Row>,
+    /// The UID of each owner, and whether the reference blocks its deletion.
+    pub owners: Vec<(Name, bool)>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct State {
+    pub position: usize,
+    pub time: Time,
+    /// Indexed like the entities.
+    pub objects: Vec<ObjectState>,
+    /// The latest classification of each edge.
+    pub classes: Vec<EdgeState>,
+    /// Indexed by [`Lane`](super::activity::Lane).
+    pub queues: [Vec<QueueItem>; 4],
+    pub activity: Activity,
+}
+
+impl State {
+    /// With `whole_cluster`, the collector also shows the items that have no box.
+    pub(super) fn read(model: &Model, step: Step<'_>, whole_cluster: bool) -> Self {
+        let is_involved = |uid| {
+            step.key_steps
+                .is_some_and(|steps| steps.involves(uid, step.position))
+        };
+        let classes = model.edges.iter().map(|edge| {
+            let [owner, dependent] = [edge.from, edge.to].map(|index| model.entities[index].uid);
+            match step.key_steps {
+                Some(steps) if edge.relation == Relation::Owns && is_involved(dependent) => {
+                    steps.edges().at(step.position, dependent, owner)
+                }
+                _ => EdgeState::Unclassified,
+            }
+        });
+        let graph = step.world.gc().graph();
+        let objects = model.entities.iter().map(|entity| ObjectState {
+            is_virtual: is_involved(entity.uid)
+                && graph
+                    .find(entity.uid)
+                    .is_some_and(|node| graph[node].is_virtual()),
+            ..ObjectState::read(entity, step)
+        });
+        let is_shown = |uid| whole_cluster || model.find(uid).is_some() && is_involved(uid);
+        State {
+            position: step.position,
+            time: step.world.now(),
+            objects: objects.collect(),
+            classes: classes.collect(),
+            queues: read_queues(step.world, &is_shown, &|uid| {
+                whole_cluster || model.find(uid).is_some()
+            }),
+            activity: Activity::read(model, step, &is_shown),
+        }
+    }
+
+    /// The state without what is shown only during its step.
+    pub(super) fn settled(&self) -> Self {
+        State {
+            activity: self.activity.settled(),
+            ..self.clone()
+        }
+    }
+
+    /// Whether anything counts down.
+    pub(super) fn has_countdown(&self) -> bool {
+        let mut rows = self.objects.iter().flat_map(|object| &object.rows);
+        rows.any(|row| matches!(row, Row::Countdown(countdown) if countdown.end > self.time))
+            || self.queues.iter().flatten().any(|item| item.due.is_some())
+    }
+
+    /// Whether nothing but time has passed since `earlier`.
+    pub(super) fn is_idle_since(&self, earlier: &State) -> bool {
+        (&self.objects, &self.classes, &self.queues) == (&earlier.objects, &earlier.classes, &earlier.queues)
+            && self.activity == earlier.activity.settled()
+    }
+}
+
+impl ObjectState {
+    fn read(entity: &Entity, step: Step<'_>) -> Self {
+        let stored = entity.key.and_then(|key| step.world.api().get(&key));
+        let mut state = ObjectState {
+            rows: entity.notes.iter().cloned().map(Row::Note).collect(),
+            ..ObjectState::default()
+        };
+        match stored.filter(|object| object.meta.uid == entity.uid) {
+            Some(object) => state.read_stored(entity, step.world, object),
+            None if step.position < entity.since => {}
+            None if entity.key.is_none() => (state.presence, state.tone) = (Presence::Absent, Tone::Virtual),
+            None => {
+                (state.presence, state.tone) = (Presence::Deleted, Tone::Gone);
+                if entity.is_volume
+                    && step
+                        .key_steps
+                        .is_some_and(|steps| steps.destroys_volume(entity.uid))
+                {
+                    state.rows.push(Row::DataLoss);
+                }
+            }
+        }
+        state
+    }
+
+    fn read_stored(&mut self, entity: &Entity, world: &World, object: &Object) {
+        let (meta, names) = (&object.meta, &world.cluster().names);
+        self.presence = Presence::Stored;
+        self.owners = meta
+            .owner_references
+            .iter()
+            .map(|owner| (owner.uid, owner.blocks()))
+            .collect();
+        if let Facts::Node(node) = &object.facts {
+            let ready = node
+                .conditions
+                .iter()
+                .find(|condition| names.text(condition.kind) == "Ready");
+            if ready.is_some_and(|ready| ready.status != ConditionStatus::True) {
+                (self.tone, self.status) = (Tone::Stuck, Some("NotReady"));
+            }
+            if node
+                .taints
+                .iter()
+                .any(|taint| names.text(taint.effect) == "NoExecute")
+            {
+                self.rows.push(Row::Note("NoExecute".into()));
+            }
+        } else if entity.is_volume {
+            let fields = world.fields(object);
+            let parts = [
+                &fields["status"]["phase"],
+                &fields["spec"]["persistentVolumeReclaimPolicy"],
+            ];
+            let parts: Vec<&str> = parts.iter().filter_map(|part| part.as_str()).collect();
+            if !parts.is_empty() {
+                self.rows.push(Row::Note(parts.join(" · ")));
+            }
+        }
+        self.rows
+            .extend(finalizers(object).map(|name| Row::Finalizer(names.text(name).to_owned())));
+        if meta.is_deleting() {
+            self.status = Some("Terminating");
+            self.waits_for_dependents = meta.has_finalizer(Name::FOREGROUND_DELETION);
+            self.rows
+                .extend(countdown(entity, world, object).map(Row::Countdown));
+            self.tone = if !meta.grace_period_is_zero() {
+                Tone::Stopping
+            } else if self.waits_for_dependents || meta.has_finalizer(Name::ORPHAN) {
+                Tone::Waiting
+            } else {
+                Tone::Stuck
+            };
+        }
+    }
+}
+
+/// The timer that a terminating object waits for.
+fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdown> {
+    let meta = &object.meta;
+    let (purpose, end, total) = if !meta.grace_period_is_zero() {
+        (
+            "grace",
+            meta.deletion_timestamp?,
+            meta.deletion_grace_period_s.map(Duration::from_secs),
+        )
+    } else if entity.is_namespace {
+        let mut delayed = world.namespaces().queue().delayed();
+        (
+            "namespace",
+            delayed.find(|delayed| delayed.item == meta.name)?.due,
+            None,
+        )
+    } else {
+        let controllers = world.config().finalizer_controllers.iter();
+        let pending = controllers.filter(|(finalizer, _)| meta.has_finalizer(*finalizer));
+        let &(finalizer, total) = pending.min_by_key(|(_, total)| *total)?;
+        let key = object.key();
+        let mut timers = world.agents().iter();
+        let (end, _) = timers.find(|&(_, agent)| agent == Agent::Finalizer { key, finalizer })?;
+        ("cleanup", end, Some(total))
+    };
+    Some(Countdown { purpose, end, total })
+}
+
+impl Countdown {
+    /// The whole seconds that remain. The margin hides the latency of the request that started the timer.
+    pub(super) fn seconds_left(end: Time, now: Time) -> i64 {
+        ((end - now).0.max(0).saturating_add(900_000_000)) / 1_000_000_000
+    }
+
+    /// The share of the duration that remains.
+    pub(super) fn fraction_left(&self, now: Time) -> Option<f64> {
+        Some(((self.end - now).0 as f64 / self.total?.0.max(1) as f64).clamp(0.0, 1.0))
+    }
+}

@@ -1,0 +1,205 @@
+//! The painter for figures and lessons. It reads the states of a finished run once, and draws from them.
+
+use super::activity::Lane;
+use super::draw::Scene;
+use super::layout::{CollectorParts, LayoutCache};
+use super::model::Model;
+use super::state::{Row, State};
+use super::{Marks, Step, motion, select};
+use crate::events::KeyEvent;
+use crate::figure::painter::{FinishedRun, Painter};
+use crate::figure::{FigureError, StoryOptions, Viewport};
+use crate::lens::Lens;
+use crate::nodes::NodeEvents;
+use crate::picture::{Clip, Drawing, text_width};
+use crate::recorder::Recorder;
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::text::Lang;
+
+pub(in crate::figure) const MAX_BOXES: usize = 24;
+const MAX_EDGES: usize = 60;
+
+struct StoryPainter {
+    model: Model,
+    /// The state at the start, and after each step that changes the picture.
+    states: Vec<State>,
+    parts: CollectorParts,
+    layout: LayoutCache,
+}
+
+pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+    if finished.scenario.config.nodes.lifecycle {
+        add_node_events(&mut finished)?;
+    }
+    let mut model = read_model(&mut finished)?;
+    let mut states: Vec<State> = Vec::new();
+    let run = &mut *finished.run;
+    for position in 0..=run.length() {
+        run.seek(position)?;
+        let state = State::read(
+            &model,
+            Step::of(run, run.recorder.key_steps(), Time::START),
+            false,
+        );
+        if states.last().is_none_or(|last| !state.is_idle_since(last)) {
+            states.push(state);
+        }
+    }
+    reserve_rows(&mut model, &states);
+    Ok(StoryPainter {
+        parts: used_parts(&states, finished.options),
+        model,
+        states,
+        layout: LayoutCache::default(),
+    })
+}
+
+fn read_model(finished: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
+    let (run, listed) = (&mut *finished.run, &finished.scenario.objects);
+    run.seek(0)?;
+    let too_many = || FigureError::TooManyObjects(MAX_BOXES);
+    let mut model = select::select(run.world(), &[], MAX_BOXES).ok_or_else(too_many)?;
+    let uids: Vec<_> = listed.iter().map(|object| object.meta.uid).collect();
+    for (index, object) in listed.iter().enumerate() {
+        if let Some(first) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
+            let name = |object| ObjectRef::of(&finished.scenario.cluster, object).to_string();
+            return Err(FigureError::SharedUid(name(&listed[first]), name(object)));
+        }
+    }
+    model.sort_records(&uids);
+    run.seek(run.length())?;
+    match model
+        .with_run(run.world(), run.recorder.key_steps(), MAX_BOXES)
+        .ok_or_else(too_many)?
+    {
+        model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),
+        model if model.edges.len() > MAX_EDGES => Err(FigureError::TooManyEdges(MAX_EDGES)),
+        model => Ok(model),
+    }
+}
+
+/// Replaces the model's estimates by the largest state of each box.
+fn reserve_rows(model: &mut Model, states: &[State]) {
+    for (index, entity) in model.entities.iter_mut().enumerate() {
+        let rows = states.iter().map(|state| &state.objects[index].rows);
+        entity.row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
+        let widths = rows.flatten().map(|row| match row {
+            Row::Note(text) | Row::Finalizer(text) => text_width(text, 1.0),
+            Row::Countdown(_) | Row::DataLoss => 0.0,
+        });
+        entity.row_width = widths.fold(0.0, f64::max);
+    }
+}
+
+/// The parts of the collector that the options allow and the run uses.
+fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
+    let is_used = |lane: Lane| states.iter().any(|state| !state.queues[lane as usize].is_empty());
+    let [delete, orphan] = [Lane::Delete, Lane::Orphan].map(|lane| options.queues && is_used(lane));
+    CollectorParts {
+        lanes: [
+            delete || orphan,
+            delete,
+            orphan,
+            options.cache && is_used(Lane::Cache),
+        ],
+        alone: false,
+    }
+}
+
+/// Adds the events that explain an eviction. They replace the generic event of a node fault.
+fn add_node_events(finished: &mut FinishedRun<'_>) -> Result<(), FigureError> {
+    const NAMES: [&str; 8] = [
+        "nodeDown",
+        "nodeUp",
+        "nodeNotReady",
+        "nodeReady",
+        "tainted",
+        "untainted",
+        "evictionScheduled",
+        "evictionCancelled",
+    ];
+    let mut log = NodeEvents::default();
+    finished.replay(|step| log.record(step))?;
+    let added: Vec<KeyEvent> = log
+        .timeline
+        .events()
+        .filter(|event| NAMES.contains(&event.name))
+        .collect();
+    let is_replaced =
+        |event: &KeyEvent| event.name == "fault" && added.iter().any(|new| new.position == event.position);
+    finished.events.retain(|event| !is_replaced(event));
+    finished.events.extend(added);
+    finished
+        .events
+        .sort_by_key(|event| (event.position, event.name == "end"));
+    Ok(())
+}
+
+impl StoryPainter {
+    fn scene(&self, viewport: Viewport, lang: Lang) -> Scene<'_> {
+        Scene {
+            model: &self.model,
+            layout: self.layout.get(&self.model, self.parts, viewport),
+            marks: Marks::default(),
+            lang,
+        }
+    }
+
+    /// The number of states up to and including `position`.
+    fn count(&self, position: usize) -> usize {
+        self.states.partition_point(|state| state.position <= position)
+    }
+
+    /// The state at an event, with the focus on its subject.
+    fn state_at(&self, event: &KeyEvent) -> State {
+        let latest = &self.states[self.count(event.position) - 1];
+        let is_current = latest.position == event.position && event.name != "end";
+        let mut state = if is_current {
+            latest.clone()
+        } else {
+            latest.settled()
+        };
+        (state.position, state.time) = (event.position, event.time);
+        let mut entities = self.model.entities.iter();
+        let subject = match event.uid {
+            Some(uid) => self.model.find(uid),
+            None => entities.position(|entity| entity.reference.to_string() == event.subject),
+        };
+        if let Some(subject) = subject.filter(|subject| !state.activity.focus.contains(subject)) {
+            state.activity.focus = vec![subject];
+        }
+        state
+    }
+}
+
+impl Painter for StoryPainter {
+    fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
+        let is_visible = |event: &KeyEvent| event.name != "queued" || self.parts.has_worker();
+        (0..events.len())
+            .filter(|&index| events[index].important && is_visible(&events[index]))
+            .collect()
+    }
+
+    fn draw(&self, _index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
+        self.scene(viewport, lang).draw(&self.state_at(event))
+    }
+
+    fn animate(
+        &self,
+        clip: &mut Clip,
+        events: &[KeyEvent],
+        (from, to): (usize, usize),
+        viewport: Viewport,
+        lang: Lang,
+    ) {
+        let (from, to) = (&events[from], &events[to]);
+        let mut states = vec![self.state_at(from)];
+        states.extend_from_slice(&self.states[self.count(from.position)..self.count(to.position)]);
+        if to.name != "end" && states.len() > 1 {
+            states.pop_if(|last| last.position == to.position);
+        }
+        states.push(self.state_at(to));
+        motion::animate(&self.scene(viewport, lang), &states, Time::START, clip);
+    }
+}

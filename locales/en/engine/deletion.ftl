@@ -1,0 +1,64 @@
+## Marks on objects
+
+deletion_will_be_deleted = will be deleted
+deletion_deleted_anyway = deleted anyway
+deletion_will_be_stuck = will be stuck
+deletion_will_be_orphaned = will be orphaned
+deletion_loses_owner = loses an owner
+deletion_will_be_replaced = will be replaced
+deletion_data_at_risk = data will be lost
+deletion_data_lost = data lost
+deletion_countdown =
+    { $purpose ->
+        [grace] grace period { $seconds } s
+        [cleanup] cleanup { $seconds } s
+        [namespace] next pass { $seconds } s
+       *[other] { $seconds } s
+    }
+
+## Requests
+
+deletion_request = Request from { $sender }: { $verb } { $object }
+deletion_sender =
+    { $sender ->
+        [collector] garbage collector
+        [namespace] namespace controller
+        [apiServer] API server
+        [node] node controller
+        [eviction] taint eviction
+        [operator] operator
+       *[other] { $sender } controller
+    }
+
+## The garbage collector
+
+deletion_collector = Garbage collector
+deletion_builder = graph builder
+deletion_worker = Worker
+deletion_idle = idle
+deletion_worker_label =
+    { $count ->
+        [0] The worker is idle
+       *[other] Worker: { $checks }
+    }
+deletion_event_added = added
+deletion_event_updated = updated
+deletion_cached = cached
+deletion_other_uid = other UID
+deletion_outcome =
+    { $outcome ->
+        [keep] A solid owner keeps it
+        [delete] No solid owner is left
+        [cycle] It may be in a cycle
+        [blocked] Blocking dependents: { $count }
+        [unblocked] No dependent blocks it
+        [orphan] Dependents to orphan: { $count }
+        [noOwners] It has no owners
+        [unknownKind] The kind is not served
+        [scope] The reference is invalid
+        [conflict] Retrying after a conflict
+        [terminating] It is already Terminating
+        [gone] It does not exist
+        [stale] It is no longer virtual
+       *[requeued] Requeued with a back-off
+    }

@@ -1,0 +1,64 @@
+## Marks on objects
+
+deletion_will_be_deleted = 将被删除
+deletion_deleted_anyway = 本就会被删除
+deletion_will_be_stuck = 将会卡住
+deletion_will_be_orphaned = 将被孤立
+deletion_loses_owner = 失去一个属主
+deletion_will_be_replaced = 将被替换
+deletion_data_at_risk = 数据将丢失
+deletion_data_lost = 数据已丢失
+deletion_countdown =
+    { $purpose ->
+        [grace] 宽限期 { $seconds } 秒
+        [cleanup] 清理 { $seconds } 秒
+        [namespace] 下一轮 { $seconds } 秒
+       *[other] { $seconds } 秒
+    }
+
+## Requests
+
+deletion_request = 来自 { $sender } 的请求：{ $verb } { $object }
+deletion_sender =
+    { $sender ->
+        [collector] 垃圾收集器
+        [namespace] 命名空间控制器
+        [apiServer] API 服务器
+        [node] 节点控制器
+        [eviction] 污点驱逐
+        [operator] Operator
+       *[other] { $sender } 控制器
+    }
+
+## The garbage collector
+
+deletion_collector = 垃圾收集器
+deletion_builder = 图构建器
+deletion_worker = 工作线程
+deletion_idle = 空闲
+deletion_worker_label =
+    { $count ->
+        [0] 工作线程空闲
+       *[other] 工作线程：{ $checks }
+    }
+deletion_event_added = 已添加
+deletion_event_updated = 已更新
+deletion_cached = 已缓存
+deletion_other_uid = UID 不同
+deletion_outcome =
+    { $outcome ->
+        [keep] 仍有有效属主，予以保留
+        [delete] 已没有有效属主
+        [cycle] 可能处于循环中
+        [blocked] 阻塞删除的依赖对象：{ $count }
+        [unblocked] 没有依赖对象阻塞它
+        [orphan] 要孤立的依赖对象：{ $count }
+        [noOwners] 它没有属主
+        [unknownKind] API 不提供该类别
+        [scope] 引用无效
+        [conflict] 发生冲突，正在重试
+        [terminating] 已处于 Terminating 状态
+        [gone] 对象不存在
+        [stale] 已不再是虚拟节点
+       *[requeued] 退避后重新入队
+    }
