@@ -2,6 +2,7 @@
 
 mod common;
 mod events;
+mod expectations_picture;
 mod figures;
 mod kubectl;
 mod lessons;

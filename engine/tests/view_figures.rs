@@ -1,4 +1,4 @@
-//! The events and drawings of the nodes, expectations and hash figures.
+//! The events and drawings of the nodes and hash figures.
 
 use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Width};
@@ -55,27 +55,6 @@ fn the_circuit_breaker_opens_and_closes_once() {
         &story,
         "breakerOpened",
         &["stalled|Circuit breaker: health checks paused"],
-    );
-}
-
-#[test]
-fn counters_and_batches_follow_the_run() {
-    let story = example_story("behind");
-    assert_shows(
-        &story,
-        "expectsCreations",
-        &["API server|0 active", "unobserved creations|3"],
-    );
-    assert_shows(
-        &story,
-        "syncWaits",
-        &["API server|3 active", "3 in flight", "cache|0 active"],
-    );
-    assert_shows(&story, "fulfilled", &["cache|3 active", "unobserved creations|0"]);
-    assert_shows(
-        &example_story("quota"),
-        "batchFailed",
-        &["1|2|4|8|10 created, 5 rejected, 85 not sent"],
     );
 }
 

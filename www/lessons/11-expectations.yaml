@@ -80,7 +80,8 @@ lesson:
       say:
         en: Each Pod that reaches the cache lowers the counter. At 0, the controller can scale again. If an event is lost, the expectations expire after 5 minutes.
         zh: 每有一个 Pod 到达缓存，计数就减一。减到 0 后，控制器可以再次扩缩容。如果事件丢失，预期会在 5 分钟后过期。
-    - at: expectsDeletions
+    - at: terminating
+      nth: 3
       in: naive
       say:
         en: The other controller discovers its extra Pods and has to delete them. This is Kubernetes 1.35; since 1.36, a sync also waits until the cache has reached its last write.

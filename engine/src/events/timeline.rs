@@ -110,6 +110,12 @@ impl Timeline {
         found.last().map(|(entry, (count, _))| entry.caption(lang, count))
     }
 
+    /// The caption of the last event at a position, important or not.
+    pub(crate) fn any_caption(&self, position: usize, lang: Lang) -> Option<String> {
+        let entry = self.0.iter().rfind(|entry| entry.position == position)?;
+        Some(entry.caption(lang, 1))
+    }
+
     /// Each entry with the number of subjects in its series so far, and whether it is important.
     fn with_importance(&self) -> impl Iterator<Item = (&Entry, (usize, bool))> {
         let (mut series, mut phase) = (BTreeMap::new(), None);

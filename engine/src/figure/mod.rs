@@ -23,3 +23,4 @@ pub use hash::{HashPipeline, scenario_objects};
 pub use options::{StoryOptions, Viewport, Width};
 pub use still::Theme;
 pub use story::Story;
+pub use workloads::ExpectationsPicture;

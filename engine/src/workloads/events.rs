@@ -77,9 +77,7 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
     let Some(sync) = own.next() else { return };
     let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
     // Retries after a rejected request stay in one phase.
-    let is_retry = own
-        .find(|sync| sync.creations + sync.deletions > 0)
-        .is_some_and(|sync| sync.failed);
+    let is_retry = own.find(|sync| sync.scales()).is_some_and(|sync| sync.failed);
     let importance = if is_retry {
         Importance::First
     } else {

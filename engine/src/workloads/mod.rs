@@ -1,11 +1,17 @@
 //! A ReplicaSet's Pods, syncs and expectations, as the Expectations lens and figures show them.
 
 mod events;
+mod playback;
 mod recording;
 mod run_view;
+mod scene;
 
+pub(crate) use playback::thin_out;
+pub use playback::{caption, key_positions, outcome, timeline_position, waypoints};
 pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
 pub use run_view::{PodState, PodView, RunView, SetView};
+pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests};
+pub use scene::{Scene, ScenePod};
 
 use kubeloupe_core::workloads::Verdict;
 use kubeloupe_formats::text::Lang;

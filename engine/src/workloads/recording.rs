@@ -5,11 +5,14 @@ use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
-use kubeloupe_core::object::{Facts, Name, Names, Object, Time};
+use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
 use kubeloupe_core::workloads::{Expected, Verdict, WorkloadEffect, WorkloadWhat, controller_of, is_active};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+/// A longer pause between two steps is idle time.
+const IDLE: Duration = Duration::from_millis(200);
 
 /// The ReplicaSet controller's work in one run.
 #[derive(Default)]
@@ -28,6 +31,12 @@ pub struct Recording {
     pub syncs: Vec<SyncRecord>,
     /// The position at which each object was created and the index of that effect, by UID.
     pub(super) created: Map<Name, (usize, usize)>,
+    /// The position, UID and resource version of each lost watch event.
+    pub(super) lost: Vec<(usize, Name, u64)>,
+    /// The positions that motion should pass through, in order: before idle time, and around each sync that scales.
+    pub(crate) waypoints: Vec<usize>,
+    /// The time after the last step.
+    time: Time,
 }
 
 /// The counts of one ReplicaSet.
@@ -85,7 +94,7 @@ pub enum RequestKind {
 }
 
 /// A slow start batch.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Batch {
     /// The number of create requests in the batch.
     pub size: usize,
@@ -95,7 +104,18 @@ pub struct Batch {
     pub rejected: usize,
 }
 
+impl Batch {
+    pub(crate) fn sent(self) -> usize {
+        self.created + self.rejected
+    }
+}
+
 impl SyncRecord {
+    /// Whether it decided to create or delete Pods.
+    pub(super) fn scales(&self) -> bool {
+        self.creations + self.deletions > 0
+    }
+
     /// The batches that have started up to `position`.
     pub fn batches_at(&self, position: usize) -> Vec<Batch> {
         let mut results = self.results(RequestKind::Create, position);
@@ -175,6 +195,19 @@ impl Recording {
         })
     }
 
+    fn add_waypoints(&mut self, position: usize, time: Time) {
+        let sync = self.syncs.last().filter(|sync| sync.scales());
+        let was_idle = time - std::mem::replace(&mut self.time, time) >= IDLE;
+        if (was_idle || sync.is_some_and(|sync| sync.start == position))
+            && self.waypoints.last() != Some(&(position - 1))
+        {
+            self.waypoints.push(position - 1);
+        }
+        if sync.is_some_and(|sync| sync.end == Some(position)) {
+            self.waypoints.push(position);
+        }
+    }
+
     fn sample(&mut self, world: &World) {
         let key = |set: &Arc<Object>| queue_key(&world.cluster().names, set);
         if self.samples.is_empty() {
@@ -230,6 +263,10 @@ impl Recorder for Recording {
                 Effect::Workload(effect) if effect.by == Actor::ReplicaSetController => {
                     self.effects.push((position, time, WorkloadEffect::clone(effect)));
                 }
+                Effect::Dropped { object, .. } => {
+                    self.lost
+                        .push((position, object.meta.uid, object.meta.resource_version));
+                }
                 _ => {}
             }
             if worker.is_some_and(|worker| worker.queue == QueueName::ReplicaSet)
@@ -238,12 +275,16 @@ impl Recorder for Recording {
                 sync.record(effect, position);
             }
         }
+        self.add_waypoints(position, time);
         super::events::record(self, step);
     }
 
     fn truncate(&mut self, _: BranchId, length: usize) {
         self.timeline.truncate(length);
         self.samples.truncate(length + 1);
+        self.lost.retain(|loss| loss.0 <= length);
+        self.waypoints.retain(|&position| position <= length);
+        self.time = Time::START;
         self.effects.retain(|effect| effect.0 <= length);
         self.syncs.retain(|sync| sync.start <= length);
         for sync in self.syncs.iter_mut().filter(|sync| !sync.has_ended(length)) {

@@ -1,11 +1,11 @@
-//! The state that the Expectations view draws for one run at one position.
+//! The ReplicaSets and Pods of one run at one position.
 
 use super::recording::{
     Recording, Sample, SyncRecord, expected, queue_key, replicas, stored_pods, stored_sets,
 };
 use crate::run::Run;
 use kubeloupe_core::Map;
-use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::apiserver::{Change, WatchEvent};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
@@ -37,7 +37,7 @@ pub struct RunView {
 }
 
 /// A ReplicaSet and its expectations.
-#[derive(PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct SetView {
     /// The key in the work queue; empty until it is first queued.
     pub key: Name,
@@ -236,6 +236,15 @@ impl SetView {
     }
 }
 
+pub(super) fn event_type(event: &WatchEvent) -> PodState {
+    match event.change {
+        Change::Deleted => PodState::Removed,
+        _ if event.object.meta.is_deleting() => PodState::Terminating,
+        Change::Added => PodState::Added,
+        Change::Modified => PodState::Modified,
+    }
+}
+
 fn owner(object: &Object) -> Option<Name> {
     controller_of(object).map(|owner| owner.uid)
 }
@@ -260,15 +269,7 @@ fn pods(world: &World, recording: &Recording, sets: &[&Object], informer: Option
     let pending = informer
         .into_iter()
         .flat_map(Informer::pending)
-        .map(|(due, event)| {
-            let state = match event.change {
-                Change::Deleted => PodState::Removed,
-                _ if event.object.meta.is_deleting() => PodState::Terminating,
-                Change::Added => PodState::Added,
-                Change::Modified => PodState::Modified,
-            };
-            (&event.object, 1, state, Some(due))
-        });
+        .map(|(due, event)| (&event.object, 1, event_type(event), Some(due)));
     let cached = world
         .workloads()
         .cache()

@@ -50,15 +50,101 @@ ex_event_batch = { $count ->
     }
 ex_event_batch_failed = In a batch of { $size }, the API server rejects { $count }. The sync skips the remaining { $skipped } and is retried later.
 
-## Figure
+## Status and outcome
 
-ex_figure_desired = { $name }: { $count } desired
-ex_figure_active = { $count } active
-ex_figure_in_flight = { $count } in flight
+ex_event_without = Without expectations: { $event }
+ex_status_absent = The ReplicaSet does not exist at this step.
+ex_status_waiting = { $count ->
+    [one] The controller will not scale until it observes { $count } more Pod change. The next watch event arrives in { $delay }.
+   *[other] The controller will not scale until it observes { $count } more Pod changes. The next watch event arrives in { $delay }.
+    }
+ex_status_stalled = { $count ->
+    [one] The controller expects { $count } more Pod change, but no watch event is pending. The expectations expire in { $delay }.
+   *[other] The controller expects { $count } more Pod changes, but no watch event is pending. The expectations expire in { $delay }.
+    }
+ex_status_expired = The expectations have expired, so the next sync can scale. Expiry itself does not trigger a sync.
+ex_status_mismatch = { $count ->
+    [one] The ReplicaSet has { $count } active Pod instead of { $desired }.
+   *[other] The ReplicaSet has { $count } active Pods instead of { $desired }.
+    }
+ex_status_retry = { $count ->
+    [one] After { $count } failure, the sync is retried in { $delay }.
+   *[other] After { $count } failures, the sync is retried in { $delay }.
+    }
+ex_status_stale = { $count ->
+    [one] The API server has { $count } active Pod, but the cache has { $cached }.
+   *[other] The API server has { $count } active Pods, but the cache has { $cached }.
+    }
+ex_status_steady = The API server and the cache both have the desired number of Pods.
+ex_status_expecting = { $count ->
+    [one] The controller will not scale again until it observes { $count } more Pod change.
+   *[other] The controller will not scale again until it observes { $count } more Pod changes.
+    }
+ex_outcome = { $count ->
+    [one] Outcome: { $count } Pod created, { $rejected } rejected
+   *[other] Outcome: { $count } Pods created, { $rejected } rejected
+    }
+ex_outcome_compared = { $count ->
+    [one] Outcome: { $count } Pod created with expectations, { $other } without
+   *[other] Outcome: { $count } Pods created with expectations, { $other } without
+    }
+
+## Picture
+
+ex_figure_with = With expectations
+ex_figure_real = Real Kubernetes
+ex_figure_without = Without expectations
+ex_figure_hypothetical = Hypothetical
+ex_figure_set = ReplicaSet { $name }: { $desired } desired, { $stored } in the API server, { $cached } in the cache
+ex_figure_replicas = replicas: { $count }
+ex_figure_scale = Scale { $name } to { $count }
+ex_figure_quota = Quota: { $count }
+ex_figure_active = { $count ->
+    [one] { $count } Pod
+   *[other] { $count } Pods
+    }
+ex_figure_others = { $look ->
+    [extra] { $count } too many
+    [terminating] +{ $count } terminating
+   *[unowned] +{ $count } unowned
+    }
+ex_figure_pod = Pod { $name }: { $state }
+ex_figure_requests = Requests
+ex_figure_rejected = { $count } rejected
+ex_figure_watch = Watch
+ex_figure_delay = delayed by { $time }
+ex_figure_arrival = { $kind } in { $time }
+ex_figure_drops_add = drops next add
+ex_figure_drops_deletion = drops next deletion
+ex_figure_lost = lost
+ex_figure_event = Watch event for { $name }: { $kind }
+ex_figure_controller = ReplicaSet controller
 ex_figure_expectations = Expectations
-ex_figure_batches = Slow start batches
-ex_figure_no_batches = None yet
-ex_figure_requests = { $created } created, { $rejected } rejected, { $unsent } not sent
+ex_figure_creations = creations
+ex_figure_deletions = deletions
+ex_figure_expiry = until expiry
+ex_figure_sync = Last sync
+ex_figure_no_sync = None yet
+ex_figure_retry = retry in { $time }
+ex_figure_check = { $verdict ->
+    [fulfilled] Expectations are satisfied
+    [expired] Expectations have expired
+    [waiting] Expectations are not satisfied
+    [ignored] Expectations are ignored
+    [stale] The cache is stale
+   *[unset] Nothing is expected
+    }
+ex_figure_counted = { $cached } cached, { $desired } desired
+ex_figure_decision = { $decision ->
+    [create] Create { $count }
+    [delete] Delete { $count }
+    [wait] Wait
+    [requeue] Requeue
+   *[nothing] Nothing to do
+    }
+ex_figure_batches = Slow start
+ex_figure_created = { $created } of { $count } created
+ex_figure_totals = { $created } created, { $rejected } rejected, { $unsent } not sent
 
 ## Labels
 
@@ -70,6 +156,8 @@ ex_state = { $state ->
     [ready] Ready
     [terminating] Terminating
     [finished] Succeeded or failed
+    [extra] Extra
+    [unowned] No owner
     [added] ADDED event
     [modified] MODIFIED event
     [removed] DELETED event

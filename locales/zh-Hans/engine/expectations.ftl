@@ -50,15 +50,74 @@ ex_event_batch = { $count ->
     }
 ex_event_batch_failed = 本批 { $size } 个请求中有 { $count } 个被 API 服务器拒绝。同步跳过其余 { $skipped } 个，稍后重试。
 
-## Figure
+## Status and outcome
 
-ex_figure_desired = { $name }：期望 { $count } 个
-ex_figure_active = { $count } 个活跃
-ex_figure_in_flight = { $count } 个待送达
+ex_event_without = 停用预期时：{ $event }
+ex_status_absent = 在这一步，该 ReplicaSet 不存在。
+ex_status_waiting = 控制器还需观察到 { $count } 次 Pod 变更才会扩缩容。下一个监视事件将在 { $delay }后到达。
+ex_status_stalled = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。
+ex_status_expired = 预期已过期，下一次同步可以扩缩容。过期本身不会触发同步。
+ex_status_mismatch = ReplicaSet 有 { $count } 个活跃 Pod，期望值为 { $desired }。
+ex_status_retry = 同步已失败 { $count } 次，将在 { $delay }后重试。
+ex_status_stale = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
+ex_status_steady = API 服务器和缓存中的 Pod 数都与期望值一致。
+ex_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
+ex_outcome = 结果：创建 { $count } 个 Pod，{ $rejected } 个被拒绝
+ex_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $other } 个
+
+## Picture
+
+ex_figure_with = 启用预期
+ex_figure_real = 真实的 Kubernetes
+ex_figure_without = 停用预期
+ex_figure_hypothetical = 假设
+ex_figure_set = ReplicaSet { $name }：期望 { $desired } 个，API 服务器中 { $stored } 个，缓存中 { $cached } 个
+ex_figure_replicas = 副本数：{ $count }
+ex_figure_scale = 将 { $name } 扩缩到 { $count }
+ex_figure_quota = 配额：{ $count }
+ex_figure_active = { $count } 个 Pod
+ex_figure_others = { $look ->
+    [extra] 多出 { $count } 个
+    [terminating] 另有 { $count } 个终止中
+   *[unowned] 另有 { $count } 个无属主
+    }
+ex_figure_pod = Pod { $name }：{ $state }
+ex_figure_requests = 请求
+ex_figure_rejected = { $count } 个被拒绝
+ex_figure_watch = 监视
+ex_figure_delay = 延迟 { $time }
+ex_figure_arrival = { $kind } 还有 { $time }
+ex_figure_drops_add = 将丢弃下一次添加
+ex_figure_drops_deletion = 将丢弃下一次删除
+ex_figure_lost = 丢失
+ex_figure_event = { $name } 的监视事件：{ $kind }
+ex_figure_controller = ReplicaSet 控制器
 ex_figure_expectations = 预期
-ex_figure_batches = 慢启动批次
-ex_figure_no_batches = 暂无
-ex_figure_requests = 已创建 { $created }，被拒绝 { $rejected }，未发送 { $unsent }
+ex_figure_creations = 次创建
+ex_figure_deletions = 次删除
+ex_figure_expiry = 后过期
+ex_figure_sync = 最近一次同步
+ex_figure_no_sync = 暂无
+ex_figure_retry = { $time }后重试
+ex_figure_check = { $verdict ->
+    [fulfilled] 预期已满足
+    [expired] 预期已过期
+    [waiting] 预期未满足
+    [ignored] 预期被忽略
+    [stale] 缓存已过时
+   *[unset] 没有预期
+    }
+ex_figure_counted = 缓存中 { $cached } 个，期望 { $desired } 个
+ex_figure_decision = { $decision ->
+    [create] 创建 { $count } 个
+    [delete] 删除 { $count } 个
+    [wait] 等待
+    [requeue] 重新入队
+   *[nothing] 无需操作
+    }
+ex_figure_batches = 慢启动
+ex_figure_created = 已创建 { $created } 个，共 { $count } 个
+ex_figure_totals = 已创建 { $created }，被拒绝 { $rejected }，未发送 { $unsent }
 
 ## Labels
 
@@ -70,6 +129,8 @@ ex_state = { $state ->
     [ready] 就绪
     [terminating] 终止中
     [finished] 已成功或失败
+    [extra] 多余
+    [unowned] 无属主
     [added] ADDED 事件
     [modified] MODIFIED 事件
     [removed] DELETED 事件

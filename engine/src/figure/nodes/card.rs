@@ -3,7 +3,6 @@
 use super::colours;
 use super::sample::{Node, Pod};
 use crate::figure::parts::{BAD, ROW, badge_before, card, field, tile, title};
-use crate::figure::workloads::pod_style;
 use crate::nodes::{Mark, NodeStateFlags};
 use crate::picture::{Drawing, Ink, Line, Pen, Rect};
 use crate::text::format_duration;
@@ -144,5 +143,15 @@ impl Cards {
             &state,
             ink,
         );
+    }
+}
+
+fn pod_style(state: crate::workloads::PodState) -> (&'static str, (Ink, Ink)) {
+    use crate::workloads::PodState;
+    match state {
+        PodState::Ready => ("✓", (Ink::Kept, Ink::KeptBg)),
+        PodState::Pending => ("○", (Ink::Stuck, Ink::StuckBg)),
+        PodState::Terminating => ("◔", (Ink::Deleted, Ink::DeletedBg)),
+        _ => ("", (Ink::Heading, Ink::Sunk)),
     }
 }

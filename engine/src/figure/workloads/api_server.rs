@@ -1,0 +1,182 @@
+//! The API server's panel with its ReplicaSets, and the requests that travel to it.
+
+use super::canvas::{Canvas, centred_on, pill};
+use super::layout::{bottom, middle, right};
+use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::workloads::SetView;
+
+const BUTTON: f64 = 28.0;
+
+pub(super) fn panel(canvas: &mut Canvas<'_>) {
+    let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
+    let (area, title) = (layout.api_server, tr!(lang, ex_lane_api));
+    let y = area.y + layout.header / 2.0 + 1.0;
+    canvas.card("api-server", area, Ink::Bg, Stroke::new(Ink::Line, 1.0));
+    canvas.title("api-server", title, area.x + layout.padding, y);
+    if let Some(quota) = scene.quota {
+        let text = tr!(lang, ex_figure_quota, count = quota);
+        let x = if layout.is_wide {
+            right(layout.set)
+        } else {
+            right(area) - layout.padding - 2.0
+        };
+        let pen = canvas.group("quota", x, y).describe("", &text);
+        pen.text(
+            centred_on(&text, 0.0, 0.0, layout.small, Ink::Stuck)
+                .bold()
+                .right(),
+        );
+    }
+    for (index, set) in scene.sets.iter().enumerate() {
+        replica_set(canvas, index, set);
+    }
+}
+
+/// The track, the latest requests at its end, and the rejections that have come back.
+pub(super) fn requests(canvas: &mut Canvas<'_>) {
+    let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
+    let (x, top, end) = (layout.requests, layout.watch.y, bottom(layout.watch));
+    let ink = if requests.latest.is_some() {
+        Ink::Accent
+    } else {
+        Ink::Border
+    };
+    let track = if layout.is_wide { x } else { x - 32.0 };
+    canvas.arrow(
+        "request-track",
+        Point::new(track, end - 3.0),
+        Point::new(track, top + 3.0),
+        ink,
+    );
+    // New Pods come from here.
+    canvas.group("inlet", x, top + 24.0);
+    if layout.is_wide || requests.latest.is_none() {
+        let pen = canvas.group("request-label", track + 10.0, middle(layout.watch) + 6.0);
+        pen.text(centred_on(
+            tr!(lang, ex_figure_requests),
+            0.0,
+            0.0,
+            layout.small,
+            Ink::Kind,
+        ));
+    }
+    let Some((sent, count)) = requests.latest else {
+        return;
+    };
+    let times = |text: &str, count: usize| {
+        if count > 1 {
+            format!("{text} ×{count}")
+        } else {
+            text.to_owned()
+        }
+    };
+    let (name, sync) = (format!("request:{}:{sent}", requests.sync), canvas.key("sync"));
+    let (text, key) = (
+        times(if requests.planned > 0 { "POST" } else { "DELETE" }, count),
+        canvas.key(&name),
+    );
+    let pen = canvas
+        .group(&name, x, top + 24.0)
+        .enter_from(sync)
+        .describe("", &text);
+    pill(pen, 0.0, 0.0, &text, layout.small, (Ink::OnAccent, Ink::Accent));
+    if requests.rejected() > 0 {
+        let text = tr!(lang, ex_figure_rejected, count = requests.rejected());
+        let pen = canvas.group(&format!("rejected:{}", requests.sync), x, end - 14.0);
+        pill(
+            pen.enter_from(key).describe("", &text),
+            0.0,
+            0.0,
+            &text,
+            layout.small,
+            (Ink::OnAccent, Ink::Deleted),
+        );
+    }
+}
+
+fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
+    let (layout, lang, interactive) = (canvas.layout, canvas.lang, canvas.interactive);
+    let Rect { x, width, height, .. } = layout.set;
+    let (y, counts) = (layout.set.y + index as f64 * (height + 4.0), set.counts);
+    let replicas = tr!(lang, ex_figure_replicas, count = counts.desired);
+    let stepper = 2.0 * BUTTON + 48.0;
+    let room = match (layout.is_wide, interactive) {
+        (false, _) => width - 14.0,
+        (true, true) => width - stepper - 24.0,
+        (true, false) => width - text_width(&replicas, layout.text) - 28.0,
+    };
+    let name = format!("set:{index}");
+    let pen = canvas.control(&name, Some(&name), x, y);
+    let label = tr!(
+        lang,
+        ex_figure_set,
+        name = set.name,
+        desired = counts.desired,
+        stored = counts.stored,
+        cached = counts.cached
+    );
+    pen.describe("", label);
+    let outline = Stroke::new(if index == 0 { Ink::Border } else { Ink::Orphaned }, 1.0);
+    pen.rect(
+        Rect::new(0.0, 0.0, width, height),
+        8.0,
+        Some(Ink::Panel),
+        Some(outline),
+    );
+    let (indent, size) = (layout.padding, layout.text);
+    if layout.is_wide && height >= 46.0 {
+        pen.text(centred_on(
+            "ReplicaSet",
+            indent,
+            height / 2.0 - 10.0,
+            layout.small,
+            Ink::Kind,
+        ));
+        let name = fit(&set.name, size + 3.0, room);
+        pen.text(centred_on(&name, indent, height / 2.0 + 9.0, size + 2.0, Ink::Text).bold());
+    } else {
+        let y = height
+            * if layout.is_wide {
+                0.5
+            } else if interactive {
+                0.23
+            } else {
+                0.3
+            };
+        let name = fit(&format!("rs/{}", set.name), size + 1.0, room);
+        pen.text(centred_on(&name, indent, y, size, Ink::Text).bold());
+    }
+    if !interactive {
+        return pen.text(match layout.is_wide {
+            true => centred_on(&replicas, width - indent, height / 2.0, size, Ink::Text).right(),
+            false => centred_on(&replicas, indent, 0.72 * height, size, Ink::Text),
+        });
+    }
+    let (centre, row) = match layout.is_wide {
+        true => (width - 8.0 - stepper / 2.0, height / 2.0),
+        false => (width / 2.0, height - 4.0 - BUTTON / 2.0),
+    };
+    pen.text(
+        centred_on(&counts.desired.to_string(), centre, row, 18.0, Ink::Text)
+            .bold()
+            .centred(),
+    );
+    for (change, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
+        let (name, count) = (format!("{name}:{index}"), counts.desired + change);
+        let left = x + centre + change as f64 * (stepper - BUTTON) / 2.0;
+        let pen = canvas.control(&name, Some(&name), left, y + row);
+        pen.describe(
+            "",
+            tr!(lang, ex_figure_scale, name = set.name, count = count.max(0)),
+        );
+        let area = Rect::new(-BUTTON / 2.0, -BUTTON / 2.0, BUTTON, BUTTON);
+        pen.rect(
+            area,
+            8.0,
+            Some(Ink::AccentBg),
+            Some(Stroke::new(Ink::AccentBg, 1.0)),
+        );
+        let ink = if count < 0 { Ink::Border } else { Ink::Accent };
+        pen.text(centred_on(symbol, 0.0, 0.0, 18.0, ink).bold().centred());
+    }
+}

@@ -1,0 +1,130 @@
+//! Adds the groups of one run to a drawing, and draws the shapes that its parts share.
+
+use super::layout::Layout;
+use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, text_width};
+use crate::workloads::Scene;
+use kubeloupe_core::object::Duration;
+use kubeloupe_formats::text::Lang;
+
+pub(super) struct Canvas<'a> {
+    pub drawing: &'a mut Drawing,
+    /// The index of the run. All keys and control ids start with it.
+    pub run: usize,
+    pub scene: &'a Scene,
+    pub layout: Layout,
+    pub interactive: bool,
+    pub lang: Lang,
+}
+
+impl Canvas<'_> {
+    pub(super) fn key(&self, name: &str) -> String {
+        format!("{}:{name}", self.run)
+    }
+
+    pub(super) fn group(&mut self, name: &str, x: f64, y: f64) -> &mut Group {
+        let key = self.key(name);
+        self.drawing.group(key, x, y)
+    }
+
+    /// A group that is the control `id` in the workbench.
+    pub(super) fn control(&mut self, name: &str, id: Option<&str>, x: f64, y: f64) -> &mut Group {
+        let id = id.filter(|_| self.interactive).map(|id| self.key(id));
+        let group = self.group(name, x, y);
+        match id {
+            Some(id) => group.control(id),
+            None => group,
+        }
+    }
+
+    /// A box, with the group's origin in its corner.
+    pub(super) fn card(&mut self, name: &str, rect: Rect, fill: Ink, outline: Stroke) -> &mut Group {
+        let group = self.group(name, rect.x, rect.y);
+        let inner = Rect::new(0.0, 0.0, rect.width, rect.height).expanded(-0.5);
+        group.rect(inner, 10.0, Some(fill), Some(outline));
+        group
+    }
+
+    /// The width that [`Self::title`] takes.
+    pub(super) fn title_width(&self, text: &str) -> f64 {
+        text_width(text, self.layout.text) + if self.interactive { 38.0 } else { 4.0 }
+    }
+
+    /// The title of a part, centred on `y`. In the workbench, it is the button that opens the part's menu.
+    pub(super) fn title(&mut self, id: &str, text: &str, x: f64, y: f64) {
+        let (size, width, interactive) = (self.layout.text, self.title_width(text), self.interactive);
+        let pen = self.control(&format!("title:{id}"), Some(id), x, y);
+        if interactive {
+            let outline = Stroke::new(Ink::Border, 1.0);
+            pen.describe("", text);
+            pen.rect(
+                Rect::new(0.0, -14.0, width, 28.0),
+                8.0,
+                Some(Ink::Panel),
+                Some(outline),
+            );
+            arrowhead(pen, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
+        }
+        let indent = if interactive { 10.0 } else { 2.0 };
+        pen.text(centred_on(text, indent, 0.0, size, Ink::Text).bold());
+    }
+
+    /// An arrow along one axis.
+    pub(super) fn arrow(&mut self, name: &str, from: Point, to: Point, ink: Ink) {
+        let length = (to.x - from.x).abs() + (to.y - from.y).abs();
+        let direction = ((to.x - from.x) / length, (to.y - from.y) / length);
+        let end = Point::new(to.x - 6.0 * direction.0, to.y - 6.0 * direction.1);
+        let pen = self.group(name, 0.0, 0.0);
+        pen.path(
+            &[PathSegment::Move(from), PathSegment::Line(end)],
+            None,
+            Some(Stroke::new(ink, 2.0)),
+        );
+        arrowhead(pen, to, direction, ink);
+    }
+}
+
+/// A line of text whose middle is at `y`.
+pub(super) fn centred_on(text: &str, x: f64, y: f64, size: f64, ink: Ink) -> Line<'_> {
+    Line::new(text, x, y + 0.35 * size, ink).size(size)
+}
+
+pub(super) fn pill_width(text: &str, size: f64) -> f64 {
+    (text_width(text, size) + 14.0).round()
+}
+
+/// Text on a rounded background, with its centre at `x`, `y`.
+pub(super) fn pill(pen: &mut Group, x: f64, y: f64, text: &str, size: f64, (ink, fill): (Ink, Ink)) {
+    let (width, height) = (pill_width(text, size), size + 9.0);
+    pen.rect(
+        Rect::new(x - width / 2.0, y - height / 2.0, width, height),
+        height / 2.0,
+        Some(fill),
+        None,
+    );
+    pen.text(centred_on(text, x, y, size, ink).bold().centred());
+}
+
+/// Whole seconds, which the player can count down. Less than one second is exact.
+pub(super) fn countdown(lang: Lang, left: Duration) -> String {
+    const SECOND: i64 = 1_000_000_000;
+    if (1..SECOND).contains(&left.0) {
+        return crate::text::format_duration(lang, left);
+    }
+    tr!(
+        lang,
+        duration_seconds,
+        value = left.0.max(0).saturating_add(SECOND / 2) / SECOND
+    )
+}
+
+/// The length of `direction` scales the head.
+fn arrowhead(pen: &mut Group, tip: Point, (dx, dy): (f64, f64), ink: Ink) {
+    let corner = |side: f64| Point::new(tip.x - 9.0 * dx + side * dy, tip.y - 9.0 * dy + side * dx);
+    let outline = [
+        PathSegment::Move(tip),
+        PathSegment::Line(corner(6.0)),
+        PathSegment::Line(corner(-6.0)),
+        PathSegment::Close,
+    ];
+    pen.path(&outline, Some(ink), None);
+}

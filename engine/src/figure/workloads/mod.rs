@@ -1,0 +1,117 @@
+//! The expectations picture: the loop from a sync through the API server and the watch back to the cache.
+
+mod api_server;
+mod canvas;
+mod controller;
+mod layout;
+mod motion;
+mod pods;
+mod story;
+mod watch;
+
+pub(super) use story::painter;
+
+use super::Viewport;
+use crate::picture::{Drawing, Ink, Pen, Rect};
+use crate::text::format_time;
+use crate::workloads::Scene;
+use canvas::{Canvas, centred_on};
+use kubeloupe_formats::text::Lang;
+use layout::{Layout, bottom};
+
+/// In a narrower viewport, compared runs are stacked.
+const SIDE_BY_SIDE: f64 = 740.0;
+const GAP: f64 = 24.0;
+
+/// Draws a run, or a run with expectations beside one without.
+///
+/// In the workbench, a control's id is the index of its run, a colon, and one of `api-server`, `controller`, `watch`,
+/// `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see [`ScenePod::index`]), and `set:SET`,
+/// `fewer:SET` or `more:SET` (an index into [`Scene::sets`]).
+///
+/// [`ScenePod::index`]: crate::workloads::ScenePod::index
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct ExpectationsPicture {
+    pub viewport: Viewport,
+    pub lang: Lang,
+    /// Room is kept for at least this many ReplicaSets.
+    pub sets: usize,
+}
+
+impl ExpectationsPicture {
+    /// Draws one scene for each run.
+    pub fn draw(&self, scenes: &[Scene]) -> Drawing {
+        let ExpectationsPicture { viewport, lang, .. } = *self;
+        let (interactive, is_compared) = (viewport.interactive, scenes.len() > 1);
+        let margin = match interactive {
+            true if viewport.is_narrow() => 12.0,
+            true => 20.0,
+            false => 0.0,
+        };
+        let heading = if is_compared {
+            28.0
+        } else if interactive {
+            4.0
+        } else {
+            20.0
+        };
+        let footer = if interactive { 10.0 } else { 0.0 };
+        let columns = if viewport.width >= SIDE_BY_SIDE {
+            scenes.len().max(1)
+        } else {
+            1
+        };
+        let width = ((viewport.width - 2.0 * margin + GAP) / columns as f64 - GAP).floor();
+        let height = viewport.height.unwrap_or(0.0) - heading - footer;
+        let sets = scenes
+            .iter()
+            .map(|scene| scene.sets.len())
+            .fold(self.sets.max(1), usize::max);
+        let mut drawing = Drawing::new(viewport.width, 0.0);
+        for (run, scene) in scenes.iter().enumerate() {
+            let x = margin + (run % columns) as f64 * (width + GAP);
+            let y = if run < columns { 0.0 } else { drawing.height };
+            let layout = Layout::new(Rect::new(x, y + heading, width, height), viewport, sets);
+            drawing.height = (bottom(layout.controller) + footer).ceil();
+            let canvas = &mut Canvas {
+                drawing: &mut drawing,
+                run,
+                scene,
+                layout,
+                interactive,
+                lang,
+            };
+            if is_compared {
+                title(canvas, y + 13.0);
+            } else if !interactive {
+                let time = format_time(lang, scene.time);
+                let pen = canvas.drawing.group("clock", x + width - 4.0, 9.0);
+                pen.describe("", tr!(lang, figure_time, time = time));
+                pen.text(
+                    centred_on(&time, 0.0, 0.0, layout.text, Ink::Heading)
+                        .bold()
+                        .right(),
+                );
+            }
+            api_server::panel(canvas);
+            watch::label(canvas);
+            controller::panel(canvas);
+            pods::draw(canvas);
+            watch::events(canvas);
+            api_server::requests(canvas);
+            controller::observations(canvas);
+        }
+        drawing
+    }
+}
+
+fn title(canvas: &mut Canvas<'_>, y: f64) {
+    let (area, lang) = (canvas.layout.api_server, canvas.lang);
+    let (title, note) = match canvas.run {
+        0 => (tr!(lang, ex_figure_with), tr!(lang, ex_figure_real)),
+        _ => (tr!(lang, ex_figure_without), tr!(lang, ex_figure_hypothetical)),
+    };
+    let pen = canvas.group("run", area.x, y).describe("", title);
+    pen.text(centred_on(title, 2.0, 0.0, 16.0, Ink::Text).bold());
+    pen.text(centred_on(note, area.width - 2.0, 1.0, 13.0, Ink::Kind).right());
+}

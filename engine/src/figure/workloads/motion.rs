@@ -1,0 +1,224 @@
+//! The motion between scenes, from cause to effect: time passes, events arrive and lower the counters, a sync decides,
+//! and its requests change the Pods, which sends new events. Compared runs take each of these beats together.
+
+use super::ExpectationsPicture;
+use crate::picture::{Clip, Transition};
+use crate::workloads::{Batch, Decision, Requests, Scene};
+use kubeloupe_core::object::Duration;
+use kubeloupe_core::workloads::{Expected, Verdict};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A longer clip is sped up to this length.
+const MAX_MILLIS: u32 = 5_500;
+/// Less time than this passes without a beat of its own, unless an event arrives.
+const NOTICEABLE: Duration = Duration::from_millis(200);
+
+struct Motion<'a> {
+    scenes: Vec<Scene>,
+    /// The next waypoint.
+    goal: &'a (usize, Vec<Scene>),
+    beats: Vec<(Vec<Scene>, Transition, usize)>,
+}
+
+impl ExpectationsPicture {
+    /// Appends the motion from the scenes `start` through `waypoints`, each of which has a position and one scene for
+    /// each run.
+    pub fn animate(&self, clip: &mut Clip, start: &[Scene], waypoints: &[(usize, Vec<Scene>)]) {
+        let Some(last) = waypoints.last() else { return };
+        let mut motion = Motion {
+            scenes: start.to_vec(),
+            goal: last,
+            beats: Vec::new(),
+        };
+        for goal in waypoints {
+            motion.goal = goal;
+            motion.reach_goal();
+        }
+        motion
+            .beats
+            .push((last.1.clone(), Transition::Change(60), last.0));
+        let millis = |(Transition::Change(millis) | Transition::Elapse(millis))| millis;
+        let total = motion
+            .beats
+            .iter()
+            .map(|beat| millis(beat.1))
+            .sum::<u32>()
+            .max(MAX_MILLIS);
+        for (scenes, transition, position) in motion.beats {
+            let transition = match transition {
+                Transition::Change(millis) => Transition::Change(millis * MAX_MILLIS / total),
+                Transition::Elapse(millis) => Transition::Elapse(millis * MAX_MILLIS / total),
+            };
+            clip.push(self.draw(&scenes), transition, position, scenes[0].time);
+        }
+    }
+}
+
+impl Motion<'_> {
+    fn reach_goal(&mut self) {
+        let (time, goal) = (self.scenes[0].time, self.goal);
+        let end = goal.1[0].time;
+        let arrives = self
+            .scenes
+            .iter()
+            .flat_map(Scene::pending)
+            .any(|(_, due)| time < due && due <= end);
+        if arrives || end - time >= NOTICEABLE {
+            let transition = Transition::elapse((end - time).max(Duration::from_millis(600)));
+            self.beat(transition, &|scene, goal| scene.time = goal.time);
+        }
+        self.scenes.iter_mut().for_each(|scene| scene.time = end);
+        self.beat(Transition::Change(450), &deliver);
+        self.beat(Transition::Change(450), &observe);
+        self.beat(Transition::Change(250), &lower_counters);
+        self.beat(Transition::CHANGE, &decide);
+        let rounds = goal
+            .1
+            .iter()
+            .map(|scene| scene.requests.batches.len())
+            .fold(1, usize::max);
+        for round in 0..rounds {
+            self.beat(Transition::Change(550), &|scene, goal| send(scene, goal, round));
+            self.beat(Transition::Change(450), &|scene, goal| {
+                respond(scene, goal, round)
+            });
+        }
+        self.beat(Transition::CHANGE, &|scene, goal| scene.clone_from(goal));
+    }
+
+    /// Changes each scene towards its goal, and adds a beat if that has an effect.
+    fn beat(&mut self, transition: Transition, change: &dyn Fn(&mut Scene, &Scene)) {
+        let before = self.scenes.clone();
+        for (scene, goal) in self.scenes.iter_mut().zip(&self.goal.1) {
+            change(scene, goal);
+        }
+        if self.scenes != before {
+            self.beats.push((self.scenes.clone(), transition, self.goal.0));
+        }
+    }
+}
+
+/// Events leave the track for the cache, or are lost.
+fn deliver(scene: &mut Scene, goal: &Scene) {
+    let remaining: BTreeMap<_, _> = goal
+        .events
+        .iter()
+        .map(|event| ((event.uid.clone(), event.version), event))
+        .collect();
+    let mut reached = BTreeSet::new();
+    scene.events.retain_mut(|event| {
+        let Some(&later) = remaining.get(&(event.uid.clone(), event.version)) else {
+            reached.insert(event.uid.clone());
+            return false;
+        };
+        event.clone_from(later);
+        true
+    });
+    let later: BTreeMap<_, _> = goal.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
+    for pod in scene.pods.iter_mut().filter(|pod| reached.contains(&pod.uid)) {
+        pod.copies[1] = later.get(&pod.uid).copied().flatten();
+    }
+}
+
+/// Sends what the cache has observed to the counters, unless a sync has replaced them.
+fn observe(scene: &mut Scene, goal: &Scene) {
+    if let (Some(now), Some(later)) = (scene.counters.expected, goal.counters.expected)
+        && scene.requests.sync == goal.requests.sync
+        && scene.requests.sent() == goal.requests.sent()
+    {
+        scene.observed = [now.add - later.add, now.del - later.del].map(|change| change.max(0));
+    }
+}
+
+fn lower_counters(scene: &mut Scene, goal: &Scene) {
+    if std::mem::take(&mut scene.observed) != [0; 2] {
+        scene.counters = goal.counters.clone();
+    }
+}
+
+/// A sync that scales sets its expectations before it sends a request.
+fn decide(scene: &mut Scene, goal: &Scene) {
+    let requests = &goal.requests;
+    if scene.requests.sync == requests.sync {
+        return;
+    }
+    scene.sets.clone_from(&goal.sets);
+    scene.counters = goal.counters.clone();
+    scene.requests = Requests {
+        sync: requests.sync,
+        planned: requests.planned,
+        ..Requests::default()
+    };
+    scene.sync = goal
+        .sync
+        .filter(|sync| sync.start == requests.sync)
+        .or(scene.sync);
+    let (add, del) = match scene.sync.map(|sync| sync.decision) {
+        Some(Decision::Delete(count)) if requests.planned == 0 => (0, count as i64),
+        _ => (requests.planned as i64, requests.deleted as i64),
+    };
+    if let Some(expected) = goal.counters.expected.filter(|_| add + del > 0) {
+        scene.counters.expected = Some(Expected { add, del, ..expected });
+        (scene.counters.verdict, scene.counters.retry) = (Some(Verdict::Waiting), None);
+    }
+}
+
+/// The requests of one batch travel to the API server. Deletions are not batched, and travel in the first round.
+fn send(scene: &mut Scene, goal: &Scene, round: usize) {
+    let requests = &mut scene.requests;
+    if let Some(&batch) = goal.requests.batches.get(round) {
+        if requests.batches.len() <= round {
+            requests.batches.push(Batch {
+                created: 0,
+                rejected: 0,
+                ..batch
+            });
+        }
+        let new = batch.sent().saturating_sub(requests.batches[round].sent());
+        if new > 0 {
+            requests.latest = Some((requests.sent() + new, batch.sent()));
+        }
+    } else if goal.requests.deleted > requests.deleted {
+        requests.latest = Some((goal.requests.deleted, goal.requests.deleted));
+    }
+}
+
+/// The API server creates or deletes the Pods, and sends their events.
+fn respond(scene: &mut Scene, goal: &Scene, round: usize) {
+    let mut changed = BTreeSet::new();
+    if let Some(&batch) = goal.requests.batches.get(round) {
+        let created = batch
+            .created
+            .saturating_sub(scene.requests.batches[round].created);
+        scene.requests.batches[round] = batch;
+        let known: BTreeSet<_> = scene.pods.iter().map(|pod| pod.uid.clone()).collect();
+        for pod in goal
+            .pods
+            .iter()
+            .filter(|pod| !known.contains(&pod.uid))
+            .take(created)
+        {
+            changed.insert(&pod.uid);
+            scene.pods.push(pod.clone());
+        }
+    } else if goal.requests.deleted > scene.requests.deleted {
+        scene.requests.deleted = goal.requests.deleted;
+        let later: BTreeMap<_, _> = goal.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
+        for pod in &mut scene.pods {
+            if let Some(&later) = later
+                .get(pod.uid.as_str())
+                .filter(|later| later.copies[0] != pod.copies[0])
+            {
+                changed.insert(&later.uid);
+                pod.copies[0] = later.copies[0];
+            }
+        }
+    }
+    scene.events.retain(|event| !changed.contains(&event.uid));
+    scene.events.extend(
+        goal.events
+            .iter()
+            .filter(|event| changed.contains(&event.uid))
+            .cloned(),
+    );
+}

@@ -1,0 +1,273 @@
+//! The Pods in the API server and in the cache: one column for each, or totals if the columns do not fit.
+
+use super::canvas::{Canvas, centred_on};
+use super::layout::{bottom, middle, right};
+use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_width};
+use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
+use kubeloupe_formats::text::Lang;
+
+/// The keys of the rows, in the order of [`ScenePod::copies`].
+const ROWS: [&str; 2] = ["stored", "cached"];
+/// The length of a generated suffix.
+const NAME_LENGTH: usize = 5;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Look {
+    Ready,
+    Pending,
+    Extra,
+    Terminating,
+    Finished,
+    Unowned,
+}
+
+/// The width of a column, or `None` if there are too many Pods.
+pub(super) fn pitch(canvas: &Canvas<'_>) -> Option<f64> {
+    let width = canvas.layout.watch.width;
+    let narrowest = if canvas.interactive { 25.0 } else { 19.0 };
+    // With a few fixed widths, a new Pod rarely moves the others.
+    let count = canvas.scene.pods.len() as f64;
+    let fitting = [6.0, 8.0, 12.0, 16.0, 24.0]
+        .into_iter()
+        .find(|&columns| count <= columns);
+    let pitch = (width / fitting.unwrap_or(count)).clamp(narrowest, 84.0).floor();
+    (count * pitch <= width).then_some(pitch)
+}
+
+/// The `x` of a column's middle.
+pub(super) fn column_x(canvas: &Canvas<'_>, pitch: f64, column: usize) -> f64 {
+    canvas.layout.watch.x + (column as f64 + 0.5) * pitch
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>) {
+    let (scene, pitch) = (canvas.scene, pitch(canvas));
+    let extra = extra_pods(scene);
+    let look = |column: usize, row: usize| {
+        let copy = scene.pods[column].copies[row]?;
+        Some(Look::of(copy, row == 0 && extra[column]))
+    };
+    for row in 0..2 {
+        let looks: Vec<_> = (0..scene.pods.len())
+            .filter_map(|column| look(column, row))
+            .collect();
+        summary(canvas, row, &looks);
+        if pitch.is_none() {
+            totals(canvas, row, &looks);
+        }
+    }
+    let Some(pitch) = pitch else { return };
+    for (column, pod) in scene.pods.iter().enumerate() {
+        draw_column(
+            canvas,
+            pod,
+            column_x(canvas, pitch, column),
+            pitch,
+            [0, 1].map(|row| look(column, row)),
+        );
+    }
+}
+
+/// Whether each Pod exceeds its ReplicaSet's replicas. Pods chosen for deletion do so first, and then the newest.
+fn extra_pods(scene: &Scene) -> Vec<bool> {
+    let mut extra = vec![false; scene.pods.len()];
+    for (index, set) in scene.sets.iter().enumerate() {
+        let is_own =
+            |pod: &ScenePod| pod.copies[0].is_some_and(|copy| copy.is_active() && copy.set == Some(index));
+        let own = (0..extra.len())
+            .rev()
+            .filter(|&column| is_own(&scene.pods[column]));
+        let (chosen, others): (Vec<_>, Vec<_>) =
+            own.partition(|&column| set.tracked.contains(&scene.pods[column].name));
+        let surplus = (chosen.len() + others.len()).saturating_sub(set.counts.desired.max(0) as usize);
+        for column in chosen.into_iter().chain(others).take(surplus) {
+            extra[column] = true;
+        }
+    }
+    extra
+}
+
+fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, looks: [Option<Look>; 2]) {
+    let (layout, lang, inlet) = (canvas.layout, canvas.lang, canvas.key("inlet"));
+    let radius = (0.4 * pitch)
+        .min(layout.rows[0].height.min(layout.rows[1].height) / 2.0 - 1.0)
+        .floor();
+    let pen = canvas.group(&format!("column:{}", pod.uid), x, 0.0);
+    let ends = [layout.watch.y + 4.0, layout.track_end()].map(|y| Point::new(0.0, y));
+    let dotted = Stroke::new(Ink::Border, 1.5).dashed(3.0);
+    pen.path(
+        &[PathSegment::Move(ends[0]), PathSegment::Line(ends[1])],
+        None,
+        Some(dotted),
+    );
+    if layout.is_wide && pitch >= 3.2 * layout.small {
+        let suffix: String = pod
+            .name
+            .chars()
+            .skip(pod.name.chars().count().saturating_sub(NAME_LENGTH))
+            .collect();
+        let y = middle(layout.rows[0]) - radius - 0.5 * layout.small - 4.0;
+        let mut line = centred_on(&suffix, 0.0, y, layout.small, Ink::Kind)
+            .mono()
+            .centred();
+        line.struck = looks[0].is_none();
+        pen.text(line);
+    }
+    for row in 0..2 {
+        let y = middle(layout.rows[row]);
+        let slot = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
+        let Some((look, copy)) = looks[row].zip(pod.copies[row]) else {
+            circle(slot, 0.0, radius, None, Stroke::new(Ink::Border, 1.0).dashed(3.0));
+            continue;
+        };
+        let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
+        let pen = canvas.control(&format!("{}:{}", ROWS[row], pod.uid), id.as_deref(), x, y);
+        look.draw(pen, 0.0, radius, copy.set == Some(1));
+        if row == 0 {
+            pen.describe(
+                "",
+                tr!(lang, ex_figure_pod, name = pod.name, state = look.label(lang)),
+            );
+        }
+        if row == 0 && copy.set.is_some() {
+            pen.enter_from(&inlet);
+        }
+    }
+}
+
+/// The number of active Pods, and what else the row contains.
+fn summary(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
+    let (layout, lang) = (canvas.layout, canvas.lang);
+    let count = |wanted: Look| looks.iter().filter(|look| **look == wanted).count();
+    let active = count(Look::Ready) + count(Look::Pending) + count(Look::Extra);
+    let text = tr!(lang, ex_figure_active, count = active);
+    let name = format!("{}-count", ROWS[row]);
+    if row == 1 {
+        let (cache, size) = (layout.cache, layout.text);
+        let line = match layout.is_wide {
+            true => centred_on(&text, right(cache) - 12.0, bottom(cache) - size, size, Ink::Text).right(),
+            false => centred_on(&text, cache.x + 8.0, middle(cache) + 0.7 * size, size, Ink::Text),
+        };
+        let label = format!("{}: {text}", tr!(lang, ex_lane_cache));
+        return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
+    }
+    let (area, has_quota) = (layout.rows[0], canvas.scene.quota.is_some());
+    let pen = canvas.group(
+        &name,
+        area.x + 4.0,
+        layout.api_server.y + layout.header / 2.0 + 1.0,
+    );
+    pen.text(centred_on(&text, 0.0, 0.0, layout.text, Ink::Text));
+    let mut label = format!("{}: {text}", tr!(lang, ex_lane_api));
+    let mut others = [Look::Extra, Look::Terminating, Look::Unowned].into_iter();
+    // In a narrow panel, the quota has this place.
+    if let Some(look) = others
+        .find(|look| count(*look) > 0)
+        .filter(|_| layout.is_wide || !has_quota)
+    {
+        let note = tr!(lang, ex_figure_others, look = look.id(), count = count(look));
+        if text_width(&text, layout.text) + text_width(&note, layout.text) < area.width + 12.0 {
+            pen.text(
+                centred_on(&note, area.width, 0.0, layout.text, look.style().1)
+                    .bold()
+                    .right(),
+            );
+        }
+        label = format!("{label}, {note}");
+    }
+    pen.describe("", label);
+}
+
+/// One Pod of each look with their number, above a bar whose full length is the desired or the largest number.
+fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
+    let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
+    let mut area = layout.rows[row];
+    if layout.is_wide && row == 0 {
+        (area.y, area.height) = (area.y - 10.0, area.height + 10.0);
+    }
+    let counts = Look::ALL.map(|look| (look, looks.iter().filter(|one| **one == look).count()));
+    let desired: i64 = scene.sets.iter().map(|set| set.counts.desired).sum();
+    let unit = area.width / (scene.pods.len() as f64).max(desired as f64);
+    let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
+    let pen = canvas.control(ROWS[row], id, area.x, area.y + area.height / 2.0 - 5.0);
+    let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
+    let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
+    pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Line), None);
+    for (look, count) in counts {
+        pen.rect(bar(x, unit * count as f64), 3.0, Some(look.style().1), None);
+        x += unit * count as f64;
+    }
+    let shown: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
+    let pitch = (area.width / shown.len() as f64).min(96.0);
+    let mut label = Vec::new();
+    for (index, (look, count)) in shown.into_iter().enumerate() {
+        let (x, text) = (index as f64 * pitch + radius + 1.0, format!("×{count}"));
+        look.draw(pen, x, radius, false);
+        pen.text(centred_on(&text, x + radius + 4.0, 0.0, layout.text, Ink::Text));
+        label.push(format!("{} {text}", look.label(lang)));
+    }
+    pen.describe("", label.join(", "));
+}
+
+fn circle(pen: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {
+    pen.rect(
+        Rect::new(x - radius, -radius, 2.0 * radius, 2.0 * radius),
+        radius,
+        fill,
+        Some(stroke),
+    );
+}
+
+impl Look {
+    const ALL: [Self; 6] = [
+        Self::Ready,
+        Self::Pending,
+        Self::Extra,
+        Self::Terminating,
+        Self::Finished,
+        Self::Unowned,
+    ];
+
+    fn of(copy: PodCopy, is_extra: bool) -> Self {
+        match copy.state {
+            PodState::Terminating => Self::Terminating,
+            PodState::Finished => Self::Finished,
+            _ if copy.set.is_none() => Self::Unowned,
+            _ if is_extra => Self::Extra,
+            PodState::Ready => Self::Ready,
+            _ => Self::Pending,
+        }
+    }
+
+    fn id(self) -> &'static str {
+        ["ready", "pending", "extra", "terminating", "finished", "unowned"][self as usize]
+    }
+
+    fn label(self, lang: Lang) -> String {
+        tr!(lang, ex_state, state = self.id())
+    }
+
+    /// The symbol, the outline and the fill.
+    fn style(self) -> (&'static str, Ink, Ink) {
+        match self {
+            Self::Ready => ("✓", Ink::Kept, Ink::KeptBg),
+            Self::Pending => ("", Ink::Kept, Ink::KeptBg),
+            Self::Extra => ("!", Ink::Stuck, Ink::StuckBg),
+            Self::Terminating => ("×", Ink::Deleted, Ink::DeletedBg),
+            Self::Finished => ("–", Ink::Kind, Ink::Sunk),
+            Self::Unowned => ("?", Ink::Kind, Ink::Panel),
+        }
+    }
+
+    /// A Pod of the second ReplicaSet has a second ring.
+    fn draw(self, pen: &mut Group, x: f64, radius: f64, is_second: bool) {
+        let (symbol, ink, fill) = self.style();
+        let dash = if self == Self::Terminating { 4.0 } else { 0.0 };
+        circle(pen, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
+        if is_second {
+            circle(pen, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
+        }
+        if !symbol.is_empty() {
+            pen.text(centred_on(symbol, x, 0.0, radius.max(13.0), ink).bold().centred());
+        }
+    }
+}

@@ -1,0 +1,197 @@
+//! The watch, and the events that travel along it as virtual time passes.
+
+use super::canvas::{Canvas, centred_on, countdown, pill_width};
+use super::layout::{bottom, middle, right};
+use super::pods::{column_x, pitch};
+use crate::picture::{Group, Ink, Pen, Point, Rect, Stroke, fit};
+use crate::text::format_duration;
+use crate::workloads::{PodEvent, PodState};
+use kubeloupe_core::informer::EventLoss;
+
+const CHIP: f64 = 24.0;
+
+/// The title, the delay and the next arrival.
+pub(super) fn label(canvas: &mut Canvas<'_>) {
+    let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
+    let (area, size) = (layout.watch, layout.small);
+    let delay = (scene.lags[0].0 > 0)
+        .then(|| tr!(lang, ex_figure_delay, time = format_duration(lang, scene.lags[0])));
+    let next = scene.pending().next().map(|(event, due)| {
+        tr!(
+            lang,
+            ex_figure_arrival,
+            kind = type_name(event.kind),
+            time = countdown(lang, due - scene.time)
+        )
+    });
+    let loss = scene.losses.first().map(|loss| match loss {
+        EventLoss::Add => tr!(lang, ex_figure_drops_add).to_owned(),
+        _ => tr!(lang, ex_figure_drops_deletion).to_owned(),
+    });
+    let ink = if next.is_some() { Ink::Accent } else { Ink::Border };
+    let x = area.x - if layout.is_wide { 10.0 } else { 2.0 };
+    canvas.arrow(
+        "watch-track",
+        Point::new(x, area.y + 3.0),
+        Point::new(x, bottom(area) - 3.0),
+        ink,
+    );
+    let lines = [
+        ("loss", loss, Ink::Deleted),
+        ("arrival", next, Ink::Accent),
+        ("delay", delay, Ink::Stuck),
+    ];
+    let lines = lines
+        .into_iter()
+        .filter_map(|(name, text, ink)| Some((name, text?, ink)));
+    let (end, mut y, room, rows);
+    if layout.is_wide {
+        let title = tr!(lang, ex_lane_watch);
+        (end, y, room, rows) = (x - 12.0, middle(area) - 18.0, x - layout.requests - 56.0, 2);
+        canvas.title("watch", title, end - canvas.title_width(title), y);
+        y += if canvas.interactive { 26.0 } else { 19.0 };
+    } else {
+        let title = tr!(lang, ex_figure_watch);
+        (end, y) = (right(area) + 10.0, bottom(area) - layout.header / 2.0 + 2.0);
+        (room, rows) = (area.width + 16.0 - canvas.title_width(title), 1);
+        canvas.title("watch", title, x + 9.0, y);
+    }
+    for (name, text, ink) in lines.take(rows) {
+        let pen = canvas.group(name, end, y).describe("", &text);
+        pen.text(centred_on(&fit(&text, size - 1.0, room), 0.0, 0.0, size, ink).right());
+        y += size + 5.0;
+    }
+}
+
+pub(super) fn events(canvas: &mut Canvas<'_>) {
+    match pitch(canvas) {
+        Some(pitch) => single_events(canvas, pitch),
+        None => grouped_events(canvas),
+    }
+}
+
+fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
+    let (scene, size, lang) = (canvas.scene, canvas.layout.small, canvas.lang);
+    for (column, pod) in scene.pods.iter().enumerate() {
+        let mut own: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
+        own.dedup_by_key(|event| event.version);
+        // The first event to arrive is in front, and only it is a control.
+        for (index, event) in own.into_iter().enumerate().rev() {
+            let (x, y) = (column_x(canvas, pitch, column), event_y(canvas, event));
+            let [from, to] = [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
+            let id = (index == 0).then(|| format!("event:{column}"));
+            let pen = canvas.control(
+                &format!("event:{}:{}", pod.uid, event.version),
+                id.as_deref(),
+                x,
+                y,
+            );
+            let word = match event.due {
+                Some(_) => type_name(event.kind),
+                None => tr!(lang, ex_figure_lost),
+            };
+            pen.describe("", tr!(lang, ex_figure_event, kind = word, name = pod.name));
+            if event.due.is_some() {
+                pen.enter_from(from).exit_to(to);
+            }
+            let width = pill_width(word, size) - 8.0;
+            match width <= pitch + 6.0 {
+                true => chip(pen, event, word, width.min(pitch - 1.0), size),
+                false => chip(pen, event, symbol(event), CHIP.min(pitch - 1.0), size),
+            }
+        }
+    }
+}
+
+/// Events of one type that were sent at about the same time travel together.
+fn grouped_events(canvas: &mut Canvas<'_>) {
+    let (scene, layout, lang) = (canvas.scene, canvas.layout, canvas.lang);
+    let mut groups: Vec<((usize, i64), &PodEvent, usize)> = Vec::new();
+    for event in &scene.events {
+        let lane = match event.kind {
+            PodState::Added => 0,
+            PodState::Modified | PodState::Terminating => 1,
+            _ => 2,
+        };
+        // A power of two, so that events with similar delays have the same periods.
+        let period = event.due.map(|due| ((due - event.sent).0 / 3).max(1).ilog2());
+        let key = (lane, period.map_or(-1, |period| event.sent.0 >> period));
+        match groups.iter_mut().find(|group| group.0 == key) {
+            Some(group) => group.2 += 1,
+            None => groups.push((key, event, 1)),
+        }
+    }
+    let pitch = (layout.watch.width / 3.0).min(140.0);
+    for (index, ((lane, period), event, count)) in groups.into_iter().enumerate().rev() {
+        let (x, y) = (column_x(canvas, pitch, lane), event_y(canvas, event));
+        let word = event
+            .due
+            .map_or(tr!(lang, ex_figure_lost), |_| type_name(event.kind));
+        let (label, [from, to]) = (
+            format!("{word} ×{count}"),
+            ["stored", "cached"].map(|row| canvas.key(row)),
+        );
+        let fits = pill_width(&label, layout.small) <= pitch + 16.0;
+        let text = if fits {
+            label.clone()
+        } else {
+            format!("{} {count}", symbol(event))
+        };
+        let pen = canvas.control(
+            &format!("events:{lane}:{period}"),
+            (index == 0).then_some("events"),
+            x,
+            y,
+        );
+        pen.describe("", label).enter_from(from).exit_to(to);
+        chip(
+            pen,
+            event,
+            &text,
+            pill_width(&text, layout.small) - 4.0,
+            layout.small,
+        );
+    }
+}
+
+/// A lost event stays just before the end of the track.
+fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
+    let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.track_end());
+    let progress = match event.due {
+        Some(due) if due > canvas.scene.time => {
+            (canvas.scene.time - event.sent).0 as f64 / (due - event.sent).0.max(1) as f64
+        }
+        Some(_) => 1.0,
+        None => 0.85,
+    };
+    start + CHIP / 2.0 + progress.max(0.0) * (end - start - CHIP)
+}
+
+fn chip(pen: &mut Group, event: &PodEvent, text: &str, width: f64, size: f64) {
+    let (ink, fill, dash) = match event.kind {
+        _ if event.due.is_none() => (Ink::Deleted, Ink::Panel, 3.0),
+        PodState::Added => (Ink::Accent, Ink::AccentBg, 0.0),
+        PodState::Modified => (Ink::Heading, Ink::Sunk, 0.0),
+        _ => (Ink::Deleted, Ink::DeletedBg, 0.0),
+    };
+    let area = Rect::new(-width / 2.0, -CHIP / 2.0, width, CHIP);
+    pen.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
+    pen.text(centred_on(text, 0.0, 0.0, size, ink).centred());
+}
+
+fn type_name(kind: PodState) -> &'static str {
+    match kind {
+        PodState::Added => "ADDED",
+        PodState::Removed => "DELETED",
+        _ => "MODIFIED",
+    }
+}
+
+fn symbol(event: &PodEvent) -> &'static str {
+    match event.kind {
+        _ if event.due.is_none() => "✕",
+        PodState::Added => "+",
+        PodState::Removed => "−",
+        _ => "~",
+    }
+}

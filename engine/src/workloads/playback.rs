@@ -1,0 +1,137 @@
+//! The key steps, captions and outcome of a run, and optionally of the same run without expectations.
+
+use super::recording::{Recording, RequestKind};
+use super::scene::Scene;
+use crate::session::Session;
+use crate::text::format_duration;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::workloads::Verdict;
+use kubeloupe_formats::text::Lang;
+use std::collections::BTreeSet;
+
+/// The start, the end and the key events of every run.
+pub fn key_positions(session: &Session<Recording>) -> BTreeSet<usize> {
+    let mut positions = BTreeSet::from([0, session.length()]);
+    for (index, run) in session.runs().iter().enumerate() {
+        let own = run.recorder.timeline.key_positions();
+        positions.extend(own.filter_map(|own| timeline_position(session, index, own)));
+    }
+    positions
+}
+
+/// The positions through which the motion from `from` to `to` passes. The last one is `to`.
+pub fn waypoints(session: &Session<Recording>, from: usize, to: usize) -> Vec<usize> {
+    let mut positions = BTreeSet::new();
+    for (index, run) in session.runs().iter().enumerate() {
+        let own = run.recorder.waypoints.iter();
+        positions.extend(own.filter_map(|&own| timeline_position(session, index, own)));
+    }
+    thin_out(positions.into_iter(), from, to)
+}
+
+/// Converts a position of the run at `index`.
+pub fn timeline_position(session: &Session<Recording>, index: usize, own: usize) -> Option<usize> {
+    session.find(|at| session.run_position(index, at) >= own)
+}
+
+/// Describes the step that led to `position`, at which the first run shows `scene`.
+pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> String {
+    let event = |index: usize, is_key: bool| {
+        let own = session.run_position(index, position);
+        let timeline = &session.runs().get(index)?.recorder.timeline;
+        if own == session.run_position(index, position.checked_sub(1)?) {
+            return None;
+        }
+        let text = if is_key {
+            timeline.caption(own, lang)
+        } else {
+            timeline.any_caption(own, lang)
+        }?;
+        Some(match index {
+            0 => text,
+            _ => tr!(lang, ex_event_without, event = text),
+        })
+    };
+    let mut choices = [(0, true), (1, true), (0, false), (1, false)].into_iter();
+    match choices.find_map(|(index, is_key)| event(index, is_key)) {
+        Some(text) => text,
+        None if position == 0 => tr!(lang, ex_event_start).into(),
+        None => status(scene, lang),
+    }
+}
+
+/// Sums up the runs, which must have ended.
+pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
+    let created = |recording: &Recording| recording.timeline.count("created");
+    let recording = &session.primary().recorder;
+    if let Some(other) = session.runs().get(1) {
+        return tr!(
+            lang,
+            ex_outcome_compared,
+            count = created(recording),
+            other = created(&other.recorder)
+        );
+    }
+    let syncs = recording.syncs.iter();
+    let results = syncs.flat_map(|sync| sync.results(RequestKind::Create, usize::MAX));
+    tr!(
+        lang,
+        ex_outcome,
+        count = created(recording),
+        rejected = results.filter(|ok| !ok).count()
+    )
+}
+
+/// A few evenly spread positions between `from` and `to`, followed by `to`.
+pub(crate) fn thin_out(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
+    const MAX_WAYPOINTS: usize = 6;
+    let between: Vec<_> = positions.filter(|&at| from < at && at < to).collect();
+    let stride = between.len().div_ceil(MAX_WAYPOINTS).max(1);
+    between.into_iter().step_by(stride).chain([to]).collect()
+}
+
+/// What the focused ReplicaSet is waiting for.
+fn status(scene: &Scene, lang: Lang) -> String {
+    let Some(set) = scene.sets.first() else {
+        return tr!(lang, ex_status_absent).into();
+    };
+    let until = |time: Time| format_duration(lang, time - scene.time);
+    let (counts, count) = (set.counts, set.counts.add.max(0) + set.counts.del.max(0));
+    match (set.verdict, set.expected) {
+        (Some(Verdict::Waiting), Some(expected)) => match scene.pending().next() {
+            Some((_, due)) if due > scene.time => {
+                tr!(lang, ex_status_waiting, count = count, delay = until(due))
+            }
+            None if scene.requests.latest.is_none() && expected.set_at < scene.time => {
+                tr!(
+                    lang,
+                    ex_status_stalled,
+                    count = count,
+                    delay = until(expected.holds_until())
+                )
+            }
+            _ => tr!(lang, ex_status_expecting, count = count),
+        },
+        (Some(Verdict::Expired), _) => tr!(lang, ex_status_expired).into(),
+        _ if let Some((time, count)) = set.retry => {
+            tr!(lang, ex_status_retry, count = count, delay = until(time))
+        }
+        _ if counts.stored != counts.desired => {
+            tr!(
+                lang,
+                ex_status_mismatch,
+                count = counts.stored,
+                desired = counts.desired
+            )
+        }
+        _ if counts.stored != counts.cached => {
+            tr!(
+                lang,
+                ex_status_stale,
+                count = counts.stored,
+                cached = counts.cached
+            )
+        }
+        _ => tr!(lang, ex_status_steady).into(),
+    }
+}

@@ -1,0 +1,267 @@
+//! Everything that the picture shows of one run at one moment.
+
+use super::recording::{Batch, Recording, RequestKind, SyncRecord};
+use super::run_view::{PodState, RunView, SetView, event_type};
+use crate::run::Run;
+use kubeloupe_core::Map;
+use kubeloupe_core::controllers::kinds::POD;
+use kubeloupe_core::informer::{EventLoss, Informer};
+use kubeloupe_core::object::{Duration, Name, Object, Time};
+use kubeloupe_core::sim::{InformerId, Watcher, World};
+use kubeloupe_core::workloads::{Expected, Verdict, controller_of};
+
+/// How long after the start of a sync its requests stay in the picture.
+const RECENT: Duration = Duration::from_millis(200);
+
+/// One run at one moment. Motion passes through scenes that mix the fields of two positions.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Scene {
+    pub time: Time,
+    /// The focused ReplicaSet, and at most one that shares its owner or selects its Pods.
+    pub sets: Vec<SetView>,
+    /// Their Pods and the namespace's unowned Pods, oldest first.
+    pub pods: Vec<ScenePod>,
+    /// The extra watch delay of Pods and of ReplicaSets.
+    pub lags: [Duration; 2],
+    /// The namespace's Pod quota.
+    pub quota: Option<u32>,
+    /// The Pod watch events that will be dropped.
+    pub losses: Vec<EventLoss>,
+    /// Lost events that the cache still lacks, and then pending events in order of arrival.
+    pub(crate) events: Vec<PodEvent>,
+    pub(crate) counters: Counters,
+    pub(crate) sync: Option<SyncSummary>,
+    pub(crate) requests: Requests,
+    /// The change that is on its way to each counter. Only motion sets it.
+    pub(crate) observed: [i64; 2],
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct ScenePod {
+    pub name: String,
+    /// The index among the active Pods of the focused ReplicaSet.
+    pub index: Option<usize>,
+    pub(crate) uid: String,
+    /// The Pod in the API server and in the cache.
+    pub(crate) copies: [Option<PodCopy>; 2],
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct PodCopy {
+    pub state: PodState,
+    /// The index of the owner in [`Scene::sets`].
+    pub set: Option<usize>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct PodEvent {
+    pub uid: String,
+    pub version: u64,
+    pub kind: PodState,
+    pub sent: Time,
+    /// `None` if the event was lost.
+    pub due: Option<Time>,
+}
+
+/// The expectations of the ReplicaSet that the controller handled last.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct Counters {
+    pub name: String,
+    pub expected: Option<Expected>,
+    /// `None` if the controller ignores expectations.
+    pub verdict: Option<Verdict>,
+    pub retry: Option<Time>,
+}
+
+/// The last sync of that ReplicaSet.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct SyncSummary {
+    pub start: usize,
+    pub time: Time,
+    /// `None` if the sync did not check its expectations.
+    pub verdict: Option<Verdict>,
+    /// The numbers of cached active Pods and of desired Pods.
+    pub counted: Option<(u32, i32)>,
+    pub decision: Decision,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Decision {
+    Create(usize),
+    Delete(usize),
+    Wait,
+    Requeue,
+    Nothing,
+}
+
+/// The requests of the last sync that decided to create or delete Pods.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct Requests {
+    /// The position at which the sync started.
+    pub sync: usize,
+    /// The number of Pods to create.
+    pub planned: usize,
+    pub batches: Vec<Batch>,
+    pub deleted: usize,
+    /// The requests on the track: how many the sync has sent with them, and how many they are.
+    pub latest: Option<(usize, usize)>,
+}
+
+impl Scene {
+    /// `time` is that of the common timeline. An idle run's own clock can be behind it.
+    pub fn new(run: &Run<Recording>, time: Time) -> Self {
+        Scene::of(run.world(), &run.recorder, run.position(), time)
+    }
+
+    pub(crate) fn of(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
+        let view = RunView::of(world, recording, position, time);
+        let mut scene = Scene {
+            time,
+            pods: pods(world, &view),
+            events: events(world, recording, &view),
+            lags: view.lags,
+            quota: view.quota,
+            ..Scene::default()
+        };
+        let handled = recording
+            .effects
+            .iter()
+            .rev()
+            .filter(|effect| effect.0 <= position);
+        let current = handled
+            .filter_map(|(.., effect)| view.sets.iter().find(|set| set.key == effect.key))
+            .chain(&view.sets)
+            .next();
+        if let Some(set) = current {
+            let is_own = |sync: &&SyncRecord| sync.key == set.key && sync.start <= position;
+            let mut syncs = recording.syncs.iter().rev().filter(is_own).peekable();
+            scene.counters = Counters {
+                name: set.name.clone(),
+                expected: set.verdict.and(set.expected),
+                verdict: set.verdict,
+                retry: set.retry.map(|retry| retry.0),
+            };
+            scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, set));
+            if let Some(sync) = syncs.find(|sync| sync.scales()) {
+                scene.requests = Requests::new(sync, position, time);
+            }
+        } else {
+            scene.counters.verdict = world.config().expectations.then_some(Verdict::NothingExpected);
+        }
+        (scene.sets, scene.losses) = (view.sets, view.losses);
+        scene
+    }
+
+    /// The pending events, with their times of arrival.
+    pub(crate) fn pending(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
+        self.events.iter().filter_map(|event| Some((event, event.due?)))
+    }
+}
+
+impl PodCopy {
+    /// Whether a ReplicaSet counts the Pod.
+    pub(crate) fn is_active(self) -> bool {
+        self.set.is_some() && matches!(self.state, PodState::Pending | PodState::Ready)
+    }
+}
+
+impl SyncSummary {
+    fn new(sync: &SyncRecord, set: &SetView) -> Self {
+        let verdict = set.verdict.and(sync.verdict);
+        let decision = match verdict {
+            _ if sync.creations > 0 => Decision::Create(sync.creations),
+            _ if sync.deletions > 0 => Decision::Delete(sync.deletions),
+            _ if sync.failed && sync.verdict.is_none() => Decision::Requeue,
+            Some(Verdict::Waiting) => Decision::Wait,
+            _ => Decision::Nothing,
+        };
+        SyncSummary {
+            start: sync.start,
+            time: sync.time,
+            verdict,
+            counted: sync.counted,
+            decision,
+        }
+    }
+}
+
+impl Requests {
+    fn new(sync: &SyncRecord, position: usize, time: Time) -> Self {
+        let mut requests = Requests {
+            sync: sync.start,
+            planned: sync.creations,
+            batches: sync.batches_at(position),
+            deleted: sync.results(RequestKind::Delete, position).count(),
+            latest: None,
+        };
+        let mut sizes = requests.batches.iter().map(|batch| batch.sent());
+        let count = sizes.rfind(|&sent| sent > 0).unwrap_or(requests.deleted);
+        if count > 0 && (time - sync.time < RECENT || !sync.has_ended(position)) {
+            requests.latest = Some((requests.sent(), count));
+        }
+        requests
+    }
+
+    pub(crate) fn sent(&self) -> usize {
+        self.deleted + self.batches.iter().map(|batch| batch.sent()).sum::<usize>()
+    }
+
+    pub(crate) fn rejected(&self) -> usize {
+        self.batches.iter().map(|batch| batch.rejected).sum()
+    }
+}
+
+fn pods(world: &World, view: &RunView) -> Vec<ScenePod> {
+    let names = &world.cluster().names;
+    let set_of = |pod: &Object| {
+        let owner = names.text(controller_of(pod)?.name);
+        view.sets.iter().position(|set| set.name == owner)
+    };
+    let cache = world.workloads().cache().pods.iter();
+    let cached: Map<Name, usize> = cache
+        .filter_map(|pod| Some((pod.meta.uid, set_of(pod)?)))
+        .collect();
+    let copy = |state, set| (state != PodState::Absent).then_some(PodCopy { state, set });
+    let pods = view.pods.iter().map(|pod| ScenePod {
+        name: pod.name.clone(),
+        index: pod.index,
+        uid: names.text(pod.uid).to_owned(),
+        copies: [
+            copy(pod.lanes[0], pod.set),
+            copy(pod.lanes[2], cached.get(&pod.uid).copied()),
+        ],
+    });
+    pods.collect()
+}
+
+fn events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEvent> {
+    let names = &world.cluster().names;
+    let indexes: Map<Name, usize> = view.pods.iter().map(|pod| pod.uid).zip(0..).collect();
+    let lost = view.pods.iter().filter(|pod| pod.lanes[0] != pod.lanes[2]);
+    let lost = lost.filter_map(|pod| {
+        let mut losses = recording.lost.iter();
+        let (_, _, version) = losses.rfind(|loss| loss.0 <= view.position && loss.1 == pod.uid)?;
+        pod.events.is_empty().then(|| PodEvent {
+            uid: names.text(pod.uid).to_owned(),
+            version: *version,
+            kind: PodState::Absent,
+            sent: Time::START,
+            due: None,
+        })
+    });
+    let informer = world.cluster().kind_named(POD).and_then(|kind| {
+        let watcher = Watcher::Workloads;
+        world.informers().get(InformerId { watcher, kind })
+    });
+    let pending = informer.into_iter().flat_map(Informer::pending);
+    let pending = pending
+        .filter(|(_, event)| indexes.contains_key(&event.object.meta.uid))
+        .map(|(due, event)| PodEvent {
+            uid: names.text(event.object.meta.uid).to_owned(),
+            version: event.object.meta.resource_version,
+            kind: event_type(event),
+            sent: event.at,
+            due: Some(due),
+        });
+    lost.chain(pending).collect()
+}

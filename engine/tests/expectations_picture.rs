@@ -1,0 +1,178 @@
+//! The drawings and motion of the expectations view.
+
+use crate::common::example_story;
+use kubeloupe_engine::Lens;
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::figure::{Drawing, Story, Viewport, Width};
+use kubeloupe_engine::picture::{Clip, Group, Rect, Shape};
+use kubeloupe_formats::text::Lang;
+use std::collections::BTreeSet;
+
+fn key_frame(story: &Story, name: &str) -> usize {
+    let mut events = story.events().iter();
+    events
+        .position(|event| event.name == name && event.important)
+        .unwrap()
+}
+
+fn draw(story: &Story, name: &str) -> Drawing {
+    story.draw(key_frame(story, name), Width::Wide, Lang::En)
+}
+
+fn groups<'d>(drawing: &'d Drawing, prefix: &str) -> Vec<&'d Group> {
+    let prefix = format!("0:{prefix}");
+    drawing
+        .groups
+        .iter()
+        .filter(|group| group.key.starts_with(&prefix))
+        .collect()
+}
+
+/// The texts of the groups whose keys have this prefix, joined by `|`.
+fn text(drawing: &Drawing, prefix: &str) -> String {
+    let shapes = groups(drawing, prefix)
+        .into_iter()
+        .flat_map(|group| &group.shapes);
+    let texts = shapes.filter_map(|shape| match shape {
+        Shape::Text { text, .. } => Some(text.as_str()),
+        _ => None,
+    });
+    texts.collect::<Vec<_>>().join("|")
+}
+
+/// The successive states of some parts during the motion between two key frames.
+fn motion(story: &Story, from: &str, to: &str, parts: &[&str]) -> Vec<String> {
+    let mut clip = Clip::default();
+    story.animate(
+        &mut clip,
+        key_frame(story, from),
+        key_frame(story, to),
+        Width::Wide.into(),
+        Lang::En,
+    );
+    let state = |drawing| Vec::from_iter(parts.iter().map(|part| text(&drawing, part))).join(", ");
+    let mut states: Vec<_> = clip.drawings().map(state).collect();
+    states.dedup();
+    states
+}
+
+#[test]
+fn a_sync_waits_while_events_are_in_flight() {
+    let story = example_story("behind");
+    let parts = ["stored-count", "cached-count", "counter:0", "decision", "event:"];
+    let state = |name| parts.map(|part| text(&draw(&story, name), part)).join(", ");
+    assert_eq!(
+        state("expectsCreations"),
+        "0 Pods, 0 Pods, 3|creations, ▸|Create 3, "
+    );
+    assert_eq!(
+        state("syncWaits"),
+        "3 Pods, 0 Pods, 3|creations, ▸|Wait, ADDED|ADDED|ADDED"
+    );
+    assert!(state("fulfilled").starts_with("3 Pods, 3 Pods, 0|creations"));
+}
+
+#[test]
+fn batches_double_one_at_a_time_until_the_quota_rejects_requests() {
+    let story = example_story("quota");
+    let states = motion(
+        &story,
+        "fault",
+        "batchFailed",
+        &["request:", "stored-count", "rejected"],
+    );
+    let expected = [
+        "POST, 0 Pods, ",
+        "POST, 1 Pod, ",
+        "POST ×2, 1 Pod, ",
+        "POST ×2, 3 Pods, ",
+        "POST ×4, 3 Pods, ",
+        "POST ×4, 7 Pods, ",
+        "POST ×8, 7 Pods, ",
+        "POST ×8, 10 Pods, 5 rejected",
+    ];
+    assert_eq!(states[1..], expected);
+    let drawing = draw(&story, "batchFailed");
+    assert_eq!(text(&drawing, "batch:"), "1|2|4|8");
+    assert_eq!(text(&drawing, "totals"), "10 created, 5 rejected, 85 not sent");
+}
+
+#[test]
+fn an_event_reaches_the_cache_before_it_lowers_the_counter() {
+    let story = example_story("behind");
+    let states = motion(
+        &story,
+        "syncWaits",
+        "fulfilled",
+        &["cached-count", "observed", "counter:0"],
+    );
+    let expected = [
+        "0 Pods, , 3|creations",
+        "3 Pods, , 3|creations",
+        "3 Pods, −3, 3|creations",
+        "3 Pods, , 0|creations",
+    ];
+    assert_eq!(states, expected);
+}
+
+#[test]
+fn a_lost_event_stays_visible_and_leads_to_an_extra_pod() {
+    let story = example_story("lost-add");
+    assert!(text(&draw(&story, "eventLost"), "event:").starts_with("lost|"));
+    let expired = draw(&story, "expired");
+    assert_eq!(text(&expired, "stored-count"), "4 Pods|1 too many");
+    assert_eq!(text(&expired, "check"), "!|Expectations have expired");
+    assert_eq!(text(&draw(&story, "terminating"), "request:"), "DELETE");
+    assert_eq!(text(&draw(&story, "end"), "event:"), "");
+}
+
+#[test]
+fn hundreds_of_pods_are_aggregated() {
+    let drawing = draw(&example_story("burst"), "syncWaits");
+    assert!(drawing.groups.len() < 50, "{}", drawing.groups.len());
+    assert_eq!(text(&drawing, "stored-count"), "500 Pods");
+    assert_eq!(text(&drawing, "batch:"), "1|2|4|8|16|32|64|128|245");
+}
+
+#[test]
+fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
+    for example in Example::of(Lens::Expectations) {
+        let story = example_story(example.name);
+        for (width, height, interactive) in
+            [(1280.0, 490.0, true), (390.0, 560.0, true), (400.0, 600.0, false)]
+        {
+            let viewport = Viewport {
+                width,
+                height: Some(height),
+                interactive,
+            };
+            for step in story.key_frames().windows(2) {
+                let mut clip = Clip::default();
+                story.animate(&mut clip, step[0], step[1], viewport, Lang::En);
+                assert!(clip.millis() <= 5_500);
+                assert_eq!(
+                    clip.drawings().next_back(),
+                    Some(story.draw_in(step[1], viewport, Lang::En))
+                );
+                for drawing in clip.drawings() {
+                    assert!(drawing.height <= height, "{}: {}", example.name, drawing.height);
+                    assert_legible(&drawing);
+                }
+            }
+        }
+    }
+}
+
+fn assert_legible(drawing: &Drawing) {
+    let mut keys = BTreeSet::new();
+    for group in &drawing.groups {
+        let page = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
+        let is_small = |shape: &Shape| matches!(shape, Shape::Text { size, .. } if *size < 13.0);
+        assert!(keys.insert(&group.key), "{}", group.key);
+        assert!(
+            group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+            "{group:?}"
+        );
+        assert!(!group.shapes.iter().any(is_small), "{group:?}");
+    }
+}
