@@ -1,9 +1,9 @@
 //! What is left when the program itself fails. `www/boot.js` shows it, and `web/npm/src/crash.ts` in elements, since they
 //! still work then; here is what they ask for.
 
-use crate::cluster::{Source, ThingId, call};
+use crate::cluster::{ObjectId, Source, call};
 use crate::host::Host;
-use crate::state::{Script, Shared, SharedPlace, scenario};
+use crate::state::{ScenarioSource, SharedCluster, SharedPosition, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
 use serde_json::{Value, json};
@@ -18,9 +18,9 @@ pub struct Kept {
     /// What is open.
     pub source: Rc<Source>,
     /// The scenario that is played.
-    pub script: Option<Script>,
+    pub script: Option<ScenarioSource>,
     /// What is asked.
-    pub question: Rc<Vec<ThingId>>,
+    pub question: Rc<Vec<ObjectId>>,
     /// With which policy.
     pub cascade: Cascade,
     /// How steps are chosen.
@@ -102,7 +102,7 @@ fn rescued(kept: Option<&Kept>, panic: &str) -> Value {
             kept.position,
             kept.lens,
         ));
-        let place = SharedPlace {
+        let place = SharedPosition {
             deletes: true,
             cascade: kept.cascade,
             schedule: kept.schedule,
@@ -111,8 +111,8 @@ fn rescued(kept: Option<&Kept>, panic: &str) -> Value {
             chosen: Vec::new(),
         };
         let shared = match &kept.script {
-            Some(script) => Shared::of_script(script.clone(), place),
-            None => Shared {
+            Some(script) => SharedCluster::of_script(script.clone(), place),
+            None => SharedCluster {
                 scenario: scenario(&kept.source, &kept.question, kept.cascade),
                 script: None,
                 epoch: Some(kept.source.epoch),
@@ -155,7 +155,7 @@ mod tests {
         ] {
             assert!(report.contains(part), "{part} in {report}");
         }
-        let shared = Shared::of_content(&rescued["content"].to_string()).expect("it can be opened");
+        let shared = SharedCluster::of_content(&rescued["content"].to_string()).expect("it can be opened");
         assert_eq!(shared.place.step, None);
         assert_eq!(shared.place.cascade, Cascade::Orphan);
         let objects = shared.scenario["objects"].as_array().map(Vec::len);

@@ -18,12 +18,12 @@ struct Embedded {
     /// What tells it from all others; 1 or more.
     number: u32,
     /// How the element's author wants it to begin.
-    wishes: Wishes,
+    wishes: ElementOptions,
 }
 
 /// How an element's author wants it to begin.
 #[derive(Clone, Debug, Default)]
-pub struct Wishes {
+pub struct ElementOptions {
     /// In this language; `None` for the browser's.
     pub language: Option<Lang>,
     /// Light or dark.
@@ -81,7 +81,7 @@ impl Host {
     }
 
     /// An element in a shadow root, with a number from 1 on that no other one has.
-    pub fn element(root: Element, number: u32, wishes: Wishes) -> Self {
+    pub fn element(root: Element, number: u32, wishes: ElementOptions) -> Self {
         Host(Some(Rc::new(Embedded { root, number, wishes })))
     }
 
@@ -91,7 +91,7 @@ impl Host {
     }
 
     /// How it is to begin, where that is said.
-    pub fn wishes(&self) -> Option<&Wishes> {
+    pub fn options(&self) -> Option<&ElementOptions> {
         self.0.as_deref().map(|embedded| &embedded.wishes)
     }
 

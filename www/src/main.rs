@@ -18,6 +18,7 @@ mod learn;
 mod lenses;
 mod lessons;
 mod state;
+mod store;
 mod text;
 mod ui;
 

@@ -94,6 +94,7 @@ impl<R: Recorder> Run<R> {
         if data.times.len() > length + 1 {
             data.times.truncate(length + 1);
             data.cursors.truncate(length + 1);
+            data.extended_at.take_if(|at| *at > length);
             data.complete = false;
             self.recorder.truncate(self.history.branch(), length);
         }

@@ -94,6 +94,7 @@ invalid_label_count = The editor supports at most { $limit } labels per object.
 invalid_finalizer_count = The editor supports at most { $limit } finalizers per object.
 invalid_owner_count = The editor supports at most { $limit } owners per object.
 invalid_object = The object no longer exists.
+invalid_during_playback = This change is not an API request. Go back to the start to make it.
 invalid_duplicate_owner = The object already references this owner.
 invalid_label = Invalid label “{ $line }”. Use key=value.
 invalid_uid = The UID must not be empty or contain spaces.

@@ -43,3 +43,4 @@ cluster_unauthorized = Authentication failed (401). Run kubectl proxy with valid
 cluster_discovery_failed = The API server rejected the discovery request ({ $status }).
 cluster_too_many_objects = The cluster was not read because it has more than { $limit } objects. Try a single namespace.
 cluster_too_many_bytes = The cluster was not read because its objects exceed { $limit } bytes. Try a single namespace.
+drawing_missing = This drawing was deleted in another tab.

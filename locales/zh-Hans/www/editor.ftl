@@ -92,6 +92,7 @@ invalid_label_count = 编辑器中每个对象最多有 { $limit } 个标签。
 invalid_finalizer_count = 编辑器中每个对象最多有 { $limit } 个 finalizer。
 invalid_owner_count = 编辑器中每个对象最多有 { $limit } 个属主。
 invalid_object = 此对象已不存在。
+invalid_during_playback = 此更改不是 API 请求。请先回到起点再更改。
 invalid_duplicate_owner = 此对象已引用该属主。
 invalid_label = 标签“{ $line }”无效。请使用 key=value 格式。
 invalid_uid = UID 不能为空，也不能包含空格。

@@ -40,3 +40,4 @@ cluster_unauthorized = 身份认证失败（401）。请使用有效的凭据运
 cluster_discovery_failed = API 服务器拒绝了发现请求（{ $status }）。
 cluster_too_many_objects = 集群的对象超过 { $limit } 个，因此未读取。请尝试只读取一个命名空间。
 cluster_too_many_bytes = 集群的对象超过 { $limit } 字节，因此未读取。请尝试只读取一个命名空间。
+drawing_missing = 此图已在另一个标签页中被删除。

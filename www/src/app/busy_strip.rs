@@ -1,20 +1,14 @@
-use crate::hooks::use_desk;
-use crate::state::Busy;
+use crate::store::use_busy;
+use crate::store::use_stores;
 use crate::ui::{Progress, use_lang};
 use yew::prelude::*;
 
-/// Long work.
-#[derive(Properties, Clone, PartialEq)]
-pub struct Props {
-    /// What is under way.
-    pub busy: Option<Busy>,
-}
-
 /// Says what takes long, and offers to end it. It lies over the page, so that nothing moves when it comes and goes.
 #[component]
-pub fn BusyStrip(Props { busy }: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
-    let cancel = move |_| desk.cancel();
+pub fn BusyStrip() -> Html {
+    let (lang, stores) = (use_lang(), use_stores());
+    let busy = use_busy();
+    let cancel = move |_| stores.cancel();
     let share = busy.and_then(|busy| busy.share());
     html! {
         <Progress label={busy.map(|busy| busy.label(lang))} fraction={share} on_cancel={cancel} />

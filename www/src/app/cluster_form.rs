@@ -1,5 +1,5 @@
-use crate::hooks::{behind_proxy, keep_cluster, kept_base, kept_namespace, use_desk};
-use crate::state::Act;
+use crate::hooks::{behind_proxy, keep_cluster, kept_base, kept_namespace};
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use kubeloupe_formats::live::{Base, Namespace};
 use web_sys::HtmlInputElement;
@@ -8,11 +8,11 @@ use yew::prelude::*;
 /// Reading the cluster whose API is on the page's own origin. Nothing is asked of it before the button is pressed.
 #[component]
 pub fn ClusterForm() -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let (base, namespace, metadata_only) = (use_node_ref(), use_node_ref(), use_node_ref());
     let on_read = {
-        let (desk, base, namespace, metadata_only) = (
-            desk.clone(),
+        let (stores, base, namespace, metadata_only) = (
+            stores.clone(),
             base.clone(),
             namespace.clone(),
             metadata_only.clone(),
@@ -29,12 +29,12 @@ pub fn ClusterForm() -> Html {
             match (Base::parse(&text), Namespace::parse(&within)) {
                 (Ok(base), Ok(namespace)) => {
                     keep_cluster(&text, within.trim());
-                    desk.act(Act::Sheet(None));
-                    desk.enter_workbench();
-                    desk.read_cluster(base, namespace, !metadata_only);
+                    stores.shell.set_sheet(None);
+                    stores.shell.enter_workbench();
+                    stores.read_cluster(base, namespace, !metadata_only);
                 }
-                (Err(_), _) => desk.act(Act::Problem(Some(tr!(lang, cluster_bad_base).into()))),
-                (_, Err(_)) => desk.act(Act::Problem(Some(tr!(lang, cluster_bad_namespace).into()))),
+                (Err(_), _) => stores.shell.report(tr!(lang, cluster_bad_base)),
+                (_, Err(_)) => stores.shell.report(tr!(lang, cluster_bad_namespace)),
             }
         }
     };

@@ -1,4 +1,4 @@
-use crate::hooks::use_desk;
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use kubeloupe_core::controllers::ControllerSet;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub struct Props {
 /// Selects the controllers that run on the open cluster.
 #[component]
 pub fn ControllerPicker(props: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let requested = use_state_eq(|| None);
     {
         let requested = requested.setter();
@@ -39,7 +39,7 @@ pub fn ControllerPicker(props: &Props) -> Html {
     let count = names.iter().filter(|name| is_on(name)).count();
     let select = Callback::from(move |set| {
         requested.set(Some(set));
-        desk.select_controllers(set);
+        stores.set_controllers(set);
     });
     let toggle = |toggled: &str| {
         let names = names

@@ -1,6 +1,7 @@
 use crate::components::CopyButton;
-use crate::hooks::{Desk, download, use_desk};
-use crate::state::{Act, Lens, LensSource};
+use crate::hooks::download;
+use crate::state::{Lens, LensSource};
+use crate::store::{Stores, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{FrameFile, Story};
@@ -64,16 +65,20 @@ fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<(FrameFile, Sto
 }
 
 /// The scenario of the lens that is shown, with the user's actions and the files that it references.
-fn scenario_file(desk: &Desk) -> ScenarioFile {
-    let (view, text) = (desk.view(), desk.lens_scenario());
+fn scenario_file(stores: &Stores) -> ScenarioFile {
+    let (view, text) = (stores.shell.state(), stores.lens_scenario());
     let extension = if text.starts_with('{') { "json" } else { "yaml" };
     let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", view.lens.slug()), text);
-    let state = desk
+    let state = stores
         .saved_state(view.lens)
         .ok()
         .and_then(|mut saved| saved.lenses.pop());
     let script = match (view.lens, state.map(|(_, state)| state.source)) {
-        (Lens::Deletion, _) => view.played().map(|played| played.script.clone()),
+        (Lens::Deletion, _) => stores
+            .forecast
+            .state()
+            .played()
+            .map(|played| played.script.clone()),
         (Lens::Nodes | Lens::Expectations, Some(LensSource::Scenario(script))) => Some(script),
         _ => None,
     };
@@ -96,17 +101,17 @@ pub struct Props {
 /// The Embed row of the Share sheet.
 #[component]
 pub fn EmbedPanel(props: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let embed = use_state(|| None::<Rc<Embed>>);
     let on_create = {
-        let (desk, embed, became_private) = (desk.clone(), embed.setter(), props.became_private.clone());
+        let (stores, embed, became_private) = (stores.clone(), embed.setter(), props.became_private.clone());
         move |_| {
             if became_private.emit(()) {
                 return;
             }
-            match Embed::new(scenario_file(&desk), desk.view().lens, lang) {
+            match Embed::new(scenario_file(&stores), stores.shell.state().lens, lang) {
                 Ok(created) => embed.set(Some(Rc::new(created))),
-                Err(cause) => desk.act(Act::Problem(Some(cause.into()))),
+                Err(cause) => stores.shell.report(cause),
             }
         }
     };
@@ -114,7 +119,7 @@ pub fn EmbedPanel(props: &Props) -> Html {
         let (snippet, saved) = (embed.snippet.clone(), embed.clone());
         let on_save = move |_| {
             if !download(&saved.file_name, "application/octet-stream", &saved.file) {
-                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+                stores.shell.report(tr!(lang, app_save_failed));
             }
         };
         html! {

@@ -1,6 +1,6 @@
-use crate::cluster::{Source, ThingId};
-use crate::components::ThingPicker;
-use crate::hooks::use_desk;
+use crate::cluster::{ObjectId, Source};
+use crate::components::ObjectPicker;
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -15,11 +15,11 @@ pub struct Props {
 /// Finds an object anywhere and chooses it.
 #[component]
 pub fn FindBox(Props { source }: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
-    let on_pick = Callback::from(move |thing: ThingId| desk.find(thing));
+    let (lang, stores) = (use_lang(), use_stores());
+    let on_pick = Callback::from(move |thing: ObjectId| stores.cluster.select(Some(thing)));
     html! {
         <div class="find">
-            <ThingPicker id="find" source={source.clone()} label={tr!(lang, app_find_label)} placeholder={tr!(lang, app_find)} {on_pick} />
+            <ObjectPicker id="find" source={source.clone()} label={tr!(lang, app_find_label)} placeholder={tr!(lang, app_find)} {on_pick} />
             <kbd aria-hidden="true">{"/"}</kbd>
         </div>
     }

@@ -1,5 +1,8 @@
-use crate::hooks::{Desk, Timeline};
-use crate::state::{Lens, View};
+use crate::state::Lens;
+use crate::store::{
+    ForecastState, Stores, Timeline, use_busy, use_cluster, use_forecast, use_lens_requests, use_playback,
+    use_shell, use_stores,
+};
 use js_sys::{Function, JSON, JsString, Object, Reflect};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::forecast::impact_json;
@@ -15,7 +18,7 @@ pub struct Listener(Rc<Inner>);
 struct Inner {
     /// Called with the name of an event and its detail.
     tell: Function,
-    desk: RefCell<Option<Desk>>,
+    stores: RefCell<Option<Stores>>,
 }
 
 impl PartialEq for Listener {
@@ -29,19 +32,19 @@ impl Listener {
     pub fn new(tell: Function) -> Self {
         Listener(Rc::new(Inner {
             tell,
-            desk: RefCell::default(),
+            stores: RefCell::default(),
         }))
     }
 
     /// Who does things, once the app stands.
-    pub fn desk(&self) -> Option<Desk> {
-        self.0.desk.borrow().clone()
+    pub fn stores(&self) -> Option<Stores> {
+        self.0.stores.borrow().clone()
     }
 
     /// Ends all work and lets go of everything: the app is taken off its page.
     pub fn close(&self) {
-        if let Some(desk) = self.0.desk.take() {
-            desk.close();
+        if let Some(stores) = self.0.stores.take() {
+            stores.close();
         }
     }
 
@@ -61,67 +64,65 @@ impl Listener {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub listener: Listener,
+}
+
 /// Reports `step`, `verdict` and `error` to the element, and `opened` when there is something new to show.
-#[hook]
-pub fn use_listener(listener: Option<&Listener>, view: &Rc<View>, desk: &Desk) {
-    let listener = listener.cloned();
-    if let Some(listener) = listener.clone() {
-        listener.0.desk.replace(Some(desk.clone()));
-        desk.observe_timelines(Callback::from(move |timeline| listener.report_step(timeline)));
-    }
-    {
-        let listener = listener.clone();
-        // A link to a preset opens no cluster.
-        let is_open = view.source.is_some()
-            || view.lesson.is_some()
-            || view.busy.is_none() && view.requests.iter().any(Option::is_some);
-        use_effect_with((is_open, view.lineage), move |_| {
-            if let Some(listener) = listener.filter(|_| is_open) {
-                listener.tell("opened", &JsValue::NULL);
-            }
-        });
-    }
-    {
-        let listener = listener.clone();
-        let frame = view.frame.clone().filter(|_| view.lens == Lens::Deletion);
-        use_effect_with(frame, move |frame| {
-            if let (Some(listener), Some(frame)) = (listener, frame) {
-                listener.report_step(Timeline {
+#[component]
+pub fn ElementEvents(Props { listener }: &Props) -> Html {
+    let (stores, shell, cluster, forecast) = (use_stores(), use_shell(), use_cluster(), use_forecast());
+    let (playback, busy, requests) = (use_playback(), use_busy(), use_lens_requests());
+    let [observer, opened, stepped, computed, failed] = [(); 5].map(|()| listener.clone());
+    stores
+        .lenses
+        .observe_timelines(Callback::from(move |timeline| observer.report_step(timeline)));
+    listener.0.stores.replace(Some(stores));
+    // A link to a preset opens no cluster.
+    let is_open = cluster.source.is_some()
+        || shell.lesson.is_some()
+        || busy.is_none() && requests.iter().any(Option::is_some);
+    use_effect_with((is_open, cluster.generation), move |_| {
+        if is_open {
+            opened.tell("opened", &JsValue::NULL);
+        }
+    });
+    use_effect_with(
+        playback.frame.clone().filter(|_| shell.lens == Lens::Deletion),
+        move |frame| {
+            if let Some(frame) = frame {
+                stepped.report_step(Timeline {
                     position: frame.position,
                     length: frame.length,
                     complete: frame.complete,
                     time: frame.time,
                 });
             }
-        });
-    }
-    {
-        let (listener, view) = (listener.clone(), view.clone());
-        use_effect_with(
-            (view.answer().cloned(), view.cascade, view.question.clone()),
-            move |_| {
-                if let Some(listener) = listener {
-                    tell_verdicts(&listener, &view);
-                }
-            },
-        );
-    }
-    use_effect_with(view.problem.clone(), move |problem| {
-        if let (Some(listener), Some(problem)) = (listener, problem) {
-            let message = JsString::from(&**problem);
-            listener.tell("error", &object(&[("message", message.into())]));
+        },
+    );
+    use_effect_with(forecast.planned().cloned(), move |_| {
+        tell_verdicts(&computed, &forecast)
+    });
+    use_effect_with(shell.problem.clone(), move |problem| {
+        if let Some(problem) = problem {
+            failed.tell(
+                "error",
+                &object(&[("message", JsString::from(&**problem).into())]),
+            );
         }
     });
+    Html::default()
 }
 
-/// Tells the answer for the policy that is chosen, as `forecast` of the engine tells it.
-fn tell_verdicts(listener: &Listener, view: &View) {
-    let Some(answer) = view.answer() else {
+/// Reports the outcomes of the selected policy, in the format of the engine's `forecast`.
+fn tell_verdicts(listener: &Listener, forecast: &ForecastState) {
+    let Some(answer) = forecast
+        .planned()
+        .filter(|_| !forecast.targets.is_empty() || forecast.plays_scenario)
+    else {
         return;
     };
-    if view.question.is_empty() && view.played().is_none() {
-        return;
-    }
     let text = impact_json(&answer.impact);
     if let Ok(detail) = JSON::parse(&text) {
         listener.tell("verdict", detail.as_ref());

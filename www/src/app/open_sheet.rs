@@ -1,8 +1,9 @@
 use super::cluster_form::ClusterForm;
 use crate::cluster::Sample;
 use crate::components::SheetFrame;
-use crate::hooks::{behind_proxy, open_list, open_text, use_desk};
-use crate::state::{FILE_TYPES, Lesson};
+use crate::hooks::{behind_proxy, open_list, open_text};
+use crate::state::{ExampleScenario, FILE_TYPES};
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -10,44 +11,44 @@ use yew::prelude::*;
 /// Opening files, a folder, a sample, pasted text, or the cluster behind the page.
 #[component]
 pub fn OpenSheet() -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let on_blank = {
-        let desk = desk.clone();
-        move |_: MouseEvent| desk.draw_blank()
+        let stores = stores.clone();
+        move |_: MouseEvent| stores.drawing.start_new()
     };
     let text = use_node_ref();
     let on_files = {
-        let desk = desk.clone();
+        let stores = stores.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Some(files) = field.files() {
-                open_list(&desk, files);
+                open_list(&stores, files);
             }
         })
     };
     let on_pasted = {
-        let (desk, text) = (desk.clone(), text.clone());
+        let (stores, text) = (stores.clone(), text.clone());
         move |_| {
             let pasted = text
                 .cast::<HtmlTextAreaElement>()
                 .map(|field| field.value())
                 .unwrap_or_default();
             if !pasted.trim().is_empty() {
-                open_text(&desk, tr!(lang, open_pasted_name), &pasted);
+                open_text(&stores, tr!(lang, open_pasted_name), &pasted);
             }
         }
     };
     let sample = |sample: Sample, about: &'static str| {
-        let desk = desk.clone();
+        let stores = stores.clone();
         let onclick = move |_: MouseEvent| {
-            desk.enter_workbench();
-            desk.open_sample(sample);
+            stores.shell.enter_workbench();
+            stores.open_sample(sample);
         };
         html! { <li><button type="button" class="ghost" {onclick}><b>{sample.name}</b><small>{about}</small></button></li> }
     };
-    let lesson = |lesson: Lesson| {
-        let desk = desk.clone();
-        move |_: MouseEvent| desk.open_lesson(lesson)
+    let lesson = |lesson: ExampleScenario| {
+        let stores = stores.clone();
+        move |_: MouseEvent| stores.open_example(lesson)
     };
     html! {
         <SheetFrame title={tr!(lang, open_title)} class="open">
@@ -71,7 +72,7 @@ pub fn OpenSheet() -> Html {
             </ul>
             <h3>{tr!(lang, scenario_examples)}</h3>
             <ul class="samples lessons">
-                for one in Lesson::ALL {
+                for one in ExampleScenario::ALL {
                     <li key={one.slug}><button type="button" class="ghost" data-lesson={one.slug} onclick={lesson(one)}><b>{one.title(lang)}</b><small>{one.about(lang)}</small></button></li>
                 }
             </ul>

@@ -1,6 +1,7 @@
 use crate::cluster::Sample;
-use crate::hooks::{Desk, address};
-use crate::state::{Inputs, LensState, Lesson, Screen, Script, Shared};
+use crate::hooks::address;
+use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, Screen, SharedCluster};
+use crate::store::Stores;
 use std::rc::Rc;
 
 /// What is opened at first.
@@ -13,46 +14,46 @@ pub enum Opening {
     /// A cluster that comes with the visualizer.
     Sample(Sample),
     /// A scenario that comes with it.
-    Lesson(Lesson),
+    Lesson(ExampleScenario),
     /// What a link carries: everything of it from `#` on.
     Link(Rc<str>),
     /// What was saved after a failure.
     Rescued(Rc<str>),
     /// A scenario, and the state in which its lens starts.
-    Script(Script, Box<LensState>),
+    Script(ScenarioSource, Box<LensState>),
     /// A text with this name.
     Text(Rc<str>, Rc<str>),
 }
 
 impl Opening {
     /// Opens it.
-    pub fn open(&self, desk: &Desk) {
+    pub fn open(&self, stores: &Stores) {
         match self {
             Opening::Address => {
-                desk.open_page();
-                if desk.view().screen == Screen::Lesson {
-                    desk.open_route(&address());
+                stores.open_page();
+                if stores.shell.state().screen == Screen::Lesson {
+                    stores.open_route(&address());
                 }
             }
             Opening::Nothing => {}
             Opening::Sample(sample) => {
-                desk.enter_workbench();
-                desk.open_sample(*sample);
+                stores.shell.enter_workbench();
+                stores.open_sample(*sample);
             }
-            Opening::Lesson(lesson) => desk.open_lesson(*lesson),
+            Opening::Lesson(lesson) => stores.open_example(*lesson),
             Opening::Link(link) => {
-                if !desk.open_route(link) {
-                    desk.open_link(link);
+                if !stores.open_route(link) {
+                    stores.open_link(link);
                 }
             }
             Opening::Rescued(content) => {
-                if let Some(shared) = Shared::of_content(content) {
-                    desk.open_shared(shared);
+                if let Some(shared) = SharedCluster::of_content(content) {
+                    stores.open_shared(shared);
                 }
             }
-            Opening::Script(script, state) => desk.open_script_in(script.clone(), (**state).clone()),
+            Opening::Script(script, state) => stores.open_scenario_in(script.clone(), (**state).clone()),
             Opening::Text(name, text) => {
-                desk.open_files(Inputs::one(&**name, text.as_bytes().to_vec()));
+                stores.open_files(Inputs::one(&**name, text.as_bytes().to_vec()));
             }
         }
     }

@@ -1,5 +1,4 @@
-use crate::hooks::use_desk;
-use crate::state::Act;
+use crate::store::use_stores;
 use crate::ui::{Icon, Shape, use_lang};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -14,8 +13,8 @@ pub struct Props {
 /// Says what could not be done. What was open before is still there.
 #[component]
 pub fn ProblemNotice(Props { problem }: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
-    let dismiss = move |_| desk.act(Act::Problem(None));
+    let (lang, stores) = (use_lang(), use_stores());
+    let dismiss = move |_| stores.shell.clear_problem();
     html! {
         <div class="problem-place" role="alert">
             if let Some(problem) = problem {

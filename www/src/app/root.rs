@@ -1,8 +1,9 @@
-use super::listener::{Listener, use_listener};
+use super::listener::{ElementEvents, Listener};
 use super::opening::Opening;
 use super::workbench::Workbench;
-use crate::hooks::{Desk, use_theme, use_view};
+use crate::hooks::use_theme;
 use crate::host::Host;
+use crate::store::{Stores, use_new_stores};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -26,14 +27,17 @@ pub fn App(
         listener,
     }: &Props,
 ) -> Html {
-    let (view, desk) = use_view(host);
-    use_theme(host, view.theme, view.language);
-    use_listener(listener.as_ref(), &view, &desk);
+    let stores = use_new_stores(host);
+    let shell = stores.shell.state();
+    use_theme(host, shell.theme, shell.language);
     html! {
-        <ContextProvider<Desk> context={desk}>
-            <ContextProvider<Lang> context={view.language}>
-                <Workbench view={view.clone()} opening={opening.clone()} />
+        <ContextProvider<Stores> context={stores}>
+            <ContextProvider<Lang> context={shell.language}>
+                if let Some(listener) = listener.clone() {
+                    <ElementEvents {listener} />
+                }
+                <Workbench opening={opening.clone()} />
             </ContextProvider<Lang>>
-        </ContextProvider<Desk>>
+        </ContextProvider<Stores>>
     }
 }

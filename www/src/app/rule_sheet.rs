@@ -1,6 +1,4 @@
-use crate::cluster::Touch;
 use crate::components::SheetFrame;
-use crate::lenses::deletion::BreakpointButton;
 use crate::text::rule_entry;
 use crate::ui::use_lang;
 use yew::prelude::*;
@@ -31,7 +29,6 @@ pub fn RuleSheet(Props { rule }: &Props) -> Html {
                     }
                 </p>
             }
-            <p><BreakpointButton on={Touch::Rule(rule)} name={tr!(lang, rule_title, rule = rule)} told={true} /></p>
         </SheetFrame>
     }
 }

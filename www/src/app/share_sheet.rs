@@ -1,7 +1,8 @@
 use super::embed_panel::EmbedPanel;
 use crate::components::{CopyButton, SheetFrame};
-use crate::hooks::{Desk, copy, download, use_desk};
-use crate::state::{Act, Lens, LinkError, SavedState};
+use crate::hooks::{copy, download};
+use crate::state::{Lens, LinkError, SavedState};
+use crate::store::{Stores, use_stores};
 use crate::ui::use_lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -24,11 +25,11 @@ pub struct Props {
 /// The link to what is shown, and everything that can be saved of it.
 #[component]
 pub fn ShareSheet(props: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let copied = use_state_eq(|| false);
     let revision = use_state_eq(|| 0_u32);
-    let saved = use_memo((desk.view().lineage, *revision), |_| {
-        desk.saved_state(props.lens).ok()
+    let saved = use_memo((stores.cluster.state().generation, *revision), |_| {
+        stores.saved_state(props.lens).ok()
     });
     let saved = (*saved).as_ref();
     let is_private = saved.is_some_and(SavedState::is_private);
@@ -39,13 +40,13 @@ pub fn ShareSheet(props: &Props) -> Html {
             .all(|cluster| cluster.script.is_some() || cluster.sample().is_some())
     });
     let needs_consent = is_private && props.lens == Lens::Hash;
-    let (consented, stores) = (use_state_eq(|| false), use_state_eq(|| desk.stores_private()));
+    let (consented, storing) = (use_state_eq(|| false), use_state_eq(|| stores.stores_private()));
     let disabled = needs_consent && !*consented;
     // Files can be pasted or finish loading while the sheet is open. Show the warning before sharing them.
     let became_private = {
-        let (desk, lens) = (desk.clone(), props.lens);
+        let (stores, lens) = (stores.clone(), props.lens);
         move || {
-            let changed = !is_private && desk.saved_state(lens).is_ok_and(|saved| saved.is_private());
+            let changed = !is_private && stores.saved_state(lens).is_ok_and(|saved| saved.is_private());
             revision.set(*revision + u32::from(changed));
             changed
         }
@@ -59,37 +60,37 @@ pub fn ShareSheet(props: &Props) -> Html {
         move |_| consented.set(!*consented)
     };
     let on_store = {
-        let (desk, stores) = (desk.clone(), stores.clone());
+        let (stores, storing) = (stores.clone(), storing.clone());
         move |_| {
-            desk.set_stores_private(!*stores);
-            stores.set(!*stores);
+            stores.set_stores_private(!*storing);
+            storing.set(!*storing);
         }
     };
     let on_scenario = {
-        let (desk, became_private) = (desk.clone(), became_private.clone());
+        let (stores, became_private) = (stores.clone(), became_private.clone());
         move |_| {
             if became_private() {
                 return;
             }
-            let text = desk.lens_scenario();
+            let text = stores.lens_scenario();
             let format = if text.starts_with('{') { "json" } else { "yaml" };
             if !download(
                 &format!("kubeloupe-scenario.{format}"),
                 &format!("application/{format}"),
                 &text,
             ) {
-                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+                stores.shell.report(tr!(lang, app_save_failed));
             }
         }
     };
     let on_link = {
-        let (desk, copied) = (desk.clone(), copied.setter());
+        let (stores, copied) = (stores.clone(), copied.setter());
         move |_: MouseEvent| {
-            let (desk, copied) = (desk.clone(), copied.clone());
+            let (stores, copied) = (stores.clone(), copied.clone());
             if became_private() {
                 return;
             }
-            let link = match desk.link() {
+            let link = match stores.link() {
                 Ok(link) => link,
                 Err(error) => {
                     let why = match error {
@@ -99,35 +100,35 @@ pub fn ShareSheet(props: &Props) -> Html {
                         LinkError::OfCluster => tr!(lang, link_live_cluster),
                         LinkError::Broken | LinkError::Newer(_) => tr!(lang, link_broken),
                     };
-                    return desk.act(Act::Problem(Some(why.into())));
+                    return stores.shell.report(why);
                 }
             };
             spawn_local(async move {
                 if copy(&link).await {
                     copied.set(true);
                 } else {
-                    desk.act(Act::Problem(Some(tr!(lang, app_copy_failed).into())));
+                    stores.shell.report(tr!(lang, app_copy_failed));
                 }
             });
         }
     };
-    let save = |name: &'static str, media_type: &'static str, text: fn(&Desk) -> String| {
-        let desk = desk.clone();
+    let save = |name: &'static str, media_type: &'static str, text: fn(&Stores) -> String| {
+        let stores = stores.clone();
         move |_: MouseEvent| {
-            if !download(name, media_type, &text(&desk)) {
-                desk.act(Act::Problem(Some(tr!(lang, app_save_failed).into())));
+            if !download(name, media_type, &text(&stores)) {
+                stores.shell.report(tr!(lang, app_save_failed));
             } else if name.contains("scenario") {
-                desk.note_saved();
+                stores.drawing.mark_downloaded();
             }
         }
     };
-    let text_of = |text: fn(&Desk) -> String| {
-        let desk = desk.clone();
-        Callback::from(move |()| text(&desk))
+    let text_of = |text: fn(&Stores) -> String| {
+        let stores = stores.clone();
+        Callback::from(move |()| text(&stores))
     };
     let picture = |png: bool| {
-        let desk = desk.clone();
-        move |_: MouseEvent| desk.save_picture(png)
+        let stores = stores.clone();
+        move |_: MouseEvent| stores.save_picture(png)
     };
     html! {
         <SheetFrame title={tr!(lang, share_title)} class="share">
@@ -141,8 +142,8 @@ pub fn ShareSheet(props: &Props) -> Html {
             if !is_private {
                 <p class="note">{if is_built_in { tr!(lang, share_built_in) } else { tr!(lang, share_private) }}</p>
             }
-            if is_private || *stores {
-                <label class="check"><input type="checkbox" checked={*stores} onchange={on_store} />{tr!(lang, share_store_private)}</label>
+            if is_private || *storing {
+                <label class="check"><input type="checkbox" checked={*storing} onchange={on_store} />{tr!(lang, share_store_private)}</label>
             }
             <dl class="shares">
                 <EmbedPanel {disabled} became_private={check_private} />
@@ -157,28 +158,28 @@ pub fn ShareSheet(props: &Props) -> Html {
                     </dd>
                     <dt>{tr!(lang, share_graph)}</dt>
                     <dd>
-                        <button type="button" class="ghost" onclick={save("kubeloupe.mmd", "text/plain", Desk::mermaid_text)}>{"Mermaid"}</button>
-                        <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::mermaid_text)} />
+                        <button type="button" class="ghost" onclick={save("kubeloupe.mmd", "text/plain", Stores::mermaid_text)}>{"Mermaid"}</button>
+                        <CopyButton label={tr!(lang, app_copy)} text={text_of(Stores::mermaid_text)} />
                     </dd>
                     <dt>{tr!(lang, share_report)}</dt>
                     <dd>
-                        <button type="button" class="ghost" disabled={!props.asked} onclick={save("kubeloupe.md", "text/markdown", Desk::report_text)}>{"Markdown"}</button>
+                        <button type="button" class="ghost" disabled={!props.asked} onclick={save("kubeloupe.md", "text/markdown", Stores::report_text)}>{"Markdown"}</button>
                         if props.asked {
-                            <CopyButton label={tr!(lang, app_copy)} text={text_of(Desk::report_text)} />
+                            <CopyButton label={tr!(lang, app_copy)} text={text_of(Stores::report_text)} />
                         }
                     </dd>
                     <dt>{tr!(lang, share_scenario)}</dt>
                     <dd>
                         if props.script == Some(false) {
-                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.yaml", "application/yaml", Desk::scenario_text)}>{"YAML"}</button>
+                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.yaml", "application/yaml", Stores::scenario_text)}>{"YAML"}</button>
                         } else {
-                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.json", "application/json", Desk::scenario_text)}>{"JSON"}</button>
+                            <button type="button" class="ghost" onclick={save("kubeloupe-scenario.json", "application/json", Stores::scenario_text)}>{"JSON"}</button>
                         }
                         <small>{tr!(lang, share_scenario_about)}</small>
                     </dd>
                     <dt>{tr!(lang, share_trace)}</dt>
                     <dd>
-                        <button type="button" class="ghost" disabled={!props.watching} onclick={save("kubeloupe-trace.json", "application/json", Desk::trace_text)}>{"JSON"}</button>
+                        <button type="button" class="ghost" disabled={!props.watching} onclick={save("kubeloupe-trace.json", "application/json", Stores::trace_text)}>{"JSON"}</button>
                         if !props.watching {
                             <small>{tr!(lang, share_needs_playback)}</small>
                         }

@@ -1,7 +1,7 @@
 use super::find_box::FindBox;
 use crate::cluster::Source;
-use crate::hooks::use_desk;
-use crate::state::{Act, LEARN_ROUTE, Lens, Screen, Sheet, Theme};
+use crate::state::{LEARN_ROUTE, Lens, Screen, Sheet, Theme};
+use crate::store::use_stores;
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -42,10 +42,10 @@ pub fn TopBar(
         revealed,
     }: &Props,
 ) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let toggle = |sheet| {
-        let desk = desk.clone();
-        move |_| desk.toggle_sheet(sheet)
+        let stores = stores.clone();
+        move |_| stores.shell.toggle_sheet(sheet)
     };
     let is_open = |one: Sheet| (*sheet == Some(one)).to_string();
     let (next_theme, theme_word) = match theme {
@@ -53,10 +53,8 @@ pub fn TopBar(
         Theme::Light => (Theme::Dark, tr!(lang, app_theme_light)),
         Theme::Dark => (Theme::System, tr!(lang, app_theme_dark)),
     };
-    let act = |act: Act| {
-        let desk = desk.clone();
-        move |_: MouseEvent| desk.act(act.clone())
-    };
+    let (revealed, presenting_now) = (*revealed, *presenting);
+    let [reveal, present_on, speak, paint] = [(); 4].map(|()| stores.shell.clone());
     let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
     let present = if *presenting {
         tr!(lang, present_stop)
@@ -64,7 +62,7 @@ pub fn TopBar(
         tr!(lang, present_start)
     };
     let theme_title = tr!(lang, app_theme, theme = theme_word);
-    let (is_page, is_workbench) = (desk.host().is_page(), *screen == Screen::Workbench);
+    let (is_page, is_workbench) = (stores.host().is_page(), *screen == Screen::Workbench);
     if !is_page && !is_workbench {
         return Html::default();
     }
@@ -92,8 +90,8 @@ pub fn TopBar(
             <nav class="lenses" aria-label={tr!(lang, app_views)}>
                 for one in Lens::ALL {
                     {{
-                        let desk = desk.clone();
-                        let onclick = move |_: MouseEvent| desk.act(Act::Look(one));
+                        let stores = stores.clone();
+                        let onclick = move |_: MouseEvent| stores.shell.show_lens(one);
                         html! { <a href={format!("#/{}", one.slug())} aria-current={(one == *lens).then_some("page")} {onclick}>{one.label(lang)}</a> }
                     }}
                 }
@@ -124,15 +122,15 @@ pub fn TopBar(
                 <div class="grow"></div>
             }
             if *presenting {
-                <button type="button" class="ghost reveal-button" aria-pressed={revealed.to_string()} onclick={act(Act::RevealOutcomes(!revealed))}>{tr!(lang, present_reveal)}</button>
+                <button type="button" class="ghost reveal-button" aria-pressed={revealed.to_string()} onclick={move |_| reveal.set_revealed(!revealed)}>{tr!(lang, present_reveal)}</button>
             }
             if is_page && (*presenting || is_workbench || *screen == Screen::Lesson) {
-                <button type="button" class="ghost square present-button" title={present} aria-label={present} onclick={act(Act::Present(!presenting))}>
+                <button type="button" class="ghost square present-button" title={present} aria-label={present} onclick={move |_| present_on.set_presenting(!presenting_now)}>
                     if *presenting { {present} } else { <Icon shape={Shape::Present} /> }
                 </button>
             }
-            <button type="button" class="ghost language" lang={other.tag()} onclick={act(Act::Speak(other))}>{tr!(lang, app_other_language)}</button>
-            <button type="button" class="ghost square" title={theme_title.clone()} aria-label={theme_title} onclick={act(Act::Paint(next_theme))}><Icon shape={Shape::Theme} /></button>
+            <button type="button" class="ghost language" lang={other.tag()} onclick={move |_| speak.set_language(other)}>{tr!(lang, app_other_language)}</button>
+            <button type="button" class="ghost square" title={theme_title.clone()} aria-label={theme_title} onclick={move |_| paint.set_theme(next_theme)}><Icon shape={Shape::Theme} /></button>
             if is_workbench {
                 <button type="button" class="ghost square" title={tr!(lang, help_title)} aria-label={tr!(lang, help_title)} onclick={toggle(Sheet::Help)}>{"?"}</button>
             }

@@ -1,5 +1,5 @@
 use crate::components::{RuleLink, SheetFrame};
-use crate::hooks::use_desk;
+use crate::store::use_stores;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::versions::{VersionChange, what_changes};
@@ -29,14 +29,14 @@ const RUNNING: [&str; 6] = [
 /// Which version of Kubernetes is simulated, and what it does differently from the one before.
 #[component]
 pub fn VersionSheet(props: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let choices: Vec<Segment> = COMPARED_MINORS
         .map(|minor| Segment::word(format!("1.{minor}")))
         .collect();
     let chosen = COMPARED_MINORS.clone().position(|minor| minor == props.minor);
     let on_choose = Callback::from(move |number: usize| {
         if let Some(minor) = COMPARED_MINORS.clone().nth(number) {
-            desk.simulate(minor);
+            stores.set_version(minor);
         }
     });
     let changes = what_changes(props.came_from, props.minor, lang);

@@ -1,4 +1,4 @@
-use super::catalog::{Catalog, ThingId};
+use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Impact, Verdict};
 use kubeloupe_formats::text::Lang;
@@ -95,7 +95,7 @@ impl Counts {
 
 /// A forecast, laid over the catalog.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct Outcomes {
     /// Both stages of the forecast. Resolve the names in its verdicts with its own cluster: the catalog lacks those of
     /// created objects.
     pub impact: Impact,
@@ -103,15 +103,15 @@ pub struct Answer {
     pub counts: Counts,
     by_thing: Vec<u32>,
     /// Indexes into [`Impact::if_finalized`].
-    finalized: Map<ThingId, usize>,
+    finalized: Map<ObjectId, usize>,
 }
 
 const NO_VERDICT: u32 = u32::MAX;
 
-impl Answer {
+impl Outcomes {
     /// Lays a forecast over the things that it is about.
     pub fn new(catalog: &Catalog, impact: Impact) -> Self {
-        let mut by_thing = vec![NO_VERDICT; catalog.thing_count()];
+        let mut by_thing = vec![NO_VERDICT; catalog.entry_count()];
         let mut counts = Counts::default();
         for (number, verdict) in impact.forecast.verdicts.iter().enumerate() {
             let mark = Mark::of(verdict.fate);
@@ -130,7 +130,7 @@ impl Answer {
             .enumerate()
             .filter_map(|(index, verdict)| Some((catalog.of_object(&verdict.object)?, index)))
             .collect();
-        Answer {
+        Outcomes {
             impact,
             finalized,
             counts,
@@ -139,44 +139,44 @@ impl Answer {
     }
 
     /// The verdict on a thing; `None` when nothing happens to it.
-    pub fn verdict(&self, id: ThingId) -> Option<&Verdict> {
+    pub fn verdict(&self, id: ObjectId) -> Option<&Verdict> {
         let number = *self.by_thing.get(id.0 as usize)?;
         (number != NO_VERDICT).then(|| &self.impact.forecast.verdicts[number as usize])
     }
 
     /// The verdict once operators have removed their finalizers, if it differs.
-    pub fn finalized_verdict(&self, id: ThingId) -> Option<&Verdict> {
+    pub fn finalized_verdict(&self, id: ObjectId) -> Option<&Verdict> {
         self.finalized
             .get(&id)
             .map(|&index| &self.impact.if_finalized[index])
     }
 
     /// The catalog entry of a verdict's object. An object that only the forecast creates has none.
-    pub fn thing(&self, catalog: &Catalog, verdict: &Verdict) -> Option<ThingId> {
+    pub fn thing(&self, catalog: &Catalog, verdict: &Verdict) -> Option<ObjectId> {
         catalog
             .of_object(&verdict.object)
             .filter(|id| (id.0 as usize) < self.by_thing.len())
     }
 
     /// The mark of a thing.
-    pub fn mark(&self, id: ThingId) -> Mark {
+    pub fn mark(&self, id: ObjectId) -> Mark {
         self.verdict(id)
             .map_or(Mark::Untouched, |verdict| Mark::of(verdict.fate))
     }
 
     /// Every thing that has a fate, with its mark.
-    pub fn marks(&self) -> impl Iterator<Item = (ThingId, Mark)> {
+    pub fn marks(&self) -> impl Iterator<Item = (ObjectId, Mark)> {
         let things = self.by_thing.iter().zip(0_u32..);
         things
             .filter(|(number, _)| **number != NO_VERDICT)
             .map(|(&number, thing)| {
                 let verdict = &self.impact.forecast.verdicts[number as usize];
-                (ThingId(thing), Mark::of(verdict.fate))
+                (ObjectId(thing), Mark::of(verdict.fate))
             })
     }
 }
 
-impl PartialEq for Answer {
+impl PartialEq for Outcomes {
     /// An answer is made once and never changes. Every row of every list compares it when it is drawn anew, so what is
     /// in it cannot be looked at.
     fn eq(&self, other: &Self) -> bool {

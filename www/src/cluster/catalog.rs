@@ -8,11 +8,11 @@ use std::sync::Arc;
 
 /// The number of a thing in a [`Catalog`]: an object of the source, or an owner that only references name.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct ThingId(pub u32);
+pub struct ObjectId(pub u32);
 
 /// One thing and its neighbours.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub struct ObjectEntry {
     /// The object as it was read; `None` for an owner that is not in the source.
     pub object: Option<Arc<Object>>,
     /// What it is called.
@@ -20,14 +20,14 @@ pub struct Entry {
     /// Its owners, in the order of its references.
     pub owners: Vec<Link>,
     /// Who names it as an owner.
-    pub dependents: Vec<ThingId>,
+    pub dependents: Vec<ObjectId>,
 }
 
 /// One owner reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Link {
     /// The owner that has the reference's uid.
-    pub owner: ThingId,
+    pub owner: ObjectId,
     /// The reference itself.
     pub reference: OwnerReference,
 }
@@ -35,7 +35,7 @@ pub struct Link {
 /// Every thing of a source with its neighbours. Made once; the world changes, this does not.
 #[derive(Clone, Debug)]
 pub struct Catalog {
-    entries: Vec<Entry>,
+    entries: Vec<ObjectEntry>,
     objects: usize,
     /// Where the objects begin that came into being after the source was read.
     later: usize,
@@ -44,10 +44,10 @@ pub struct Catalog {
     /// How many of the later entries [`Catalog::object_count`] omits.
     uncounted: usize,
     /// The first thing with a uid.
-    by_uid: Map<Name, ThingId>,
+    by_uid: Map<Name, ObjectId>,
     /// The further ones, where different objects have one uid.
-    twins: Map<Name, Vec<ThingId>>,
-    by_key: Map<ObjectKey, ThingId>,
+    twins: Map<Name, Vec<ObjectId>>,
+    by_key: Map<ObjectKey, ObjectId>,
     names: Arc<Names>,
     kinds: Arc<Kinds>,
 }
@@ -55,19 +55,19 @@ pub struct Catalog {
 impl Catalog {
     /// Numbers the objects in their order, then the owners that are missing among them.
     pub async fn new(objects: &[Arc<Object>], names: Arc<Names>, kinds: Arc<Kinds>, pace: &mut Pace) -> Self {
-        let mut entries: Vec<Entry> = Vec::with_capacity(objects.len());
-        let mut by_uid: Map<Name, ThingId> = Map::default();
-        let mut twins: Map<Name, Vec<ThingId>> = Map::default();
+        let mut entries: Vec<ObjectEntry> = Vec::with_capacity(objects.len());
+        let mut by_uid: Map<Name, ObjectId> = Map::default();
+        let mut twins: Map<Name, Vec<ObjectId>> = Map::default();
         let mut by_key = Map::default();
         for object in objects {
             pace.spend(3).await;
-            let id = ThingId(number(entries.len()));
+            let id = ObjectId(number(entries.len()));
             let kind = kinds.get(object.kind);
             by_key.insert(object.key(), id);
             if *by_uid.entry(object.meta.uid).or_insert(id) != id {
                 twins.entry(object.meta.uid).or_default().push(id);
             }
-            entries.push(Entry {
+            entries.push(ObjectEntry {
                 object: Some(object.clone()),
                 identity: Identity::of(object, kind.preferred(), kind.kind),
                 owners: Vec::new(),
@@ -80,11 +80,11 @@ impl Catalog {
                 continue;
             };
             pace.spend(1 + object.meta.owner_references.len()).await;
-            let dependent_id = ThingId(number(dependent));
+            let dependent_id = ObjectId(number(dependent));
             for &reference in &object.meta.owner_references {
                 let first = *by_uid.entry(reference.uid).or_insert_with(|| {
                     entries.push(absent(&reference, object.meta.namespace));
-                    ThingId(number(entries.len() - 1))
+                    ObjectId(number(entries.len() - 1))
                 });
                 let named = Identity::of_reference(&reference, object.meta.namespace);
                 let owner = best(&entries, first, twins.get(&reference.uid), &named);
@@ -110,14 +110,19 @@ impl Catalog {
     }
 
     /// One thing.
-    pub fn get(&self, id: ThingId) -> &Entry {
+    pub fn get(&self, id: ObjectId) -> &ObjectEntry {
         &self.entries[id.0 as usize]
     }
 
+    /// Whether an id is valid. The ids of created objects become invalid when playback ends.
+    pub fn has_id(&self, id: ObjectId) -> bool {
+        (id.0 as usize) < self.entries.len()
+    }
+
     /// All objects of the source.
-    pub fn objects(&self) -> impl DoubleEndedIterator<Item = ThingId> + use<> {
+    pub fn objects(&self) -> impl DoubleEndedIterator<Item = ObjectId> + use<> {
         let later = number(self.later)..number(self.entries.len());
-        (0..number(self.objects)).chain(later).map(ThingId)
+        (0..number(self.objects)).chain(later).map(ObjectId)
     }
 
     /// The same with objects that came into being while the source was watched: every thing keeps its number.
@@ -167,18 +172,18 @@ impl Catalog {
     }
 
     /// Whether this is a Namespace that the dump implies but does not contain.
-    pub fn is_implied(&self, id: ThingId) -> bool {
+    pub fn is_implied(&self, id: ObjectId) -> bool {
         (self.later..self.later + self.implied).contains(&(id.0 as usize))
     }
 
     /// Whether this object exists only during playback.
-    pub fn is_created(&self, id: ThingId) -> bool {
+    pub fn is_created(&self, id: ObjectId) -> bool {
         id.0 as usize >= self.later + self.implied
     }
 
     /// The objects that exist only during playback.
-    pub fn created(&self) -> impl ExactSizeIterator<Item = ThingId> + use<> {
-        (number(self.later + self.implied)..number(self.entries.len())).map(ThingId)
+    pub fn created(&self) -> impl ExactSizeIterator<Item = ObjectId> + use<> {
+        (number(self.later + self.implied)..number(self.entries.len())).map(ObjectId)
     }
 
     /// Returns whether the object is new.
@@ -186,7 +191,7 @@ impl Catalog {
         if self.contains(object) {
             return false;
         }
-        let id = ThingId(number(self.entries.len()));
+        let id = ObjectId(number(self.entries.len()));
         let mut owners = Vec::new();
         for &reference in &object.meta.owner_references {
             if let Some(owner) = self.owner(&reference, object.meta.namespace) {
@@ -199,7 +204,7 @@ impl Catalog {
         }
         self.by_key.entry(object.key()).or_insert(id);
         let kind = self.kinds.get(object.kind);
-        self.entries.push(Entry {
+        self.entries.push(ObjectEntry {
             object: Some(object.clone()),
             identity: Identity::of(object, kind.preferred(), kind.kind),
             owners,
@@ -210,13 +215,13 @@ impl Catalog {
 
     /// The owners that only references name. They have their numbers between the objects that were read and those that
     /// came into being later.
-    pub fn absent(&self) -> impl DoubleEndedIterator<Item = ThingId> + use<> {
-        (number(self.objects)..number(self.later)).map(ThingId)
+    pub fn absent(&self) -> impl DoubleEndedIterator<Item = ObjectId> + use<> {
+        (number(self.objects)..number(self.later)).map(ObjectId)
     }
 
     /// The objects of the source as it was read.
-    pub fn opened(&self) -> impl DoubleEndedIterator<Item = ThingId> + ExactSizeIterator + use<> {
-        (0..number(self.objects)).map(ThingId)
+    pub fn opened(&self) -> impl DoubleEndedIterator<Item = ObjectId> + ExactSizeIterator + use<> {
+        (0..number(self.objects)).map(ObjectId)
     }
 
     /// How many objects the source has.
@@ -225,28 +230,28 @@ impl Catalog {
     }
 
     /// How many things there are, missing owners among them.
-    pub fn thing_count(&self) -> usize {
+    pub fn entry_count(&self) -> usize {
         self.entries.len()
     }
 
     /// The thing that this object is, or is a later state of.
-    pub fn of_object(&self, object: &Object) -> Option<ThingId> {
+    pub fn of_object(&self, object: &Object) -> Option<ObjectId> {
         let kind = self.kinds.get(object.kind);
         self.by_identity(&Identity::of(object, kind.preferred(), kind.kind))
     }
 
     /// The thing with the uid of a reference of something in `namespace`; of several the one that it names.
-    pub fn owner(&self, reference: &OwnerReference, namespace: Name) -> Option<ThingId> {
+    pub fn owner(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectId> {
         self.by_identity(&Identity::of_reference(reference, namespace))
     }
 
     /// The object that the source has under this key.
-    pub fn by_key(&self, key: &ObjectKey) -> Option<ThingId> {
+    pub fn by_key(&self, key: &ObjectKey) -> Option<ObjectId> {
         self.by_key.get(key).copied()
     }
 
     /// The thing that an effect or a verdict speaks of.
-    pub fn by_identity(&self, identity: &Identity) -> Option<ThingId> {
+    pub fn by_identity(&self, identity: &Identity) -> Option<ObjectId> {
         let first = *self.by_uid.get(&identity.uid)?;
         Some(best(
             &self.entries,
@@ -258,7 +263,7 @@ impl Catalog {
 
     /// The thing that a thing of the catalog before a change is now: what has its place, or else its uid. The strings
     /// of the two have the same numbers, as far as the earlier one has them.
-    pub fn carried(&self, before: &Catalog, id: ThingId) -> Option<ThingId> {
+    pub fn carried(&self, before: &Catalog, id: ObjectId) -> Option<ObjectId> {
         let entry = before.entries.get(id.0 as usize)?;
         let same_place = entry
             .object
@@ -283,27 +288,27 @@ impl Catalog {
     }
 
     /// The kind's name of a thing.
-    pub fn kind_of(&self, id: ThingId) -> &str {
+    pub fn kind_of(&self, id: ObjectId) -> &str {
         self.text(self.get(id).identity.kind)
     }
 
     /// The thing's own name.
-    pub fn name_of(&self, id: ThingId) -> &str {
+    pub fn name_of(&self, id: ObjectId) -> &str {
         self.text(self.get(id).identity.name)
     }
 
     /// The thing's namespace, empty where it has none.
-    pub fn namespace_of(&self, id: ThingId) -> &str {
+    pub fn namespace_of(&self, id: ObjectId) -> &str {
         self.text(self.get(id).identity.namespace)
     }
 
     /// Whether the thing is an owner that the source does not have.
-    pub fn is_absent(&self, id: ThingId) -> bool {
+    pub fn is_absent(&self, id: ObjectId) -> bool {
         self.get(id).object.is_none()
     }
 
     /// The first object of this kind, namespace and name.
-    pub fn find(&self, kind: &str, namespace: &str, name: &str) -> Option<ThingId> {
+    pub fn find(&self, kind: &str, namespace: &str, name: &str) -> Option<ObjectId> {
         let (kind, namespace, name) = (
             self.names.find(kind)?,
             self.names.find(namespace)?,
@@ -316,7 +321,7 @@ impl Catalog {
     }
 
     /// Orders two things as lists show them: by kind, then by name, numbers by their value.
-    pub fn compare(&self, left: ThingId, right: ThingId) -> std::cmp::Ordering {
+    pub fn compare(&self, left: ObjectId, right: ObjectId) -> std::cmp::Ordering {
         let (one, other) = (&self.get(left).identity, &self.get(right).identity);
         self.names
             .compare(one.kind, other.kind)
@@ -326,9 +331,14 @@ impl Catalog {
 }
 
 /// Of the things with one uid the one that `named` fits best; the first of those that fit equally well.
-fn best(entries: &[Entry], first: ThingId, twins: Option<&Vec<ThingId>>, named: &Identity) -> ThingId {
+fn best(
+    entries: &[ObjectEntry],
+    first: ObjectId,
+    twins: Option<&Vec<ObjectId>>,
+    named: &Identity,
+) -> ObjectId {
     let Some(twins) = twins else { return first };
-    let fit = |id: ThingId| {
+    let fit = |id: ObjectId| {
         let one = &entries[id.0 as usize].identity;
         u8::from(one.kind == named.kind)
             + u8::from(one.name == named.name)
@@ -341,8 +351,8 @@ fn best(entries: &[Entry], first: ThingId, twins: Option<&Vec<ThingId>>, named: 
 /// How many things with one uid are looked at; in a real cluster there is one.
 const TWINS_LOOKED_AT: usize = 64;
 
-fn absent(reference: &OwnerReference, namespace: Name) -> Entry {
-    Entry {
+fn absent(reference: &OwnerReference, namespace: Name) -> ObjectEntry {
+    ObjectEntry {
         object: None,
         identity: Identity::of_reference(reference, namespace),
         owners: Vec::new(),

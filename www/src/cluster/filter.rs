@@ -1,5 +1,5 @@
-use super::answer::{Answer, Mark};
-use super::catalog::{Catalog, ThingId};
+use super::answer::{Mark, Outcomes};
+use super::catalog::{Catalog, ObjectId};
 use crate::text::short_kind;
 
 /// What the objects are filtered by: words of `kind:`, `ns:`, `fate:` and free text, all of which must hold.
@@ -39,7 +39,7 @@ impl Filter {
     }
 
     /// Whether a thing passes. Fates are those of `answer`.
-    pub fn accepts(&self, catalog: &Catalog, answer: Option<&Answer>, id: ThingId) -> bool {
+    pub fn accepts(&self, catalog: &Catalog, answer: Option<&Outcomes>, id: ObjectId) -> bool {
         let kind = catalog.kind_of(id).to_lowercase();
         let namespace = catalog.namespace_of(id);
         let any = |list: &[String], test: &dyn Fn(&str) -> bool| {

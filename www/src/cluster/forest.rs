@@ -1,4 +1,4 @@
-use super::catalog::{Catalog, ThingId};
+use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::Name;
 
@@ -8,25 +8,25 @@ use kubeloupe_core::object::Name;
 /// namespace; of a circle, one member stands at the top.
 #[derive(Clone, Debug)]
 pub struct Forest {
-    parents: Vec<Option<ThingId>>,
-    children: Vec<Vec<ThingId>>,
+    parents: Vec<Option<ObjectId>>,
+    children: Vec<Vec<ObjectId>>,
     below: Vec<u32>,
     namespaces: Vec<Name>,
-    roots: Vec<Vec<ThingId>>,
+    roots: Vec<Vec<ObjectId>>,
 }
 
 impl Forest {
     /// The trees of a catalog.
     pub async fn new(catalog: &Catalog, pace: &mut Pace) -> Self {
         // Owners that only references name have their numbers among the objects'.
-        let count = catalog.thing_count();
-        let mut parents: Vec<Option<ThingId>> = vec![None; count];
+        let count = catalog.entry_count();
+        let mut parents: Vec<Option<ObjectId>> = vec![None; count];
         for id in catalog.objects() {
             parents[id.0 as usize] = parent_of(catalog, id);
             pace.spend(1).await;
         }
         break_circles(&mut parents);
-        let mut children: Vec<Vec<ThingId>> = vec![Vec::new(); count];
+        let mut children: Vec<Vec<ObjectId>> = vec![Vec::new(); count];
         let mut namespaces: Vec<Name> = catalog
             .objects()
             .map(|id| catalog.get(id).identity.namespace)
@@ -40,7 +40,7 @@ impl Forest {
                 .cmp(&(right == Name::EMPTY))
                 .then_with(|| catalog.names().compare(left, right))
         });
-        let mut roots: Vec<Vec<ThingId>> = vec![Vec::new(); namespaces.len()];
+        let mut roots: Vec<Vec<ObjectId>> = vec![Vec::new(); namespaces.len()];
         let place_of: kubeloupe_core::Map<Name, usize> = namespaces
             .iter()
             .enumerate()
@@ -72,22 +72,22 @@ impl Forest {
     }
 
     /// Below whom an object stands.
-    pub fn parent(&self, id: ThingId) -> Option<ThingId> {
+    pub fn parent(&self, id: ObjectId) -> Option<ObjectId> {
         self.parents.get(id.0 as usize).copied().flatten()
     }
 
     /// Who stands directly below an object.
-    pub fn children(&self, id: ThingId) -> &[ThingId] {
+    pub fn children(&self, id: ObjectId) -> &[ObjectId] {
         self.children.get(id.0 as usize).map_or(&[], Vec::as_slice)
     }
 
     /// How many objects stand below this one, at any depth.
-    pub fn below(&self, id: ThingId) -> u32 {
+    pub fn below(&self, id: ObjectId) -> u32 {
         self.below.get(id.0 as usize).copied().unwrap_or(0)
     }
 
     /// The namespaces with the objects at the top of each.
-    pub fn namespaces(&self) -> impl ExactSizeIterator<Item = (Name, &[ThingId])> {
+    pub fn namespaces(&self) -> impl ExactSizeIterator<Item = (Name, &[ObjectId])> {
         self.namespaces
             .iter()
             .copied()
@@ -95,9 +95,9 @@ impl Forest {
     }
 }
 
-fn parent_of(catalog: &Catalog, id: ThingId) -> Option<ThingId> {
+fn parent_of(catalog: &Catalog, id: ObjectId) -> Option<ObjectId> {
     let entry = catalog.get(id);
-    let here = |owner: ThingId| {
+    let here = |owner: ObjectId| {
         let owner_entry = catalog.get(owner);
         owner_entry.object.is_some()
             && owner != id
@@ -111,7 +111,7 @@ fn parent_of(catalog: &Catalog, id: ThingId) -> Option<ThingId> {
 }
 
 /// Takes the parent from one member of every circle.
-fn break_circles(parents: &mut [Option<ThingId>]) {
+fn break_circles(parents: &mut [Option<ObjectId>]) {
     // 0: not seen, 1: on the way up that is being followed, 2: known to lead to a root.
     let mut seen = vec![0u8; parents.len()];
     let mut way = Vec::new();
@@ -138,7 +138,7 @@ fn break_circles(parents: &mut [Option<ThingId>]) {
     }
 }
 
-fn count_below(parents: &[Option<ThingId>]) -> Vec<u32> {
+fn count_below(parents: &[Option<ObjectId>]) -> Vec<u32> {
     let mut waiting = vec![0u32; parents.len()];
     for parent in parents.iter().flatten() {
         waiting[parent.0 as usize] += 1;

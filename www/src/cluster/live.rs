@@ -1,6 +1,6 @@
 use super::answer::Mark;
-use super::catalog::{Catalog, ThingId};
-use super::log::ThingLog;
+use super::catalog::{Catalog, ObjectId};
+use super::log::ObjectLog;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::grace_percent;
@@ -75,7 +75,7 @@ impl Live {
 }
 
 /// What a thing is like in this world.
-pub fn live(world: &World, catalog: &Catalog, id: ThingId) -> Live {
+pub fn live(world: &World, catalog: &Catalog, id: ObjectId) -> Live {
     let Some(read) = &catalog.get(id).object else {
         return Live::Absent;
     };
@@ -88,7 +88,7 @@ pub fn live(world: &World, catalog: &Catalog, id: ThingId) -> Live {
 }
 
 /// Like [`live`], on the branch with this log: an object that only other branches create was never there.
-pub fn live_on_branch(world: &World, catalog: &Catalog, log: &ThingLog, id: ThingId) -> Live {
+pub fn live_on_branch(world: &World, catalog: &Catalog, log: &ObjectLog, id: ObjectId) -> Live {
     match live(world, catalog, id) {
         Live::Gone if catalog.is_created(id) && log.of(id).is_empty() => Live::NotYet,
         state => state,

@@ -1,8 +1,7 @@
-use super::catalog::{Catalog, ThingId};
-use super::touch::about;
+use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::Effect;
+use kubeloupe_core::sim::{Effect, Item};
 
 /// How much is kept of how a thing's story begins, and of how it ends.
 pub const KEPT_AT_EACH_END: usize = 24;
@@ -20,12 +19,12 @@ pub struct Happened {
 
 /// What happened to each thing on the way that is shown.
 #[derive(Clone, Debug, Default)]
-pub struct ThingLog {
-    by_thing: Map<ThingId, Vec<Happened>>,
-    left_out: Map<ThingId, usize>,
+pub struct ObjectLog {
+    by_thing: Map<ObjectId, Vec<Happened>>,
+    left_out: Map<ObjectId, usize>,
 }
 
-impl ThingLog {
+impl ObjectLog {
     /// Takes in the effects of a step.
     pub fn record(&mut self, catalog: &Catalog, position: usize, at: Time, effects: &[Effect]) {
         for effect in effects {
@@ -46,18 +45,18 @@ impl ThingLog {
     }
 
     /// Everything that something happened to.
-    pub fn things(&self) -> impl Iterator<Item = ThingId> {
+    pub fn things(&self) -> impl Iterator<Item = ObjectId> {
         self.by_thing.keys().copied()
     }
 
     /// What happened to a thing, oldest first. Where something is left out, it stands after the first
     /// [`KEPT_AT_EACH_END`].
-    pub fn of(&self, thing: ThingId) -> &[Happened] {
+    pub fn of(&self, thing: ObjectId) -> &[Happened] {
         self.by_thing.get(&thing).map_or(&[], Vec::as_slice)
     }
 
     /// How much more happened to a thing than is kept.
-    pub fn left_out(&self, thing: ThingId) -> usize {
+    pub fn left_out(&self, thing: ObjectId) -> usize {
         self.left_out.get(&thing).copied().unwrap_or(0)
     }
 
@@ -75,5 +74,19 @@ impl ThingLog {
                 .is_some_and(|list| list.len() > KEPT_AT_EACH_END)
         });
         log
+    }
+}
+
+/// The object that an effect changes or decides about.
+fn about(catalog: &Catalog, effect: &Effect) -> Option<ObjectId> {
+    match effect {
+        Effect::Written { after, .. } => catalog.of_object(after),
+        Effect::Decided { item, .. } => catalog.by_identity(item),
+        Effect::Enqueued {
+            item: Item::Node { identity, .. },
+            ..
+        } => catalog.by_identity(identity),
+        Effect::EventRecorded(record) => catalog.by_identity(&record.regarding),
+        _ => None,
     }
 }

@@ -1,4 +1,4 @@
-use super::catalog::{Catalog, ThingId};
+use super::catalog::{Catalog, ObjectId};
 use super::forest::Forest;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
@@ -24,7 +24,7 @@ pub enum RowId {
     /// The heading of a kind.
     Kind(Name),
     /// A thing.
-    Thing(ThingId),
+    Object(ObjectId),
 }
 
 /// Which rows are unfolded.
@@ -71,11 +71,11 @@ impl Outline {
         forest: &Forest,
         grouping: Grouping,
         opened: &Opened,
-        accepts: Option<&dyn Fn(ThingId) -> bool>,
+        accepts: Option<&dyn Fn(ObjectId) -> bool>,
     ) -> Self {
         let mut matches = catalog.objects().count();
         let shown = accepts.map(|accepts| {
-            let mut shown = vec![false; catalog.thing_count()];
+            let mut shown = vec![false; catalog.entry_count()];
             for id in catalog.objects() {
                 shown[id.0 as usize] = accepts(id);
             }
@@ -121,7 +121,7 @@ impl Outline {
 }
 
 impl Making<'_> {
-    fn filtered(&self, things: &[ThingId]) -> Vec<ThingId> {
+    fn filtered(&self, things: &[ObjectId]) -> Vec<ObjectId> {
         match &self.shown {
             None => things.to_vec(),
             Some(shown) => things.iter().copied().filter(|id| shown[id.0 as usize]).collect(),
@@ -133,9 +133,9 @@ impl Making<'_> {
     }
 
     /// Groups without a tree below them, sorted by their heading.
-    fn flat(&self, catalog: &Catalog, heading: impl Fn(ThingId) -> Name) -> Vec<(Name, Vec<ThingId>)> {
-        let mut groups: Map<Name, Vec<ThingId>> = Map::default();
-        let all: Vec<ThingId> = catalog.objects().collect();
+    fn flat(&self, catalog: &Catalog, heading: impl Fn(ObjectId) -> Name) -> Vec<(Name, Vec<ObjectId>)> {
+        let mut groups: Map<Name, Vec<ObjectId>> = Map::default();
+        let all: Vec<ObjectId> = catalog.objects().collect();
         for id in self.filtered(&all) {
             groups.entry(heading(id)).or_default().push(id);
         }
@@ -157,7 +157,7 @@ impl Making<'_> {
         groups
     }
 
-    fn groups(&mut self, groups: Vec<(Name, Vec<ThingId>)>, row_id: fn(Name) -> RowId, nested: bool) {
+    fn groups(&mut self, groups: Vec<(Name, Vec<ObjectId>)>, row_id: fn(Name) -> RowId, nested: bool) {
         let groups: Vec<_> = groups
             .into_iter()
             .filter(|(_, things)| !things.is_empty())
@@ -185,9 +185,9 @@ impl Making<'_> {
         }
     }
 
-    fn things(&mut self, things: &[ThingId], depth: u16, nested: bool) {
+    fn things(&mut self, things: &[ObjectId], depth: u16, nested: bool) {
         // An explicit stack: a chain of owners may be longer than the call stack is deep.
-        let mut stack: Vec<(Vec<ThingId>, usize, u16)> = vec![(things.to_vec(), 0, depth)];
+        let mut stack: Vec<(Vec<ObjectId>, usize, u16)> = vec![(things.to_vec(), 0, depth)];
         while let Some((list, at, depth)) = stack.pop() {
             let Some(&thing) = list.get(at) else { continue };
             let siblings = number(list.len());
@@ -196,7 +196,7 @@ impl Making<'_> {
             } else {
                 Vec::new()
             };
-            let id = RowId::Thing(thing);
+            let id = RowId::Object(thing);
             let open = (!children.is_empty()).then(|| self.is_open(id));
             let below = if nested { self.forest.below(thing) } else { 0 };
             self.rows.push(Row {
@@ -220,7 +220,7 @@ fn show_ancestors(forest: &Forest, shown: &mut [bool]) {
         if !shown[at] {
             continue;
         }
-        let mut above = forest.parent(ThingId(number(at)));
+        let mut above = forest.parent(ObjectId(number(at)));
         while let Some(parent) = above {
             if std::mem::replace(&mut shown[parent.0 as usize], true) {
                 break;

@@ -1,4 +1,4 @@
-use super::catalog::{Catalog, ThingId};
+use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::object::{Name, Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::{ReferenceClass, World};
 
@@ -8,7 +8,7 @@ pub struct Ownership {
     /// The reference.
     pub reference: OwnerReference,
     /// The thing with its uid.
-    pub thing: Option<ThingId>,
+    pub thing: Option<ObjectId>,
     /// Its class; `None` where the collector cannot tell.
     pub class: Option<ReferenceClass>,
     /// Why.

@@ -1,5 +1,6 @@
 use super::catalog::Catalog;
 use super::forest::Forest;
+use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::job::{Pace, complete};
@@ -40,8 +41,10 @@ pub struct Sample {
     pub name: &'static str,
     /// `kubectl get -o json` of it.
     pub json: &'static str,
-    /// The kind, namespace and name of the object that is asked about at once.
-    pub ask: (&'static str, &'static str, &'static str),
+    /// The kind, namespace and name of the object that is planned for deletion when the sample opens.
+    pub target: (&'static str, &'static str, &'static str),
+    /// The policy of that deletion.
+    pub cascade: Cascade,
 }
 
 impl Sample {
@@ -50,15 +53,19 @@ impl Sample {
         slug: "shop",
         name: "shop-cluster",
         json: include_str!("../../samples/shop.json"),
-        ask: ("Deployment", "shop", "web"),
+        cascade: Cascade::Foreground,
+        target: ("Deployment", "shop", "web"),
     };
     /// The same cluster later, full of objects that will not go.
     pub const STUCK: Sample = Sample {
         slug: "stuck",
         name: "stuck-cluster",
         json: include_str!("../../samples/stuck.json"),
-        ask: ("Database", "data", "orders"),
+        cascade: Cascade::Foreground,
+        target: ("Database", "data", "orders"),
     };
+    /// The sample that a new tab opens.
+    pub const DEFAULT: Sample = Sample::SHOP;
     /// All of them.
     pub const ALL: [Sample; 2] = [Sample::SHOP, Sample::STUCK];
 
@@ -82,7 +89,7 @@ impl Source {
 
     /// The same source with a catalog that extends its own.
     pub fn with_catalog(&self, catalog: Catalog) -> Self {
-        let has_grown = catalog.thing_count() > self.catalog.thing_count();
+        let has_grown = catalog.entry_count() > self.catalog.entry_count();
         Source {
             name: self.name.clone(),
             forest: if has_grown {

@@ -1,5 +1,5 @@
-use crate::hooks::{copy, use_desk};
-use crate::state::Act;
+use crate::hooks::copy;
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -20,7 +20,7 @@ const SAID_MS: u32 = 2_000;
 /// Copies a text, and says for a moment that it did.
 #[component]
 pub fn CopyButton(props: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let done = use_state_eq(|| false);
     {
         let setter = done.setter();
@@ -33,12 +33,12 @@ pub fn CopyButton(props: &Props) -> Html {
         let (text, done) = (props.text.clone(), done.setter());
         move |event: MouseEvent| {
             event.stop_propagation();
-            let (text, done, desk) = (text.emit(()), done.clone(), desk.clone());
+            let (text, done, stores) = (text.emit(()), done.clone(), stores.clone());
             spawn_local(async move {
                 if copy(&text).await {
                     done.set(true);
                 } else {
-                    desk.act(Act::Problem(Some(tr!(lang, app_copy_failed).into())));
+                    stores.shell.report(tr!(lang, app_copy_failed));
                 }
             });
         }

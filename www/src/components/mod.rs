@@ -14,4 +14,4 @@ pub use input_notes::{InputNotes, MissingInput};
 pub use rule_link::RuleLink;
 pub use sheet_frame::SheetFrame;
 pub use source_name::{SourceNameListener, use_source_name};
-pub use thing_picker::ThingPicker;
+pub use thing_picker::ObjectPicker;

@@ -1,5 +1,5 @@
-use crate::hooks::use_desk;
-use crate::state::{Act, Sheet};
+use crate::state::Sheet;
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ pub struct Props {
 /// The id of a rule, which opens what the rule says.
 #[component]
 pub fn RuleLink(Props { rule }: &Props) -> Html {
-    let (lang, desk, rule) = (use_lang(), use_desk(), *rule);
-    let onclick = move |_| desk.act(Act::Sheet(Some(Sheet::Rule(rule))));
+    let (lang, stores, rule) = (use_lang(), use_stores(), *rule);
+    let onclick = move |_| stores.shell.set_sheet(Some(Sheet::Rule(rule)));
     html! { <button type="button" class="rule" aria-label={tr!(lang, rule_title, rule = rule)} {onclick}>{rule}</button> }
 }

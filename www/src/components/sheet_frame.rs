@@ -1,5 +1,4 @@
-use crate::hooks::use_desk;
-use crate::state::Act;
+use crate::store::use_stores;
 use crate::ui::{Icon, Shape, use_lang};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -20,11 +19,11 @@ pub struct Props {
 /// back to where it was.
 #[component]
 pub fn SheetFrame(props: &Props) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let root = use_node_ref();
     {
         let root = root.clone();
-        let host = desk.host().clone();
+        let host = stores.host().clone();
         use_effect_with((), move |()| {
             let before = host.active();
             if let Some(root) = root.cast::<HtmlElement>() {
@@ -38,7 +37,7 @@ pub fn SheetFrame(props: &Props) -> Html {
             }
         });
     }
-    let close = move |_| desk.act(Act::Sheet(None));
+    let close = move |_| stores.shell.set_sheet(None);
     html! {
         <section ref={root} class={classes!("sheet", props.class.clone())} role="dialog" aria-label={props.title.clone()} tabindex="-1">
             <div class="sheet-head"><h2>{props.title.clone()}</h2><button type="button" class="ghost square" aria-label={tr!(lang, app_close)} title={tr!(lang, app_close)} onclick={close}><Icon shape={Shape::Cross} /></button></div>

@@ -1,4 +1,4 @@
-use crate::cluster::{Filter, Source, ThingId};
+use crate::cluster::{Filter, ObjectId, Source};
 use crate::text::short_kind;
 use crate::ui::use_lang;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ pub struct Props {
     #[prop_or_default]
     pub eager: bool,
     /// An object was picked.
-    pub on_pick: Callback<ThingId>,
+    pub on_pick: Callback<ObjectId>,
     /// It was left without a pick.
     #[prop_or_default]
     pub on_leave: Callback<()>,
@@ -31,7 +31,7 @@ const PROPOSALS: usize = 9;
 
 /// A field that proposes objects while one types.
 #[component]
-pub fn ThingPicker(props: &Props) -> Html {
+pub fn ObjectPicker(props: &Props) -> Html {
     let lang = use_lang();
     let field = use_node_ref();
     let typed = use_state_eq(String::new);
@@ -55,7 +55,7 @@ pub fn ThingPicker(props: &Props) -> Html {
             props.on_pick.clone(),
             field.clone(),
         );
-        Callback::from(move |thing: ThingId| {
+        Callback::from(move |thing: ObjectId| {
             typed.set(String::new());
             active.set(0);
             if let Some(field) = field.cast::<HtmlInputElement>() {
@@ -155,14 +155,14 @@ pub fn ThingPicker(props: &Props) -> Html {
 }
 
 /// Pressing, not clicking: by the time of the click the field has lost the focus, and the list is gone.
-fn pick_on_press(pick: &Callback<ThingId>, thing: ThingId) -> Callback<MouseEvent> {
+fn pick_on_press(pick: &Callback<ObjectId>, thing: ObjectId) -> Callback<MouseEvent> {
     pick.reform(move |event: MouseEvent| {
         event.prevent_default();
         thing
     })
 }
 
-fn full_name(source: &Source, thing: ThingId) -> String {
+fn full_name(source: &Source, thing: ObjectId) -> String {
     let (namespace, name) = (source.catalog.namespace_of(thing), source.catalog.name_of(thing));
     if namespace.is_empty() {
         name.to_owned()
@@ -172,14 +172,14 @@ fn full_name(source: &Source, thing: ThingId) -> String {
 }
 
 /// The objects that what is typed may mean; names that begin with it come first, then shorter ones.
-fn propose(source: &Source, typed: &str) -> Vec<ThingId> {
+fn propose(source: &Source, typed: &str) -> Vec<ObjectId> {
     let catalog = &source.catalog;
     let filter = Filter::parse(typed);
     if filter.is_empty() {
         return Vec::new();
     }
     let wanted = typed.trim().to_lowercase();
-    let mut found: Vec<ThingId> = catalog
+    let mut found: Vec<ObjectId> = catalog
         .objects()
         .filter(|&thing| filter.accepts(catalog, None, thing))
         .collect();

@@ -2,10 +2,10 @@ use super::openings;
 use super::slot::{Props as SlotProps, Slot};
 use crate::app::{App, AppProps, Listener, Opening};
 use crate::cluster::Sample;
-use crate::hooks::Desk;
-use crate::host::{Controls, Host, Wishes};
+use crate::host::{Controls, ElementOptions, Host};
 use crate::lessons;
-use crate::state::{Act, LEARN_ROUTE, Lens, LensSource, Lesson, Theme};
+use crate::state::{ExampleScenario, LEARN_ROUTE, Lens, LensSource, Theme};
+use crate::store::Stores;
 use crate::ui::StepCommand;
 use js_sys::Function;
 use kubeloupe_engine::examples::Example;
@@ -48,7 +48,7 @@ pub fn lesson_names() -> Vec<String> {
 #[wasm_bindgen]
 #[derive(Clone, Debug, Default)]
 pub struct PlayerWishes {
-    wishes: Wishes,
+    wishes: ElementOptions,
 }
 
 #[wasm_bindgen]
@@ -57,7 +57,7 @@ impl PlayerWishes {
     #[wasm_bindgen(constructor)]
     pub fn new(lang: &str, theme: &str, lens: &str, controls: &str) -> PlayerWishes {
         PlayerWishes {
-            wishes: Wishes {
+            wishes: ElementOptions {
                 language: (!lang.is_empty()).then(|| Lang::of_tag(lang)),
                 theme: theme_of(theme),
                 lens: Lens::from_slug(lens).unwrap_or_default(),
@@ -130,7 +130,7 @@ impl Player {
     #[wasm_bindgen(js_name = openSample)]
     pub fn open_sample(&mut self, name: &str) -> bool {
         let sample = Sample::of_slug(name).map(Opening::Sample);
-        let opening = sample.or_else(|| Lesson::of_slug(name).map(Opening::Lesson));
+        let opening = sample.or_else(|| ExampleScenario::of_slug(name).map(Opening::Lesson));
         let opening = opening.or_else(|| Some(openings::example(Example::find(name)?, self.lens())));
         let is_known = opening.is_some();
         opening.into_iter().for_each(|opening| self.open(opening));
@@ -169,8 +169,12 @@ impl Player {
             Lens::Nodes | Lens::Expectations => LensSource::Cluster,
             Lens::Hash => LensSource::Scenario(openings::script(name, text)),
         };
-        let desk = self.desk().filter(|desk| desk.view().told.is_none());
-        desk.map(|desk| desk.show_in_lens(self.lens(), source)).is_some()
+        let stores = self
+            .stores()
+            .filter(|stores| stores.forecast.state().scenario.is_none());
+        stores
+            .map(|stores| stores.lenses.show_source(self.lens(), source))
+            .is_some()
     }
 
     /// Opens what `rescue` gave as `content`, as JSON.
@@ -199,15 +203,15 @@ impl Player {
         }
     }
 
-    fn desk(&self) -> Option<Desk> {
-        self.app.as_ref().and_then(|(_, listener)| listener.desk())
+    fn stores(&self) -> Option<Stores> {
+        self.app.as_ref().and_then(|(_, listener)| listener.stores())
     }
 
     /// The lens that is shown, or will be once the app has rendered.
     fn lens(&self) -> Lens {
-        let initial = || Some(self.app.as_ref()?.0.wishes()?.lens);
-        self.desk()
-            .map(|desk| desk.view().lens)
+        let initial = || Some(self.app.as_ref()?.0.options()?.lens);
+        self.stores()
+            .map(|stores| stores.shell.state().lens)
             .or_else(initial)
             .unwrap_or_default()
     }
@@ -215,88 +219,63 @@ impl Player {
     /// Speaks another language.
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
-        self.act(Act::Speak(Lang::of_tag(tag)));
+        self.stores()
+            .inspect(|stores| stores.shell.set_language(Lang::of_tag(tag)));
     }
 
     /// Takes another theme: `light`, `dark`, and anything else for the system's.
     #[wasm_bindgen(js_name = setTheme)]
     pub fn set_theme(&self, theme: &str) {
-        self.act(Act::Paint(theme_of(theme)));
+        self.stores()
+            .inspect(|stores| stores.shell.set_theme(theme_of(theme)));
     }
 
     /// Looks through another lens. Returns whether there is one of that name.
     #[wasm_bindgen(js_name = setLens)]
     pub fn set_lens(&self, slug: &str) -> bool {
         let lens = Lens::from_slug(slug);
-        if let Some(lens) = lens {
-            self.act(Act::Look(lens));
-            self.desk().inspect(|desk| desk.offer_scenario(lens));
+        if let Some((lens, stores)) = lens.zip(self.stores()) {
+            stores.offer_scenario(lens);
+            stores.shell.show_lens(lens);
         }
         lens.is_some()
     }
 
-    /// Begins to watch what was asked, or goes on with it.
+    /// Starts or resumes playback.
     pub fn play(&self) {
-        if let Some(desk) = self.desk()
-            && !desk.command_lens(|_| StepCommand::Play(true))
-        {
-            if desk.view().frame.is_some() {
-                desk.act(Act::Play(true));
-            } else {
-                desk.watch();
-            }
-        }
+        self.stores()
+            .inspect(|stores| stores.command(|_| StepCommand::Play(true)));
     }
 
-    /// Stops where it is.
     pub fn pause(&self) {
-        if let Some(desk) = self.desk()
-            && !desk.command_lens(|_| StepCommand::Play(false))
-        {
-            desk.act(Act::Play(false));
-        }
+        self.stores()
+            .inspect(|stores| stores.command(|_| StepCommand::Play(false)));
     }
 
     /// Shows the state after this many steps.
     pub fn seek(&self, step: u32) {
-        if let Some(desk) = self.desk()
-            && !desk.command_lens(|_| StepCommand::Seek(step as usize))
-        {
-            desk.seek(step as usize);
-        }
+        self.stores()
+            .inspect(|stores| stores.command(|_| StepCommand::Seek(step as usize)));
     }
 
-    /// Watches what was asked, and shows the state after this many steps as soon as the way there is known.
+    /// Starts the run, and shows the state after this many steps once it has been simulated.
     #[wasm_bindgen(js_name = openStep)]
     pub fn open_step(&self, step: u32) {
-        match self.desk() {
-            Some(desk) if self.lens() == Lens::Deletion => desk.watch_from(step as usize),
-            Some(desk) => desk.seek_when_simulated(step as usize),
-            None => {}
-        }
+        self.stores().inspect(|stores| stores.open_step(step as usize));
     }
 
     /// Like `openStep`, for the `position` of a deletion figure's frame.
     #[wasm_bindgen(js_name = openFramePosition)]
     pub fn open_frame_position(&self, position: u32) {
-        if let Some(desk) = self.desk() {
-            desk.watch_from_run_position(position as usize);
-        }
+        self.stores()
+            .inspect(|stores| stores.open_frame_position(position as usize));
     }
 
-    /// Goes on by this many steps, or back.
+    /// Moves forward or back by this many steps.
     #[wasm_bindgen(js_name = stepBy)]
     pub fn step_by(&self, steps: i32) {
-        if let Some(desk) = self.desk()
-            && !desk.command_lens(|at| StepCommand::Seek(at.position.saturating_add_signed(steps as isize)))
-        {
-            desk.step_by(steps as isize);
-        }
-    }
-
-    fn act(&self, act: Act) {
-        if let Some(desk) = self.desk() {
-            desk.act(act);
+        if let Some(stores) = self.stores() {
+            stores.command(|at| StepCommand::Seek(at.position.saturating_add_signed(steps as isize)));
         }
     }
 }

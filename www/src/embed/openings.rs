@@ -1,13 +1,13 @@
 //! How built-in scenarios and figures open in the player.
 
 use crate::app::Opening;
-use crate::state::{Lens, LensSource, LensState, Script};
+use crate::state::{Lens, LensSource, LensState, ScenarioSource};
 use kubeloupe_engine::examples::Example;
 use serde_json::{Value, json};
 
 /// A scenario file that references no other files.
-pub(super) fn script(name: &str, text: &str) -> Script {
-    Script {
+pub(super) fn script(name: &str, text: &str) -> ScenarioSource {
+    ScenarioSource {
         name: name.into(),
         text: text.into(),
         files: [].into(),
@@ -23,9 +23,9 @@ pub(super) fn example(example: Example, lens: Lens) -> Opening {
 
 /// Opens the `source` of a frame file at one of its frames. In Deletion, the element seeks afterwards.
 pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<Opening> {
-    let script = Script {
+    let script = ScenarioSource {
         reconcilers: true,
-        ..Script::of_json(source)?
+        ..ScenarioSource::of_json(source)?
     };
     let (position, options) = match lens {
         Lens::Deletion | Lens::Hash => (0, Value::Null),
@@ -37,7 +37,7 @@ pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<Openin
 }
 
 /// Uses the lens's preset if the file is one, because a preset's faults can be edited.
-fn opening(script: Script, lens: Lens, position: u64, options: Value) -> Opening {
+fn opening(script: ScenarioSource, lens: Lens, position: u64, options: Value) -> Opening {
     let source = match Example::of(lens).find(|example| example.text == &*script.text) {
         Some(example) if lens != Lens::Hash => LensSource::Preset(example.name.to_owned()),
         _ => LensSource::Scenario(script.clone()),

@@ -130,7 +130,7 @@ fn shifted(rect: Rect, by: Point) -> Rect {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::ThingId;
+    use crate::cluster::ObjectId;
     use crate::graph::{Arrangement, Edge, Picture};
     use std::rc::Rc;
 
@@ -144,7 +144,7 @@ mod tests {
     }
 
     fn thing(number: u32) -> Node {
-        Node::Thing(ThingId(number))
+        Node::Object(ObjectId(number))
     }
 
     /// An owner above its dependent.

@@ -1,5 +1,5 @@
 use super::{Common, Group, Label, Node, PART, Picture, Size};
-use crate::cluster::{Source, ThingId};
+use crate::cluster::{ObjectId, Source};
 use crate::text::{kind_count, shorten};
 use kubeloupe_engine::picture::text_width;
 use kubeloupe_formats::text::Lang;
@@ -11,7 +11,7 @@ const NAME: usize = 24;
 pub fn label(lang: Lang, source: &Source, picture: &Picture, at: usize) -> Label {
     let catalog = &source.catalog;
     match picture.nodes[at] {
-        Node::Thing(thing) => Label {
+        Node::Object(thing) => Label {
             kind: catalog.kind_of(thing).to_owned(),
             name: node_name(source, thing),
             compact: picture.inside[at].is_some_and(|outer| {
@@ -71,7 +71,7 @@ fn kind_of(source: &Source, group: Group) -> &str {
 }
 
 /// The name of a thing, without the part that it has from the owner above it: that is what pods differ by.
-fn node_name(source: &Source, thing: ThingId) -> String {
+fn node_name(source: &Source, thing: ObjectId) -> String {
     let name = source.catalog.name_of(thing);
     let parent = source
         .forest
@@ -86,7 +86,7 @@ pub fn box_size(source: &Source, node: Node, label: &Label) -> Size {
     let least = match node {
         _ if label.compact => size.width + 20.0,
         Node::Group(_) => text_width(&label.kind, 12.0) + 70.0,
-        Node::Thing(thing) => {
+        Node::Object(thing) => {
             let object = source.catalog.get(thing).object.iter();
             let finalizers = object.flat_map(|object| &object.meta.finalizers);
             let names = finalizers.map(|&name| source.catalog.text(name));

@@ -1,11 +1,11 @@
-use crate::cluster::ThingId;
+use crate::cluster::ObjectId;
 use kubeloupe_core::object::Name;
 
 /// What stands in a picture.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Node {
     /// A thing.
-    Thing(ThingId),
+    Object(ObjectId),
     /// Several things, as one box while the group is closed, and around them while it is open.
     Group(Group),
 }
@@ -36,7 +36,7 @@ pub enum Common {
     /// Their owner and their kind.
     Dependents {
         /// The owner.
-        owner: ThingId,
+        owner: ObjectId,
         /// The kind.
         kind: Name,
     },

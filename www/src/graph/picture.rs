@@ -1,5 +1,5 @@
 use super::{Common, Group, Node};
-use crate::cluster::{Grouping, Source, ThingId};
+use crate::cluster::{Grouping, ObjectId, Source};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -28,7 +28,7 @@ pub enum Subject {
     /// What is up to so many references away from some things.
     Around {
         /// The things in focus.
-        focus: Rc<Vec<ThingId>>,
+        focus: Rc<Vec<ObjectId>>,
         /// How many references away.
         hops: u8,
         /// In which direction.
@@ -93,19 +93,19 @@ struct Trees<'a> {
 
 /// The groups at the top, or what stands there without one.
 enum Tops {
-    Groups(Vec<(Common, Vec<ThingId>)>),
-    Plain(Vec<ThingId>),
+    Groups(Vec<(Common, Vec<ObjectId>)>),
+    Plain(Vec<ObjectId>),
 }
 
 /// Whether and where something stands below a thing.
 enum Children<'a> {
     Forest(&'a crate::cluster::Forest),
-    Some(Map<ThingId, Vec<ThingId>>),
+    Some(Map<ObjectId, Vec<ObjectId>>),
     None,
 }
 
 impl Children<'_> {
-    fn of(&self, thing: ThingId) -> &[ThingId] {
+    fn of(&self, thing: ObjectId) -> &[ObjectId] {
         match self {
             Children::Forest(forest) => forest.children(thing),
             Children::Some(lists) => lists.get(&thing).map_or(&[], Vec::as_slice),
@@ -119,7 +119,7 @@ pub struct Making<'a> {
     trees: Trees<'a>,
     picture: Picture,
     /// The members of the box with the same number, where it is a closed group.
-    members: Vec<Vec<ThingId>>,
+    members: Vec<Vec<ObjectId>>,
 }
 
 impl<'a> Making<'a> {
@@ -157,7 +157,7 @@ impl<'a> Making<'a> {
     }
 
     /// Opens the groups that a thing is in. Returns whether any was closed.
-    pub fn reveal(&mut self, thing: ThingId) -> bool {
+    pub fn reveal(&mut self, thing: ObjectId) -> bool {
         let mut any = false;
         loop {
             self.hold();
@@ -215,7 +215,7 @@ impl<'a> Making<'a> {
     }
 
     /// How many boxes a group opens into, without what stands below them.
-    fn boxes_in(&self, group: Group, members: &[ThingId]) -> usize {
+    fn boxes_in(&self, group: Group, members: &[ObjectId]) -> usize {
         match group.of {
             Common::Kin { .. } | Common::Dependents { .. } if members.len() > PART && group.part == 0 => {
                 members.len().div_ceil(PART)
@@ -264,12 +264,12 @@ impl<'a> Making<'a> {
 
     /// Notes for each thing which box it is in.
     fn hold(&mut self) {
-        let mut holders = vec![NOWHERE; self.trees.source.catalog.thing_count()];
-        let mut below: Vec<ThingId> = Vec::new();
+        let mut holders = vec![NOWHERE; self.trees.source.catalog.entry_count()];
+        let mut below: Vec<ObjectId> = Vec::new();
         for (at, node) in self.picture.nodes.iter().enumerate() {
             let number = number(at);
             match node {
-                Node::Thing(thing) => holders[thing.0 as usize] = number,
+                Node::Object(thing) => holders[thing.0 as usize] = number,
                 Node::Group(_) if self.picture.open[at] => {}
                 Node::Group(_) => {
                     below.extend_from_slice(&self.members[at]);
@@ -306,7 +306,7 @@ impl<'a> Making<'a> {
             if holder == NOWHERE {
                 continue;
             }
-            let thing = ThingId(number(dependent));
+            let thing = ObjectId(number(dependent));
             let around = picture.inside[holder as usize];
             for link in &catalog.get(thing).owners {
                 let owner = picture.holders[link.owner.0 as usize];
@@ -355,7 +355,7 @@ impl<'a> Making<'a> {
 
 /// What is still to be placed: what stands below a thing.
 struct Below {
-    thing: ThingId,
+    thing: ObjectId,
     at: usize,
     inside: Option<usize>,
 }
@@ -363,7 +363,7 @@ struct Below {
 struct Placing<'a, 't> {
     trees: &'a Trees<'t>,
     picture: &'a mut Picture,
-    members: &'a mut Vec<Vec<ThingId>>,
+    members: &'a mut Vec<Vec<ObjectId>>,
     waiting: VecDeque<Below>,
 }
 
@@ -380,9 +380,9 @@ impl Placing<'_, '_> {
     }
 
     /// Things side by side: many of one kind become a group.
-    fn things(&mut self, things: &[ThingId], inside: Option<usize>, parent: Option<(ThingId, usize)>) {
+    fn things(&mut self, things: &[ObjectId], inside: Option<usize>, parent: Option<(ObjectId, usize)>) {
         let catalog = &self.trees.source.catalog;
-        let mut kinds: Vec<(Name, Name, Vec<ThingId>)> = Vec::new();
+        let mut kinds: Vec<(Name, Name, Vec<ObjectId>)> = Vec::new();
         let mut places: BTreeMap<(Name, Name), usize> = BTreeMap::new();
         for &thing in things {
             let identity = &catalog.get(thing).identity;
@@ -413,8 +413,8 @@ impl Placing<'_, '_> {
         }
     }
 
-    fn thing(&mut self, thing: ThingId, inside: Option<usize>, parent: Option<usize>) {
-        let at = self.push(Node::Thing(thing), 1, inside, parent);
+    fn thing(&mut self, thing: ObjectId, inside: Option<usize>, parent: Option<usize>) {
+        let at = self.push(Node::Object(thing), 1, inside, parent);
         if !self.trees.children.of(thing).is_empty() {
             self.waiting.push_back(Below { thing, at, inside });
         }
@@ -425,7 +425,7 @@ impl Placing<'_, '_> {
         self.things(children, inside, Some((thing, at)));
     }
 
-    fn group(&mut self, group: Group, things: &[ThingId], inside: Option<usize>, parent: Option<usize>) {
+    fn group(&mut self, group: Group, things: &[ObjectId], inside: Option<usize>, parent: Option<usize>) {
         let at = self.push(Node::Group(group), things.len(), inside, parent);
         if !self.picture.opened.contains(&group) {
             self.members[at] = things.to_vec();
@@ -500,9 +500,9 @@ impl<'a> Trees<'a> {
 }
 
 /// The tops of all trees by namespace; owners that only references name are among them.
-fn by_namespace(source: &Source) -> Vec<(Common, Vec<ThingId>)> {
+fn by_namespace(source: &Source) -> Vec<(Common, Vec<ObjectId>)> {
     let catalog = &source.catalog;
-    let mut groups: Vec<(Name, Vec<ThingId>)> = source
+    let mut groups: Vec<(Name, Vec<ObjectId>)> = source
         .forest
         .namespaces()
         .map(|(namespace, roots)| (namespace, roots.to_vec()))
@@ -528,10 +528,10 @@ fn by_namespace(source: &Source) -> Vec<(Common, Vec<ThingId>)> {
 fn flat(
     source: &Source,
     common: fn(Name) -> Common,
-    heading: fn(&Source, ThingId) -> Name,
-) -> Vec<(Common, Vec<ThingId>)> {
+    heading: fn(&Source, ObjectId) -> Name,
+) -> Vec<(Common, Vec<ObjectId>)> {
     let catalog = &source.catalog;
-    let mut groups: Map<Name, Vec<ThingId>> = Map::default();
+    let mut groups: Map<Name, Vec<ObjectId>> = Map::default();
     for id in catalog.objects().chain(catalog.absent()) {
         groups.entry(heading(source, id)).or_default().push(id);
     }
@@ -560,16 +560,16 @@ enum Came {
 /// What is up to `hops` references away from the things in focus, as trees: the tops, and what stands below whom.
 fn neighbourhood(
     source: &Source,
-    focus: &[ThingId],
+    focus: &[ObjectId],
     hops: u8,
     way: Way,
-) -> (Vec<ThingId>, Map<ThingId, Vec<ThingId>>) {
+) -> (Vec<ObjectId>, Map<ObjectId, Vec<ObjectId>>) {
     let catalog = &source.catalog;
     // In the order in which they were found.
-    let mut found: Vec<ThingId> = Vec::new();
-    let mut seen = vec![false; catalog.thing_count()];
-    let mut queue: VecDeque<(ThingId, Came, u8)> = VecDeque::new();
-    let mut meet = |thing: ThingId, came: Came, distance: u8, queue: &mut VecDeque<_>| {
+    let mut found: Vec<ObjectId> = Vec::new();
+    let mut seen = vec![false; catalog.entry_count()];
+    let mut queue: VecDeque<(ObjectId, Came, u8)> = VecDeque::new();
+    let mut meet = |thing: ObjectId, came: Came, distance: u8, queue: &mut VecDeque<_>| {
         let seen = &mut seen[thing.0 as usize];
         if !std::mem::replace(seen, true) {
             found.push(thing);
@@ -595,7 +595,7 @@ fn neighbourhood(
             }
         }
     }
-    let mut children: Map<ThingId, Vec<ThingId>> = Map::default();
+    let mut children: Map<ObjectId, Vec<ObjectId>> = Map::default();
     let mut tops = Vec::new();
     for &thing in &found {
         let parent = source
@@ -616,7 +616,7 @@ fn neighbourhood(
 impl Picture {
     /// What is up to `hops` references away from the things in focus: their dependents and theirs, and the owners of
     /// all of those.
-    pub fn around(source: &Source, focus: &[ThingId], hops: u8) -> Self {
+    pub fn around(source: &Source, focus: &[ObjectId], hops: u8) -> Self {
         let subject = Subject::Around {
             focus: Rc::new(focus.to_vec()),
             hops,
@@ -626,19 +626,19 @@ impl Picture {
     }
 
     /// The box that a thing is in: its own, or that of a closed group.
-    pub fn holder(&self, thing: ThingId) -> Option<usize> {
+    pub fn holder(&self, thing: ObjectId) -> Option<usize> {
         let &holder = self.holders.get(thing.0 as usize)?;
         (holder != NOWHERE).then_some(holder as usize)
     }
 
     /// Where a thing stands among the nodes.
-    pub fn index_of(&self, thing: ThingId) -> Option<usize> {
+    pub fn index_of(&self, thing: ObjectId) -> Option<usize> {
         self.holder(thing)
-            .filter(|&at| self.nodes[at] == Node::Thing(thing))
+            .filter(|&at| self.nodes[at] == Node::Object(thing))
     }
 
     /// Whether the box at `at` is a group of dependents of this owner.
-    fn is_of_owner(&self, at: usize, owner: ThingId) -> bool {
+    fn is_of_owner(&self, at: usize, owner: ObjectId) -> bool {
         matches!(self.nodes[at], Node::Group(Group { of: Common::Dependents { owner: named, .. }, .. }) if named == owner)
     }
 }

@@ -2,7 +2,7 @@ use super::{
     Arrangement, Arranging, Common, Group, Label, Making, Node, Picture, Scene, Subject, box_size, label,
     settle,
 };
-use crate::cluster::{Source, ThingId};
+use crate::cluster::{ObjectId, Source};
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -21,7 +21,7 @@ pub struct Wish {
     /// Groups are opened as far as the picture has room.
     pub open_all: bool,
     /// This thing is to be seen, whatever is closed around it.
-    pub reveal: Option<ThingId>,
+    pub reveal: Option<ObjectId>,
     /// What was acted on: it keeps its place.
     pub anchor: Option<Node>,
     /// More boxes than this are laid out as tidy trees.
@@ -192,9 +192,9 @@ pub fn carried(node: Node, from: &Rc<Source>, to: &Rc<Source>) -> Node {
     if Rc::ptr_eq(from, to) {
         return node;
     }
-    let thing = |thing: ThingId| to.catalog.carried(&from.catalog, thing).unwrap_or(GONE);
+    let thing = |thing: ObjectId| to.catalog.carried(&from.catalog, thing).unwrap_or(GONE);
     match node {
-        Node::Thing(id) => Node::Thing(thing(id)),
+        Node::Object(id) => Node::Object(thing(id)),
         Node::Group(Group {
             of: Common::Dependents { owner, kind },
             part,
@@ -210,7 +210,7 @@ pub fn carried(node: Node, from: &Rc<Source>, to: &Rc<Source>) -> Node {
 }
 
 /// The number of a thing that is not there any more.
-const GONE: ThingId = ThingId(u32::MAX);
+const GONE: ObjectId = ObjectId(u32::MAX);
 
 impl PartialEq for Prepared {
     /// It is made once and never changes.

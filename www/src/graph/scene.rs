@@ -151,7 +151,7 @@ impl Scene {
     /// Where a node stands among the boxes.
     pub fn index_of(&self, node: &Node) -> Option<usize> {
         match node {
-            Node::Thing(thing) => self.picture.index_of(*thing),
+            Node::Object(thing) => self.picture.index_of(*thing),
             Node::Group(_) => self.picture.nodes.iter().position(|one| one == node),
         }
     }
@@ -285,7 +285,7 @@ fn index(value: f64) -> usize {
 #[cfg(test)]
 mod tests {
     use super::{Grid, Heading, Rect, Scene};
-    use crate::cluster::ThingId;
+    use crate::cluster::ObjectId;
     use crate::graph::{Arrangement, Edge, Node, Picture, Point};
     use std::rc::Rc;
 
@@ -308,7 +308,7 @@ mod tests {
             covered: false,
         };
         let picture = Picture {
-            nodes: (0..4).map(|number| Node::Thing(ThingId(number))).collect(),
+            nodes: (0..4).map(|number| Node::Object(ObjectId(number))).collect(),
             counts: vec![1; 4],
             open: vec![false; 4],
             inside: vec![None; 4],

@@ -56,7 +56,7 @@ pub fn settle(
 #[cfg(test)]
 mod tests {
     use super::{Arrangement, Node, Picture, Rect, settle};
-    use crate::cluster::ThingId;
+    use crate::cluster::ObjectId;
 
     fn rects(xs: &[f64]) -> Vec<Rect> {
         xs.iter()
@@ -72,7 +72,7 @@ mod tests {
     fn things(numbers: &[u32]) -> Vec<Node> {
         numbers
             .iter()
-            .map(|&number| Node::Thing(ThingId(number)))
+            .map(|&number| Node::Object(ObjectId(number)))
             .collect()
     }
 
@@ -102,7 +102,7 @@ mod tests {
 
     #[test]
     fn what_was_acted_on_keeps_its_place_exactly() {
-        assert_eq!(settled(Some(Node::Thing(ThingId(3)))), [-10.0, 10.0, 40.0]);
+        assert_eq!(settled(Some(Node::Object(ObjectId(3)))), [-10.0, 10.0, 40.0]);
     }
 
     #[test]

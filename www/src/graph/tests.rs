@@ -1,7 +1,7 @@
 //! Pictures of whole clusters, made as the page makes them.
 
 use super::*;
-use crate::cluster::{Grouping, Source, ThingId};
+use crate::cluster::{Grouping, ObjectId, Source};
 use crate::state::{Inputs, Reading};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
@@ -161,7 +161,7 @@ fn every_thing_is_in_the_picture_of_everything_however_it_is_arranged() {
         );
         assert_eq!(
             things(&scene.picture),
-            source.catalog.thing_count(),
+            source.catalog.entry_count(),
             "{grouping:?}"
         );
         assert_in_place(&scene);
@@ -174,7 +174,7 @@ fn every_thing_is_in_the_picture_of_everything_however_it_is_arranged() {
         );
         assert_eq!(
             things(&open.scene.picture),
-            source.catalog.thing_count(),
+            source.catalog.entry_count(),
             "{grouping:?}"
         );
         assert_in_place(&open.scene);
@@ -275,7 +275,7 @@ fn a_picture_has_no_more_boxes_than_can_be_painted() {
         .flat_map(|_| picture.nodes.iter())
         .filter_map(|node| match node {
             Node::Group(group) => Some(*group),
-            Node::Thing(_) => None,
+            Node::Object(_) => None,
         })
         .collect();
     let open = Wish {
@@ -352,12 +352,12 @@ fn no_stage_of_a_large_picture_is_long() {
 
 /// What a painter was told.
 #[derive(Default)]
-struct Told {
+struct OpenScenario {
     rects: usize,
     texts: Vec<String>,
 }
 
-impl Pen for Told {
+impl Pen for OpenScenario {
     fn rect(&mut self, _: Rect, _: f64, _: Option<Ink>, _: Option<Stroke>) {
         self.rects += 1;
     }
@@ -378,7 +378,7 @@ fn names_are_painted_only_where_they_can_be_read_and_only_what_is_seen() {
     let scene = prepare(open, None).scene.clone();
     let look = |_: usize| Look::default();
     let paint = |rect: Rect, scale: f64| {
-        let mut told = Told::default();
+        let mut told = OpenScenario::default();
         draw(
             &Standing::still(&scene),
             Part { rect, scale },
@@ -396,7 +396,7 @@ fn names_are_painted_only_where_they_can_be_read_and_only_what_is_seen() {
     let thing = source
         .catalog
         .find("Deployment", "team-0", "app-7")
-        .unwrap_or(ThingId(0));
+        .unwrap_or(ObjectId(0));
     let at = scene.picture.index_of(thing).expect("it is there");
     let near = paint(scene.rects[at], 1.0);
     assert!(near.rects < 20, "{}", near.rects);

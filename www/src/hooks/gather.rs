@@ -23,7 +23,7 @@ const PROBED_FILES: usize = 64;
 
 /// Files that the user chose. It holds only references to them, so they can be read again.
 #[derive(Clone, Default)]
-pub(super) struct Selection {
+pub struct FileSelection {
     /// Each file with its name, and whether it is skipped if it has no objects.
     files: Vec<(String, Blob, bool)>,
     passed_over: Vec<(String, FileSkipReason)>,
@@ -31,15 +31,15 @@ pub(super) struct Selection {
 
 /// A selection that is ready to be opened.
 pub struct Gathered {
-    pub(super) inputs: Inputs,
-    pub(super) selection: Selection,
+    pub inputs: Inputs,
+    pub selection: FileSelection,
 }
 
-impl Selection {
+impl FileSelection {
     /// Pasted text, as a file.
     pub(super) fn of_text(name: &str, text: &str) -> Self {
         let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
-        Selection {
+        FileSelection {
             files: Vec::from_iter(blob.map(|blob| (name.to_owned(), blob, false))),
             passed_over: Vec::new(),
         }
@@ -47,7 +47,7 @@ impl Selection {
 
     /// The files of a file picker. Those of a folder have their path in it as their name.
     pub(super) fn of_list(list: &FileList) -> Self {
-        let mut selection = Selection::default();
+        let mut selection = FileSelection::default();
         let mut in_folder = Vec::new();
         for file in (0..list.length()).filter_map(|index| list.get(index)) {
             let path = Reflect::get(&file, &"webkitRelativePath".into()).ok();
@@ -73,7 +73,7 @@ impl Selection {
     }
 
     /// Reads small files, and a scenario with its files. All others are left to be streamed.
-    pub(super) async fn gather(self) -> Gathered {
+    pub async fn gather(self) -> Gathered {
         let mut inputs = Inputs {
             passed_over: self.passed_over.clone(),
             ..Inputs::default()
@@ -161,8 +161,8 @@ impl Dropped {
     }
 
     /// Lists the files, including those in folders.
-    pub(super) async fn select(self) -> Selection {
-        let mut selection = Selection::default();
+    pub(super) async fn select(self) -> FileSelection {
+        let mut selection = FileSelection::default();
         let several = self.entries.len() + self.files.len() > 1;
         let files = self.files.into_iter();
         selection

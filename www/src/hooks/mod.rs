@@ -1,48 +1,32 @@
-//! What connects the state to the page: the desk that does things, and hooks for time, keys and pointers.
+//! Browser services and the hooks that connect them to the stores: the address, keys, files, storage and downloads.
 
 mod blobs;
 mod clipboard;
-mod cluster;
-mod desk;
 mod download;
-mod drawing;
 mod files;
-mod fixes;
 mod gather;
-mod kubectl;
-mod lens_state;
-mod lessons;
-mod moving;
+mod location;
 mod picture;
-mod reload;
-mod remote;
-mod scripts;
-mod settings;
-mod sharing;
+mod storage;
 mod use_address;
 mod use_drop;
+mod use_host;
 mod use_keys;
 mod use_place;
-mod use_theme;
-mod use_view;
 mod yaml;
 
+pub use crate::store::Timeline;
 pub use blobs::BlobChunks;
 pub use clipboard::copy;
-pub use cluster::{behind_proxy, keep_cluster, kept_base, kept_namespace};
-pub use desk::Desk;
 pub use download::download;
-pub use drawing::Saving;
 pub use files::read_text;
+pub use gather::{FileSelection, Gathered};
+pub use location::{address, addressed_lens, behind_proxy, page_url};
 pub use picture::SavedPicture;
-pub use reload::{address, use_reload};
-pub use remote::{Timeline, use_remote};
-pub use settings::{keep, kept};
-pub use sharing::page_url;
+pub use storage::{keep, keep_cluster, kept, kept_base, kept_namespace, local_storage, session_storage};
 pub use use_address::use_address;
 pub use use_drop::{gather_list, open_list, open_text, use_drop};
+pub use use_host::{use_main_tag, use_remote, use_theme};
 pub use use_keys::{use_keys, use_lens_keys};
 pub use use_place::use_size;
-pub use use_theme::use_theme;
-pub use use_view::{use_desk, use_main_tag, use_view};
-pub use yaml::load_yaml;
+pub use yaml::{load_yaml, needs_yaml, wants_yaml};

@@ -1,31 +1,31 @@
-use super::drawing::{KEPT, tab};
-use super::{address, behind_proxy, use_desk};
-use crate::state::{Act, Lens, SavedState, Screen, View};
+use super::{address, addressed_lens};
+use crate::state::Screen;
+use crate::store::{use_shell, use_stores};
 use gloo_events::EventListener;
 use yew::prelude::*;
 
 /// Keeps the page's address in step with the screen and the lens. An element does not use the address.
 #[hook]
-pub fn use_address(view: &View) {
-    let desk = use_desk();
-    let is_page = desk.host().is_page();
+pub fn use_address() {
+    let (stores, shell) = (use_stores(), use_shell());
+    let is_page = stores.host().is_page();
     use_effect_with((), move |()| {
         let listener = web_sys::window().filter(|_| is_page).map(|window| {
             EventListener::new(&window, "hashchange", move |_| {
                 let fragment = address();
-                if desk.open_route(&fragment) {
+                if stores.open_route(&fragment) {
                     return;
                 }
                 match addressed_lens() {
-                    Some(lens) if !desk.view().shows(lens) => desk.act(Act::Look(lens)),
-                    _ => desk.enter_workbench(),
+                    Some(lens) if !stores.shell.state().shows(lens) => stores.shell.show_lens(lens),
+                    _ => stores.shell.enter_workbench(),
                 }
-                desk.open_link(&fragment);
+                stores.open_link(&fragment);
             })
         });
         move || drop(listener)
     });
-    let shown = (view.screen, view.lens, view.lesson.clone());
+    let shown = (shell.screen, shell.lens, shell.lesson.clone());
     let address_at_render = use_memo(shown.clone(), |_| address());
     use_effect_with(shown, move |(screen, lens, lesson)| {
         let Some(window) = web_sys::window().filter(|_| is_page) else {
@@ -52,19 +52,4 @@ pub fn use_address(view: &View) {
         // Only an invalid URL is refused.
         let _ = window.location().set_hash(&route);
     });
-}
-
-/// The screen at start-up. The bare address opens the workbench if there is an unsaved drawing or a cluster to read.
-pub(super) fn first_screen() -> Screen {
-    let has_drawing = tab().is_some_and(|tab| matches!(tab.get_item(KEPT), Ok(Some(_))));
-    match address().as_str() {
-        "" if has_drawing || behind_proxy() => Screen::Workbench,
-        fragment => Screen::from_fragment(fragment),
-    }
-}
-
-/// The lens that the page's address names.
-pub(super) fn addressed_lens() -> Option<Lens> {
-    let fragment = web_sys::window()?.location().hash().ok()?;
-    Lens::from_fragment(&fragment).or_else(|| Some(SavedState::from_link(&fragment)?.ok()?.lens()))
 }

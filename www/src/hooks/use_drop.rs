@@ -1,6 +1,6 @@
-use super::gather::{Dropped, Selection};
-use super::{Desk, use_desk};
+use super::gather::{Dropped, FileSelection};
 use crate::state::Inputs;
+use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -10,13 +10,13 @@ use yew::prelude::*;
 /// Opens what is dropped anywhere on the page, or pasted outside a field. Returns whether something is held over it.
 #[hook]
 pub fn use_drop(pasted_name: &'static str) -> bool {
-    let desk = use_desk();
+    let stores = use_stores();
     let over = use_state_eq(|| false);
     {
         let over = over.clone();
         use_effect_with(pasted_name, move |&pasted_name| {
-            let listened = desk.host().listened();
-            let listeners = listened.map(|listened| listen(&listened, &desk, &over, pasted_name));
+            let listened = stores.host().listened();
+            let listeners = listened.map(|listened| listen(&listened, &stores, &over, pasted_name));
             move || drop(listeners)
         });
     }
@@ -25,7 +25,7 @@ pub fn use_drop(pasted_name: &'static str) -> bool {
 
 fn listen(
     listened: &EventTarget,
-    desk: &Desk,
+    stores: &Stores,
     over: &UseStateHandle<bool>,
     pasted_name: &'static str,
 ) -> [EventListener; 4] {
@@ -33,7 +33,7 @@ fn listen(
     // A window contains every node of its page.
     let ground: Option<Node> = listened.dyn_ref().cloned();
     let (entering, leaving, dropping) = (over.setter(), over.setter(), over.setter());
-    let (dropped, pasted) = (desk.clone(), desk.clone());
+    let (dropped, pasted) = (stores.clone(), stores.clone());
     [
         EventListener::new_with_options(listened, "dragover", options(), move |event| {
             event.prevent_default();
@@ -57,8 +57,8 @@ fn listen(
             dropping.set(false);
             let transfer = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
             let Some(transfer) = transfer else { return };
-            let (desk, held) = (dropped.clone(), Dropped::of(&transfer));
-            spawn_local(async move { desk.receive(held.select().await.gather().await) });
+            let (stores, held) = (dropped.clone(), Dropped::of(&transfer));
+            spawn_local(async move { stores.receive(held.select().await.gather().await) });
         }),
         EventListener::new(listened, "paste", move |event| {
             let in_field = event
@@ -70,30 +70,30 @@ fn listen(
                 .and_then(ClipboardEvent::clipboard_data)
                 .and_then(|data| data.get_data("text").ok());
             if let Some(text) = text.filter(|text| !in_field && !text.trim().is_empty()) {
-                let (desk, selection) = (pasted.clone(), Selection::of_text(pasted_name, &text));
-                spawn_local(async move { desk.receive(selection.gather().await) });
+                let (stores, selection) = (pasted.clone(), FileSelection::of_text(pasted_name, &text));
+                spawn_local(async move { stores.receive(selection.gather().await) });
             }
         }),
     ]
 }
 
 /// Reads the files of a list and opens them together.
-pub fn open_list(desk: &Desk, list: FileList) {
-    open(desk, Selection::of_list(&list));
+pub fn open_list(stores: &Stores, list: FileList) {
+    open(stores, FileSelection::of_list(&list));
 }
 
 /// Opens pasted text as a file with this name.
-pub fn open_text(desk: &Desk, name: &str, text: &str) {
-    open(desk, Selection::of_text(name, text));
+pub fn open_text(stores: &Stores, name: &str, text: &str) {
+    open(stores, FileSelection::of_text(name, text));
 }
 
 /// Reads the files of a list for somebody else.
 pub fn gather_list(list: FileList, take: impl FnOnce(Inputs) + 'static) {
-    let selection = Selection::of_list(&list);
+    let selection = FileSelection::of_list(&list);
     spawn_local(async move { take(selection.gather().await.inputs) });
 }
 
-fn open(desk: &Desk, selection: Selection) {
-    let desk = desk.clone();
-    spawn_local(async move { desk.open_gathered(selection.gather().await) });
+fn open(stores: &Stores, selection: FileSelection) {
+    let stores = stores.clone();
+    spawn_local(async move { stores.open_gathered(selection.gather().await) });
 }

@@ -1,18 +1,16 @@
-use super::use_desk;
-use crate::cluster::Touch;
-use crate::state::{Act, Lens, Panel, Screen, Sheet, Stage};
+use crate::state::{Screen, Sheet};
+use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, JSON, Reflect};
-use kubeloupe_core::analyse::Cascade;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement, KeyboardEvent};
+use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
 /// The keys that work anywhere in what the visualizer has of the page. Whoever has the focus comes first and keeps what it understands.
 #[hook]
 pub fn use_keys() {
-    let desk = use_desk();
-    use_window_keys(true, move |event| press(&desk, event));
+    let stores = use_stores();
+    use_window_keys(true, move |event| press(&stores, event));
 }
 
 /// The keys of a lens, while it is looked through. The handler says whether it understood the key.
@@ -26,9 +24,9 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
     // The handler of the latest render is the one that is called.
     let latest = use_mut_ref(|| None::<F>);
     *latest.borrow_mut() = Some(press);
-    let desk = use_desk();
+    let stores = use_stores();
     use_effect_with(listening, move |&listening| {
-        let listened = desk.host().listened().filter(|_| listening);
+        let listened = stores.host().listened().filter(|_| listening);
         let listener = listened.map(|listened| {
             EventListener::new_with_options(
                 &listened,
@@ -41,7 +39,7 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
                     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
                         return;
                     }
-                    let arrow = page_key_as_arrow(event).filter(|_| desk.view().presenting);
+                    let arrow = page_key_as_arrow(event).filter(|_| stores.shell.state().presenting);
                     if arrow.is_none() && event.key() != "Escape" && is_typing(event) {
                         return;
                     }
@@ -91,75 +89,20 @@ fn is_typing(event: &KeyboardEvent) -> bool {
     }
 }
 
-fn press(desk: &super::Desk, event: &KeyboardEvent) -> bool {
-    let view = desk.view();
+fn press(stores: &Stores, event: &KeyboardEvent) -> bool {
+    let (shell, state) = (&stores.shell, stores.shell.state());
     match event.key().as_str() {
-        "o" | "O" => desk.toggle_sheet(Sheet::Open),
-        "Escape" if view.sheet.is_some() => desk.act(Act::Sheet(None)),
-        "Escape" if view.problem.is_some() => desk.act(Act::Problem(None)),
-        "Escape" if view.presenting => desk.act(Act::Present(false)),
-        "p" | "P" if desk.host().is_page() => desk.act(Act::Present(!view.presenting)),
-        _ if view.screen != Screen::Workbench => return false,
-        "s" | "S" => desk.toggle_sheet(Sheet::Share),
-        "?" => desk.toggle_sheet(Sheet::Help),
-        "[" => desk.act(Act::Look(view.lens.adjacent(false))),
-        "]" => desk.act(Act::Look(view.lens.adjacent(true))),
-        _ => return view.lens == Lens::Deletion && press_in_deletion(desk, event),
-    }
-    true
-}
-
-fn press_in_deletion(desk: &super::Desk, event: &KeyboardEvent) -> bool {
-    let view = desk.view();
-    match event.key().as_str() {
-        " " if view.frame.is_some() => desk.act(Act::Play(!view.playing)),
-        " " | "w" | "W" => desk.watch(),
-        "ArrowRight" => desk.step(1),
-        "ArrowLeft" => desk.step(-1),
-        "k" | "K" => desk.act(Act::AllSteps(!view.all_steps)),
-        "Home" => desk.run(false),
-        "End" => desk.run(true),
-        "i" | "I" => desk.step_into(),
-        "v" | "V" => desk.step_over(),
-        "j" | "J" => desk.to_decision(!event.shift_key()),
-        "x" | "X" => match view.selected {
-            Some(thing) => desk.toggle_breakpoint(Touch::Thing(thing)),
-            None => return false,
-        },
-        "b" | "B" => desk.toggle_sheet(Sheet::Breakpoints),
-        "y" | "Y" => desk.toggle_sheet(Sheet::Branches),
-        "m" | "M" => desk.toggle_sheet(Sheet::Moves),
-        "c" | "C" => desk.toggle_sheet(Sheet::Collector),
-        "r" | "R" => desk.next_schedule(),
-        "," | "<" => desk.act(Act::Speed(view.speed.beside(false))),
-        "." | ">" => desk.act(Act::Speed(view.speed.beside(true))),
-        "q" | "Q" => {
-            let folded = view.panels[Panel::Queues as usize].folded;
-            desk.act(Act::Fold(Panel::Queues, !folded));
-        }
-        "n" | "N" => desk.next_due(),
-        "1" => desk.choose_policy(Cascade::Background),
-        "2" => desk.choose_policy(Cascade::Foreground),
-        "3" => desk.choose_policy(Cascade::Orphan),
-        "4" => desk.choose_policy(Cascade::ApiDefault),
-        "g" | "G" => desk.act(Act::Stage(Stage::Graph)),
-        "t" | "T" => desk.act(Act::Stage(Stage::Tree)),
-        "l" | "L" => desk.act(Act::Stage(Stage::List)),
-        "d" | "D" => desk.act(Act::Stage(Stage::Findings)),
-
-        "e" | "E" => desk.act(Act::Edit(!view.editing)),
-        "a" | "A" => desk.begin_to_add(),
-        "/" => focus(desk, "#find"),
-        "f" | "F" => focus(desk, "#filter"),
+        "o" | "O" => shell.toggle_sheet(Sheet::Open),
+        "Escape" if state.sheet.is_some() => shell.set_sheet(None),
+        "Escape" if state.problem.is_some() => shell.clear_problem(),
+        "Escape" if state.presenting => shell.set_presenting(false),
+        "p" | "P" if stores.host().is_page() => shell.set_presenting(!state.presenting),
+        _ if state.screen != Screen::Workbench => return false,
+        "s" | "S" => shell.toggle_sheet(Sheet::Share),
+        "?" => shell.toggle_sheet(Sheet::Help),
+        "[" => shell.show_lens(state.lens.adjacent(false)),
+        "]" => shell.show_lens(state.lens.adjacent(true)),
         _ => return false,
     }
     true
-}
-
-fn focus(desk: &super::Desk, selector: &str) {
-    let element = desk.host().find(selector);
-    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
-        // Focus is refused only by what is not on the page.
-        let _ = element.focus();
-    }
 }

@@ -1,11 +1,10 @@
-use super::Desk;
-use crate::state::Act;
+use crate::state::ScenarioSource;
 use js_sys::{Function, Promise};
 use kubeloupe_formats::input::use_yaml_parser;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 
 thread_local! {
     static LOADER: RefCell<Option<Function>> = const { RefCell::new(None) };
@@ -46,7 +45,7 @@ async fn loaded() -> Option<JsValue> {
 }
 
 /// Whether something is no JSON, and what reads it is not there.
-pub(super) fn wants_yaml<'b>(texts: impl IntoIterator<Item = &'b [u8]>) -> bool {
+pub fn wants_yaml<'b>(texts: impl IntoIterator<Item = &'b [u8]>) -> bool {
     let is_other = |bytes: &[u8]| {
         let first = bytes.trim_ascii_start().first();
         // What is compressed says so once it is unpacked.
@@ -55,22 +54,7 @@ pub(super) fn wants_yaml<'b>(texts: impl IntoIterator<Item = &'b [u8]>) -> bool 
     !LOADED.get() && texts.into_iter().any(is_other)
 }
 
-impl Desk {
-    /// Loads the parser of YAML, and goes on then.
-    pub(super) fn once_yaml_is_there(&self, go_on: impl FnOnce(&Desk) + 'static) {
-        let desk = self.clone();
-        spawn_local(async move {
-            if load_yaml().await {
-                go_on(&desk);
-            } else {
-                desk.refuse_yaml();
-            }
-        });
-    }
-
-    /// Says that the parser of YAML could not be loaded.
-    pub(super) fn refuse_yaml(&self) {
-        self.act(Act::Sheet(None));
-        self.refuse(tr!(self.view().language, open_yaml_unavailable).to_owned());
-    }
+/// Whether reading a scenario or one of its files takes the YAML parser.
+pub fn needs_yaml(scenario: &ScenarioSource) -> bool {
+    !scenario.is_json() || wants_yaml(scenario.files.iter().map(|(_, bytes)| &**bytes))
 }

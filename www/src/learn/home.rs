@@ -1,9 +1,9 @@
 //! The first screen.
 
 use super::pictures::{Picture, Pictures};
-use crate::hooks::use_desk;
 use crate::lessons::BUILT_IN;
 use crate::state::{LEARN_ROUTE, Sheet};
+use crate::store::use_stores;
 use crate::ui::{use_lang, use_playhead, use_rest};
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{Story, StoryOptions};
@@ -12,9 +12,9 @@ use yew::prelude::*;
 /// One sentence, a live deletion, and three ways to continue.
 #[component]
 pub fn Home() -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
-    let on_open = use_callback(desk.clone(), |_, desk| desk.toggle_sheet(Sheet::Open));
-    let on_draw = use_callback(desk, |_, desk| desk.draw_blank());
+    let (lang, stores) = (use_lang(), use_stores());
+    let on_open = use_callback(stores.clone(), |_, stores| stores.shell.toggle_sheet(Sheet::Open));
+    let on_draw = use_callback(stores, |_, stores| stores.drawing.resume());
     html! {
         <main class="home">
             <h1>{tr!(lang, home_title)}</h1>

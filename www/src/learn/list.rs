@@ -1,16 +1,17 @@
 //! The built-in lessons, with the reader's progress.
 
 use super::progress::Progress;
-use crate::hooks::{open_list, use_desk};
+use crate::hooks::open_list;
 use crate::lessons::BUILT_IN;
 use crate::state::LEARN_ROUTE;
+use crate::store::use_stores;
 use crate::ui::use_lang;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[component]
 pub fn LessonList() -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let (lang, stores) = (use_lang(), use_stores());
     let progress: Vec<_> = BUILT_IN.iter().map(|lesson| Progress::load(lesson.id)).collect();
     let completed = progress.iter().filter(|progress| progress.completed).count();
     let suggested = progress.iter().position(|progress| !progress.completed);
@@ -35,7 +36,7 @@ pub fn LessonList() -> Html {
     });
     let onchange = move |event: Event| {
         if let Some(files) = event.target_unchecked_into::<HtmlInputElement>().files() {
-            open_list(&desk, files);
+            open_list(&stores, files);
         }
     };
     // Otherwise, choosing the same file again after fixing it is not a change.

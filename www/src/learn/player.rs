@@ -6,9 +6,10 @@ use super::prediction::prediction;
 use super::progress::Progress;
 use super::rich_text::{label, prose};
 use crate::components::CopyButton;
-use crate::hooks::{Desk, page_url, use_desk, use_lens_keys, use_main_tag};
+use crate::hooks::{page_url, use_lens_keys, use_main_tag};
 use crate::lessons::BUILT_IN;
 use crate::state::{LEARN_ROUTE, LESSON_FILE_ROUTE, OpenLesson, pack_link};
+use crate::store::{Stores, use_stores};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_engine::lesson::{Attempt, Player, Step};
 use kubeloupe_formats::text::Lang;
@@ -28,8 +29,8 @@ type Handle = UseStateHandle<Player>;
 /// Plays one lesson. Another lesson needs another `key`.
 #[component]
 pub fn LessonPlayer(Props { open, hidden }: &Props) -> Html {
-    let (lang, desk, main) = (use_lang(), use_desk(), use_main_tag());
-    let (lesson, is_page) = (&open.lesson, desk.host().is_page());
+    let (lang, stores, main) = (use_lang(), use_stores(), use_main_tag());
+    let (lesson, is_page) = (&open.lesson, stores.host().is_page());
     let player = use_state(|| {
         let mut player = Player::new(lesson.clone());
         if is_page {
@@ -66,8 +67,8 @@ pub fn LessonPlayer(Props { open, hidden }: &Props) -> Html {
     );
     {
         // A page turn can remove the focused control. An element must not take the focus from its page, though.
-        let had_focus = is_page || desk.host().active().is_some();
-        let (root, host) = (root.clone(), desk.host().clone());
+        let had_focus = is_page || stores.host().active().is_some();
+        let (root, host) = (root.clone(), stores.host().clone());
         use_effect(move || {
             if had_focus && host.active().is_none_or(|active| active.tag_name() == "BODY") {
                 root.cast::<HtmlElement>().map(|root| root.focus());
@@ -101,9 +102,9 @@ pub fn LessonPlayer(Props { open, hidden }: &Props) -> Html {
         (None, None) => return Html::default(),
     };
     let on_workbench = {
-        let (desk, lesson, state) = (desk.clone(), lesson.clone(), state.clone());
+        let (stores, lesson, state) = (stores.clone(), lesson.clone(), state.clone());
         move |_| {
-            desk.open_in_workbench(
+            stores.open_in_workbench(
                 &lesson,
                 &state
                     .attempt
@@ -136,7 +137,7 @@ pub fn LessonPlayer(Props { open, hidden }: &Props) -> Html {
                     <button type="button" class="lesson-workbench" onclick={on_workbench}>{tr!(lang, learn_open_workbench)}</button>
                 }
             </div>
-            {navigation(&desk, &player, index, is_completed, lang)}
+            {navigation(&stores, &player, index, is_completed, lang)}
         </@>
     }
 }
@@ -224,7 +225,13 @@ fn pictures(player: &Handle, step: &Step, lang: Lang) -> Html {
 }
 
 /// The buttons use `aria-disabled`, so that they keep the focus at either end.
-fn navigation(desk: &Desk, player: &Handle, index: Option<usize>, is_completed: bool, lang: Lang) -> Html {
+fn navigation(
+    stores: &Stores,
+    player: &Handle,
+    index: Option<usize>,
+    is_completed: bool,
+    lang: Lang,
+) -> Html {
     let choices = player
         .step()
         .and_then(|step| step.prediction.as_ref())
@@ -249,7 +256,7 @@ fn navigation(desk: &Desk, player: &Handle, index: Option<usize>, is_completed: 
             <button type="button" class="square" title={tr!(lang, learn_restart)} aria-label={tr!(lang, learn_restart)} onclick={restart}><Icon shape={Shape::Undo} /></button>
             <span aria-hidden="true">{format!("{page} / {pages}")}</span>
             <button type="button" class="ghost lesson-back" aria-disabled={(page == 1).to_string()} onclick={update(player, |player, _| player.back())}>{tr!(lang, learn_back)}</button>
-            if is_at_end(player) && desk.host().is_page() {
+            if is_at_end(player) && stores.host().is_page() {
                 <a class={classes!("lesson-next", if is_completed { "primary" } else { "ghost" })} {href}>{onward}</a>
             } else {
                 <button type="button" class="primary lesson-next" aria-disabled={is_at_end(player).to_string()} onclick={update(player, |player, _| player.forward())}>{forward}</button>

@@ -8,38 +8,29 @@
 //!   field names and the unit of the position are part of the link format.
 //! - **Privacy.** Options are stored and shared without a warning. They must hold no pod templates or file contents.
 //! - **The open cluster.** For `LensSource::Cluster`, the shell carries the cluster and reopens it before it calls
-//!   `open`. `view.source` and `Desk::read_again` then return it, with the fields that the node and ReplicaSet
+//!   `open`. `use_cluster` and `ClusterStore::read_again` then return it, with the fields that the node and ReplicaSet
 //!   controllers read. Refer to objects by name or UID text, never by interned `Name`.
-//! - **The version.** The shell carries `view.minor` and sets it no later than the render in which it calls `open`.
-//!   Call the hook after any effect that resets the lens when `view.minor` or `view.source` changes.
+//! - **The version.** The shell carries the cluster's `minor` and sets it no later than the render in which it calls `open`.
+//!   Call the hook after any effect that resets the lens when `minor` or `source` changes.
 //! - **Scenario files.** A file that is opened while the lens is shown arrives as `LensSource::Scenario`, with position
 //!   0 and default options, if `Lens::plays` accepts it. It also becomes the open cluster shortly afterwards.
-//!   `Script::read` parses it again, for example with another `minor`.
+//!   `ScenarioSource::read` parses it again, for example with another `minor`.
 
-use crate::hooks::use_desk;
-use crate::state::{Act, Lens, LensExports, LensState, View};
+use crate::state::{Lens, LensExports, LensState};
+use crate::store::{use_lens_requests, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_formats::scenario::Scenario;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
 
 /// The properties of every lens.
-#[derive(Properties, Clone)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct LensProps {
-    /// The state of the shell: the language, the open cluster, the simulated version and requests to lenses.
-    pub view: Rc<View>,
     /// Another lens is shown, so this one must stop playback and ignore keys.
     pub hidden: bool,
-}
-
-impl PartialEq for LensProps {
-    fn eq(&self, other: &Self) -> bool {
-        self.hidden == other.hidden && Rc::ptr_eq(&self.view, &other.view)
-    }
 }
 
 /// Connects a lens to Share, links, reload and scenario files. The closures of the latest render are used.
@@ -51,14 +42,14 @@ impl PartialEq for LensProps {
 ///   `LensSource::Scenario`. The state is untrusted: clamp the position, and check slugs, indexes and sizes. To reject
 ///   it, change nothing and return the cause as a sentence, such as `share_unknown_preset` or `share_invalid_option`.
 #[hook]
-pub fn use_lens_state<O, S, E, F>(lens: Lens, view: &View, state: S, scenario: E, open: F)
+pub fn use_lens_state<O, S, E, F>(lens: Lens, state: S, scenario: E, open: F)
 where
     O: Serialize + DeserializeOwned + Default + 'static,
     S: Fn() -> LensState<O> + 'static,
     E: Fn() -> String + 'static,
     F: FnOnce(LensState<O>, Option<Arc<Scenario>>) -> Result<(), String> + 'static,
 {
-    let (desk, lang) = (use_desk(), use_lang());
+    let (stores, lang, requests) = (use_stores(), use_lang(), use_lens_requests());
     let state = Box::new(move || {
         let LensState {
             source,
@@ -71,14 +62,14 @@ where
             options: without_defaults(&options),
         }
     });
-    desk.register_lens(
+    stores.lenses.register(
         lens,
         LensExports {
             state,
             scenario: Box::new(scenario),
         },
     );
-    use_effect_with(view.requests[lens as usize].clone(), move |request| {
+    use_effect_with(requests[lens as usize].clone(), move |request| {
         let Some(request) = request else { return };
         let LensState {
             source,
@@ -99,9 +90,7 @@ where
                 )
             });
         if let Err(cause) = opened {
-            desk.act(Act::Problem(Some(
-                tr!(lang, share_rejected, cause = cause).into(),
-            )));
+            stores.shell.report(tr!(lang, share_rejected, cause = cause));
         }
     });
 }

@@ -1,9 +1,9 @@
 //! Recomputes outcomes and findings for a branch in which the user applied a fix or made a request.
 
-use super::Diagnosed;
-use super::share::worded_action;
+use super::IndexedFindings;
+use super::share::to_scenario_action;
 use super::workspace::Workspace;
-use crate::cluster::Answer;
+use crate::cluster::Outcomes;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Finding;
 use kubeloupe_core::analyse::{ForecastRun, Impact};
@@ -15,20 +15,20 @@ use std::rc::Rc;
 
 /// The state at the end of the shown branch.
 #[derive(Debug)]
-pub struct Aftermath {
+pub struct RevisedForecast {
     /// The outcome for every object.
-    pub answer: Rc<Answer>,
+    pub outcomes: Rc<Outcomes>,
     /// The findings that remain.
-    pub diagnosed: Rc<Diagnosed>,
+    pub diagnosed: Rc<IndexedFindings>,
     /// How many of the original findings are gone.
     pub resolved: usize,
 }
 
-impl Aftermath {
+impl RevisedForecast {
     /// The result in one or two sentences.
     pub fn summary(&self, lang: Lang) -> String {
         let destroyed = self
-            .answer
+            .outcomes
             .impact
             .caused()
             .filter(|verdict| verdict.destroys_data())
@@ -54,7 +54,7 @@ impl Aftermath {
 pub struct AftermathRun {
     replay: ForecastRun,
     actions: std::vec::IntoIter<Action>,
-    original: Rc<Diagnosed>,
+    original: Rc<IndexedFindings>,
     diagnosis: Option<DiagnosisRun>,
 }
 
@@ -82,7 +82,7 @@ impl Workspace {
             return Vec::new();
         };
         let actions = player.interventions(true).filter_map(|(at, action)| {
-            let mut action = worded_action(player.world(), self.source().epoch, action)?;
+            let mut action = to_scenario_action(player.world(), self.source().epoch, action)?;
             action["at"] = player.since_start(at).to_string().into();
             Some(action)
         });
@@ -92,7 +92,7 @@ impl Workspace {
 
 impl AftermathRun {
     /// Takes up to `steps` steps, and returns the result when there is one.
-    pub fn advance(&mut self, session: &Workspace, steps: u32) -> Option<Aftermath> {
+    pub fn advance(&mut self, session: &Workspace, steps: u32) -> Option<RevisedForecast> {
         for action in self.actions.by_ref().take(steps as usize) {
             self.replay.apply(&action);
         }
@@ -104,7 +104,7 @@ impl AftermathRun {
             DiagnosisRun::after(end, &self.original.findings)
         });
         let catalog = &session.source().catalog;
-        let diagnosed = Diagnosed::new(catalog, diagnosis.advance(steps.into())?);
+        let diagnosed = IndexedFindings::new(catalog, diagnosis.advance(steps.into())?);
         // A pending deletion that has started since is still the same finding.
         let remaining: Set<_> = diagnosed
             .list()
@@ -126,9 +126,9 @@ impl AftermathRun {
             self.replay.finish(session.baseline.as_ref()),
         );
         diagnosed.mark_progress(catalog, &mut impact);
-        Some(Aftermath {
+        Some(RevisedForecast {
             resolved: self.original.list().iter().filter(is_resolved).count(),
-            answer: Rc::new(Answer::new(catalog, impact)),
+            outcomes: Rc::new(Outcomes::new(catalog, impact)),
             diagnosed: Rc::new(diagnosed),
         })
     }

@@ -1,6 +1,6 @@
 use super::tests::{followed, open, opened};
 use super::workspace::Workspace;
-use super::{Aftermath, Inputs, scenario};
+use super::{Inputs, RevisedForecast, scenario};
 use crate::cluster::Sample;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::{Schedule, World};
@@ -10,7 +10,7 @@ use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, with_a
 use kubeloupe_formats::text::Lang;
 
 /// Plays the last step of the cause whose title contains `title`.
-fn fix(session: &mut Workspace, findings: &Findings, title: &str) -> Aftermath {
+fn fix(session: &mut Workspace, findings: &Findings, title: &str) -> RevisedForecast {
     let (number, cause) = findings
         .causes(Lang::En)
         .enumerate()

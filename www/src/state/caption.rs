@@ -1,6 +1,5 @@
 use super::{DeletionSession, Frame};
-use crate::cluster::rule_of;
-use crate::text::{Narration, describe_action, tell};
+use crate::text::{Narration, describe_action, rule_of, tell};
 use kubeloupe_core::sim::{Action, Effect};
 use kubeloupe_formats::text::Lang;
 

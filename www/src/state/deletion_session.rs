@@ -1,9 +1,7 @@
-use super::branch::BranchView;
-use super::ending::Ending;
 use super::recorder::{DeletionRecorder, relative};
-use crate::cluster::{Source, ThingId, ThingLog, Touch, code};
+use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError, Schedule, World};
+use kubeloupe_core::sim::{Action, Effect, HistoryError, Schedule, World};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::result::StepResult;
@@ -18,9 +16,6 @@ pub struct DeletionSession(Session<DeletionRecorder>);
 
 /// Why a step or a seek failed.
 pub type PlayerError = HistoryError;
-
-/// The maximum number of branches.
-pub const MAX_BRANCHES: usize = Run::<()>::MAX_BRANCHES;
 
 impl Deref for DeletionSession {
     type Target = Run<DeletionRecorder>;
@@ -59,6 +54,19 @@ impl DeletionSession {
         self.0.advance(steps)
     }
 
+    /// Discards the steps after the position.
+    pub fn truncate_later_steps(&mut self) -> Result<(), PlayerError> {
+        let position = self.position();
+        self.truncate()?;
+        self.seek(position)
+    }
+
+    /// Takes a step at the position, in place of all later ones.
+    pub fn replace_next_step(&mut self, action: &Action) -> Result<(), PlayerError> {
+        self.truncate()?;
+        self.act(action)
+    }
+
     /// The time at the position.
     pub fn now(&self) -> Time {
         self.since_start(self.world().now())
@@ -75,7 +83,7 @@ impl DeletionSession {
     }
 
     /// The events of each object on the current branch.
-    pub fn log(&self) -> &ThingLog {
+    pub fn log(&self) -> &ObjectLog {
         &self.recorder.branches[self.branch().0].log
     }
 
@@ -108,74 +116,6 @@ impl DeletionSession {
     /// Whether a scenario is played.
     pub fn is_scripted(&self) -> bool {
         self.scenario().is_some()
-    }
-
-    /// All branches with their labels, oldest first.
-    pub fn branches(&self) -> Vec<BranchView> {
-        let branches = self.0.primary().branches().zip(&self.recorder.branches);
-        branches
-            .map(|(branch, record)| BranchView {
-                id: branch.id,
-                parent: branch.parent,
-                label: record.label.clone(),
-                length: branch.length,
-                complete: branch.complete,
-                end: self.since_start(branch.end),
-            })
-            .collect()
-    }
-
-    /// Names a branch. An empty name restores the default.
-    pub fn rename(&mut self, branch: BranchId, name: &str) {
-        if let Some(record) = self.recorder.branches.get_mut(branch.0) {
-            record.label.get_or_insert_default().rename(name);
-        }
-    }
-
-    /// The last known state of a branch.
-    pub fn ending(&mut self, branch: BranchId) -> Result<Ending, PlayerError> {
-        self.at_end_of(branch, |world, recorder, complete| {
-            Ending::of(
-                world,
-                &recorder.source.catalog,
-                &recorder.branches[branch.0].log,
-                complete,
-            )
-        })
-    }
-
-    /// Tests whether the step that led to a position matches one of `stops`.
-    fn matcher(&self, stops: &[Touch]) -> impl Fn(&usize) -> bool {
-        let codes: Vec<u32> = stops
-            .iter()
-            .filter_map(|&stop| code(&self.recorder.rules, stop))
-            .collect();
-        let tags = &self.recorder.branches[self.branch().0].tags;
-        move |&position| position > 0 && codes.iter().any(|code| tags.of(position - 1).contains(code))
-    }
-
-    /// The breakpoints that the current step matches.
-    pub fn hits(&self, stops: &[Touch]) -> Vec<Touch> {
-        stops
-            .iter()
-            .copied()
-            .filter(|&stop| self.matcher(&[stop])(&self.position()))
-            .collect()
-    }
-
-    /// The nearest position at most `within` steps away that matches a breakpoint.
-    pub fn nearest_hit(&self, stops: &[Touch], forwards: bool, within: usize) -> Option<usize> {
-        let position = self.position();
-        if forwards {
-            (position + 1..=position.saturating_add(within).min(self.length())).find(self.matcher(stops))
-        } else {
-            (position.saturating_sub(within)..position).rfind(self.matcher(stops))
-        }
-    }
-
-    /// The next or previous position at which the garbage collector decides about an object.
-    pub fn decision(&self, thing: ThingId, forwards: bool) -> Option<usize> {
-        self.nearest_hit(&[Touch::Decision(thing)], forwards, usize::MAX)
     }
 
     /// The initial world and every action of the current branch.

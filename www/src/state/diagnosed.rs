@@ -1,4 +1,4 @@
-use crate::cluster::{Catalog, Mark, ThingId};
+use crate::cluster::{Catalog, Mark, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
 use kubeloupe_core::analyse::{Assumption, Fate, Impact};
@@ -6,22 +6,22 @@ use kubeloupe_formats::diagnosis::Findings;
 
 /// What is wrong with what was opened, laid over the catalog.
 #[derive(Clone, Debug)]
-pub struct Diagnosed {
+pub struct IndexedFindings {
     /// The findings, with the words for them.
     pub findings: Findings,
-    by_thing: Map<ThingId, Vec<usize>>,
+    by_thing: Map<ObjectId, Vec<usize>>,
 }
 
-impl Diagnosed {
+impl IndexedFindings {
     /// Indexes the findings by object.
     pub fn new(catalog: &Catalog, findings: Findings) -> Self {
-        let mut by_thing: Map<ThingId, Vec<usize>> = Map::default();
+        let mut by_thing: Map<ObjectId, Vec<usize>> = Map::default();
         for (number, finding) in findings.diagnosis().findings.iter().enumerate() {
             if let Some(thing) = catalog.by_key(&finding.object.key()) {
                 by_thing.entry(thing).or_default().push(number);
             }
         }
-        Diagnosed { findings, by_thing }
+        IndexedFindings { findings, by_thing }
     }
 
     /// All findings, the gravest first.
@@ -30,7 +30,7 @@ impl Diagnosed {
     }
 
     /// The numbers of the findings about a thing.
-    pub fn of(&self, thing: ThingId) -> &[usize] {
+    pub fn of(&self, thing: ObjectId) -> &[usize] {
         self.by_thing.get(&thing).map_or(&[], Vec::as_slice)
     }
 
@@ -65,7 +65,7 @@ impl Diagnosed {
     }
 }
 
-impl PartialEq for Diagnosed {
+impl PartialEq for IndexedFindings {
     /// A diagnosis is made once and never changes.
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)

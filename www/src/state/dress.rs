@@ -1,5 +1,5 @@
 use super::Frame;
-use crate::cluster::{Answer, Catalog, Live, Mark, ThingId};
+use crate::cluster::{Catalog, Live, Mark, ObjectId, Outcomes};
 use crate::graph::{EdgeLooks, Look, Node, Picture, Scene, Tally, Tone, tone};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Effect, Item, World};
@@ -10,11 +10,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// What the looks of a picture go by.
 pub struct Dress<'a> {
     /// The answer whose fates are marked.
-    pub answer: Option<&'a Answer>,
+    pub answer: Option<&'a Outcomes>,
     /// The objects asked about.
-    pub question: &'a [ThingId],
+    pub question: &'a [ObjectId],
     /// What the present step is about.
-    pub current: &'a BTreeSet<ThingId>,
+    pub current: &'a BTreeSet<ObjectId>,
     /// The current step, during playback.
     pub frame: Option<&'a Frame>,
     /// The world that is shown, unless the picture belongs to an earlier catalog.
@@ -24,9 +24,9 @@ pub struct Dress<'a> {
     /// The language of badges and labels.
     pub lang: Lang,
     /// What a thing is like now.
-    pub live: &'a dyn Fn(ThingId) -> Live,
+    pub live: &'a dyn Fn(ObjectId) -> Live,
     /// Everything that something has happened to since the watching began.
-    pub touched: &'a [ThingId],
+    pub touched: &'a [ObjectId],
 }
 
 impl Dress<'_> {
@@ -39,7 +39,7 @@ impl Dress<'_> {
             .zip(&picture.weights)
             .zip(&scene.labels)
             .map(|((node, &count), label)| match node {
-                Node::Thing(thing) => self.look(*thing, label.compact),
+                Node::Object(thing) => self.look(*thing, label.compact),
                 Node::Group(_) => Look {
                     node: NodeStyle {
                         tone: Tone::Group,
@@ -58,18 +58,18 @@ impl Dress<'_> {
     }
 
     /// Playback shows only the current state.
-    fn forecast(&self) -> Option<&Answer> {
+    fn forecast(&self) -> Option<&Outcomes> {
         self.answer.filter(|_| self.frame.is_none())
     }
 
-    fn stored(&self, thing: ThingId) -> Option<&Object> {
+    fn stored(&self, thing: ObjectId) -> Option<&Object> {
         let world = self.world?;
         let loaded = self.catalog.get(thing).object.as_ref()?;
         let stored = world.api().get(&loaded.key())?;
         (stored.meta.uid == loaded.meta.uid).then_some(stored)
     }
 
-    fn look(&self, thing: ThingId, compact: bool) -> Look {
+    fn look(&self, thing: ObjectId, compact: bool) -> Look {
         let live = (self.live)(thing);
         let mark = self
             .forecast()
@@ -103,7 +103,7 @@ impl Dress<'_> {
     /// Counts in closed groups what will become of their things, and what has. Only things with a verdict or a history are
     /// looked at: nothing else can count.
     fn count(&self, picture: &Picture, looks: &mut [Look]) {
-        let mut at_group = |thing: ThingId, act: &mut dyn FnMut(&mut Look, &mut Tally)| {
+        let mut at_group = |thing: ObjectId, act: &mut dyn FnMut(&mut Look, &mut Tally)| {
             let Some(at) = picture.holder(thing) else { return };
             let Some(mut tally) = looks[at].tally.take() else {
                 return;
@@ -111,7 +111,7 @@ impl Dress<'_> {
             act(&mut looks[at], &mut tally);
             looks[at].tally = Some(tally);
         };
-        for (thing, mark) in self.forecast().into_iter().flat_map(Answer::marks) {
+        for (thing, mark) in self.forecast().into_iter().flat_map(Outcomes::marks) {
             at_group(thing, &mut |_, tally| tally.count(mark));
         }
         for &thing in self.touched.iter().filter(|_| self.frame.is_some()) {
@@ -138,13 +138,13 @@ impl Dress<'_> {
     }
 
     /// The current references of an object, and those that it has lost, each with its owner.
-    fn references(&self, thing: ThingId, frame: &Frame) -> impl Iterator<Item = (ThingId, EdgeStyle)> {
+    fn references(&self, thing: ObjectId, frame: &Frame) -> impl Iterator<Item = (ObjectId, EdgeStyle)> {
         let (entry, dependent) = (self.catalog.get(thing), self.stored(thing));
         let current = dependent
             .into_iter()
             .flat_map(|object| &object.meta.owner_references);
         let current = current.filter_map(|owner| self.catalog.owner(owner, entry.identity.namespace));
-        let owners: BTreeSet<ThingId> = entry
+        let owners: BTreeSet<ObjectId> = entry
             .owners
             .iter()
             .map(|link| link.owner)
@@ -207,7 +207,7 @@ impl Dress<'_> {
 }
 
 /// The things that a step is about.
-pub fn current(catalog: &Catalog, frame: &Frame) -> BTreeSet<ThingId> {
+pub fn current(catalog: &Catalog, frame: &Frame) -> BTreeSet<ObjectId> {
     frame
         .effects
         .iter()

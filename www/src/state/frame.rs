@@ -1,15 +1,17 @@
+use super::Queues;
 use super::caption::Captions;
 use super::deletion_session::DeletionSession;
-use super::workspace::Workspace;
-use super::{BranchView, Queues};
-use crate::cluster::ThingId;
+use crate::cluster::{Catalog, ObjectId};
 use crate::text::{call_path, call_verb};
 use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Verb};
 use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Actor, BranchId, Call, DueReason, Effect};
+use kubeloupe_core::sim::{Action, ActionKind, Actor, Call, DueReason, Effect};
 use kubeloupe_engine::events::EdgeStates;
 use std::rc::Rc;
 use std::sync::Arc;
+
+/// More than the timeline can show.
+const MAX_MARKS: usize = 200;
 
 /// One step, ready to be shown. Made once for each step that is shown; components share it.
 #[derive(Clone, Debug)]
@@ -20,6 +22,12 @@ pub struct Frame {
     pub position: usize,
     /// How many are known.
     pub length: usize,
+    /// The previous position, if this one was reached by stepping forward. `None` after a jump.
+    pub stepped_from: Option<usize>,
+    /// The positions of the first key steps.
+    pub marks: Vec<usize>,
+    /// Whether the run plays a scenario.
+    pub scripted: bool,
     /// How many key steps were taken, and how many are known.
     pub key_steps: (usize, usize),
     /// The captions that need the world or the run.
@@ -40,10 +48,6 @@ pub struct Frame {
     pub queues: Rc<Queues>,
     /// What may be chosen next.
     pub choices: Rc<Vec<Action>>,
-    /// The branches of the history.
-    pub branches: Rc<Vec<BranchView>>,
-    /// The branch that is shown.
-    pub branch: BranchId,
     /// When the next thing becomes due, and what it is.
     pub due: Option<(Time, DueReason)>,
     /// The next step is an attempt, which can be stepped into.
@@ -70,7 +74,7 @@ pub struct CallRow {
     /// The answer is a fault put in place of the real one.
     pub injected: bool,
     /// The object asked for, where the source has it.
-    pub thing: Option<ThingId>,
+    pub thing: Option<ObjectId>,
 }
 
 impl PartialEq for Frame {
@@ -85,12 +89,14 @@ impl Frame {
         self.complete && self.position == self.length
     }
 
-    pub(super) fn new(session: &Workspace, revision: u64) -> Self {
-        let world = session.world();
-        let player = session.player();
-        let catalog = &session.source().catalog;
+    pub(super) fn new(
+        run: &DeletionSession,
+        catalog: &Catalog,
+        stepped_from: Option<usize>,
+        revision: u64,
+    ) -> Self {
+        let (world, position, effects) = (run.world(), run.position(), run.relative_effects());
         let cluster = world.cluster().clone();
-        let effects = player.map_or_else(Vec::new, DeletionSession::relative_effects);
         let calls = effects.iter().filter_map(|effect| match effect {
             Effect::Call(call) => Some(CallRow {
                 thing: catalog.by_key(&call.request.target.key()),
@@ -98,41 +104,33 @@ impl Frame {
             }),
             _ => None,
         });
+        let marks = (0..).map_while(|index| run.key_steps().position(index));
         Frame {
             revision,
-            position: player.map_or(0, |player| player.position()),
-            length: player.map_or(0, |player| player.length()),
-            key_steps: player.map_or((0, 0), |player| {
-                (
-                    player.key_count(player.position()),
-                    player.key_count(player.length()),
-                )
-            }),
-            captions: player.map(Captions::of).unwrap_or_default(),
-            edges: player
-                .map(|player| player.key_steps().edges().clone())
-                .unwrap_or_default(),
-            complete: player.is_some_and(|player| player.is_complete()),
-            time: player.map_or(Time::START, DeletionSession::now),
-            reconciler: player.and_then(|player| player.last_action()).and_then(|action| {
-                match action.kind(&cluster.names) {
+            position,
+            length: run.length(),
+            stepped_from: stepped_from.filter(|&from| from < position),
+            marks: marks.take(MAX_MARKS).collect(),
+            scripted: run.is_scripted(),
+            key_steps: (run.key_count(position), run.key_count(run.length())),
+            captions: Captions::of(run),
+            edges: run.key_steps().edges().clone(),
+            complete: run.is_complete(),
+            time: run.now(),
+            reconciler: run
+                .last_action()
+                .and_then(|action| match action.kind(&cluster.names) {
                     ActionKind::Sync { controller, key, .. } => Some((controller, key)),
                     _ => None,
-                }
-            }),
+                }),
             calls: Rc::new(calls.collect()),
-            queues: Rc::new(Queues::of(world, catalog, &effects, |time| {
-                player.map_or(time, |player| player.since_start(time))
-            })),
-            choices: Rc::new(player.map_or_else(Vec::new, |player| player.choices())),
-            branches: Rc::new(player.map_or_else(Vec::new, DeletionSession::branches)),
-            branch: player.map_or_else(BranchId::default, |player| player.branch()),
+            queues: Rc::new(Queues::of(world, catalog, &effects, |time| run.since_start(time))),
+            choices: Rc::new(run.choices()),
             effects: Rc::new(effects),
-            due: player.and_then(|player| {
-                let (due, reason) = player.world().next_due_with_reason()?;
-                Some((player.since_start(due), reason))
-            }),
-            attempt_next: player.is_some_and(|player| player.step_into().is_some()),
+            due: world
+                .next_due_with_reason()
+                .map(|(due, reason)| (run.since_start(due), reason)),
+            attempt_next: run.step_into().is_some(),
             cluster,
         }
     }

@@ -1,14 +1,13 @@
 //! Connects the simulated kubectl to the open cluster.
 
-use super::deletion_session::PlayerError;
-use super::share::Chosen;
+use super::UserAction;
+use super::share::read_scenario_action;
 use super::workspace::Workspace;
-use crate::cluster::ThingId;
+use crate::cluster::ObjectId;
 use kubeloupe_core::analyse::{Cascade, delete_request};
-use kubeloupe_core::sim::{Action, Effect};
+use kubeloupe_core::sim::Action;
 use kubeloupe_engine::kubectl::{Context, equivalent};
 use kubeloupe_formats::text::Lang;
-use serde_json::Value;
 
 impl Workspace {
     /// The context of a command at the step that is shown.
@@ -21,21 +20,21 @@ impl Workspace {
         }
     }
 
-    /// Performs scenario actions as a link replays them. Returns the position after them, and the last one's target.
-    pub fn perform(&mut self, actions: &[Value]) -> Result<(usize, Option<ThingId>), PlayerError> {
-        for action in actions {
-            self.choose(&Chosen::Request(action.clone()))?;
+    /// The command that is equivalent to a user action at the shown step.
+    pub fn kubectl_for(&self, action: &UserAction) -> Option<String> {
+        let source = self.source();
+        if let &UserAction::Delete(id, cascade) = action {
+            UserAction::key(source, id).ok()?;
+            return self.delete_commands(&[id], cascade).pop();
         }
-        let player = self.player().ok_or(PlayerError::NoSuchStep)?;
-        let target = player.effects().iter().find_map(|effect| match effect {
-            Effect::Written { after, .. } => self.source().catalog.of_object(after),
-            _ => None,
-        });
-        Ok((player.position(), target))
+        let value = action.to_scenario_action(source, self.world()).ok()?;
+        let mut world = self.world().clone();
+        let request = read_scenario_action(&mut world, source.epoch, &value).ok()?;
+        equivalent(&world, &request)
     }
 
     /// The command for the last request up to the step that is shown; before that, those that delete `targets`.
-    pub fn equivalent_commands(&self, targets: &[ThingId], cascade: Cascade) -> Vec<String> {
+    pub fn equivalent_commands(&self, targets: &[ObjectId], cascade: Cascade) -> Vec<String> {
         let world = self.world();
         let played = self.player().and_then(|player| {
             let mut actions = (0..player.position()).filter_map(|position| player.action(position));
@@ -44,7 +43,11 @@ impl Workspace {
         if let Some(action) = played {
             return Vec::from_iter(equivalent(world, action));
         }
-        let question = self.question(targets, cascade);
+        self.delete_commands(targets, cascade)
+    }
+
+    fn delete_commands(&self, targets: &[ObjectId], cascade: Cascade) -> Vec<String> {
+        let (world, question) = (self.world(), self.question(targets, cascade));
         let requests = question
             .delete
             .iter()

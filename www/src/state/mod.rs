@@ -3,21 +3,20 @@
 mod aftermath;
 #[cfg(test)]
 mod aftermath_tests;
-mod branch;
-mod breakpoints;
 mod caption;
 mod deletion_session;
 mod diagnosed;
 mod draw;
 mod dress;
-mod ending;
+mod example;
 mod frame;
 mod kubectl;
-mod lesson;
 mod plain;
+mod progress;
 mod queues;
 mod reading;
 mod recorder;
+mod requests;
 mod screen;
 mod script;
 #[cfg(test)]
@@ -29,40 +28,36 @@ mod snapshot_tests;
 mod tests;
 #[cfg(test)]
 mod time_tests;
+mod user_action;
 mod version;
-mod view;
 mod workspace;
 
-pub use aftermath::Aftermath;
-pub use branch::{BranchView, LONGEST_NAME, Label, descendants, in_order};
-pub use breakpoints::{Breakpoint, BreakpointAct, Breakpoints};
+pub use aftermath::RevisedForecast;
 pub use caption::narrate;
-pub use deletion_session::MAX_BRANCHES;
 pub use deletion_session::{DeletionSession, PlayerError};
-pub use diagnosed::{Diagnosed, mark_of};
+pub use diagnosed::{IndexedFindings, mark_of};
 pub use draw::{
-    Applied, Change, CustomDraft, Deed, Document, Draft, Drawing, Edit, KindChoice, KindDraft, MOST_DEPTH,
-    MOST_KEPT_BYTES, OwnerDraft, Place, Refusal, Step, StepName, Traces, Why, apply, kept_text, kind_choices,
-    manifest, owner_of, read_kept,
+    Applied, Change, CustomDraft, Document, Draft, Edit, EditHistory, EditName, KindChoice, KindDraft,
+    ObjectField, OwnerDraft, Rejection, RejectionReason, StoredDrawing, apply, kind_choices, manifest,
+    owner_of,
 };
 pub use dress::{Dress, current};
-pub use ending::{Difference, Differences, EndOf, Subject};
+pub use example::ExampleScenario;
 pub use frame::{CallRow, Frame, call_detail};
 pub use kubeloupe_engine::Lens;
-pub use lesson::Lesson;
+pub use progress::Busy;
 pub use queues::{ItemList, QueueItem, QueueView, Queues};
 pub use reading::{FILE_TYPES, Input, Inputs, Read, Reading, Written, is_scenario};
-pub use screen::{LEARN_ROUTE, LESSON_FILE_ROUTE, OpenLesson, Screen};
-pub use script::{Script, Told};
-#[cfg(test)]
-pub use share::Chosen;
+pub use screen::{LEARN_ROUTE, LESSON_FILE_ROUTE, OpenLesson, Screen, Sheet, Theme};
+pub use script::{OpenScenario, Rehearsal, ScenarioSource};
+pub use share::{Chosen, checksum};
 pub use share::{
-    LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, Shared, SharedPlace, mermaid,
-    pack_link, scenario, unpack_text,
+    LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, SharedCluster, SharedPosition,
+    mermaid, pack_link, scenario, unpack_text,
 };
 #[cfg(test)]
 pub use share::{link, read_link};
 #[cfg(test)]
 pub use tests::opened_sample;
-pub use view::{Act, Busy, MOST_HOPS, Panel, PanelLayout, Policies, Scope, Sheet, Stage, Theme, View};
+pub use user_action::UserAction;
 pub use workspace::Workspace;

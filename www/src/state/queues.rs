@@ -1,4 +1,4 @@
-use crate::cluster::{Catalog, ThingId};
+use crate::cluster::{Catalog, ObjectId};
 use kubeloupe_core::gc::{GraphChangeKind, Identity, NodeId};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::queue::WorkQueue;
@@ -11,7 +11,7 @@ const SHOWN: usize = 24;
 #[derive(Clone, PartialEq, Debug)]
 pub struct QueueItem {
     /// The thing, where the source has it.
-    pub thing: Option<ThingId>,
+    pub thing: Option<ObjectId>,
     /// The kind's name.
     pub kind: String,
     /// Its own name.

@@ -3,7 +3,7 @@ use super::plain::plain_names;
 use super::script::is_file;
 use super::share::snapshot_controllers;
 use super::workspace::Workspace;
-use super::{Script, Shared};
+use super::{ScenarioSource, SharedCluster};
 use crate::cluster::Source;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
@@ -58,9 +58,9 @@ impl Default for Inputs {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Written {
     /// Objects and a question about them, as the page saves them.
-    Question(Box<Shared>),
+    Question(Box<SharedCluster>),
     /// Something that is played.
-    Script(Script),
+    Script(ScenarioSource),
 }
 
 /// Whether a scenario is objects and a question about them: deletions of some of them at its start, all with one policy,
@@ -186,7 +186,7 @@ impl Inputs {
             && let Ok(scenario) = serde_json::from_str(text)
             && is_question(&scenario)
         {
-            return Some(Written::Question(Box::new(Shared::of_scenario(scenario))));
+            return Some(Written::Question(Box::new(SharedCluster::of_scenario(scenario))));
         }
         if !others.is_empty() {
             let text = Text {
@@ -203,7 +203,7 @@ impl Inputs {
                 return None;
             }
         }
-        Some(Written::Script(Script {
+        Some(Written::Script(ScenarioSource {
             name: file.name.as_str().into(),
             text: text.into(),
             files: others
@@ -216,7 +216,7 @@ impl Inputs {
     }
 
     /// The objects of a link.
-    pub fn of_shared(shared: &Shared) -> Self {
+    pub fn of_shared(shared: &SharedCluster) -> Self {
         if let Some(sample) = shared.sample() {
             return Inputs {
                 controllers: snapshot_controllers(&shared.scenario),

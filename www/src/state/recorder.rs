@@ -1,14 +1,13 @@
-use super::Label;
-use crate::cluster::{Catalog, Rules, Source, ThingLog, Touches};
+use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
+use kubeloupe_core::sim::{BranchId, Effect, World};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// Indexes the steps of a run by object, rule and queue, for the inspector and for breakpoints.
+/// Indexes the steps of a run by object, and finds its key steps.
 #[derive(Clone, Debug)]
 pub struct DeletionRecorder {
     /// Supplies the ids of objects.
@@ -18,16 +17,12 @@ pub struct DeletionRecorder {
     /// The time at which the run starts.
     pub(super) origin: Time,
     pub(super) branches: Vec<BranchRecord>,
-    pub(super) rules: Rules,
-    next_label: Option<Label>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct BranchRecord {
-    pub(super) log: ThingLog,
-    pub(super) tags: Touches,
+    pub(super) log: ObjectLog,
     pub(super) key_steps: KeySteps,
-    pub(super) label: Option<Label>,
 }
 
 impl DeletionRecorder {
@@ -40,8 +35,6 @@ impl DeletionRecorder {
                 key_steps,
                 ..BranchRecord::default()
             }],
-            rules: Rules::default(),
-            next_label: None,
         }
     }
 
@@ -75,32 +68,22 @@ impl Recorder for DeletionRecorder {
         branch
             .log
             .record(catalog, step.position, time, &relative(self.origin, step.effects));
-        branch.tags.record(catalog, &mut self.rules, step.effects);
         branch.key_steps.record(step);
     }
 
     fn truncate(&mut self, branch: BranchId, length: usize) {
         self.branches[branch.0].key_steps.truncate(branch, length);
         let branch = &mut self.branches[branch.0];
-        branch.tags.truncate(length);
         branch.log = branch.log.up_to(length);
-    }
-
-    fn diverging(&mut self, world: &World, action: &Action, schedule: Option<Schedule>) {
-        self.next_label = Some(Label::of(world, self.origin, action, schedule));
     }
 
     fn branched(&mut self, parent: BranchId, length: usize) {
         let mut key_steps = self.branches[parent.0].key_steps.clone();
         key_steps.truncate(parent, length);
         let parent = &self.branches[parent.0];
-        let mut tags = parent.tags.clone();
-        tags.truncate(length);
         self.branches.push(BranchRecord {
             log: parent.log.up_to(length),
-            tags,
             key_steps,
-            label: self.next_label.take(),
         });
     }
 

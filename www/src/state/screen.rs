@@ -42,6 +42,29 @@ impl Screen {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Theme {
+    /// Follows the operating system.
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+/// A dialog over the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Sheet {
+    Open,
+    Share,
+    Help,
+    /// The simulated version and controllers.
+    Version,
+    /// What was skipped or assumed while reading the input.
+    Notes,
+    /// The text of the rule with this id.
+    Rule(&'static str),
+}
+
 /// A lesson that is ready to play.
 pub struct OpenLesson {
     pub lesson: Rc<Lesson>,

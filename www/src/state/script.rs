@@ -1,5 +1,5 @@
 use super::workspace::Workspace;
-use crate::cluster::{Answer, Catalog, Source};
+use crate::cluster::{Catalog, Outcomes, Source};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// A scenario file, as it was opened: it can be read again for another version, and a link carries it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Script {
+pub struct ScenarioSource {
     /// What messages call it.
     pub name: Rc<str>,
     /// The file.
@@ -33,7 +33,7 @@ pub struct Script {
     pub reconcilers: bool,
 }
 
-impl Script {
+impl ScenarioSource {
     /// Whether the file is JSON.
     pub fn is_json(&self) -> bool {
         serde_json::from_str::<Value>(&self.text).is_ok()
@@ -89,7 +89,7 @@ impl Script {
     pub fn of_json(value: &Value) -> Option<Self> {
         let file = |(name, text): (&String, &Value)| Some((name.clone(), text.as_str()?.into()));
         let files = value["files"].as_object()?.iter().map(file);
-        Some(Script {
+        Some(ScenarioSource {
             name: value["name"].as_str()?.into(),
             text: value["text"].as_str()?.into(),
             files: files.collect::<Option<Vec<_>>>()?.into(),
@@ -150,7 +150,7 @@ pub(super) fn is_file(given: &str, named: &str) -> bool {
 /// answer is there before anything is watched.
 pub struct Rehearsal {
     /// The file.
-    pub script: Script,
+    pub script: ScenarioSource,
     /// The parsed file.
     pub scenario: Arc<Scenario>,
     run: ScenarioRun<'static>,
@@ -198,7 +198,7 @@ impl Rehearsal {
 #[derive(Clone, Debug)]
 pub struct Rehearsed {
     /// The file.
-    pub script: Script,
+    pub script: ScenarioSource,
     /// What is done, and when.
     pub scenario: Arc<Scenario>,
     /// Objects that come into being.
@@ -243,12 +243,12 @@ impl Rehearsed {
     }
 
     /// What is told of it beside the picture, where things have the numbers of this catalog.
-    pub fn told(&self, catalog: &Catalog, world: &World, acted: Vec<usize>) -> Told {
-        Told {
+    pub fn told(&self, catalog: &Catalog, world: &World, acted: Vec<usize>) -> OpenScenario {
+        OpenScenario {
             world: Rc::new(world.clone()),
             script: self.script.clone(),
             scenario: self.scenario.clone(),
-            answer: Rc::new(Answer::new(
+            outcomes: Rc::new(Outcomes::new(
                 catalog,
                 Impact::new(world.cluster().clone(), self.forecast.clone()),
             )),
@@ -260,21 +260,21 @@ impl Rehearsed {
 
 /// What is told of a scenario that is played.
 #[derive(Clone, Debug)]
-pub struct Told {
+pub struct OpenScenario {
     /// The file.
-    pub script: Script,
+    pub script: ScenarioSource,
     scenario: Arc<Scenario>,
     /// In which it begins.
     pub world: Rc<World>,
     /// What becomes of everything.
-    pub answer: Rc<Answer>,
+    pub outcomes: Rc<Outcomes>,
     /// What the file expects, and what there is.
     pub expectations: Rc<[ExpectationResult]>,
     /// The positions after each action, as far as they are known.
     pub acted: Rc<[usize]>,
 }
 
-impl Told {
+impl OpenScenario {
     /// What the file does, earliest first.
     pub fn actions(&self) -> &[TimedAction] {
         &self.scenario.actions
@@ -282,7 +282,7 @@ impl Told {
 
     /// The same once more is known of the history.
     pub fn acting(&self, acted: Vec<usize>) -> Self {
-        Told {
+        OpenScenario {
             acted: acted.into(),
             ..self.clone()
         }
@@ -294,8 +294,8 @@ impl Told {
     }
 }
 
-impl PartialEq for Told {
+impl PartialEq for OpenScenario {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.answer, &other.answer) && self.acted == other.acted
+        Rc::ptr_eq(&self.outcomes, &other.outcomes) && self.acted == other.acted
     }
 }

@@ -1,9 +1,13 @@
 //! Scenarios as the page plays them.
 
-use super::draw::Deed;
+use super::tests::perform;
 use super::workspace::Workspace;
-use super::{Chosen, Inputs, Lesson, Script, Shared, SharedPlace, Told, Written, link, read_link};
-use crate::cluster::{Grouping, Live, Opened, Outline, RowId, Source, ThingId};
+use super::{Change, UserAction};
+use super::{
+    Chosen, ExampleScenario, Inputs, OpenScenario, ScenarioSource, SharedCluster, SharedPosition, Written,
+    link, read_link,
+};
+use crate::cluster::{Grouping, Live, ObjectId, Opened, Outline, RowId, Source};
 use crate::graph::{Making, Node, Subject};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Time;
@@ -73,12 +77,12 @@ fn staged(inputs: &Inputs) -> Option<(Workspace, String)> {
     while !session.warm_up(1000) {}
     assert!(session.play_script());
     let told = session.told().expect("it is played");
-    let digest = told.answer.impact.forecast.digest.to_string();
+    let digest = told.outcomes.impact.forecast.digest.to_string();
     Some((session, digest))
 }
 
 /// Plays it to its end.
-fn played(session: &mut Workspace) -> Told {
+fn played(session: &mut Workspace) -> OpenScenario {
     let schedule = session.schedule();
     session
         .play(|player| {
@@ -93,22 +97,22 @@ fn played(session: &mut Workspace) -> Told {
 /// Lists and pictures show each object once, those that come into being later and owners that are missing among them.
 fn everything_is_seen_once(session: &Workspace, name: &str) {
     let Source { catalog, forest, .. } = &**session.source();
-    let all: Vec<ThingId> = catalog.objects().collect();
-    let mut opened: Opened = all.iter().copied().map(RowId::Thing).collect();
+    let all: Vec<ObjectId> = catalog.objects().collect();
+    let mut opened: Opened = all.iter().copied().map(RowId::Object).collect();
     for &thing in &all {
         let identity = &catalog.get(thing).identity;
         opened.insert(RowId::Namespace(identity.namespace));
         opened.insert(RowId::Kind(identity.kind));
     }
-    let sorted = |things: &mut dyn Iterator<Item = ThingId>| {
-        let mut things: Vec<ThingId> = things.collect();
+    let sorted = |things: &mut dyn Iterator<Item = ObjectId>| {
+        let mut things: Vec<ObjectId> = things.collect();
         things.sort_unstable();
         things
     };
     for grouping in [Grouping::Owners, Grouping::Namespace, Grouping::Kind] {
         let outline = Outline::new(catalog, forest, grouping, &opened, Some(&|_| true));
         let listed = sorted(&mut outline.rows.iter().filter_map(|row| match row.id {
-            RowId::Thing(thing) => Some(thing),
+            RowId::Object(thing) => Some(thing),
             _ => None,
         }));
         assert_eq!(listed, all, "{name} by {grouping:?}");
@@ -116,7 +120,7 @@ fn everything_is_seen_once(session: &Workspace, name: &str) {
         making.open_all();
         let picture = making.finish();
         let drawn = sorted(&mut picture.nodes.iter().filter_map(|node| match node {
-            Node::Thing(thing) => Some(*thing),
+            Node::Object(thing) => Some(*thing),
             Node::Group(_) => None,
         }));
         assert!(
@@ -154,7 +158,7 @@ fn every_case_plays_as_it_runs() {
 
 #[test]
 fn every_lesson_comes_to_what_it_says_in_either_language() {
-    for lesson in Lesson::ALL {
+    for lesson in ExampleScenario::ALL {
         for language in Lang::ALL {
             let script = lesson.script(language);
             assert!(script.text.contains(lesson.title(language)), "{}", lesson.slug);
@@ -172,7 +176,7 @@ fn recreated() -> Workspace {
     staged(&inputs).expect("it is a scenario").0
 }
 
-fn pods(session: &Workspace) -> Vec<ThingId> {
+fn pods(session: &Workspace) -> Vec<ObjectId> {
     let catalog = &session.source().catalog;
     catalog
         .objects()
@@ -258,7 +262,7 @@ fn a_link_carries_the_scenario_and_the_way_to_the_step() {
         .expect("it can be told");
     assert_eq!(shared.place.chosen.len(), 1, "only what no schedule chose");
     let carried = read_link(&link(&shared).expect("it is short"));
-    let Some(Ok(Shared {
+    let Some(Ok(SharedCluster {
         script: Some(script),
         place,
         ..
@@ -289,7 +293,13 @@ fn pair(rest: &str) -> Workspace {
 fn a_scenario_takes_no_more_steps_than_it_may() {
     let mut session =
         pair("maxSteps: 12\nactions:\n- { at: 1s, delete: { kind: ConfigMap, namespace: a, name: one } }\n");
-    let steps = session.told().expect("it is played").answer.impact.forecast.steps;
+    let steps = session
+        .told()
+        .expect("it is played")
+        .outcomes
+        .impact
+        .forecast
+        .steps;
     assert_eq!(steps, 12);
     played(&mut session);
     let (length, complete) = session
@@ -297,7 +307,7 @@ fn a_scenario_takes_no_more_steps_than_it_may() {
         .expect("played");
     assert!(length <= 12 && complete, "{length}");
     let whole = pair("actions:\n- { at: 1s, delete: { kind: ConfigMap, namespace: a, name: one } }\n");
-    assert!(whole.told().expect("it is played").answer.impact.forecast.steps > 12);
+    assert!(whole.told().expect("it is played").outcomes.impact.forecast.steps > 12);
 }
 
 #[test]
@@ -317,18 +327,7 @@ fn what_is_done_after_the_stated_end_has_its_consequences() {
         .catalog
         .find("Secret", "a", "two")
         .expect("it is there");
-    let object = session
-        .source()
-        .catalog
-        .get(one)
-        .object
-        .clone()
-        .expect("it is there");
-    let deed = Deed::Delete(object.key(), Cascade::Background);
-    session
-        .request(&deed)
-        .expect("it can be asked")
-        .expect("it is within the limits");
+    perform(&mut session, &UserAction::Delete(one, Cascade::Background)).unwrap();
     played(&mut session);
     assert_eq!((session.live(one), session.live(two)), (Live::Gone, Live::Gone));
 }
@@ -399,13 +398,13 @@ fn an_exported_scenario_names_the_version_that_was_chosen() {
 }
 
 /// The session of a scenario that a link carried.
-fn of_script(script: &Script) -> Workspace {
+fn of_script(script: &ScenarioSource) -> Workspace {
     let inputs = Inputs::one("s.yaml", script.text.as_bytes().to_vec());
     staged(&inputs).expect("it is a scenario").0
 }
 
 /// Goes the way that a link tells, in another session of the same scenario.
-fn followed(other: &mut Workspace, place: &SharedPlace) {
+fn followed(other: &mut Workspace, place: &SharedPosition) {
     for (at, step) in &place.chosen {
         other.play(|player| {
             while player.length() < *at
@@ -415,7 +414,7 @@ fn followed(other: &mut Workspace, place: &SharedPlace) {
             {}
             player.seek(*at).expect("it is known");
         });
-        other.choose(step).expect("it can be done");
+        other.replay(*at, step).expect("it can be done");
     }
     played(other);
     let shown = place.step.expect("a step was shown");
@@ -428,26 +427,21 @@ fn a_link_tells_what_was_done_by_hand() {
     let actions = "actions:\n- { at: 30s, delete: { kind: ConfigMap, namespace: a, name: one, propagationPolicy: Orphan } }\n";
     let mut session = pair(&format!("{held}{actions}"));
     played(&mut session);
-    let object = |kind: &str, name: &str| {
-        let catalog = &session.source().catalog;
-        let thing = catalog.find(kind, "a", name).expect("it is there");
-        catalog.get(thing).object.clone().expect("it is there")
-    };
-    let (one, held) = (object("ConfigMap", "one"), object("Secret", "held"));
-    let finalizer = held.meta.finalizers[1];
-    session.play(|player| player.seek(0).expect("the start is known"));
-    let ask = |session: &mut Workspace, deed: &Deed| {
-        let made = session.request(deed).expect("it can be asked");
-        made.expect("it is within the limits");
-    };
-    ask(&mut session, &Deed::RemoveFinalizer(held.key(), finalizer));
-    ask(&mut session, &Deed::Delete(one.key(), Cascade::Background));
-    ask(&mut session, &Deed::Delete(held.key(), Cascade::ApiDefault));
+    let find = |kind: &str, name: &str| session.source().catalog.find(kind, "a", name).unwrap();
+    let (one, held) = (find("ConfigMap", "one"), find("Secret", "held"));
+    session.play(|player| player.seek(0).unwrap());
+    for action in [
+        UserAction::Change(held, Change::RemoveFinalizer("example.com/more".to_owned())),
+        UserAction::Delete(one, Cascade::Background),
+        UserAction::Delete(held, Cascade::ApiDefault),
+    ] {
+        perform(&mut session, &action).unwrap();
+    }
     played(&mut session);
-    ask(&mut session, &Deed::Recreate(Box::new((*one).clone())));
+    perform(&mut session, &UserAction::Recreate(one)).unwrap();
     played(&mut session);
     let digest = session.world().digest().to_string();
-    let things = session.source().catalog.thing_count();
+    let things = session.source().catalog.entry_count();
     let shared = session
         .shared(&[], Cascade::ApiDefault, Schedule::Fair)
         .expect("it can be told");
@@ -462,5 +456,5 @@ fn a_link_tells_what_was_done_by_hand() {
     let mut other = of_script(&carried.script.expect("a scenario is carried"));
     followed(&mut other, &carried.place);
     assert_eq!(other.world().digest().to_string(), digest);
-    assert_eq!(other.source().catalog.thing_count(), things);
+    assert_eq!(other.source().catalog.entry_count(), things);
 }

@@ -1,7 +1,6 @@
 //! Forecasts, playback, links and exports of dumps with all controllers.
 
-use super::draw::Deed;
-use super::tests::{answer, digest, followed, open, prepared};
+use super::tests::{answer, digest, followed, frame, open, perform, prepared};
 use super::{narrate, *};
 use crate::cluster::*;
 use crate::text::explain;
@@ -24,7 +23,7 @@ fn full_cluster(file: &str) -> Workspace {
 }
 
 /// The first object whose name starts with `prefix`.
-fn find(session: &Workspace, kind: &str, prefix: &str) -> ThingId {
+fn find(session: &Workspace, kind: &str, prefix: &str) -> ObjectId {
     let catalog = &session.source().catalog;
     catalog
         .objects()
@@ -96,7 +95,7 @@ fn playback_creates_the_forecast_objects_and_links_replay_its_branches() {
     assert_eq!(created, uids(&forecast.impact, Fate::Created));
     assert!((0..session.player().unwrap().length()).any(|step| {
         session.play(|player| player.seek(step).unwrap());
-        narrate(&session.frame(1), Lang::En, true)
+        narrate(&frame(&session), Lang::En, true)
             .text
             .starts_with("The podgc controller syncs")
     }));
@@ -132,7 +131,7 @@ fn an_export_gives_the_same_outcome_when_reopened_or_run() {
         let impact = answer(&reopened, reopened.asked_in(&shared)[0], Cascade::Background).impact;
         assert_eq!(impact_json(&impact), impact_json(&expected));
 
-        let script = Script {
+        let script = ScenarioSource {
             name: file.into(),
             text: text.into(),
             files: [].into(),
@@ -143,7 +142,7 @@ fn an_export_gives_the_same_outcome_when_reopened_or_run() {
         while !rehearsal.advance(1000) {}
         let mut played = prepared(rehearsal.finish().into_session());
         assert!(played.play_script());
-        let run = &played.told().unwrap().answer.impact;
+        let run = &played.told().unwrap().outcomes.impact;
         assert_eq!(uids(run, Fate::Deleted), uids(&expected, Fate::Deleted));
         play_to_end(&mut played);
         assert_eq!(digest(&played), run.forecast.digest);
@@ -155,13 +154,9 @@ fn a_link_replays_an_object_that_the_user_created_again() {
     let mut session = tests::opened(Sample::SHOP);
     for kind in ["Deployment", "Pod", "ConfigMap"] {
         let target = find(&session, kind, "web");
-        let object = session.source().catalog.get(target).object.clone().unwrap();
         session.watch(&[target], Cascade::Background).unwrap();
         play_to_end(&mut session);
-        session
-            .request(&Deed::Recreate(Box::new((*object).clone())))
-            .unwrap()
-            .unwrap();
+        perform(&mut session, &UserAction::Recreate(target)).unwrap();
         play_to_end(&mut session);
         let shared = session
             .shared(&[target], Cascade::Background, Schedule::Fair)

@@ -37,8 +37,8 @@ pub fn opened_sample(sample: Sample) -> Rc<Source> {
     opened(sample).source().clone()
 }
 
-pub(super) fn asked(session: &Workspace, sample: Sample) -> ThingId {
-    let (kind, namespace, name) = sample.ask;
+pub(super) fn asked(session: &Workspace, sample: Sample) -> ObjectId {
+    let (kind, namespace, name) = sample.target;
     session
         .source()
         .catalog
@@ -46,13 +46,22 @@ pub(super) fn asked(session: &Workspace, sample: Sample) -> ThingId {
         .expect("the sample's question is about one of its objects")
 }
 
-pub(super) fn answer(session: &Workspace, thing: ThingId, cascade: Cascade) -> Answer {
+pub(super) fn answer(session: &Workspace, thing: ObjectId, cascade: Cascade) -> Outcomes {
     let mut run = ImpactRun::new(session.forecast(&[thing], cascade));
     loop {
         if let Some(answer) = session.advance(&mut run, 64) {
             return answer;
         }
     }
+}
+
+pub(super) fn frame(session: &Workspace) -> Frame {
+    Frame::new(session.player().unwrap(), &session.source().catalog, None, 1)
+}
+
+pub(super) fn perform(session: &mut Workspace, action: &UserAction) -> Result<(), Rejection> {
+    let action = session.scenario_action(action)?;
+    session.perform(&action)
 }
 
 pub(super) fn digest(session: &Workspace) -> u128 {
@@ -79,7 +88,7 @@ fn another_version_has_the_same_objects_under_other_rules() {
     let session = opened(Sample::SHOP);
     let older = session.under(32);
     let (catalog, other) = (&session.source().catalog, &older.source().catalog);
-    assert_eq!(catalog.thing_count(), other.thing_count());
+    assert_eq!(catalog.entry_count(), other.entry_count());
     for id in catalog.objects() {
         // What is chosen by its number stays chosen; only the apiVersion that is preferred may be another.
         assert_eq!(catalog.get(id).identity.uid, other.get(id).identity.uid);
@@ -120,52 +129,6 @@ fn rewinding_gives_the_same_state_under_every_schedule() {
 }
 
 #[test]
-fn another_schedule_branches_only_off_what_was_shown() {
-    let mut session = opened(Sample::SHOP);
-    let web = asked(&session, Sample::SHOP);
-    session
-        .watch(&[web], Cascade::Foreground)
-        .expect("the request can be made");
-    let choose = |session: &mut Workspace, schedule: Schedule, shown: usize| {
-        session.play(|player| {
-            player.reschedule().expect("the step is there");
-            while !player.run_ahead(schedule, 64).expect("it runs") {}
-            player.seek(shown).expect("the step is there");
-            (player.branches().len(), player.length(), player.times().len())
-        })
-    };
-    let fair = choose(&mut session, Schedule::Fair, 1).expect("something is watched");
-    assert_eq!((fair.0, fair.2), (1, fair.1 + 1));
-    // The way that was asked for stays; others that nobody has seen leave no branch behind.
-    for (schedule, expected) in [
-        (Schedule::Random, 2),
-        (Schedule::Fair, 1),
-        (Schedule::Random, 2),
-        (Schedule::Fair, 1),
-    ] {
-        let (branches, length, times) = choose(&mut session, schedule, 1).expect("something is watched");
-        assert_eq!((branches, times), (expected, length + 1), "{schedule:?}");
-    }
-    // Once its end was shown, a way stays, and is gone again.
-    assert_eq!(choose(&mut session, Schedule::Fair, 1), Some(fair));
-    session.play(|player| {
-        player.seek(fair.1).expect("the end is there");
-        player.seek(1).expect("the start is there");
-    });
-    let random = choose(&mut session, Schedule::Random, 1).map(|(branches, ..)| branches);
-    assert_eq!(random, Some(2));
-    assert_eq!(choose(&mut session, Schedule::Fair, 1), Some(fair));
-    // The other way is found again when both were shown.
-    let random = choose(&mut session, Schedule::Random, usize::MAX);
-    session.play(|player| player.seek(1).expect("the start is there"));
-    for schedule in [Schedule::Fair, Schedule::Random, Schedule::Fair] {
-        let branches = choose(&mut session, schedule, 1).map(|(branches, ..)| branches);
-        assert_eq!(branches, Some(2), "{schedule:?}");
-    }
-    assert!(random.is_some());
-}
-
-#[test]
 fn a_history_tells_its_times_from_the_question_on() {
     let mut session = opened(Sample::SHOP);
     let web = asked(&session, Sample::SHOP);
@@ -173,7 +136,7 @@ fn a_history_tells_its_times_from_the_question_on() {
         .watch(&[web], Cascade::Foreground)
         .expect("the request can be made");
     session.play(|player| player.seek(0).expect("the start is there"));
-    let frame = session.frame(1);
+    let frame = frame(&session);
     assert_eq!((frame.time.0, frame.position), (0, 0));
     session.play(
         |player| {
@@ -194,14 +157,14 @@ fn a_history_tells_its_times_from_the_question_on() {
 fn every_object_is_listed_once_in_every_arrangement() {
     let session = opened(Sample::SHOP);
     let Source { catalog, forest, .. } = &**session.source();
-    let everything = |_: ThingId| true;
+    let everything = |_: ObjectId| true;
     for grouping in [Grouping::Owners, Grouping::Namespace, Grouping::Kind] {
         let outline = Outline::new(catalog, forest, grouping, &Opened::new(), Some(&everything));
-        let mut things: Vec<ThingId> = outline
+        let mut things: Vec<ObjectId> = outline
             .rows
             .iter()
             .filter_map(|row| match row.id {
-                RowId::Thing(thing) => Some(thing),
+                RowId::Object(thing) => Some(thing),
                 RowId::Namespace(_) | RowId::Kind(_) => None,
             })
             .collect();
@@ -220,7 +183,7 @@ fn a_filter_shows_matches_below_what_leads_to_them() {
     let Source { catalog, forest, .. } = &**session.source();
     let rows = |text: &str| {
         let filter = Filter::parse(text);
-        let accepts = |thing: ThingId| filter.accepts(catalog, Some(&answer), thing);
+        let accepts = |thing: ObjectId| filter.accepts(catalog, Some(&answer), thing);
         let outline = Outline::new(catalog, forest, Grouping::Owners, &Opened::new(), Some(&accepts));
         (outline.matches, outline.rows.len())
     };
@@ -320,7 +283,7 @@ fn what_is_stuck_is_found_and_a_fix_frees_it() {
 }
 
 /// Goes the way of a link in a session of its own, and returns that.
-pub(super) fn followed(shared: &Shared) -> Workspace {
+pub(super) fn followed(shared: &SharedCluster) -> Workspace {
     let fragment = link(shared).expect("it fits into a link");
     let read_back = read_link(&fragment).expect("it is a link").expect("it is whole");
     assert_eq!(&read_back, shared);
@@ -344,7 +307,7 @@ pub(super) fn followed(shared: &Shared) -> Workspace {
             while player.length() < at && !player.run_ahead(place.schedule, 1).expect("it goes on") {}
             player.seek(at).expect("the step is there");
         });
-        session.choose(step).expect("the candidate is there");
+        session.replay(at, step).expect("the candidate is there");
     }
     let step = place.step.expect("something was watched");
     session.play(|player| {
@@ -533,7 +496,7 @@ fn different_objects_with_one_uid_are_different_things() {
         .into_session();
     let catalog = &session.source().catalog;
     // The other entries are one absent owner and two implied Namespaces.
-    assert_eq!((catalog.object_count(), catalog.thing_count()), (4, 7));
+    assert_eq!((catalog.object_count(), catalog.entry_count()), (4, 7));
     for id in catalog.objects() {
         let entry = catalog.get(id);
         assert_eq!(catalog.by_identity(&entry.identity), Some(id));

@@ -1,12 +1,13 @@
+use super::UserAction;
 use super::deletion_session::{DeletionSession, PlayerError};
-use super::diagnosed::Diagnosed;
-use super::draw::{Deed, Document, Refusal, Requested, Why, request_of, tried};
+use super::diagnosed::IndexedFindings;
+use super::draw::Document;
 use super::frame::Frame;
 use super::queues::Queues;
-use super::script::{Rehearsed, Script, Told};
-use super::share::{Chosen, LinkError, Shared, SharedPlace, as_replayed, read_deed, scenario};
+use super::script::{OpenScenario, Rehearsed, ScenarioSource};
+use super::share::{LinkError, SharedCluster, SharedPosition, scenario};
 use super::version::as_minor;
-use crate::cluster::{Answer, Catalog, Forest, Live, Source, ThingId, live, live_on_branch};
+use crate::cluster::{Catalog, Forest, Live, ObjectId, Outcomes, Source, live, live_on_branch};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Fix};
 use kubeloupe_core::analyse::{
@@ -40,12 +41,12 @@ pub struct Workspace {
     /// uids of objects that stand for owners outside the source.
     pub(super) outside: Set<Name>,
     pub(super) baseline: Option<Baseline>,
-    diagnosed: Option<Rc<Diagnosed>>,
+    diagnosed: Option<Rc<IndexedFindings>>,
     /// The candidate fixes that `#v1/` links refer to by index.
-    v1_fixes: Vec<Fix>,
+    pub(super) v1_fixes: Vec<Fix>,
     /// Kinds of which the source has every object there is.
     listed: Set<KindId>,
-    player: Option<DeletionSession>,
+    pub(super) player: Option<DeletionSession>,
     /// The scenario that is played, and the world in which it begins.
     script: Option<Rc<Rehearsed>>,
     opening: Option<World>,
@@ -105,13 +106,13 @@ impl Workspace {
             let source = Rc::make_mut(&mut source);
             source.controllers = world.config().selected();
             source.catalog.extend_names(world.cluster());
-            let before = source.catalog.thing_count();
+            let before = source.catalog.entry_count();
             for object in &objects[source.catalog.opened().len()..] {
                 if world.cluster().is_kind(object.kind, ("", "Namespace")) {
                     source.catalog.add_implied(object);
                 }
             }
-            if source.catalog.thing_count() > before {
+            if source.catalog.entry_count() > before {
                 source.forest = Forest::new(&source.catalog, pace).await;
             }
         }
@@ -199,57 +200,6 @@ impl Workspace {
             epoch: source.epoch,
             silent_nodes: source.silent_nodes.clone(),
         }
-    }
-
-    /// Makes a request to the world that is shown: where a history is watched, in a branch of it from the step that is
-    /// shown; else in a history of its own. Returns the position after it. What it creates joins the source.
-    pub fn request(&mut self, deed: &Deed) -> Result<Result<usize, PlayerError>, Refusal> {
-        let epoch = self.source.epoch;
-        self.make(|world| {
-            let requested = request_of(world, deed)?;
-            let (action, created, _) = &requested;
-            if created.is_empty() || !world.config().is_snapshot() {
-                return Ok(requested);
-            }
-            let action = as_replayed(world, epoch, action).unwrap_or_else(|| action.clone());
-            tried(world, action)
-        })
-    }
-
-    fn make(
-        &mut self,
-        make: impl FnOnce(&mut World) -> Result<Requested, Refusal>,
-    ) -> Result<Result<usize, PlayerError>, Refusal> {
-        self.update_source();
-        let was_watched = self.player.is_some();
-        let mut player = match self.player.take() {
-            Some(player) => player,
-            None => match DeletionSession::new(self.start.world().clone(), &self.source, &[]) {
-                Ok(player) => player,
-                Err(error) => return Ok(Err(error)),
-            },
-        };
-        let made = match player.world_mut() {
-            Ok(world) => make(world),
-            Err(error) => {
-                self.player = Some(player);
-                return Ok(Err(error));
-            }
-        };
-        let (action, created, names) = match made {
-            Ok(made) => made,
-            Err(refusal) => {
-                self.player = was_watched.then_some(player);
-                return Err(refusal);
-            }
-        };
-        if !created.is_empty() {
-            self.join(self.source.catalog.grown(&created, names));
-        }
-        player.recorder.source = self.source.clone();
-        let acted = player.act(&action).map(|()| player.position());
-        self.player = Some(player);
-        Ok(acted)
     }
 
     /// The same objects under the rules of another minor, with nothing asked or watched yet. What a running cluster said
@@ -355,19 +305,19 @@ impl Workspace {
     }
 
     /// Begins a forecast; with nothing to delete it becomes the baseline.
-    pub fn forecast(&self, delete: &[ThingId], cascade: Cascade) -> ForecastRun {
+    pub fn forecast(&self, delete: &[ObjectId], cascade: Cascade) -> ForecastRun {
         self.start.with_question(self.question(delete, cascade))
     }
 
     /// Advances a forecast by up to `steps` steps, and returns its answer when it has one.
-    pub fn advance(&self, run: &mut ImpactRun, steps: u64) -> Option<Answer> {
+    pub fn advance(&self, run: &mut ImpactRun, steps: u64) -> Option<Outcomes> {
         let mut impact = run.advance(steps, self.baseline.as_ref())?;
         // Playback interns names of its own, which can collide with those of the forecast.
         let opened = self.opened.as_ref().unwrap_or(&self.source);
         if let Some(diagnosed) = &self.diagnosed {
             diagnosed.mark_progress(&opened.catalog, &mut impact);
         }
-        Some(Answer::new(&opened.catalog, impact))
+        Some(Outcomes::new(&opened.catalog, impact))
     }
 
     /// Keeps what happens when nothing is asked. Findings and fixes use the names of that run, so every later run starts
@@ -404,15 +354,15 @@ impl Workspace {
 
     /// Stores the result of [`Workspace::diagnose`].
     pub fn set_findings(&mut self, findings: Findings) {
-        self.diagnosed = Some(Rc::new(Diagnosed::new(&self.source.catalog, findings)));
+        self.diagnosed = Some(Rc::new(IndexedFindings::new(&self.source.catalog, findings)));
     }
 
     /// What is wrong, once it is known what happens when nothing is asked.
-    pub fn diagnosed(&self) -> Option<&Rc<Diagnosed>> {
+    pub fn diagnosed(&self) -> Option<&Rc<IndexedFindings>> {
         self.diagnosed.as_ref()
     }
 
-    pub(super) fn question(&self, delete: &[ThingId], cascade: Cascade) -> Question {
+    pub(super) fn question(&self, delete: &[ObjectId], cascade: Cascade) -> Question {
         let catalog = &self.source.catalog;
         let keys = delete
             .iter()
@@ -424,7 +374,7 @@ impl Workspace {
     }
 
     /// Begins a history with these deletions.
-    pub fn watch(&mut self, delete: &[ThingId], cascade: Cascade) -> Result<(), PlayerError> {
+    pub fn watch(&mut self, delete: &[ObjectId], cascade: Cascade) -> Result<(), PlayerError> {
         self.leave();
         let question = self.question(delete, cascade);
         let requests: Vec<_> = question
@@ -457,14 +407,14 @@ impl Workspace {
             self.begun,
         ));
         let catalog = script.grown(&self.source.catalog);
-        if catalog.thing_count() > self.source.catalog.thing_count() {
+        if catalog.entry_count() > self.source.catalog.entry_count() {
             self.join(catalog);
         }
         true
     }
 
     /// What came into being joins the source until the watching ends.
-    fn join(&mut self, catalog: Catalog) {
+    pub(super) fn join(&mut self, catalog: Catalog) {
         let source = self.source.with_catalog(catalog);
         let opened = std::mem::replace(&mut self.source, Rc::new(source));
         self.opened.get_or_insert(opened);
@@ -474,7 +424,7 @@ impl Workspace {
     }
 
     /// What is told of the scenario that is played.
-    pub fn told(&self) -> Option<Told> {
+    pub fn told(&self) -> Option<OpenScenario> {
         let (script, player, world) = (
             self.script.as_ref()?,
             self.player.as_ref()?,
@@ -498,35 +448,17 @@ impl Workspace {
     }
 
     /// The scenario file that this is, if it is one.
-    pub fn script(&self) -> Option<&Script> {
+    pub fn script(&self) -> Option<&ScenarioSource> {
         self.script.as_ref().map(|script| &script.script)
-    }
-
-    /// Puts something right: where a history is watched, in a branch of it from the step that is shown; else in a history
-    /// of its own. Returns the position after it.
-    pub fn apply(&mut self, fix: &Fix) -> Result<usize, PlayerError> {
-        if let Some(player) = &mut self.player {
-            for action in fix.actions(player.world()) {
-                player.act(&action)?;
-            }
-            return Ok(player.position());
-        }
-        let mut player = DeletionSession::new(self.start.world().clone(), &self.source, &[])?;
-        for action in fix.actions(self.start.world()) {
-            player.act(&action)?;
-        }
-        let position = player.position().min(1);
-        self.player = Some(player);
-        Ok(position)
     }
 
     /// Everything that a link carries of what is shown.
     pub fn shared(
         &self,
-        question: &[ThingId],
+        question: &[ObjectId],
         cascade: Cascade,
         schedule: Schedule,
-    ) -> Result<Shared, LinkError> {
+    ) -> Result<SharedCluster, LinkError> {
         if !self.listed.is_empty() {
             return Err(LinkError::OfCluster);
         }
@@ -534,15 +466,18 @@ impl Workspace {
             return Err(LinkError::TooLong);
         }
         let player = self.player.as_ref();
-        let place = SharedPlace::of(cascade, schedule, self.source.epoch, player, &self.v1_fixes);
+        let place = SharedPosition::of(cascade, schedule, self.source.epoch, player, &self.v1_fixes);
         if let Some(script) = self
             .script()
             .filter(|_| player.is_some_and(DeletionSession::is_scripted))
         {
             script.to_json().ok_or(LinkError::Untold)?;
-            return Ok(Shared::of_script(script.clone(), place.ok_or(LinkError::Untold)?));
+            return Ok(SharedCluster::of_script(
+                script.clone(),
+                place.ok_or(LinkError::Untold)?,
+            ));
         }
-        Ok(Shared {
+        Ok(SharedCluster {
             script: None,
             scenario: scenario(&self.source, question, cascade),
             epoch: Some(self.source.epoch),
@@ -551,7 +486,7 @@ impl Workspace {
     }
 
     /// The things that a link asks about.
-    pub fn asked_in(&self, shared: &Shared) -> Vec<ThingId> {
+    pub fn asked_in(&self, shared: &SharedCluster) -> Vec<ObjectId> {
         let catalog = &self.source.catalog;
         let actions = shared.scenario["actions"].as_array();
         let asked = actions.into_iter().flatten().filter_map(|action| {
@@ -567,29 +502,6 @@ impl Workspace {
         asked.collect()
     }
 
-    /// Takes a step that a link tells.
-    pub fn choose(&mut self, chosen: &Chosen) -> Result<(), PlayerError> {
-        match chosen {
-            Chosen::Candidate(_) | Chosen::Action(_) => self.choose_candidate(chosen),
-            Chosen::Request(request) => {
-                let epoch = self.source.epoch;
-                let made = self.make(|world| {
-                    let action = read_deed(world, epoch, request).ok_or(Why::Gone)?;
-                    tried(world, action)
-                });
-                made.unwrap_or(Err(PlayerError::NoSuchStep)).map(drop)
-            }
-        }
-    }
-
-    fn choose_candidate(&mut self, chosen: &Chosen) -> Result<(), PlayerError> {
-        let Some(player) = &mut self.player else {
-            return Err(PlayerError::NoSuchStep);
-        };
-        let action = chosen.candidate(player, &self.v1_fixes);
-        player.act(&action.ok_or(PlayerError::NoSuchStep)?)
-    }
-
     /// The history that is watched.
     pub fn player(&self) -> Option<&DeletionSession> {
         self.player.as_ref()
@@ -598,6 +510,59 @@ impl Workspace {
     /// Does something with the history that is watched.
     pub fn play<T>(&mut self, act: impl FnOnce(&mut DeletionSession) -> T) -> Option<T> {
         self.player.as_mut().map(act)
+    }
+
+    /// Moves the world back to the shown step. While a run is simulated, its world is ahead of the position.
+    pub fn return_to_position(&mut self) {
+        self.play(|run| run.world_mut().is_ok());
+    }
+
+    /// Seeks to a position and returns its frame, or `None` without a run.
+    pub fn show(
+        &mut self,
+        position: usize,
+        stepped_from: Option<usize>,
+        revision: u64,
+    ) -> Result<Option<Frame>, PlayerError> {
+        self.play(|run| run.seek(position)).transpose()?;
+        self.update_source();
+        Ok(self
+            .player()
+            .map(|run| Frame::new(run, &self.source.catalog, stepped_from, revision)))
+    }
+
+    /// A forecast that deletes nothing, from the shown step or the initial state, and the question that deletes `target`.
+    pub fn preview_start(
+        &mut self,
+        target: ObjectId,
+        from_position: bool,
+    ) -> Option<(ForecastRun, Question)> {
+        UserAction::key(&self.source, target).ok()?;
+        self.return_to_position();
+        let start = if from_position {
+            ForecastRun::new(
+                self.world(),
+                nothing(),
+                self.outside.clone(),
+                ForecastLimits::default(),
+            )
+        } else {
+            self.start.clone()
+        };
+        Some((start, self.question(&[target], Cascade::Background)))
+    }
+
+    /// The played scenario or the planned deletion as a scenario file, with the user's actions.
+    pub fn scenario_text(&self, plays_scenario: bool, targets: &[ObjectId], cascade: Cascade) -> String {
+        let applied = self.applied();
+        if let Some(file) = self.script().filter(|_| plays_scenario) {
+            return file.with_actions(applied);
+        }
+        let mut scenario = scenario(&self.source, targets, cascade);
+        if !applied.is_empty() {
+            scenario["actions"] = applied.into();
+        }
+        format!("{scenario:#}")
     }
 
     /// Ends the watching.
@@ -621,7 +586,7 @@ impl Workspace {
     }
 
     /// What a thing is like in the world that is shown.
-    pub fn live(&self, id: ThingId) -> Live {
+    pub fn live(&self, id: ObjectId) -> Live {
         match &self.player {
             Some(player) => live_on_branch(player.world(), &self.source.catalog, player.log(), id),
             None => live(self.world(), &self.source.catalog, id),
@@ -634,11 +599,6 @@ impl Workspace {
         Queues::of(self.world(), &self.source.catalog, &[], |time| {
             Time::START + (time - origin)
         })
-    }
-
-    /// What is shown of the present step.
-    pub fn frame(&self, revision: u64) -> Frame {
-        Frame::new(self, revision)
     }
 }
 

@@ -25,10 +25,9 @@ pub fn cluster_error(lang: Lang, error: LiveError) -> String {
 }
 
 /// Why a step could not be taken.
-pub fn history_error(lang: Lang, error: HistoryError, max_branches: usize) -> String {
+pub fn history_error(lang: Lang, error: HistoryError) -> String {
     match error {
-        HistoryError::TooManyBranches => tr!(lang, branch_limit, limit = max_branches),
-        HistoryError::TooManySteps => tr!(lang, branch_step_limit).to_owned(),
+        HistoryError::TooManySteps | HistoryError::TooManyBranches => tr!(lang, branch_step_limit).to_owned(),
         HistoryError::NoSuchStep => tr!(lang, branch_no_such_step).to_owned(),
         HistoryError::Rejected(_) => tr!(lang, branch_action_rejected).to_owned(),
     }

@@ -21,4 +21,4 @@ pub use labels::{
 pub use names::{call_in, call_path, call_verb};
 pub use narrate::Narration;
 pub use reason::explain;
-pub use tell::{rule_entry, rule_id, tell};
+pub use tell::{rule_entry, rule_id, rule_of, tell};

@@ -20,3 +20,32 @@ pub fn rule_id(id: &str) -> Option<&'static str> {
 pub fn rule_entry(rule: &str, language: Lang) -> Option<text::RuleEntry> {
     text::rule_entry(rule, language)
 }
+
+/// The id of the rule that caused an effect.
+pub fn rule_of(effect: &Effect) -> Option<&'static str> {
+    match effect {
+        Effect::Written { rule, .. }
+        | Effect::Enqueued { rule, .. }
+        | Effect::Forgotten { rule, .. }
+        | Effect::NodeAdded { rule, .. }
+        | Effect::VirtualAdded { rule, .. }
+        | Effect::NodeObserved { rule, .. }
+        | Effect::NodeReidentified { rule, .. }
+        | Effect::NodeUpdated { rule, .. }
+        | Effect::NodeRemoved { rule, .. }
+        | Effect::CacheAdded { rule, .. }
+        | Effect::CacheHit { rule, .. }
+        | Effect::Classified { rule, .. }
+        | Effect::Nodes { rule, .. }
+        | Effect::Decided { rule, .. }
+        | Effect::DiscoveryRound { rule, .. }
+        | Effect::MapperReset { rule }
+        | Effect::MonitorStarted { rule, .. }
+        | Effect::MonitorsStarted { rule, .. }
+        | Effect::MonitorStopped { rule, .. }
+        | Effect::WorkersStarted { rule, .. }
+        | Effect::Throttled { rule, .. }
+        | Effect::Waits { rule, .. } => Some(rule.0),
+        _ => None,
+    }
+}

@@ -1,7 +1,9 @@
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Promise;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
+use std::pin::pin;
 use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::MessageChannel;
@@ -32,7 +34,7 @@ impl TimeSlicer {
     }
 }
 
-/// Long work that was started by [`use_job`].
+/// Long work that was started by [`use_job`] or a [`JobSlot`].
 pub struct Job {
     slicer: TimeSlicer,
     cancelled: Rc<Cell<bool>>,
@@ -42,7 +44,57 @@ impl Job {
     /// Like [`TimeSlicer::take`], but returns `None` once the job is cancelled: `job.checkpoint().await?`.
     pub async fn checkpoint(&mut self) -> Option<bool> {
         let yielded = self.slicer.take().await;
-        (!self.cancelled.get()).then_some(yielded)
+        self.ensure_active().map(|()| yielded)
+    }
+
+    /// Returns `None` if the job is cancelled. Call it after awaiting anything but the job itself.
+    pub fn ensure_active(&self) -> Option<()> {
+        (!self.cancelled.get()).then_some(())
+    }
+
+    /// Runs a computation that pauses with a [`Pace`](kubeloupe_core::job::Pace).
+    pub async fn run<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
+        let mut work = pin!(work);
+        loop {
+            let poll = work.as_mut().poll(&mut Context::from_waker(Waker::noop()));
+            self.checkpoint().await?;
+            if let Poll::Ready(result) = poll {
+                return Some(result);
+            }
+        }
+    }
+}
+
+/// Runs at most one job at a time.
+#[derive(Default)]
+pub struct JobSlot {
+    /// Set when the latest job is cancelled or has finished.
+    ended: RefCell<Option<Rc<Cell<bool>>>>,
+}
+
+impl JobSlot {
+    /// Cancels the running job, and runs `work` in the background.
+    pub fn start(&self, work: impl AsyncFnOnce(Job) -> Option<()> + 'static) {
+        self.cancel();
+        let ended = Rc::new(Cell::new(false));
+        self.ended.replace(Some(ended.clone()));
+        spawn_local(async move {
+            if !ended.get() {
+                let (slicer, cancelled) = (TimeSlicer::new(), ended.clone());
+                work(Job { slicer, cancelled }).await;
+                ended.set(true);
+            }
+        });
+    }
+
+    pub fn cancel(&self) {
+        if let Some(ended) = self.ended.take() {
+            ended.set(true);
+        }
+    }
+
+    pub fn is_running(&self) -> bool {
+        self.ended.borrow().as_ref().is_some_and(|ended| !ended.get())
     }
 }
 
@@ -54,17 +106,9 @@ where
     W: AsyncFnOnce(I, Job) -> Option<()> + 'static,
 {
     use_effect_with(inputs, move |inputs| {
-        let (inputs, cancelled) = (inputs.clone(), Rc::new(Cell::new(false)));
-        let job = Job {
-            slicer: TimeSlicer::new(),
-            cancelled: cancelled.clone(),
-        };
-        spawn_local(async move {
-            if !job.cancelled.get() {
-                work(inputs, job).await;
-            }
-        });
-        move || cancelled.set(true)
+        let (inputs, slot) = (inputs.clone(), JobSlot::default());
+        slot.start(async move |job| work(inputs, job).await);
+        move || slot.cancel()
     });
 }
 

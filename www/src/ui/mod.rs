@@ -24,7 +24,7 @@ pub use dock::{Dock, use_rest};
 pub use drawer::{Drawer, DrawerButton};
 pub use figure::{Figure, svg_shapes};
 pub use icon::{Icon, Shape};
-pub use job::{Job, TimeSlicer, now_ms, paint, use_job};
+pub use job::{Job, JobSlot, TimeSlicer, now_ms, paint, use_job};
 pub use menu::{Menu, MenuButton, MenuItem};
 pub use playback::prefers_reduced_motion;
 pub use progress::Progress;

@@ -13,15 +13,15 @@ use yew::prelude::*;
 #[wasm_bindgen(module = "/src/ui/stage.js")]
 extern "C" {
     #[wasm_bindgen(js_name = Stage)]
-    type Script;
+    type ScenarioSource;
     #[wasm_bindgen(constructor, js_class = "Stage")]
-    fn new(host: &Element, listener: &Closure<dyn Fn(String)>) -> Script;
+    fn new(host: &Element, listener: &Closure<dyn Fn(String)>) -> ScenarioSource;
     #[wasm_bindgen(method, js_class = "Stage")]
-    fn load(this: &Script, clip: &str, position: usize, seconds: f64);
+    fn load(this: &ScenarioSource, clip: &str, position: usize, seconds: f64);
     #[wasm_bindgen(method, js_class = "Stage")]
-    fn select(this: &Script, controls: Vec<String>);
+    fn select(this: &ScenarioSource, controls: Vec<String>);
     #[wasm_bindgen(method, js_class = "Stage")]
-    fn close(this: &Script);
+    fn close(this: &ScenarioSource);
 }
 
 #[derive(Deserialize)]
@@ -121,7 +121,7 @@ impl PartialEq for Props {
 /// The picture. It fills its container, and scrolls if the drawing is taller.
 #[component]
 pub fn Stage(props: &Props) -> Html {
-    let (host, script) = (use_node_ref(), use_mut_ref(|| None::<Script>));
+    let (host, script) = (use_node_ref(), use_mut_ref(|| None::<ScenarioSource>));
     let latest = use_mut_ref(|| props.clone());
     latest.replace(props.clone());
     let slot = script.clone();
@@ -132,9 +132,12 @@ pub fn Stage(props: &Props) -> Html {
                 dispatch(&props, event);
             }
         });
-        slot.replace(host.cast::<Element>().map(|host| Script::new(&host, &listener)));
+        slot.replace(
+            host.cast::<Element>()
+                .map(|host| ScenarioSource::new(&host, &listener)),
+        );
         move || {
-            slot.take().inspect(Script::close);
+            slot.take().inspect(ScenarioSource::close);
             drop(listener);
         }
     });

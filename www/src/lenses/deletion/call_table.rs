@@ -1,4 +1,4 @@
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::state::CallRow;
 use crate::ui::use_lang;
 use std::rc::Rc;

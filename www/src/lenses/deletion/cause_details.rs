@@ -1,8 +1,8 @@
-use super::thing_name::ThingName;
+use super::thing_name::ObjectName;
 use crate::cluster::Source;
 use crate::components::{CopyButton, FateMark, RuleLink};
-use crate::hooks::use_desk;
-use crate::state::{Diagnosed, mark_of};
+use crate::lenses::deletion::legacy::use_desk;
+use crate::state::{IndexedFindings, mark_of};
 use crate::ui::use_lang;
 use kubeloupe_formats::diagnosis::{CauseReport, StepReport};
 use kubeloupe_formats::text::outcome;
@@ -18,7 +18,7 @@ pub struct Props {
     /// The open source.
     pub source: Rc<Source>,
     /// Its diagnosis.
-    pub diagnosed: Rc<Diagnosed>,
+    pub diagnosed: Rc<IndexedFindings>,
     /// The index of the cause.
     pub number: usize,
     /// The cause, in `language`.
@@ -44,7 +44,7 @@ pub fn CauseDetails(
                 <FateMark mark={mark_of(finding.outcome)} />
                 <p>
                     if let Some(thing) = thing(index) {
-                        <button type="button" class="thing" onclick={move |_| desk.choose_seen(thing)}><ThingName source={source.clone()} {thing} /></button>
+                        <button type="button" class="thing" onclick={move |_| desk.choose_seen(thing)}><ObjectName source={source.clone()} {thing} /></button>
                     }
                     {format!(" ({}) {} ", outcome(finding.outcome, lang), diagnosed.findings.describe(finding, lang))}
                     <RuleLink rule={finding.rule.0} />
@@ -56,7 +56,7 @@ pub fn CauseDetails(
         let commands = step.commands.join("\n");
         let apply = diagnosed.findings.fix(*number, index).map(|fix| {
             let (desk, focus) = (desk.clone(), thing(cause.findings[0]));
-            html! { <button type="button" class="ghost" onclick={move |_| desk.apply_fix(&fix, focus)}>{tr!(lang, findings_simulate_fix)}</button> }
+            html! { <button type="button" class="ghost" onclick={move |_| desk.playback.apply_fix(&fix, focus)}>{tr!(lang, findings_simulate_fix)}</button> }
         });
         html! {
             <li key={index} class="fix" data-step={step.step}>

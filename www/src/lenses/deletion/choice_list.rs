@@ -1,4 +1,4 @@
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::state::Frame;
 use crate::text::{describe_action, why_possible};
 use crate::ui::use_lang;
@@ -32,7 +32,7 @@ pub fn ChoiceList(Props { frame }: &Props) -> Html {
         let (text, why, fair) = told.unwrap_or_default();
         let (desk, taken) = (desk.clone(), action.clone());
         let fault = matches!(action, Action::Drop(_) | Action::Fault(_));
-        let onclick = move |_: MouseEvent| desk.choose(&taken);
+        let onclick = move |_: MouseEvent| desk.playback.choose(&taken);
         html! { <li><button type="button" class={classes!("ghost", fault.then_some("fault"))} {onclick}>
             <span>{text}if fair { <em title={tr!(lang, schedule_fair_about)}>{tr!(lang, choice_default)}</em> }</span>
             <small>{why}</small>

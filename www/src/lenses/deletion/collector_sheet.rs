@@ -1,6 +1,7 @@
 use crate::cluster::Source;
 use crate::components::SheetFrame;
-use crate::hooks::{download, read_text, use_desk};
+use crate::hooks::{download, read_text};
+use crate::lenses::deletion::legacy::use_desk;
 use crate::text::format_duration;
 use crate::ui::use_lang;
 use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};

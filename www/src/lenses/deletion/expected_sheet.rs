@@ -1,5 +1,5 @@
 use crate::components::SheetFrame;
-use crate::state::Told;
+use crate::state::OpenScenario;
 use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// The scenario.
-    pub told: Rc<Told>,
+    pub told: Rc<OpenScenario>,
 }
 
 /// What a scenario expects of each object, and what there is, in the words of scenario files.

@@ -1,8 +1,8 @@
 use super::cause_details::CauseDetails;
 use crate::cluster::Source;
 use crate::components::{CopyButton, FateMark};
-use crate::hooks::use_desk;
-use crate::state::{Act, Diagnosed, mark_of};
+use crate::lenses::deletion::legacy::{Act, use_desk};
+use crate::state::{IndexedFindings, mark_of};
 use crate::ui::use_lang;
 use kubeloupe_formats::diagnosis::CauseReport;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// What is wrong with it.
-    pub diagnosed: Option<Rc<Diagnosed>>,
+    pub diagnosed: Option<Rc<IndexedFindings>>,
     /// The index of the expanded cause.
     pub cause: Option<usize>,
 }

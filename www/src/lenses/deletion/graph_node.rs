@@ -35,7 +35,7 @@ pub fn GraphNode(props: &Props) -> Html {
         label.compact.then_some("compact"),
     );
     let thing = match props.node {
-        Node::Thing(thing) => Some(thing.0.to_string()),
+        Node::Object(thing) => Some(thing.0.to_string()),
         Node::Group(_) => None,
     };
     html! {

@@ -1,8 +1,7 @@
 use super::thing_name::verdict_object;
-use crate::cluster::{Answer, Mark, Source};
+use crate::cluster::{Mark, Outcomes, Source};
 use crate::components::FateMark;
-use crate::hooks::use_desk;
-use crate::state::{Act, Stage};
+use crate::lenses::deletion::legacy::{Act, Stage, use_desk};
 use crate::text::outcome_name;
 use crate::ui::use_lang;
 use kubeloupe_formats::forecast::{Summary, assumptions, headline, warnings};
@@ -20,7 +19,7 @@ pub struct Props {
     /// The open source.
     pub source: Rc<Source>,
     /// The answer for the selected policy, once it is computed.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
 }
 
 /// The headline of a forecast, data loss first, followed by its warnings and what happens behind finalizers.

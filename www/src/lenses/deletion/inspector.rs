@@ -1,13 +1,12 @@
-use super::breakpoint_button::BreakpointButton;
 use super::draw::{DeedPanel, ObjectEditor};
 use super::metadata::Metadata;
 use super::reference_list::ReferenceList;
 use super::thing_history::ThingHistory;
-use super::thing_name::ThingName;
+use super::thing_name::ObjectName;
 use super::verdict_box::VerdictBox;
-use crate::cluster::{Answer, Source, ThingId, Touch};
-use crate::hooks::use_desk;
-use crate::state::{Act, Diagnosed, Frame, Scope, Stage};
+use crate::cluster::{ObjectId, Outcomes, Source};
+use crate::lenses::deletion::legacy::{Act, Scope, Stage, use_desk};
+use crate::state::{Frame, IndexedFindings};
 use crate::ui::{Icon, Shape, use_lang};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,15 +17,15 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The chosen thing.
-    pub thing: Option<ThingId>,
+    pub thing: Option<ObjectId>,
     /// The forecasts were cancelled.
     pub stopped: bool,
     /// What is wrong with what is open.
-    pub diagnosed: Option<Rc<Diagnosed>>,
+    pub diagnosed: Option<Rc<IndexedFindings>>,
     /// The answer.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// The objects asked about.
-    pub question: Rc<Vec<ThingId>>,
+    pub question: Rc<Vec<ObjectId>>,
     /// The present step, while something is watched.
     pub frame: Option<Rc<Frame>>,
     /// The panel is folded away.
@@ -55,11 +54,11 @@ pub fn Inspector(props: &Props) -> Html {
     let absent = props.source.catalog.is_absent(thing);
     let ask = {
         let desk = desk.clone();
-        move |_| desk.ask(vec![thing])
+        move |_| desk.plan_deletion(vec![thing])
     };
     let ask_too = {
         let (desk, question) = (desk.clone(), props.question.clone());
-        move |_| desk.ask(question.iter().copied().chain([thing]).collect())
+        move |_| desk.plan_deletion(question.iter().copied().chain([thing]).collect())
     };
     let around = {
         let desk = desk.clone();
@@ -91,7 +90,7 @@ pub fn Inspector(props: &Props) -> Html {
     html! {
         <section {class} aria-label={tr!(lang, inspector_title)} tabindex="0">
             {close}
-            <h2 class="title"><ThingName source={props.source.clone()} {thing} /><BreakpointButton on={Touch::Thing(thing)} name={desk.called(thing)} /></h2>
+            <h2 class="title"><ObjectName source={props.source.clone()} {thing} /></h2>
             <VerdictBox source={props.source.clone()} {thing} answer={props.answer.clone()} stopped={props.stopped} live={(props.frame.is_some() && !absent).then(|| desk.live(thing))} />
             if !absent {
                 <div class="deeds">

@@ -1,5 +1,5 @@
-use crate::cluster::{Source, ThingId};
-use crate::hooks::use_desk;
+use crate::cluster::{ObjectId, Source};
+use crate::lenses::deletion::legacy::use_desk;
 use crate::text::{format_duration, short_uid};
 use crate::ui::use_lang;
 use kubeloupe_core::object::{Duration, Facts, KindSource, Name, Object, Time};
@@ -15,7 +15,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
     /// Grows when the world that is shown changes.
     pub revision: u64,
 }

@@ -1,7 +1,7 @@
 use super::object_row::ObjectRow;
-use crate::cluster::{Answer, Filter, Grouping, Opened, Outline, Row, RowId, Source, ThingId};
-use crate::hooks::{use_desk, use_size};
-use crate::state::Act;
+use crate::cluster::{Filter, Grouping, ObjectId, Opened, Outcomes, Outline, Row, RowId, Source};
+use crate::hooks::use_size;
+use crate::lenses::deletion::legacy::{Act, use_desk};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
@@ -15,7 +15,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The answer whose fates are marked.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// How the list is arranged.
     pub grouping: Grouping,
     /// The filter as typed.
@@ -23,9 +23,9 @@ pub struct Props {
     /// What is unfolded.
     pub opened: Rc<Opened>,
     /// The chosen thing.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
     /// The objects asked about.
-    pub question: Rc<Vec<ThingId>>,
+    pub question: Rc<Vec<ObjectId>>,
     /// The panel is folded away.
     pub folded: bool,
     /// What is open is a scenario that is played.
@@ -57,8 +57,8 @@ pub fn ObjectPanel(props: &Props) -> Html {
         );
         use_memo(deps, |(source, answer, grouping, opened, filter)| {
             let filter = Filter::parse(filter);
-            let accepts = |thing: ThingId| filter.accepts(&source.catalog, answer.as_deref(), thing);
-            let accepts = (!filter.is_empty()).then_some(&accepts as &dyn Fn(ThingId) -> bool);
+            let accepts = |thing: ObjectId| filter.accepts(&source.catalog, answer.as_deref(), thing);
+            let accepts = (!filter.is_empty()).then_some(&accepts as &dyn Fn(ObjectId) -> bool);
             Outline::new(&source.catalog, &source.forest, *grouping, opened, accepts)
         })
     };
@@ -66,7 +66,7 @@ pub fn ObjectPanel(props: &Props) -> Html {
     {
         let (scroller, active, outline) = (scroller.clone(), active.setter(), outline.clone());
         use_effect_with((props.selected, props.source.clone()), move |(selected, _)| {
-            let Some(id) = selected.map(RowId::Thing) else {
+            let Some(id) = selected.map(RowId::Object) else {
                 return;
             };
             active.set(Some(id));
@@ -97,7 +97,7 @@ pub fn ObjectPanel(props: &Props) -> Html {
         Callback::from(move |row: Row| {
             active.set(Some(row.id));
             match row.id {
-                RowId::Thing(thing) => desk.act(Act::Select(Some(thing))),
+                RowId::Object(thing) => desk.cluster.select(Some(thing)),
                 RowId::Namespace(_) | RowId::Kind(_) => desk.act(Act::Unfold(row.id, row.open != Some(true))),
             }
         })
@@ -155,11 +155,11 @@ pub fn ObjectPanel(props: &Props) -> Html {
                 }
                 "Delete" => {
                     if let Some(Row {
-                        id: RowId::Thing(thing),
+                        id: RowId::Object(thing),
                         ..
                     }) = row
                     {
-                        desk.ask(vec![thing]);
+                        desk.plan_deletion(vec![thing]);
                     }
                     at.unwrap_or(0)
                 }
@@ -204,7 +204,7 @@ pub fn ObjectPanel(props: &Props) -> Html {
     let opened = props.source.catalog.opened().len();
     let show_findings = {
         let desk = desk.clone();
-        move |_| desk.act(Act::Stage(crate::state::Stage::Findings))
+        move |_| desk.act(Act::Stage(super::legacy::Stage::Findings))
     };
     html! {
         <section class={classes!("objects", props.folded.then_some("folded"))} aria-label={tr!(lang, objects_title)}>
@@ -236,10 +236,10 @@ pub fn ObjectPanel(props: &Props) -> Html {
                                 source={props.source.clone()}
                                 answer={props.answer.clone()}
                                 {row}
-                                chosen={matches!(row.id, RowId::Thing(thing) if Some(thing) == props.selected)}
-                                asked={matches!(row.id, RowId::Thing(thing) if props.question.contains(&thing))}
+                                chosen={matches!(row.id, RowId::Object(thing) if Some(thing) == props.selected)}
+                                asked={matches!(row.id, RowId::Object(thing) if props.question.contains(&thing))}
                                 active={Some(row.id) == *active}
-                                live={match row.id { RowId::Thing(thing) if props.revision > 0 => Some(desk.live(thing)), _ => None }}
+                                live={match row.id { RowId::Object(thing) if props.revision > 0 => Some(desk.live(thing)), _ => None }}
                                 on_choose={choose.clone()}
                                 on_unfold={unfold.clone()}
                             />
@@ -274,7 +274,7 @@ fn key_of(id: RowId) -> String {
     match id {
         RowId::Namespace(name) => format!("n{name:?}"),
         RowId::Kind(name) => format!("k{name:?}"),
-        RowId::Thing(thing) => format!("t{}", thing.0),
+        RowId::Object(thing) => format!("t{}", thing.0),
     }
 }
 

@@ -1,5 +1,5 @@
 use super::name_text::NameText;
-use crate::cluster::{Answer, Live, Mark, Row, RowId, Source, ThingId};
+use crate::cluster::{Live, Mark, ObjectId, Outcomes, Row, RowId, Source};
 use crate::components::FateMark;
 use crate::text::{format_time, short_kind};
 use crate::ui::use_lang;
@@ -17,7 +17,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The answer whose fates are marked.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// What the row stands for.
     pub row: Row,
     /// It is the chosen thing.
@@ -53,14 +53,14 @@ pub fn ObjectRow(props: &Props) -> Html {
     let content = match row.id {
         RowId::Namespace(name) => heading(lang, &props.source, name, row.below),
         RowId::Kind(name) => heading(lang, &props.source, name, row.below),
-        RowId::Thing(thing) => thing_row(lang, props, thing),
+        RowId::Object(thing) => thing_row(lang, props, thing),
     };
     let class = classes!(
         "row",
         props.chosen.then_some("chosen"),
         props.active.then_some("active"),
         props.asked.then_some("questioned"),
-        (!matches!(row.id, RowId::Thing(_))).then_some("heading"),
+        (!matches!(row.id, RowId::Object(_))).then_some("heading"),
         matches!(props.live, Some(Live::Gone)).then_some("gone"),
     );
     html! {
@@ -89,7 +89,7 @@ fn heading(lang: Lang, source: &Source, name: Name, below: u32) -> Html {
     html! { <><span class="name">{text.to_owned()}</span><small>{below}</small></> }
 }
 
-fn thing_row(lang: Lang, props: &Props, thing: ThingId) -> Html {
+fn thing_row(lang: Lang, props: &Props, thing: ObjectId) -> Html {
     let catalog = &props.source.catalog;
     let answer = props.answer.as_deref().filter(|_| props.live.is_none());
     let mark = props

@@ -4,13 +4,14 @@ use super::graph_node::GraphNode;
 use super::use_colours::use_colours;
 use super::use_scene::use_scene;
 use super::use_wheel::use_wheel;
-use crate::cluster::{Answer, Live, Source, ThingId};
+use crate::cluster::{Live, ObjectId, Outcomes, Source};
 use crate::graph::{
     Camera, EdgeLooks, Fingers, Group, Heading, LAYERED_MOST, Look, MOST_NODES, Node, Part, Point, Prepared,
     Rect, Scene, Size, Standing, Subject, Wish, carried, draw_frame, draw_heading, drawn_edges,
 };
-use crate::hooks::{Desk, use_desk, use_size};
-use crate::state::{Act, Dress, Frame, Scope, Theme, current};
+use crate::hooks::use_size;
+use crate::lenses::deletion::legacy::{Act, Desk, Scope, use_desk};
+use crate::state::{Dress, Frame, Theme, current};
 use crate::ui::{Icon, Shape, svg_shapes, use_lang};
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
@@ -27,11 +28,11 @@ pub struct Props {
     /// Which part of it is drawn.
     pub subject: Subject,
     /// The answer whose fates are marked.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// The chosen thing.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
     /// The objects asked about.
-    pub question: Rc<Vec<ThingId>>,
+    pub question: Rc<Vec<ObjectId>>,
     /// The present step, while something is watched.
     pub frame: Option<Rc<Frame>>,
     /// Grows when the world that is shown changes.
@@ -99,7 +100,7 @@ struct Plan {
     subject: Subject,
     opened: Option<Rc<BTreeSet<Group>>>,
     open_all: bool,
-    reveal: Option<ThingId>,
+    reveal: Option<ObjectId>,
     anchor: Option<Node>,
 }
 
@@ -221,7 +222,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
         })
     };
     // What is chosen in the picture is seen already, at whatever scale.
-    let own = use_mut_ref(|| None::<ThingId>);
+    let own = use_mut_ref(|| None::<ObjectId>);
     use_finding(&board, &scene, props.selected, &own, &change);
     use_wheel(places.host.clone(), (*board).clone());
     let choose = {
@@ -229,8 +230,8 @@ pub fn OwnerGraph(props: &Props) -> Html {
         Callback::from(move |at: usize| {
             let node = scene.picture.nodes[at];
             match node {
-                Node::Thing(_) if !fits => {}
-                Node::Thing(thing) => {
+                Node::Object(_) if !fits => {}
+                Node::Object(thing) => {
                     cursor.set(None);
                     *own.borrow_mut() = Some(thing);
                     desk.choose_seen(thing);
@@ -345,7 +346,7 @@ pub fn OwnerGraph(props: &Props) -> Html {
                 x: f64::from(event.client_x()),
                 y: f64::from(event.client_y()),
             };
-            if let Some((_, Node::Thing(thing))) = board.hit(at) {
+            if let Some((_, Node::Object(thing))) = board.hit(at) {
                 desk.choose_seen(thing);
                 desk.act(Act::Scope(Scope::Selected));
             }
@@ -438,7 +439,7 @@ impl Plan {
         let node = |node: Node| carried(node, &self.source, source);
         let group = |group: Group| match node(Node::Group(group)) {
             Node::Group(group) => group,
-            Node::Thing(_) => group,
+            Node::Object(_) => group,
         };
         let opened = self
             .opened
@@ -455,10 +456,10 @@ impl Plan {
 }
 
 /// The things whose boxes are in sight, with their places.
-fn things_in_sight(board: &Board, scene: &Scene) -> Vec<(ThingId, Rect)> {
+fn things_in_sight(board: &Board, scene: &Scene) -> Vec<(ObjectId, Rect)> {
     let seen = board.in_sight().into_iter().filter(|&at| at < scene.rects.len());
     seen.filter_map(|at| match scene.picture.nodes[at] {
-        Node::Thing(thing) => Some((thing, scene.rects[at])),
+        Node::Object(thing) => Some((thing, scene.rects[at])),
         Node::Group(_) => None,
     })
     .collect()
@@ -479,7 +480,7 @@ struct Shown {
 #[derive(Clone, Copy)]
 enum Change {
     Toggle(Group),
-    Reveal(ThingId),
+    Reveal(ObjectId),
     OpenAll,
     CloseAll,
 }
@@ -507,7 +508,7 @@ fn use_looks(
             .as_deref()
             .map(|frame| current(&source.catalog, frame))
             .unwrap_or_default();
-        let touched: Vec<ThingId> = desk
+        let touched: Vec<ObjectId> = desk
             .with_player(|player| player.log().things().collect())
             .unwrap_or_default();
         let dress = Dress {
@@ -518,8 +519,8 @@ fn use_looks(
             world: None,
             catalog: &drawn_of.catalog,
             lang,
-            live: &|thing| match carried(Node::Thing(thing), &drawn_of, &source) {
-                Node::Thing(now) if (now.0 as usize) < source.catalog.thing_count() => desk.live(now),
+            live: &|thing| match carried(Node::Object(thing), &drawn_of, &source) {
+                Node::Object(now) if (now.0 as usize) < source.catalog.entry_count() => desk.live(now),
                 _ => Live::Absent,
             },
             touched: &touched,
@@ -564,8 +565,9 @@ fn use_board(board: &Rc<Board>, shown: Shown, screen: Size, theme: Theme) {
     use_colours(board.clone(), screen);
     use_effect_with(board.clone(), move |board| {
         let board = board.clone();
-        desk.paint_by(Some(Rc::new(move || board.save())));
-        move || desk.paint_by(None)
+        desk.lenses
+            .set_picture_exporter(Some(Rc::new(move || board.save())));
+        move || desk.lenses.set_picture_exporter(None)
     });
 }
 
@@ -626,11 +628,11 @@ fn use_camera(board: &Rc<Board>, prepared: Option<&Rc<Prepared>>, props: &Props,
 fn use_finding(
     board: &Rc<Board>,
     scene: &Rc<Scene>,
-    selected: Option<ThingId>,
-    own: &Rc<RefCell<Option<ThingId>>>,
+    selected: Option<ObjectId>,
+    own: &Rc<RefCell<Option<ObjectId>>>,
     change: &Callback<Change>,
 ) {
-    let last = use_mut_ref(|| None::<ThingId>);
+    let last = use_mut_ref(|| None::<ObjectId>);
     let (board, change, own) = (board.clone(), change.clone(), own.clone());
     use_effect_with((scene.clone(), selected), move |(scene, selected)| {
         if *last.borrow() == *selected {
@@ -721,7 +723,7 @@ fn svg(
 /// The whole name of a thing, or what a group says of itself.
 fn title(source: &Source, lang: Lang, scene: &Scene, at: usize, look: Option<&Look>) -> AttrValue {
     match scene.picture.nodes[at] {
-        Node::Thing(thing) => source.catalog.name_of(thing).to_owned().into(),
+        Node::Object(thing) => source.catalog.name_of(thing).to_owned().into(),
         Node::Group(_) => describe(lang, scene, at, look).into(),
     }
 }
@@ -783,7 +785,7 @@ fn hover(board: &Board, source: &Source, scene: &Scene, painter: Painter, at: Po
     // An element refuses no attribute with a plain name.
     let _ = host.toggle_attribute_with_force("data-over", hit.is_some());
     let name = match (painter, hit) {
-        (Painter::Canvas, Some((_, Node::Thing(thing)))) => source.catalog.name_of(thing),
+        (Painter::Canvas, Some((_, Node::Object(thing)))) => source.catalog.name_of(thing),
         (Painter::Canvas, Some((at, Node::Group(_)))) => {
             scene.labels.get(at).map_or("", |label| label.name.as_str())
         }

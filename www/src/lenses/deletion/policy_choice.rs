@@ -1,7 +1,7 @@
-use crate::cluster::{Answer, Mark};
+use crate::cluster::{Mark, Outcomes};
 use crate::components::FateMark;
-use crate::hooks::use_desk;
-use crate::state::Policies;
+use crate::lenses::deletion::legacy::use_desk;
+use crate::store::PolicyForecasts;
 use crate::text::{format_time, policy_description, policy_name};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::analyse::{Cascade, Fate, Reason};
@@ -14,7 +14,7 @@ pub struct Props {
     /// The policy chosen.
     pub cascade: Cascade,
     /// What would happen under each.
-    pub answers: Policies,
+    pub answers: PolicyForecasts,
     /// Something is asked about.
     pub asked: bool,
     /// The forecasts were cancelled.
@@ -32,7 +32,7 @@ pub fn PolicyChoice(
     }: &Props,
 ) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
-    let on_choose = Callback::from(move |number: usize| desk.choose_policy(Cascade::ALL[number]));
+    let on_choose = Callback::from(move |number: usize| desk.set_cascade(Cascade::ALL[number]));
     let choices = Cascade::ALL
         .into_iter()
         .map(|one| {
@@ -76,7 +76,7 @@ fn plain(cascade: Cascade) -> &'static str {
 }
 
 /// How many objects meet which fate.
-pub(super) fn counts(lang: Lang, answer: &Answer) -> Html {
+pub(super) fn counts(lang: Lang, answer: &Outcomes) -> Html {
     html! {
         for mark in Mark::COUNTED.into_iter().filter(|&mark| answer.counts.of(mark) > 0) {
             <span class={classes!("count", mark.word())} title={mark.label(lang)}>
@@ -87,7 +87,7 @@ pub(super) fn counts(lang: Lang, answer: &Answer) -> Html {
 }
 
 /// What is most worth knowing about an answer in half a line.
-fn in_a_few_words(lang: Lang, cascade: Cascade, answer: &Answer, all: &Policies) -> String {
+fn in_a_few_words(lang: Lang, cascade: Cascade, answer: &Outcomes, all: &PolicyForecasts) -> String {
     let destroyed = answer.impact.caused().filter(|one| one.destroys_data()).count();
     if destroyed > 0 {
         return tr!(lang, policy_volumes_destroyed, count = destroyed);
@@ -148,7 +148,7 @@ fn in_a_few_words(lang: Lang, cascade: Cascade, answer: &Answer, all: &Policies)
     }
 }
 
-fn same_outcome(one: &Answer, other: &Answer) -> bool {
+fn same_outcome(one: &Outcomes, other: &Outcomes) -> bool {
     one.counts == other.counts
         && one.impact.forecast.verdicts.len() == other.impact.forecast.verdicts.len()
         && one

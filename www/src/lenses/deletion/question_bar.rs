@@ -1,9 +1,9 @@
 use super::policy_choice::PolicyChoice;
-use super::thing_name::ThingName;
-use crate::cluster::{Source, ThingId};
-use crate::components::ThingPicker;
-use crate::hooks::use_desk;
-use crate::state::Policies;
+use super::thing_name::ObjectName;
+use crate::cluster::{ObjectId, Source};
+use crate::components::ObjectPicker;
+use crate::lenses::deletion::legacy::use_desk;
+use crate::store::PolicyForecasts;
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_core::analyse::Cascade;
 use std::rc::Rc;
@@ -15,11 +15,11 @@ pub struct Props {
     /// What is open.
     pub source: Option<Rc<Source>>,
     /// The objects asked about.
-    pub question: Rc<Vec<ThingId>>,
+    pub question: Rc<Vec<ObjectId>>,
     /// The policy chosen.
     pub cascade: Cascade,
     /// What would happen under each.
-    pub answers: Policies,
+    pub answers: PolicyForecasts,
     /// The forecasts were cancelled.
     pub stopped: bool,
     /// It is being watched.
@@ -42,26 +42,26 @@ pub fn QuestionBar(props: &Props) -> Html {
     };
     let on_script = {
         let desk = desk.clone();
-        move |_| desk.play_script()
+        move |_| desk.playback.play_scenario()
     };
     let on_leave_watching = {
         let desk = desk.clone();
-        move |_| desk.leave()
+        move |_| desk.playback.stop()
     };
     let picked = {
         let (desk, picking, question) = (desk.clone(), picking.setter(), props.question.clone());
-        Callback::from(move |thing: ThingId| {
+        Callback::from(move |thing: ObjectId| {
             picking.set(false);
             let mut question = (*question).clone();
             if !question.contains(&thing) {
                 question.push(thing);
-                desk.ask(question);
+                desk.plan_deletion(question);
             }
         })
     };
-    let without = |thing: ThingId| {
+    let without = |thing: ObjectId| {
         let (desk, question) = (desk.clone(), props.question.clone());
-        move |_| desk.ask(question.iter().copied().filter(|&one| one != thing).collect())
+        move |_| desk.plan_deletion(question.iter().copied().filter(|&one| one != thing).collect())
     };
     let left = {
         let picking = picking.setter();
@@ -78,13 +78,13 @@ pub fn QuestionBar(props: &Props) -> Html {
                 <span class="pills">
                 for &thing in props.question.iter() {
                     <span class="pill" key={thing.0}>
-                        <ThingName source={source.clone()} {thing} />
+                        <ObjectName source={source.clone()} {thing} />
                         <button type="button" aria-label={tr!(lang, deletion_deselect, object = source.catalog.name_of(thing))} title={tr!(lang, deletion_deselect, object = source.catalog.name_of(thing))} onclick={without(thing)}><Icon shape={Shape::Cross} /></button>
                     </span>
                 }
                 </span>
                 if *picking || props.question.is_empty() {
-                    <ThingPicker id="pick" source={source.clone()} label={tr!(lang, deletion_select)} placeholder={tr!(lang, deletion_select)} eager={*picking} on_pick={picked} on_leave={left} />
+                    <ObjectPicker id="pick" source={source.clone()} label={tr!(lang, deletion_select)} placeholder={tr!(lang, deletion_select)} eager={*picking} on_pick={picked} on_leave={left} />
                 } else {
                     <button type="button" class="add" aria-label={format!("+ {}", tr!(lang, deletion_another))} onclick={start_picking}>{"+ "}<span>{tr!(lang, deletion_another)}</span></button>
                 }

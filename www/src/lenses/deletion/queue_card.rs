@@ -1,6 +1,5 @@
-use super::breakpoint_button::BreakpointButton;
-use crate::cluster::{STOPPABLE_QUEUES, ThingId, Touch};
-use crate::hooks::use_desk;
+use crate::cluster::ObjectId;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::state::{ItemList, QueueItem, QueueView};
 use crate::text::{format_duration, queue_name, short_kind, shorten};
 use crate::ui::use_lang;
@@ -27,7 +26,7 @@ pub struct Props {
     /// Virtual time.
     pub now: Time,
     /// The chosen thing.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
 }
 
 /// The lists of a queue.
@@ -75,10 +74,6 @@ pub fn QueueCard(props: &Props) -> Html {
         .about
         .clone()
         .unwrap_or_else(|| lists.listed.count.to_string());
-    let queue = STOPPABLE_QUEUES
-        .into_iter()
-        .find(|&queue| queue_name(queue) == props.name);
-    let stop = queue.map(|queue| html! { <BreakpointButton on={Touch::Queue(queue)} name={props.name} /> });
     let taken = props
         .taken
         .clone()
@@ -86,7 +81,7 @@ pub fn QueueCard(props: &Props) -> Html {
     let empty = taken.is_none() && lists.listed.count + lists.at_work.count + lists.later.count == 0;
     html! {
         <div class="card" data-queue={props.name} tabindex="0" role="group" aria-label={format!("{} {about}", props.name)}>
-            <h3><code>{props.name}</code><small>{about.clone()}</small>{stop}</h3>
+            <h3><code>{props.name}</code><small>{about.clone()}</small></h3>
             <p class="purpose">{props.purpose}</p>
             if empty {
                 <span class="empty">{tr!(lang, queue_empty)}</span>
@@ -111,7 +106,7 @@ struct ItemsProps {
     taken: Option<QueueItem>,
     dim: bool,
     now: Time,
-    selected: Option<ThingId>,
+    selected: Option<ObjectId>,
 }
 
 #[component]

@@ -1,7 +1,7 @@
 use super::call_table::CallTable;
 use super::queue_card::{Lists, QueueCard};
-use crate::cluster::{Source, ThingId};
-use crate::hooks::use_desk;
+use crate::cluster::{ObjectId, Source};
+use crate::lenses::deletion::legacy::use_desk;
 use crate::state::Frame;
 use crate::text::queue_name;
 use crate::ui::use_lang;
@@ -17,7 +17,7 @@ pub struct Props {
     /// The present step, while something is watched.
     pub frame: Option<Rc<Frame>>,
     /// The chosen thing.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
 }
 
 /// The queues, the calls of the present step, and the owners remembered as absent.
@@ -31,7 +31,7 @@ pub fn QueueCards(
 ) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
     // Before anything is watched, the queues are those of the cluster as it was found.
-    let found = use_memo((source.clone(), frame.is_some()), |_| desk.queues());
+    let found = use_memo((source.clone(), frame.is_some()), |_| desk.cluster.queues());
     let queues = frame
         .as_ref()
         .map_or_else(|| found.clone(), |frame| frame.queues.clone());

@@ -1,6 +1,6 @@
-use crate::cluster::{Catalog, OwnerState, Ownership, Source, ThingId, ownerships};
+use crate::cluster::{Catalog, ObjectId, OwnerState, Ownership, Source, ownerships};
 use crate::components::RuleLink;
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::text::reference_class;
 use crate::ui::use_lang;
 use kubeloupe_core::sim::ReferenceClass;
@@ -14,7 +14,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
     /// Grows when the world that is shown changes.
     pub revision: u64,
     /// The references stand above already, to be changed.
@@ -48,7 +48,7 @@ pub fn ReferenceList(
         })
         .unwrap_or_default()
     });
-    let choose = |thing: Option<ThingId>| {
+    let choose = |thing: Option<ObjectId>| {
         let desk = desk.clone();
         move |_: MouseEvent| {
             if let Some(thing) = thing {

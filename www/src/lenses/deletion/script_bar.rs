@@ -1,7 +1,7 @@
 use super::policy_choice::counts;
 use crate::cluster::Source;
-use crate::hooks::use_desk;
-use crate::state::{Act, Frame, Lesson, Sheet, Told, call_detail};
+use crate::lenses::deletion::legacy::{Act, Sheet, use_desk};
+use crate::state::{ExampleScenario, Frame, OpenScenario, call_detail};
 use crate::text::{describe_action, format_time};
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
@@ -15,7 +15,7 @@ pub struct Props {
     /// Its objects.
     pub source: Rc<Source>,
     /// What is told of it.
-    pub told: Rc<Told>,
+    pub told: Rc<OpenScenario>,
     /// The step that is shown.
     pub frame: Option<Rc<Frame>>,
     /// What is laid over the page.
@@ -33,15 +33,15 @@ pub fn ScriptBar(props: &Props) -> Html {
     let position = props.frame.as_ref().map_or(0, |frame| frame.position);
     let on_ask = {
         let desk = desk.clone();
-        move |_| desk.ask(Vec::new())
+        move |_| desk.plan_deletion(Vec::new())
     };
     let on_play = {
         let desk = desk.clone();
-        move |_| desk.play_from_start()
+        move |_| desk.watch()
     };
     let on_expected = {
         let desk = desk.clone();
-        move |_| desk.toggle_sheet(Sheet::Expected)
+        move |_| desk.act(Act::Sheet(Some(Sheet::Expected)))
     };
     let last = told.acted.iter().rposition(|&at| at <= position);
     let act = |number: usize, at: Time, action: &Action| {
@@ -49,7 +49,6 @@ pub fn ScriptBar(props: &Props) -> Html {
         let desk = desk.clone();
         let onclick = move |_| {
             if let Some(after) = after {
-                desk.act(Act::Play(false));
                 desk.seek(after);
             }
         };
@@ -75,7 +74,7 @@ pub fn ScriptBar(props: &Props) -> Html {
         <section class="question script" aria-label={tr!(lang, scenario_title)}>
             <div class="plot">
                 <h2 class="lead">{source.name.clone()}</h2>
-                <span class="counts spoiler" data-steps={told.answer.impact.forecast.steps.to_string()}>{counts(lang, &told.answer)}</span>
+                <span class="counts spoiler" data-steps={told.outcomes.impact.forecast.steps.to_string()}>{counts(lang, &told.outcomes)}</span>
                 if all > 0 {
                     <button type="button" class={classes!("ghost", "outcome", if holds == all { "ok" } else { "bad" })} aria-expanded={(props.sheet == Some(Sheet::Expected)).to_string()} onclick={on_expected}>
                         {tr!(lang, scenario_checks_passed, passed = holds, count = all)}
@@ -98,7 +97,7 @@ pub fn ScriptBar(props: &Props) -> Html {
                 <button type="button" class="ghost" title={tr!(lang, scenario_try_deletion_about)} onclick={on_ask}>{tr!(lang, scenario_try_deletion)}</button>
                 <button type="button" class="primary watch" onclick={on_play}>{tr!(lang, scenario_play)}</button>
             </div>
-            if let Some((example, _)) = Lesson::of_script(&told.script) {
+            if let Some((example, _)) = ExampleScenario::of_script(&told.script) {
                 <p class="description spoiler">{example.about(lang)}</p>
             }
         </section>

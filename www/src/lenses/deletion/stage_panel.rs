@@ -6,10 +6,9 @@ use super::legend::Legend;
 use super::owner_graph::{OwnerGraph, Plans};
 use super::stage_tree::StageTree;
 use super::verdict_list::VerdictList;
-use crate::cluster::{Grouping, Source, ThingId};
+use crate::cluster::{Grouping, ObjectId, Source};
 use crate::graph::{Subject, Way};
-use crate::hooks::use_desk;
-use crate::state::{Act, MOST_HOPS, Scope, Stage, View};
+use crate::lenses::deletion::legacy::{Act, MOST_HOPS, Scope, Stage, View, use_desk};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
@@ -35,8 +34,8 @@ impl PartialEq for Props {
 /// A drawing of no more things than these is seen whole.
 const MOST_DRAWN_WHOLE: usize = 60;
 
-fn thing_number(place: usize) -> ThingId {
-    ThingId(u32::try_from(place).unwrap_or(u32::MAX))
+fn thing_number(place: usize) -> ObjectId {
+    ObjectId(u32::try_from(place).unwrap_or(u32::MAX))
 }
 
 /// The picture, as a graph, a tree, or a list.
@@ -57,7 +56,10 @@ pub fn StagePanel(
         Segment::word(tr!(
             lang,
             findings_tab,
-            count = view.findings().map_or(0, |diagnosed| diagnosed.list().len())
+            count = view
+                .forecast
+                .findings()
+                .map_or(0, |diagnosed| diagnosed.list().len())
         )),
     ];
     let on_stage = {
@@ -105,10 +107,10 @@ pub fn StagePanel(
         Callback::from(move |number: usize| desk.act(Act::Arrange(all[number])))
     };
     // A drawing that is small enough is seen whole: a reference leads to what nothing leads to yet.
-    let whole = view.editing && source.catalog.thing_count() <= MOST_DRAWN_WHOLE;
+    let whole = view.editing && source.catalog.entry_count() <= MOST_DRAWN_WHOLE;
     let subject = if whole && !is_all {
         Subject::Around {
-            focus: Rc::new((0..source.catalog.thing_count()).map(thing_number).collect()),
+            focus: Rc::new((0..source.catalog.entry_count()).map(thing_number).collect()),
             hops: view.hops,
             way: view.way,
         }
@@ -138,7 +140,7 @@ pub fn StagePanel(
             html! { <StageTree source={source.clone()} stopped={view.stopped} answer={view.outcomes().cloned()} selected={view.selected} revision={*revision} /> }
         }
         Stage::Findings => html! {
-            <FindingsPanel source={source.clone()} diagnosed={view.findings().cloned()} cause={view.cause} />
+            <FindingsPanel source={source.clone()} diagnosed={view.forecast.findings().cloned()} cause={view.cause} />
         },
         Stage::List => {
             html! { <VerdictList source={source.clone()} stopped={view.stopped} answer={view.outcomes().cloned()} selected={view.selected} revision={*revision} /> }
@@ -169,14 +171,14 @@ pub fn StagePanel(
             if view.editing && view.stage == Stage::Graph && source.catalog.object_count() <= 1 {
                 <Invite />
             }
-            if let Some(aftermath) = &view.aftermath {
+            if let Some(aftermath) = &view.forecast.revised {
                 <p class="aftermath spoiler" role="status">{aftermath.summary(lang)}</p>
             }
             {picture}
             if let Some(frame) = view.frame.clone().filter(|_| view.schedule == Schedule::Manual) {
                 <ChoiceList {frame} />
             }
-            <KubectlBar view={view.clone()} hidden=false />
+            <KubectlBar view={view.clone()} />
         </section>
     }
 }

@@ -1,8 +1,8 @@
 use super::thing_name::verdict_object;
 use super::unanswered::Unanswered;
-use crate::cluster::{Answer, Grouping, Live, Mark, Opened, Outline, RowId, Source, ThingId, main_reason};
+use crate::cluster::{Grouping, Live, Mark, ObjectId, Opened, Outcomes, Outline, RowId, Source, main_reason};
 use crate::components::FateMark;
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::text::{explain, format_time, outcome_name};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::{Fate, Verdict};
@@ -15,11 +15,11 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The answer.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// The forecasts were cancelled.
     pub stopped: bool,
     /// The chosen thing.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
     /// Grows when the world that is shown changes.
     pub revision: u64,
 }
@@ -34,7 +34,7 @@ pub fn StageTree(props: &Props) -> Html {
     let outline = use_memo(
         (props.source.clone(), props.answer.clone()),
         |(source, answer)| {
-            let affected = |thing: ThingId| {
+            let affected = |thing: ObjectId| {
                 let verdict = answer.as_deref().and_then(|answer| answer.verdict(thing));
                 verdict.is_some_and(|verdict| !matches!(Mark::of(verdict.fate), Mark::Kept | Mark::Untouched))
             };
@@ -95,7 +95,7 @@ pub fn StageTree(props: &Props) -> Html {
             <ul class="affected">
                 for row in outline.rows.iter().take(SHOWN) {
                     {match row.id {
-                        RowId::Thing(thing) => {
+                        RowId::Object(thing) => {
                             let verdict = answer.verdict(thing);
                             let desk = desk.clone();
                             let live = (props.revision > 0).then(|| desk.live(thing));

@@ -1,9 +1,7 @@
 use super::narrator::Narrator;
-use super::touch_name::touch_name;
 use crate::cluster::{Mark, Source};
 use crate::components::{FateMark, RuleLink};
-use crate::hooks::use_desk;
-use crate::state::{Act, Breakpoints, Frame, Sheet, narrate};
+use crate::state::{Frame, narrate};
 use crate::text::Narration;
 use crate::ui::{Terms, use_lang};
 use kubeloupe_core::sim::{Decision, Effect};
@@ -13,10 +11,6 @@ use yew::prelude::*;
 /// Which step is told.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// What is open.
-    pub source: Option<Rc<Source>>,
-    /// Where playing and running stop.
-    pub breakpoints: Rc<Breakpoints>,
     /// The result of the user's changes, which follows the caption of the last step.
     pub summary: Option<AttrValue>,
     /// There is a question.
@@ -33,8 +27,6 @@ pub struct Props {
 #[component]
 pub fn StepSentence(
     Props {
-        source,
-        breakpoints,
         summary,
         asked,
         detailed,
@@ -42,7 +34,7 @@ pub fn StepSentence(
         playing,
     }: &Props,
 ) -> Html {
-    let (lang, desk) = (use_lang(), use_desk());
+    let lang = use_lang();
     let (mark, narration) = match frame.as_deref() {
         None if *asked => (None, Narration::plain(tr!(lang, caption_not_started))),
         None => (None, Narration::plain(tr!(lang, caption_no_target))),
@@ -62,29 +54,13 @@ pub fn StepSentence(
             (Some(mark_of(frame)), narration)
         }
     };
-    let hits = if frame.is_some() && !breakpoints.list().is_empty() {
-        desk.hits()
-    } else {
-        Vec::new()
-    };
-    let named: Vec<String> = hits
-        .iter()
-        .map(|&hit| touch_name(lang, source.as_deref(), hit))
-        .collect();
-    let stopped = (!named.is_empty()).then(|| tr!(lang, breakpoint_hit, targets = named.join(lang.comma())));
-    let read_out = stopped.iter().fold(narration.text.clone(), |text, stopped| {
-        format!("{stopped}. {text}")
-    });
-    let on_stopped = move |_: MouseEvent| desk.act(Act::Sheet(Some(Sheet::Breakpoints)));
+    let read_out = narration.text.clone();
     html! {
         <>
         <div class="say">
             <FateMark mark={mark.unwrap_or(Mark::Untouched)} />
             <p><Terms {lang} text={narration.text} /></p>
             <span class="rules">
-                if let Some(stopped) = &stopped {
-                    <button type="button" class="stopped" title={stopped.clone()} onclick={on_stopped}>{stopped}</button>
-                }
                 for rule in narration.rules {
                     <RuleLink key={rule} {rule} />
                 }

@@ -1,5 +1,5 @@
 use crate::cluster::{Happened, KEPT_AT_EACH_END, Source};
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::text::{format_time, tell};
 use crate::ui::use_lang;
 use std::rc::Rc;

@@ -1,5 +1,5 @@
-use crate::cluster::{Answer, Source, ThingId};
-use crate::hooks::Desk;
+use crate::cluster::{ObjectId, Outcomes, Source};
+use crate::lenses::deletion::legacy::Desk;
 use kubeloupe_core::analyse::Verdict;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -10,12 +10,12 @@ pub struct Props {
     /// Where it is from.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
 }
 
 /// `Deployment shop/web`, with what matters least in the background.
 #[component]
-pub fn ThingName(Props { source, thing }: &Props) -> Html {
+pub fn ObjectName(Props { source, thing }: &Props) -> Html {
     let catalog = &source.catalog;
     name(
         catalog.kind_of(*thing),
@@ -25,7 +25,7 @@ pub fn ThingName(Props { source, thing }: &Props) -> Html {
 }
 
 /// The object of a verdict: a button that selects it, or plain text if only the forecast knows it.
-pub(super) fn verdict_object(desk: &Desk, source: &Source, answer: &Answer, verdict: &Verdict) -> Html {
+pub(super) fn verdict_object(desk: &Desk, source: &Source, answer: &Outcomes, verdict: &Verdict) -> Html {
     let (cluster, object) = (&answer.impact.cluster, &verdict.object);
     let text = |name| cluster.names.text(name);
     let label = name(

@@ -2,7 +2,7 @@ use super::advanced_bar::AdvancedBar;
 use super::queue_cards::QueueCards;
 use super::step_sentence::StepSentence;
 use super::transport::Transport;
-use crate::state::{Panel, Sheet, Stage, View};
+use crate::lenses::deletion::legacy::{Stage, View};
 use crate::ui::use_lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,20 +24,18 @@ impl PartialEq for Props {
 #[component]
 pub fn TimePanel(Props { view }: &Props) -> Html {
     let lang = use_lang();
-    let folded = view.panels[Panel::Queues as usize].folded;
-    let sheet = view.sheet == Some(Sheet::Panel(Panel::Queues));
     // The findings need the space while nothing is played.
-    if view.stage == Stage::Findings && view.frame.is_none() && !sheet {
+    if view.stage == Stage::Findings && view.frame.is_none() {
         return Html::default();
     }
-    let summary = view.aftermath.as_ref().map(|after| after.summary(lang));
+    let summary = view.forecast.revised.as_ref().map(|after| after.summary(lang));
     html! {
-        <section class={classes!("time", folded.then_some("folded"), sheet.then_some("sheet"))} aria-label={tr!(lang, playback_title)}>
+        <section class={"time"} aria-label={tr!(lang, playback_title)}>
             <Transport view={view.clone()} />
             if view.advanced {
                 <AdvancedBar view={view.clone()} />
             }
-            <StepSentence detailed={view.shows_all_steps()} {summary} source={view.source.clone()} breakpoints={view.breakpoints.clone()} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} />
+            <StepSentence detailed={view.all_steps} {summary} asked={!view.question.is_empty()} frame={view.frame.clone()} playing={view.playing} />
             <QueueCards source={view.source.clone()} frame={view.frame.clone()} selected={view.selected} />
         </section>
     }

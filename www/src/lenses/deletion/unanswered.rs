@@ -1,4 +1,4 @@
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::ui::use_lang;
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ pub struct Props {
 #[component]
 pub fn Unanswered(Props { stopped }: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
-    let on_resume = move |_| desk.resume();
+    let on_resume = move |_| desk.forecast.resume();
     html! {
         <div class="verdicts">
             if *stopped {

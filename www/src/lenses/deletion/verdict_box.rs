@@ -1,4 +1,4 @@
-use crate::cluster::{Answer, Live, Mark, Source, ThingId, main_reason};
+use crate::cluster::{Live, Mark, ObjectId, Outcomes, Source, main_reason};
 use crate::components::RuleLink;
 use crate::text::{call_in, explain, format_duration, format_time, outcome_name, outcome_sentence};
 use crate::ui::use_lang;
@@ -15,9 +15,9 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
     /// The forecast, once there is one.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// There will be none: the forecasts were cancelled.
     pub stopped: bool,
     /// The current state, during playback.

@@ -1,8 +1,8 @@
 use super::thing_name::verdict_object;
 use super::unanswered::Unanswered;
-use crate::cluster::{Answer, Live, Mark, Source, ThingId, main_reason};
+use crate::cluster::{Live, Mark, ObjectId, Outcomes, Source, main_reason};
 use crate::components::{FateMark, RuleLink};
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::text::{explain, format_time, outcome_name};
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::{Fate, Verdict};
@@ -16,11 +16,11 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The answer.
-    pub answer: Option<Rc<Answer>>,
+    pub answer: Option<Rc<Outcomes>>,
     /// The forecasts were cancelled.
     pub stopped: bool,
     /// The chosen thing.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
     /// Grows when the world that is shown changes.
     pub revision: u64,
 }
@@ -106,7 +106,7 @@ fn when(lang: Lang, verdict: &Verdict) -> String {
     }
 }
 
-fn why(lang: Lang, answer: &Answer, verdict: &Verdict) -> Html {
+fn why(lang: Lang, answer: &Outcomes, verdict: &Verdict) -> Html {
     let Some(because) = main_reason(verdict) else {
         let alone = verdict.fate == Fate::Uncollectable;
         return html! { {if alone { tr!(lang, reason_cycle) } else { "" }} };

@@ -6,9 +6,11 @@ use super::source_bar::source_bar;
 use super::state::{Command, Comparison, Options, Target, replica_sets, scenario_file};
 use super::sync_log::sync_log;
 use crate::components::RuleLink;
-use crate::hooks::{Timeline, use_desk, use_lens_keys, use_main_tag, use_remote};
+use crate::hooks::{Timeline, use_lens_keys, use_main_tag, use_remote};
 use crate::lenses::{LensProps, use_lens_state};
-use crate::state::{Act, Lens, LensSource, LensState, View};
+use crate::state::{Lens, LensSource, LensState};
+use crate::store::use_cluster;
+use crate::store::use_stores;
 use crate::text::format_clock;
 use crate::ui::chart::Charts;
 use crate::ui::{Speed, StepBar, StepCommand, Terms, use_job, use_lang};
@@ -17,6 +19,13 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// What the lens reads from the stores.
+pub struct View {
+    pub language: kubeloupe_formats::text::Lang,
+    minor: u32,
+    pub source: Option<Rc<crate::cluster::Source>>,
+}
 
 /// The lens's state, for callbacks.
 #[derive(Clone)]
@@ -118,7 +127,7 @@ fn open(view: &View, source: LensSource, options: Options, target: Target) -> Re
 /// Creates the state, connects it to the shell and simulates it in the background.
 #[hook]
 fn use_handle(view: &Rc<View>) -> Handle {
-    let desk = use_desk();
+    let stores = use_stores();
     let handle = Handle {
         comparison: use_mut_ref(|| {
             open(view, first_preset(), Options::default(), Target::Highlight).expect("presets are valid")
@@ -127,7 +136,7 @@ fn use_handle(view: &Rc<View>) -> Handle {
         view: view.clone(),
         playing: use_state_eq(|| false),
         redraw: use_force_update(),
-        on_error: Callback::from(move |error: String| desk.act(Act::Problem(Some(error.into())))),
+        on_error: Callback::from(move |error: String| stores.shell.report(error)),
     };
     let [follower, opener, worker] = [(); 3].map(|()| handle.clone());
     use_effect_with((view.minor, view.source.clone()), move |_| {
@@ -136,7 +145,6 @@ fn use_handle(view: &Rc<View>) -> Handle {
     let [shared, exported] = [(); 2].map(|()| handle.comparison.clone());
     use_lens_state(
         Lens::Expectations,
-        view,
         move || shared.borrow().state(),
         move || exported.borrow().export(),
         move |state: LensState<Options>, _| {
@@ -163,7 +171,12 @@ fn use_handle(view: &Rc<View>) -> Handle {
 
 /// The ReplicaSet controller with and without expectations.
 #[component]
-pub fn ExpectationsLens(LensProps { view, hidden }: &LensProps) -> Html {
+pub fn ExpectationsLens(LensProps { hidden }: &LensProps) -> Html {
+    let view = &Rc::new(View {
+        language: use_lang(),
+        minor: use_cluster().minor,
+        source: use_cluster().source.clone(),
+    });
     let (lang, main, handle) = (use_lang(), use_main_tag(), use_handle(view));
     let speed = use_state_eq(|| Speed::at(1));
     let every_step = use_state_eq(|| false);

@@ -1,7 +1,8 @@
 //! The choice of scenario and its settings.
 
+use super::lens::View;
 use super::state::{Command, Comparison, Options};
-use crate::state::{LensSource, View};
+use crate::state::LensSource;
 use crate::ui::Select;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_engine::{Lens, examples::Example};

@@ -1,8 +1,8 @@
 //! The lens's background work. Each job follows the state that it depends on.
 
 use super::state::{Busy, Finder, Finding, HashAct, HashView, Hashing, Load, Search, Tracing};
-use crate::hooks::{load_yaml, use_desk};
-use crate::state::Act;
+use crate::hooks::load_yaml;
+use crate::store::use_stores;
 use crate::ui::{use_job, use_lang};
 use kubeloupe_formats::template::describe_hash_error;
 use std::rc::Rc;
@@ -22,8 +22,8 @@ pub fn use_send() -> Callback<HashAct> {
 /// Reads files, hashes the selected template, matches labels to versions and searches for collisions.
 #[hook]
 pub fn use_jobs(view: &HashView, dispatch: &Callback<HashAct>) {
-    let (lang, desk) = (use_lang(), use_desk());
-    let report = Callback::from(move |problem: String| desk.act(Act::Problem(Some(problem.into()))));
+    let (lang, stores) = (use_lang(), use_stores());
+    let report = Callback::from(move |problem: String| stores.shell.report(problem));
 
     let (send, fail, is_empty) = (dispatch.clone(), report.clone(), view.entries.is_empty());
     use_job(view.load.clone(), async move |load, mut job| {

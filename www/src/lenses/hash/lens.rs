@@ -6,9 +6,11 @@ use super::subject_bar::SubjectBar;
 use super::template_panel::TemplatePanel;
 use super::version_list::VersionList;
 use crate::components::InputNotes;
-use crate::hooks::{Timeline, use_desk, use_lens_keys, use_main_tag, use_remote};
+use crate::hooks::{Timeline, use_lens_keys, use_main_tag, use_remote};
 use crate::lenses::{LensProps, use_lens_state};
-use crate::state::{Act, Inputs, Lens, LensState};
+use crate::state::{Inputs, Lens, LensState};
+use crate::store::use_cluster;
+use crate::store::use_stores;
 use crate::ui::{Progress, StepCommand, use_lang};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::object::Time;
@@ -29,13 +31,13 @@ impl Reducible for Store {
 
 /// The hash of a pod template: what it is in each version of Kubernetes, and why.
 #[component]
-pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
-    let (lang, desk, minor) = (use_lang(), use_desk(), page.minor);
+pub fn HashLens(LensProps { hidden }: &LensProps) -> Html {
+    let (lang, stores, minor) = (use_lang(), use_stores(), use_cluster().minor);
     let store = use_reducer(Store::default);
     let view = store.0.clone();
     let send = use_callback(store.dispatcher(), |action, store| store.dispatch(action));
-    let on_load = use_callback((send.clone(), desk.clone()), |load: Load, (send, desk)| {
-        desk.act(Act::Problem(None));
+    let on_load = use_callback((send.clone(), stores.clone()), |load: Load, (send, stores)| {
+        stores.shell.clear_problem();
         send.emit(HashAct::Load(Some(Rc::new(load))));
     });
     use_effect_with((minor, send.clone()), |(minor, send)| {
@@ -44,13 +46,15 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
     use_effect_with((*hidden, on_load.clone()), move |(hidden, on_load)| {
         let on_load = on_load.clone();
         if !hidden {
-            desk.hand_over(Some(Rc::new(move |inputs: Inputs| {
-                if !inputs.files.is_empty() {
-                    on_load.emit(Load::files(inputs));
-                }
-            })));
+            stores
+                .lenses
+                .set_drop_receiver(Some(Rc::new(move |inputs: Inputs| {
+                    if !inputs.files.is_empty() {
+                        on_load.emit(Load::files(inputs));
+                    }
+                })));
         }
-        move || desk.hand_over(None)
+        move || stores.lenses.set_drop_receiver(None)
     });
     {
         let (saved, exported, send) = (view.clone(), view.clone(), send.clone());
@@ -66,7 +70,6 @@ pub fn HashLens(LensProps { view: page, hidden }: &LensProps) -> Html {
         };
         use_lens_state(
             Lens::Hash,
-            page,
             move || saved.saved(minor),
             move || exported.scenario(minor),
             open,

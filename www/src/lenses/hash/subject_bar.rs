@@ -1,8 +1,9 @@
 use super::jobs::use_send;
 use super::picker::{Group, Picker};
 use super::state::{HashAct, HashView, Load, Other, version};
-use crate::hooks::{Desk, gather_list, use_desk};
-use crate::state::{Act, FILE_TYPES, LensSource};
+use crate::hooks::gather_list;
+use crate::state::{FILE_TYPES, LensSource};
+use crate::store::{Stores, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use std::rc::Rc;
@@ -32,7 +33,7 @@ impl PartialEq for Props {
 /// Which template, in which version, with which collisionCount, compared with what; and where templates come from.
 #[component]
 pub fn SubjectBar(Props { view, on_load }: &Props) -> Html {
-    let (lang, send, desk) = (use_lang(), use_send(), use_desk());
+    let (lang, send, stores) = (use_lang(), use_send(), use_stores());
     let entries = |without: Option<usize>| -> Vec<(String, String)> {
         let entries = view.entries.iter().enumerate();
         entries
@@ -81,18 +82,18 @@ pub fn SubjectBar(Props { view, on_load }: &Props) -> Html {
         })
     };
     let on_count = {
-        let desk = desk.clone();
+        let stores = stores.clone();
         move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let (text, is_number) = (field.value(), field.check_validity());
             match text.trim().parse::<i32>() {
                 Ok(count) if count >= 0 => {
-                    desk.act(Act::Problem(None));
+                    stores.shell.clear_problem();
                     send.emit(HashAct::Count(Some(count)));
                 }
                 // A field of numbers shows no text that is none, so an empty text is no number or nothing.
                 Err(_) if text.trim().is_empty() && is_number => send.emit(HashAct::Count(None)),
-                _ => desk.act(Act::Problem(Some(tr!(lang, hash_invalid_count).into()))),
+                _ => stores.shell.report(tr!(lang, hash_invalid_count)),
             }
         }
     };
@@ -112,11 +113,11 @@ pub fn SubjectBar(Props { view, on_load }: &Props) -> Html {
     let on_cluster = {
         let on_load = on_load.clone();
         move |_: MouseEvent| {
-            let (on_load, desk) = (on_load.clone(), desk.clone());
+            let (on_load, stores) = (on_load.clone(), stores.clone());
             spawn_local(async move {
-                match open_cluster(&desk).await {
+                match open_cluster(&stores).await {
                     Ok(load) => on_load.emit(load),
-                    Err(problem) => desk.act(Act::Problem(Some(problem.into()))),
+                    Err(problem) => stores.shell.report(problem),
                 }
             });
         }
@@ -159,15 +160,20 @@ pub fn SubjectBar(Props { view, on_load }: &Props) -> Html {
     }
 }
 
-async fn open_cluster(desk: &Desk) -> Result<Load, String> {
-    let page = desk.view();
-    if let Some(scenario) = &page.told {
-        return Load::from_source(LensSource::Scenario(scenario.script.clone()), page.language);
+async fn open_cluster(stores: &Stores) -> Result<Load, String> {
+    let lang = stores.shell.language();
+    if let Some(scenario) = &stores.forecast.state().scenario {
+        return Load::from_source(LensSource::Scenario(scenario.script.clone()), lang);
     }
-    let inputs = desk.read_again().await.filter(|_| desk.has_templates());
-    let mut load = Load::files(inputs.ok_or(tr!(page.language, hash_no_cluster_templates))?);
-    load.cluster = page.source.clone();
-    load.source = desk
+    let inputs = stores
+        .cluster
+        .read_again()
+        .await
+        .filter(|_| stores.cluster.has_templates());
+    let mut load = Load::files(inputs.ok_or(tr!(lang, hash_no_cluster_templates))?);
+    load.cluster = stores.cluster.source();
+    load.source = stores
+        .cluster
         .unedited_sample()
         .map(|sample| LensSource::Preset(sample.slug.to_owned()));
     Ok(load)

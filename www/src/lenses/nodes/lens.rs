@@ -12,7 +12,8 @@ use crate::components::MissingInput;
 use crate::hooks::{use_lens_keys, use_main_tag};
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Lens, LensSource, LensState};
-use crate::ui::{StepCommand, use_job};
+use crate::store::use_cluster;
+use crate::ui::{StepCommand, use_job, use_lang};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,8 +29,8 @@ impl Reducible for Store {
 
 /// Shows when nodes are tainted and pods are evicted after a failure.
 #[component]
-pub fn NodesLens(LensProps { view, hidden }: &LensProps) -> Html {
-    let lang = view.language;
+pub fn NodesLens(LensProps { hidden }: &LensProps) -> Html {
+    let (lang, view) = (use_lang(), use_cluster());
     let store = use_reducer(|| Store(Rc::new(NodesState::new(view.minor))));
     let act = use_callback(store.dispatcher(), |msg, store| store.dispatch(msg));
     let panel = PanelProps {
@@ -56,7 +57,6 @@ pub fn NodesLens(LensProps { view, hidden }: &LensProps) -> Html {
     };
     use_lens_state(
         Lens::Nodes,
-        view,
         move || state.saved(),
         move || scenario_file(&exported),
         open,

@@ -1,5 +1,5 @@
-use super::refusal::place;
-use super::{Document, Refusal, Why};
+use super::rejection::place;
+use super::{Document, Rejection, RejectionReason};
 use kubeloupe_core::apiserver::{Create, Patch, Reason, Request, Response, Target, Verb};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Config, Effect, World};
@@ -39,7 +39,7 @@ impl Admission {
     }
 
     /// Creates an object, at the path that its kind and its namespace make.
-    pub(super) fn create(&mut self, object: Object) -> Result<(), Refusal> {
+    pub(super) fn create(&mut self, object: Object) -> Result<(), Rejection> {
         let target = Target {
             name: Name::EMPTY,
             ..self.target(&object.key())
@@ -48,7 +48,7 @@ impl Admission {
     }
 
     /// Patches the object with this key.
-    pub(super) fn patch(&mut self, key: &ObjectKey, patch: Patch) -> Result<(), Refusal> {
+    pub(super) fn patch(&mut self, key: &ObjectKey, patch: Patch) -> Result<(), Rejection> {
         self.ask(self.target(key), Verb::Patch(Box::new(patch)))
     }
 
@@ -57,7 +57,7 @@ impl Admission {
         Target::object(*key, kind.preferred())
     }
 
-    fn ask(&mut self, target: Target, verb: Verb) -> Result<(), Refusal> {
+    fn ask(&mut self, target: Target, verb: Verb) -> Result<(), Rejection> {
         let request = Request { target, verb };
         let step = self.world.apply(&Action::Client(Box::new(request)));
         let effects = step.map(|step| step.effects).unwrap_or_default();
@@ -66,9 +66,9 @@ impl Admission {
             _ => None,
         });
         let Some(call) = call else {
-            return Err(Why::Gone.into());
+            return Err(RejectionReason::Gone.into());
         };
-        match answered(&self.world, &call.request, &call.response) {
+        match rejection_of(&self.world, &call.request, &call.response) {
             None => Ok(()),
             Some(refusal) => Err(refusal),
         }
@@ -82,20 +82,23 @@ impl Admission {
 }
 
 /// The refusal that an answer is, if it is one.
-pub(super) fn answered(world: &World, request: &Request, response: &Response) -> Option<Refusal> {
+pub fn rejection_of(world: &World, request: &Request, response: &Response) -> Option<Rejection> {
     let status = response.as_status().filter(|_| !response.is_success())?;
     let names = &world.cluster().names;
     if matches!(request.verb, Verb::Create(_)) && status.reason == Some(Reason::NotFound) {
         let namespace = names.text(request.target.namespace).to_owned();
-        return Some(Refusal::at(super::Place::Namespace, Why::NoNamespace(namespace)));
+        return Some(Rejection::at(
+            super::ObjectField::Namespace,
+            RejectionReason::NoNamespace(namespace),
+        ));
     }
     let field = status.causes.first().and_then(|cause| place(cause.field));
-    let taken = (status.reason == Some(Reason::AlreadyExists)).then_some(super::Place::Name);
-    Some(Refusal {
-        why: Why::Api {
+    let taken = (status.reason == Some(Reason::AlreadyExists)).then_some(super::ObjectField::Name);
+    Some(Rejection {
+        reason: RejectionReason::Api {
             code: response.code,
             message: status_message(world.cluster(), request, status),
         },
-        place: field.or(taken),
+        field: field.or(taken),
     })
 }

@@ -1,8 +1,8 @@
 use super::admission::Admission;
 use super::kinds::add_kind;
 use super::{
-    Change, Document, Draft, Edit, KindDraft, LONGEST_TEXT, Limit, MOST_DRAWN, MOST_FINALIZERS, MOST_LABELS,
-    MOST_OWNERS, Owner, OwnerDraft, Place, Refusal, StepName, Why,
+    Change, Document, Draft, Edit, EditName, KindDraft, LONGEST_TEXT, Limit, MOST_DRAWN, MOST_FINALIZERS,
+    MOST_LABELS, MOST_OWNERS, ObjectField, Owner, OwnerDraft, Rejection, RejectionReason,
 };
 use kubeloupe_core::apiserver::{OwnerPatch, Patch};
 use kubeloupe_core::object::{Facts, List, Name, Object, ObjectKey, ObjectMeta, OwnerReference, PodPhase};
@@ -15,20 +15,20 @@ pub struct Applied {
     /// The drawing after it.
     pub document: Document,
     /// What it is called.
-    pub name: StepName,
+    pub name: EditName,
     /// The object that it was about, if that is there.
     pub focus: Option<ObjectKey>,
 }
 
 /// Makes a change, if the API server takes it: what is added or called otherwise is created, what changes is patched.
-pub fn apply(document: &Document, edit: &Edit) -> Result<Applied, Refusal> {
+pub fn apply(document: &Document, edit: &Edit) -> Result<Applied, Rejection> {
     let mut document = document.clone();
     match edit {
         Edit::Add(draft) => add(document, draft),
         Edit::Duplicate(key) => duplicate(document, key),
         Edit::Remove(key) => {
-            let place = document.position(key).ok_or(Why::Gone)?;
-            let name = StepName::Remove(called(&document, key));
+            let place = document.position(key).ok_or(RejectionReason::Gone)?;
+            let name = EditName::Remove(called(&document, key));
             document.objects.remove(place);
             Ok(Applied {
                 document,
@@ -45,8 +45,8 @@ fn called(document: &Document, key: &ObjectKey) -> String {
 }
 
 /// Adds the namespace of this name, as the API server makes it.
-pub(super) fn make_namespace(document: &mut Document, name: &str) -> Result<(), Refusal> {
-    let kind = document.namespace_kind().ok_or(Why::Gone)?;
+pub(super) fn make_namespace(document: &mut Document, name: &str) -> Result<(), Rejection> {
+    let kind = document.namespace_kind().ok_or(RejectionReason::Gone)?;
     let name = document.intern(name);
     let meta = ObjectMeta {
         name,
@@ -64,26 +64,26 @@ fn object(kind: kubeloupe_core::object::KindId, meta: ObjectMeta) -> Object {
 }
 
 /// Creates an object and adds what the API server makes of it. Returns its place.
-fn create(document: &mut Document, sent: Object) -> Result<usize, Refusal> {
+fn create(document: &mut Document, sent: Object) -> Result<usize, Rejection> {
     if document.objects.len() >= MOST_DRAWN {
-        return Err(Why::Limit(Limit::Objects).into());
+        return Err(RejectionReason::Limit(Limit::Objects).into());
     }
     let key = sent.key();
     let mut admission = Admission::new(document, &key, None);
     admission.create(sent)?;
-    let mut made = admission.take(document, &key).ok_or(Why::Gone)?;
+    let mut made = admission.take(document, &key).ok_or(RejectionReason::Gone)?;
     document.identify(&mut made);
     document.objects.push(Arc::new(made));
     Ok(document.objects.len() - 1)
 }
 
-fn add(mut document: Document, draft: &Draft) -> Result<Applied, Refusal> {
+fn add(mut document: Document, draft: &Draft) -> Result<Applied, Rejection> {
     let kind = match &draft.kind {
         KindDraft::Known(kind) => *kind,
         KindDraft::Custom(custom) => add_kind(&mut document, custom)?,
     };
-    let name = typed(&mut document, Place::Name, &draft.name)?;
-    let namespace = typed(&mut document, Place::Namespace, &draft.namespace)?;
+    let name = typed(&mut document, ObjectField::Name, &draft.name)?;
+    let namespace = typed(&mut document, ObjectField::Namespace, &draft.namespace)?;
     let mut meta = ObjectMeta {
         name,
         namespace,
@@ -94,19 +94,19 @@ fn add(mut document: Document, draft: &Draft) -> Result<Applied, Refusal> {
     }
     let sent = object(kind, meta);
     let place = match create(&mut document, sent.clone()) {
-        Err(Refusal {
-            why: Why::NoNamespace(namespace),
+        Err(Rejection {
+            reason: RejectionReason::NoNamespace(namespace),
             ..
         }) if draft.makes_namespace => {
-            make_namespace(&mut document, &namespace).map_err(|refusal| Refusal {
-                place: Some(Place::Namespace),
+            make_namespace(&mut document, &namespace).map_err(|refusal| Rejection {
+                field: Some(ObjectField::Namespace),
                 ..refusal
             })?;
             create(&mut document, sent)?
         }
         made => made?,
     };
-    let node = typed(&mut document, Place::Name, &draft.node)?;
+    let node = typed(&mut document, ObjectField::Name, &draft.node)?;
     let made = Arc::make_mut(&mut document.objects[place]);
     if let Facts::Pod(pod) = &mut made.facts
         && node != Name::EMPTY
@@ -116,15 +116,15 @@ fn add(mut document: Document, draft: &Draft) -> Result<Applied, Refusal> {
     }
     let key = made.key();
     Ok(Applied {
-        name: StepName::Add(called(&document, &key)),
+        name: EditName::Add(called(&document, &key)),
         focus: Some(key),
         document,
     })
 }
 
 /// A copy lives: it is not being deleted, and nobody has seen it yet.
-fn duplicate(mut document: Document, key: &ObjectKey) -> Result<Applied, Refusal> {
-    let original = document.get(key).ok_or(Why::Gone)?.clone();
+fn duplicate(mut document: Document, key: &ObjectKey) -> Result<Applied, Rejection> {
+    let original = document.get(key).ok_or(RejectionReason::Gone)?.clone();
     let mut copy = Object::clone(&original);
     copy.meta = ObjectMeta {
         name: original.meta.name,
@@ -157,48 +157,56 @@ fn duplicate(mut document: Document, key: &ObjectKey) -> Result<Applied, Refusal
     }
     let focus = Some(made.key());
     Ok(Applied {
-        name: StepName::Duplicate(called(&document, key)),
+        name: EditName::Duplicate(called(&document, key)),
         focus,
         document,
     })
 }
 
-fn make(mut document: Document, key: &ObjectKey, change: &Change) -> Result<Applied, Refusal> {
-    let place = document.position(key).ok_or(Why::Gone)?;
+fn make(mut document: Document, key: &ObjectKey, change: &Change) -> Result<Applied, Rejection> {
+    let place = document.position(key).ok_or(RejectionReason::Gone)?;
     let old = document.objects[place].clone();
     let name = match change {
-        Change::Name(_) => StepName::Name,
-        Change::Namespace(_) => StepName::Namespace,
-        Change::Uid(_) => StepName::Uid,
-        Change::Finalizers(_) => StepName::Finalizers,
-        Change::Labels(_) => StepName::Labels,
-        Change::AddOwner(_) | Change::WriteOwner(None, _) => StepName::AddOwner,
-        Change::WriteOwner(Some(_), _) => StepName::WriteOwner,
-        Change::Controller(..) => StepName::Controller,
-        Change::Blocks(..) => StepName::Blocks,
-        Change::RemoveOwner(_) => StepName::RemoveOwner,
+        Change::Name(_) => EditName::Name,
+        Change::Namespace(_) => EditName::Namespace,
+        Change::Uid(_) => EditName::Uid,
+        Change::Finalizers(_) | Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => EditName::Finalizers,
+        Change::Labels(_) => EditName::Labels,
+        Change::AddOwner(_) | Change::WriteOwner(None, _) => EditName::AddOwner,
+        Change::WriteOwner(Some(_), _) => EditName::WriteOwner,
+        Change::Controller(..) => EditName::Controller,
+        Change::Blocks(..) => EditName::Blocks,
+        Change::RemoveOwner(_) => EditName::RemoveOwner,
     };
     let name = name(called(&document, key));
     let meta = &old.meta;
     match change {
         Change::Name(text) => {
-            let renamed = typed(&mut document, Place::Name, text)?;
+            let renamed = typed(&mut document, ObjectField::Name, text)?;
             move_to(&mut document, place, |meta| meta.name = renamed)?;
         }
         Change::Namespace(text) => {
-            let moved = typed(&mut document, Place::Namespace, text)?;
+            let moved = typed(&mut document, ObjectField::Namespace, text)?;
             move_to(&mut document, place, |meta| meta.namespace = moved)?;
         }
         Change::Uid(text) => {
             let uid = new_uid(&mut document, text)?;
             move_to(&mut document, place, |meta| meta.uid = uid)?;
         }
-        Change::Finalizers(list) => {
-            limit(list.len(), MOST_FINALIZERS, Limit::Finalizers, Place::Finalizers)?;
+        Change::Finalizers(_) | Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => {
+            let list = change
+                .finalizers_after(&document.cluster.names, meta)
+                .unwrap_or_default();
+            limit(
+                list.len(),
+                MOST_FINALIZERS,
+                Limit::Finalizers,
+                ObjectField::Finalizers,
+            )?;
             let finalizers = list
                 .iter()
-                .map(|text| typed(&mut document, Place::Finalizers, text))
-                .collect::<Result<List<Name>, Refusal>>()?;
+                .map(|text| typed(&mut document, ObjectField::Finalizers, text))
+                .collect::<Result<List<Name>, Rejection>>()?;
             patch(
                 &mut document,
                 place,
@@ -209,12 +217,12 @@ fn make(mut document: Document, key: &ObjectKey, change: &Change) -> Result<Appl
             )?;
         }
         Change::Labels(list) => {
-            limit(list.len(), MOST_LABELS, Limit::Labels, Place::Labels)?;
+            limit(list.len(), MOST_LABELS, Limit::Labels, ObjectField::Labels)?;
             let mut labels: Vec<(Name, Option<Name>)> =
                 meta.labels.iter().map(|&(key, _)| (key, None)).collect();
             for (key, value) in list {
-                let key = typed(&mut document, Place::Labels, key)?;
-                let value = typed(&mut document, Place::Labels, value)?;
+                let key = typed(&mut document, ObjectField::Labels, key)?;
+                let value = typed(&mut document, ObjectField::Labels, value)?;
                 labels.retain(|(other, _)| *other != key);
                 labels.push((key, Some(value)));
             }
@@ -233,7 +241,12 @@ fn make(mut document: Document, key: &ObjectKey, change: &Change) -> Result<Appl
         | Change::Blocks(..)
         | Change::RemoveOwner(_) => {
             let references = references_after(&mut document, &old, change)?;
-            limit(references.len(), MOST_OWNERS, Limit::Owners, Place::Owners(None))?;
+            limit(
+                references.len(),
+                MOST_OWNERS,
+                Limit::Owners,
+                ObjectField::Owners(None),
+            )?;
             patch(
                 &mut document,
                 place,
@@ -261,14 +274,14 @@ fn references_after(
     document: &mut Document,
     old: &Object,
     change: &Change,
-) -> Result<Vec<OwnerReference>, Refusal> {
+) -> Result<Vec<OwnerReference>, Rejection> {
     let mut references = old.meta.owner_references.to_vec();
     let known = references.len();
     let at = |number: usize| {
         if number < known {
             Ok(number)
         } else {
-            Err(Refusal::from(Why::Gone))
+            Err(Rejection::from(RejectionReason::Gone))
         }
     };
     match change {
@@ -286,11 +299,7 @@ fn references_after(
         Change::Controller(number, on) => references[at(*number)?].controller = on.then_some(true),
         Change::Blocks(number, on) => references[at(*number)?].block_owner_deletion = on.then_some(true),
         Change::RemoveOwner(number) => drop(references.remove(at(*number)?)),
-        Change::Name(_)
-        | Change::Namespace(_)
-        | Change::Uid(_)
-        | Change::Finalizers(_)
-        | Change::Labels(_) => {}
+        _ => {}
     }
     Ok(references)
 }
@@ -301,32 +310,21 @@ fn reference_to(
     document: &Document,
     owner: &Owner,
     others: &[OwnerReference],
-) -> Result<OwnerReference, Refusal> {
-    let reference = match owner {
-        Owner::Object(key) => {
-            let object = document.get(key).ok_or(Why::Gone)?;
-            let kind = document.cluster.kinds.get(key.kind);
-            OwnerReference {
-                api_version: kind.preferred(),
-                kind: kind.kind,
-                name: key.name,
-                uid: object.meta.uid,
-                controller: None,
-                block_owner_deletion: None,
-            }
-        }
-        Owner::Absent(reference) => *reference,
-    };
+) -> Result<OwnerReference, Rejection> {
+    let reference = owner.reference(&document.cluster, |key| Some(document.get(key)?.meta.uid))?;
     owned_by(reference, others)
 }
 
 /// The reference with its flags, beside the others that an object has.
-pub(super) fn owned_by(
+pub fn owned_by(
     mut reference: OwnerReference,
     others: &[OwnerReference],
-) -> Result<OwnerReference, Refusal> {
+) -> Result<OwnerReference, Rejection> {
     if others.iter().any(|other| other.uid == reference.uid) {
-        return Err(Refusal::at(Place::Owners(None), Why::OwnedAlready));
+        return Err(Rejection::at(
+            ObjectField::Owners(None),
+            RejectionReason::OwnedAlready,
+        ));
     }
     if others.iter().all(|other| other.controller != Some(true)) {
         reference.controller = Some(true);
@@ -339,8 +337,8 @@ fn typed_reference(
     document: &mut Document,
     draft: &OwnerDraft,
     number: Option<usize>,
-) -> Result<OwnerReference, Refusal> {
-    let place = Place::Owners(number);
+) -> Result<OwnerReference, Rejection> {
+    let place = ObjectField::Owners(number);
     Ok(OwnerReference {
         api_version: typed(document, place, &draft.api_version)?,
         kind: typed(document, place, &draft.kind)?,
@@ -352,7 +350,7 @@ fn typed_reference(
 }
 
 /// Patches an object, or takes it away where the patch lets it go (API-17).
-fn patch(document: &mut Document, place: usize, patch: Patch) -> Result<(), Refusal> {
+fn patch(document: &mut Document, place: usize, patch: Patch) -> Result<(), Rejection> {
     let old = document.objects[place].clone();
     let key = old.key();
     let mut admission = Admission::new(document, &key, None);
@@ -376,7 +374,7 @@ fn patch(document: &mut Document, place: usize, patch: Patch) -> Result<(), Refu
 
 /// Changes what an object cannot change once it is stored. The API server has to take it as it would be created, where
 /// it was not before; everything else of it stays, and references that meant it go on meaning it.
-fn move_to(document: &mut Document, place: usize, change: impl Fn(&mut ObjectMeta)) -> Result<(), Refusal> {
+fn move_to(document: &mut Document, place: usize, change: impl Fn(&mut ObjectMeta)) -> Result<(), Rejection> {
     let old = document.objects[place].clone();
     let mut new = Object::clone(&old);
     change(&mut new.meta);
@@ -423,29 +421,29 @@ fn move_to(document: &mut Document, place: usize, change: impl Fn(&mut ObjectMet
     Ok(())
 }
 
-fn new_uid(document: &mut Document, text: &str) -> Result<Name, Refusal> {
+fn new_uid(document: &mut Document, text: &str) -> Result<Name, Rejection> {
     if text.is_empty() || text.contains(|letter: char| letter.is_whitespace() || letter.is_control()) {
-        return Err(Refusal::at(Place::Uid, Why::NoUid));
+        return Err(Rejection::at(ObjectField::Uid, RejectionReason::NoUid));
     }
-    let uid = typed(document, Place::Uid, text)?;
+    let uid = typed(document, ObjectField::Uid, text)?;
     match document.objects.iter().find(|object| object.meta.uid == uid) {
         None => Ok(uid),
         Some(other) => {
             let other = called(document, &other.key());
-            Err(Refusal::at(Place::Uid, Why::UidTaken(other)))
+            Err(Rejection::at(ObjectField::Uid, RejectionReason::UidTaken(other)))
         }
     }
 }
 
 /// The name of a text that somebody typed.
-fn typed(document: &mut Document, place: Place, text: &str) -> Result<Name, Refusal> {
+fn typed(document: &mut Document, place: ObjectField, text: &str) -> Result<Name, Rejection> {
     limit(text.len(), LONGEST_TEXT, Limit::Text, place)?;
     Ok(document.intern(text))
 }
 
-fn limit(count: usize, most: usize, limit: Limit, place: Place) -> Result<(), Refusal> {
+fn limit(count: usize, most: usize, limit: Limit, place: ObjectField) -> Result<(), Rejection> {
     if count > most {
-        return Err(Refusal::at(place, Why::Limit(limit)));
+        return Err(Rejection::at(place, RejectionReason::Limit(limit)));
     }
     Ok(())
 }

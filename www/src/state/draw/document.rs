@@ -87,6 +87,15 @@ impl Document {
         }
     }
 
+    /// The title as a file name without an extension.
+    pub fn file_stem(&self) -> String {
+        let stem = self.title.split('.').next().filter(|stem| !stem.is_empty());
+        let characters = stem.unwrap_or("kubeloupe").chars().take(60);
+        characters
+            .map(|c| if c.is_alphanumeric() { c } else { '-' })
+            .collect()
+    }
+
     /// The place of an object.
     pub fn position(&self, key: &ObjectKey) -> Option<usize> {
         self.objects.iter().position(|object| object.key() == *key)

@@ -1,5 +1,7 @@
-use crate::cluster::{Source, ThingId};
-use kubeloupe_core::object::{KindId, ObjectKey, OwnerReference};
+use super::{Rejection, RejectionReason};
+use crate::cluster::{ObjectId, Source};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{KindId, Name, Names, ObjectKey, ObjectMeta, OwnerReference};
 
 /// One change of a drawing.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,6 +27,8 @@ pub enum Change {
     Uid(String),
     /// Its finalizers are these.
     Finalizers(Vec<String>),
+    AddFinalizer(String),
+    RemoveFinalizer(String),
     /// Its labels are these.
     Labels(Vec<(String, String)>),
     /// It gets an owner.
@@ -49,7 +53,7 @@ pub enum Owner {
 }
 
 /// A thing of what is open as an owner.
-pub fn owner_of(source: &Source, thing: ThingId) -> Owner {
+pub fn owner_of(source: &Source, thing: ObjectId) -> Owner {
     let entry = source.catalog.get(thing);
     match &entry.object {
         Some(object) => Owner::Object(object.key()),
@@ -117,4 +121,54 @@ pub struct CustomDraft {
     pub resource: String,
     /// Objects of it are in namespaces.
     pub namespaced: bool,
+}
+
+impl Change {
+    /// The object's finalizers after this change, if it is one of the finalizers.
+    pub fn finalizers_after(&self, names: &Names, meta: &ObjectMeta) -> Option<Vec<String>> {
+        let except = |finalizer: &String| {
+            let all = meta.finalizers.iter().map(|&name| names.text(name).to_owned());
+            all.filter(|other| other != finalizer).collect::<Vec<_>>()
+        };
+        match self {
+            Change::Finalizers(finalizers) => Some(finalizers.clone()),
+            Change::AddFinalizer(finalizer) => Some([except(finalizer), vec![finalizer.clone()]].concat()),
+            Change::RemoveFinalizer(finalizer) => Some(except(finalizer)),
+            _ => None,
+        }
+    }
+}
+
+impl Owner {
+    /// A reference to this owner, without `controller` and `blockOwnerDeletion`.
+    pub fn reference(
+        &self,
+        cluster: &Cluster,
+        uid_of: impl FnOnce(&ObjectKey) -> Option<Name>,
+    ) -> Result<OwnerReference, Rejection> {
+        match self {
+            Owner::Absent(reference) => Ok(*reference),
+            Owner::Object(key) => Ok(OwnerReference {
+                api_version: cluster.kinds.get(key.kind).preferred(),
+                kind: cluster.kinds.get(key.kind).kind,
+                name: key.name,
+                uid: uid_of(key).ok_or(RejectionReason::Gone)?,
+                ..OwnerReference::default()
+            }),
+        }
+    }
+}
+
+impl OwnerDraft {
+    pub fn of(names: &Names, reference: &OwnerReference) -> Self {
+        let text = |name| names.text(name).to_owned();
+        OwnerDraft {
+            api_version: text(reference.api_version),
+            kind: text(reference.kind),
+            name: text(reference.name),
+            uid: text(reference.uid),
+            controller: reference.controller == Some(true),
+            blocks: reference.block_owner_deletion == Some(true),
+        }
+    }
 }

@@ -1,4 +1,4 @@
-use super::{CustomDraft, Document, Place, Refusal, Why};
+use super::{CustomDraft, Document, ObjectField, Rejection, RejectionReason};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DefaultPolicy, Kind, KindId, KindSource, Scope, ServedVersion};
 use serde_json::Value;
@@ -76,7 +76,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
 }
 
 /// Adds a kind that somebody typed.
-pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<KindId, Refusal> {
+pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<KindId, Rejection> {
     let CustomDraft {
         api_version,
         kind,
@@ -88,19 +88,25 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
         group.contains('.') && group.split('.').all(is_label) && is_label(version)
     });
     if !is_version {
-        return Err(Refusal::at(
-            Place::ApiVersion,
-            Why::NotApiVersion(api_version.clone()),
+        return Err(Rejection::at(
+            ObjectField::ApiVersion,
+            RejectionReason::NotApiVersion(api_version.clone()),
         ));
     }
     let is_kind = kind.starts_with(|letter: char| letter.is_ascii_uppercase())
         && kind.len() <= 63
         && kind.bytes().all(|byte| byte.is_ascii_alphanumeric());
     if !is_kind {
-        return Err(Refusal::at(Place::Kind, Why::NotKind(kind.clone())));
+        return Err(Rejection::at(
+            ObjectField::Kind,
+            RejectionReason::NotKind(kind.clone()),
+        ));
     }
     if !is_label(resource) || !resource.starts_with(|letter: char| letter.is_ascii_lowercase()) {
-        return Err(Refusal::at(Place::Resource, Why::NotResource(resource.clone())));
+        return Err(Rejection::at(
+            ObjectField::Resource,
+            RejectionReason::NotResource(resource.clone()),
+        ));
     }
     let (group, _) = version.unwrap_or_default();
     let (group_name, kind_name) = (document.intern(group), document.intern(kind));
@@ -109,7 +115,10 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
         other.group == group_name && document.cluster.names.text(other.resource) == resource.as_str()
     });
     if kinds.find_by_group(group_name, kind_name).is_some() || same_resource {
-        return Err(Refusal::at(Place::Kind, Why::KindKnown(kind.clone())));
+        return Err(Rejection::at(
+            ObjectField::Kind,
+            RejectionReason::KindKnown(kind.clone()),
+        ));
     }
     Ok(state_kind(
         &mut document.cluster,

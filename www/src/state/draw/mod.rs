@@ -3,28 +3,27 @@
 
 mod admission;
 mod apply;
-mod deed;
 mod document;
-mod drawing;
 mod edit;
-mod kept;
+mod history;
 mod kinds;
 mod limits;
 mod manifest;
 mod minimal;
-mod refusal;
+mod rejection;
+mod stored;
 #[cfg(test)]
 mod tests;
 
-pub use apply::{Applied, apply};
-pub use deed::{Deed, Requested, request_of, tried};
+pub use admission::rejection_of;
+pub use apply::{Applied, apply, owned_by};
 pub use document::Document;
-pub use drawing::{Drawing, Step, StepName, Traces};
 pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft, owner_of};
-pub use kept::{kept_text, read_kept};
+pub use history::{EditHistory, EditName};
 pub use kinds::{KindChoice, kind_choices, state_kinds};
 pub use limits::{
-    LONGEST_TEXT, Limit, MOST_DEPTH, MOST_DRAWN, MOST_FINALIZERS, MOST_KEPT_BYTES, MOST_LABELS, MOST_OWNERS,
+    LONGEST_TEXT, Limit, MOST_DRAWN, MOST_FINALIZERS, MOST_KEPT_BYTES, MOST_LABELS, MOST_OWNERS,
 };
 pub use manifest::manifest;
-pub use refusal::{Place, Refusal, Why};
+pub use rejection::{ObjectField, Rejection, RejectionReason};
+pub use stored::StoredDrawing;

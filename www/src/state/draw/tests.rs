@@ -1,9 +1,11 @@
 //! Drawing, tried out without a page.
 
-use super::limits::MOST_PLACES;
+use super::limits::{MOST_DEPTH, MOST_PLACES};
 use super::*;
-use crate::cluster::{Sample, ThingId};
+use crate::cluster::{ObjectId, Sample};
+use crate::state::UserAction;
 use crate::state::share::scenario;
+use crate::state::tests::perform;
 use crate::state::workspace::Workspace;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
@@ -56,13 +58,13 @@ fn change(document: &mut Document, key: ObjectKey, change: Change) -> ObjectKey 
     make(document, &Edit::Change(key, change)).expect("it is still there")
 }
 
-fn refused(document: &Document, edit: &Edit) -> Refusal {
+fn refused(document: &Document, edit: &Edit) -> Rejection {
     apply(document, edit).expect_err("the API server does not take it")
 }
 
-fn message(refusal: &Refusal) -> &str {
-    match &refusal.why {
-        Why::Api { message, .. } => message,
+fn message(refusal: &Rejection) -> &str {
+    match &refusal.reason {
+        RejectionReason::Api { message, .. } => message,
         other => panic!("{other:?}"),
     }
 }
@@ -127,7 +129,7 @@ fn what_the_api_server_refuses_changes_nothing() {
         &Edit::Add(Box::new(draft(&document, "ConfigMap", "default", "a"))),
     );
     assert_eq!(message(&taken), "configmaps \"a\" already exists");
-    assert_eq!(taken.place, Some(Place::Name));
+    assert_eq!(taken.field, Some(ObjectField::Name));
 
     let nameless = refused(
         &document,
@@ -137,7 +139,7 @@ fn what_the_api_server_refuses_changes_nothing() {
         message(&nameless),
         "ConfigMap \"\" is invalid: metadata.name: Required value: name or generateName is required"
     );
-    assert_eq!(nameless.place, Some(Place::Name));
+    assert_eq!(nameless.field, Some(ObjectField::Name));
 
     let scoped = refused(
         &document,
@@ -159,7 +161,7 @@ fn what_the_api_server_refuses_changes_nothing() {
         message(&second).ends_with("Only one reference can have Controller set to true. Found \"true\" in references for ReplicaSet/web-1 and ConfigMap/a"),
         "{second:?}"
     );
-    assert_eq!(second.place, Some(Place::Owners(None)));
+    assert_eq!(second.field, Some(ObjectField::Owners(None)));
 
     // A reference without a uid, of which the message tells the entry.
     let reference = OwnerDraft {
@@ -173,7 +175,7 @@ fn what_the_api_server_refuses_changes_nothing() {
         message(&no_uid),
         "ReplicaSet.apps \"web-1\" is invalid: metadata.ownerReferences[1].uid: Required value: must not be empty"
     );
-    assert_eq!(no_uid.place, Some(Place::Owners(Some(1))));
+    assert_eq!(no_uid.field, Some(ObjectField::Owners(Some(1))));
 
     let finalizer = refused(
         &document,
@@ -183,22 +185,28 @@ fn what_the_api_server_refuses_changes_nothing() {
         message(&finalizer).contains("name is neither a standard finalizer name"),
         "{finalizer:?}"
     );
-    assert_eq!(finalizer.place, Some(Place::Finalizers));
+    assert_eq!(finalizer.field, Some(ObjectField::Finalizers));
 
     let renamed = refused(&document, &Edit::Change(map, Change::Name(String::new())));
-    assert_eq!(renamed.place, Some(Place::Name));
+    assert_eq!(renamed.field, Some(ObjectField::Name));
     let twice = refused(
         &document,
         &Edit::Change(pod, Change::AddOwner(Owner::Object(set))),
     );
-    assert_eq!(twice.why, Why::OwnedAlready);
-    for (uid, place) in [("", Place::Uid), ("a b", Place::Uid)] {
+    assert_eq!(twice.reason, RejectionReason::OwnedAlready);
+    for (uid, place) in [("", ObjectField::Uid), ("a b", ObjectField::Uid)] {
         let refusal = refused(&document, &Edit::Change(web, Change::Uid(uid.to_owned())));
-        assert_eq!((refusal.why, refusal.place), (Why::NoUid, Some(place)));
+        assert_eq!(
+            (refusal.reason, refusal.field),
+            (RejectionReason::NoUid, Some(place))
+        );
     }
     let uid = text(&document, document.get(&map).expect("it is there").meta.uid).to_owned();
     let shared = refused(&document, &Edit::Change(web, Change::Uid(uid)));
-    assert_eq!(shared.why, Why::UidTaken("ConfigMap default/a".to_owned()));
+    assert_eq!(
+        shared.reason,
+        RejectionReason::UidTaken("ConfigMap default/a".to_owned())
+    );
 
     assert_eq!(format!("{:?}", document.objects), before);
 }
@@ -210,14 +218,17 @@ fn a_namespace_is_offered_to_be_made() {
     let refusal = refused(&document, &Edit::Add(Box::new(elsewhere.clone())));
     assert_eq!(
         refusal,
-        Refusal::at(Place::Namespace, Why::NoNamespace("shop".to_owned()))
+        Rejection::at(
+            ObjectField::Namespace,
+            RejectionReason::NoNamespace("shop".to_owned())
+        )
     );
     let both = Draft {
         makes_namespace: true,
         ..elsewhere.clone()
     };
     let applied = apply(&document, &Edit::Add(Box::new(both))).expect("both are made");
-    assert_eq!(applied.name, StepName::Add("ConfigMap shop/a".to_owned()));
+    assert_eq!(applied.name, EditName::Add("ConfigMap shop/a".to_owned()));
     let names: Vec<&str> = applied
         .document
         .objects
@@ -316,9 +327,12 @@ fn labels_finalizers_and_flags_are_what_was_written() {
             .is_empty()
     );
     let gone = refused(&document, &Edit::Change(pod, Change::RemoveOwner(0)));
-    assert_eq!(gone.why, Why::Gone);
+    assert_eq!(gone.reason, RejectionReason::Gone);
     make(&mut document, &Edit::Remove(set));
-    assert_eq!(refused(&document, &Edit::Remove(set)).why, Why::Gone);
+    assert_eq!(
+        refused(&document, &Edit::Remove(set)).reason,
+        RejectionReason::Gone
+    );
 }
 
 #[test]
@@ -359,20 +373,35 @@ fn a_kind_of_ones_own_is_checked_and_known_from_then_on() {
         }))
     };
     for (wrong, place) in [
-        (custom("v1", "Database", "databases"), Place::ApiVersion),
-        (custom("example/v1", "Database", "databases"), Place::ApiVersion),
-        (custom("example.com/", "Database", "databases"), Place::ApiVersion),
-        (custom("example.com/v1", "database", "databases"), Place::Kind),
-        (custom("example.com/v1", "", "databases"), Place::Kind),
+        (custom("v1", "Database", "databases"), ObjectField::ApiVersion),
+        (
+            custom("example/v1", "Database", "databases"),
+            ObjectField::ApiVersion,
+        ),
+        (
+            custom("example.com/", "Database", "databases"),
+            ObjectField::ApiVersion,
+        ),
+        (
+            custom("example.com/v1", "database", "databases"),
+            ObjectField::Kind,
+        ),
+        (custom("example.com/v1", "", "databases"), ObjectField::Kind),
         (
             custom("example.com/v1", "Database", "Data bases"),
-            Place::Resource,
+            ObjectField::Resource,
         ),
-        (custom("apps/v1", "Deployment", "deployments"), Place::ApiVersion),
-        (custom("networking.k8s.io/v1", "Ingress", "others"), Place::Kind),
+        (
+            custom("apps/v1", "Deployment", "deployments"),
+            ObjectField::ApiVersion,
+        ),
+        (
+            custom("networking.k8s.io/v1", "Ingress", "others"),
+            ObjectField::Kind,
+        ),
     ] {
         assert_eq!(
-            refused(&document, &adding(wrong.clone())).place,
+            refused(&document, &adding(wrong.clone())).field,
             Some(place),
             "{wrong:?}"
         );
@@ -386,8 +415,8 @@ fn a_kind_of_ones_own_is_checked_and_known_from_then_on() {
     assert_eq!((known.known_from, known.custom), (KindSource::Stated, true));
     assert_eq!(kind_choices(&document.cluster, "databa")[0].kind, "Database");
     assert_eq!(
-        refused(&document, &adding(custom("example.com/v1", "Other", "databases"))).place,
-        Some(Place::Kind)
+        refused(&document, &adding(custom("example.com/v1", "Other", "databases"))).field,
+        Some(ObjectField::Kind)
     );
 }
 
@@ -400,8 +429,8 @@ fn everything_has_a_limit() {
             .map(|number| format!("example.com/f{number}"))
             .collect::<Vec<_>>()
     };
-    let limit = |edit: Edit| match refused(&document, &edit).why {
-        Why::Limit(limit) => limit,
+    let limit = |edit: Edit| match refused(&document, &edit).reason {
+        RejectionReason::Limit(limit) => limit,
         other => panic!("{other:?}"),
     };
     assert_eq!(limit(Edit::Change(map, Change::Name(long.clone()))), Limit::Text);
@@ -442,7 +471,7 @@ fn everything_has_a_limit() {
         &owned,
         &Edit::Change(map, Change::WriteOwner(None, owner(MOST_OWNERS))),
     );
-    assert_eq!(one_more.why, Why::Limit(Limit::Owners));
+    assert_eq!(one_more.reason, RejectionReason::Limit(Limit::Owners));
 
     let mut full = document.clone();
     let any = full.get(&web).expect("it is there").clone();
@@ -451,7 +480,7 @@ fn everything_has_a_limit() {
         &full,
         &Edit::Add(Box::new(draft(&full, "ConfigMap", "default", "z"))),
     );
-    assert_eq!(one_more.why, Why::Limit(Limit::Objects));
+    assert_eq!(one_more.reason, RejectionReason::Limit(Limit::Objects));
     for limit in [
         Limit::Objects,
         Limit::Text,
@@ -460,7 +489,7 @@ fn everything_has_a_limit() {
         Limit::Owners,
     ] {
         for language in Lang::ALL {
-            let said = Why::Limit(limit).message(language);
+            let said = RejectionReason::Limit(limit).message(language);
             assert!(
                 said.contains(&kubeloupe_formats::catalogue::grouped(limit.most() as u64)),
                 "{said}"
@@ -471,7 +500,7 @@ fn everything_has_a_limit() {
 
 #[test]
 fn steps_are_undone_and_done_again_within_bounds() {
-    let mut drawing = Drawing::default();
+    let mut drawing = EditHistory::default();
     let mut document = blank();
     let mut states = vec![document.objects.clone()];
     for number in 0..MOST_DEPTH + 5 {
@@ -488,26 +517,27 @@ fn steps_are_undone_and_done_again_within_bounds() {
         document = next;
         states.push(document.objects.clone());
     }
-    let newest = StepName::Add(format!("ConfigMap default/c{}", MOST_DEPTH + 4));
-    let traces = drawing.traces(true);
-    assert_eq!((traces.undo, traces.redo), (Some(newest.clone()), None));
-    assert!(traces.unsaved && traces.at_risk && traces.kept);
+    let newest = EditName::Add(format!("ConfigMap default/c{}", MOST_DEPTH + 4));
+    assert_eq!(
+        (drawing.next_undo(), drawing.next_redo()),
+        (Some(newest.clone()), None)
+    );
     let mut undone = 0;
     while let Some(step) = drawing.undo(document.clone()) {
-        document = Document::clone(&step.document);
+        document = step;
         undone += 1;
         assert_eq!(document.objects, states[states.len() - 1 - undone]);
     }
     assert_eq!(undone, MOST_DEPTH);
     while let Some(step) = drawing.redo(document.clone()) {
-        document = Document::clone(&step.document);
+        document = step;
         undone -= 1;
     }
     assert_eq!(
         (undone, &document.objects),
         (0, states.last().expect("there are some"))
     );
-    assert_eq!(drawing.traces(false).undo, Some(newest));
+    assert_eq!(drawing.next_undo(), Some(newest));
     // Every object can still be called by its name.
     for object in &document.objects {
         assert!(!text(&document, object.meta.uid).is_empty());
@@ -515,12 +545,8 @@ fn steps_are_undone_and_done_again_within_bounds() {
     // Another step forgets what was undone.
     let step = drawing.undo(document.clone()).expect("there is one");
     let names = document.cluster.names.clone();
-    drawing.push(
-        StepName::Add("x".to_owned()),
-        Document::clone(&step.document),
-        &names,
-    );
-    assert_eq!(drawing.traces(false).redo, None);
+    drawing.push(EditName::Add("x".to_owned()), step, &names);
+    assert_eq!(drawing.next_redo(), None);
 }
 
 #[test]
@@ -528,35 +554,16 @@ fn documents_that_are_large_are_kept_for_fewer_steps() {
     let (mut document, [web, ..]) = chain();
     let any = document.get(&web).expect("it is there").clone();
     document.objects.resize(MOST_PLACES / 10, any);
-    let mut drawing = Drawing::default();
+    let mut drawing = EditHistory::default();
     let names = document.cluster.names.clone();
     for _ in 0..20 {
-        drawing.push(StepName::Add(String::new()), document.clone(), &names);
+        drawing.push(EditName::Add(String::new()), document.clone(), &names);
     }
     let mut depth = 0;
     while drawing.undo(blank()).is_some() {
         depth += 1;
     }
     assert_eq!(depth, 10);
-}
-
-#[test]
-fn what_was_saved_is_no_loss_and_another_file_keeps_what_was_not() {
-    let (document, _) = chain();
-    let names = document.cluster.names.clone();
-    let mut drawing = Drawing::default();
-    drawing.push(StepName::Add("a".to_owned()), document.clone(), &names);
-    drawing.saved();
-    assert!(!drawing.is_unsaved() && !drawing.traces(true).at_risk);
-    drawing.push(StepName::Add("b".to_owned()), document.clone(), &names);
-    drawing.push(StepName::Open("other".to_owned()), document.clone(), &names);
-    let traces = drawing.traces(true);
-    assert!(!traces.unsaved && traces.at_risk && !traces.kept);
-    assert_eq!(traces.undo, Some(StepName::Open("other".to_owned())));
-    drawing.undo(blank()).expect("the drawing is still there");
-    assert!(drawing.is_unsaved());
-    drawing.clear();
-    assert_eq!(drawing.traces(true), Traces::default());
 }
 
 /// Everything of an object that a manifest carries.
@@ -677,18 +684,15 @@ fn a_saved_scenario_is_the_same_cluster() {
         assert_eq!(identity(&read.cluster, one), identity(&document.cluster, other));
     }
     // So is what a tab keeps.
-    let source = document.source();
-    let kept = kept_text(&source, || scenario(&source, &[], Cascade::Orphan)).expect("it is small");
-    let shared = read_kept(&kept).expect("it was written so");
-    assert_eq!(shared.epoch, Some(document.epoch));
-    assert_eq!(
-        shared.scenario["objects"],
-        serde_json::from_str::<serde_json::Value>(&saved).expect("JSON")["objects"]
-    );
-    assert_eq!(read_kept("{}"), None);
-    assert_eq!(read_kept("no JSON"), None);
-    let large = serde_json::Value::String("x".repeat(MOST_KEPT_BYTES));
-    assert_eq!(kept_text(&source, || large), None);
+    let stored = StoredDrawing::parse(&StoredDrawing::text(&document, 7).unwrap()).unwrap();
+    assert_eq!((stored.cluster.epoch, stored.updated), (Some(document.epoch), 7));
+    assert_eq!(stored.cluster.scenario.to_string(), saved);
+    assert!(StoredDrawing::parse("{}").is_none() && StoredDrawing::parse("no JSON").is_none());
+    let large = Document {
+        title: "x".repeat(MOST_KEPT_BYTES),
+        ..document
+    };
+    assert_eq!(StoredDrawing::text(&large, 7), None);
 }
 
 #[test]
@@ -836,13 +840,13 @@ fn things_are_carried_over_a_change() {
     make(&mut document, &Edit::Remove(web));
     let renamed = change(&mut document, map, Change::Name("b".to_owned()));
     let after = document.source();
-    let carried = |thing: ThingId| after.catalog.carried(&before.catalog, thing);
+    let carried = |thing: ObjectId| after.catalog.carried(&before.catalog, thing);
     assert_eq!(carried(set_thing), after.catalog.by_key(&set));
     assert_eq!(carried(map_thing), after.catalog.by_key(&renamed));
     // The owner that was taken out is still what the reference names.
     let absent = carried(web_thing).expect("a reference names it");
     assert!(after.catalog.is_absent(absent));
-    assert_eq!(after.catalog.carried(&before.catalog, ThingId(999)), None);
+    assert_eq!(after.catalog.carried(&before.catalog, ObjectId(999)), None);
 }
 
 #[test]
@@ -854,13 +858,7 @@ fn requests_go_to_the_running_cluster_and_what_they_create_is_seen() {
         Change::Finalizers(vec!["example.com/hold".to_owned()]),
     );
     let mut session = warm(Workspace::of_document(document));
-    let ask = |session: &mut Workspace, deed: &Deed| {
-        let position = session
-            .request(deed)
-            .expect("it is taken")
-            .expect("there is room");
-        session.play(|player| player.seek(position).expect("the step is there"));
-    };
+    let ask = |session: &mut Workspace, action: &UserAction| perform(session, action).unwrap();
     let run = |session: &mut Workspace| {
         session.play(|player| {
             while !player
@@ -873,23 +871,18 @@ fn requests_go_to_the_running_cluster_and_what_they_create_is_seen() {
     let source = session.source().clone();
     let thing = source.catalog.by_key(&map).expect("it is there");
     // Nothing happens to a history by what is refused, and none begins.
-    let again = Deed::Recreate(Box::new(Object::clone(
-        source.catalog.get(thing).object.as_ref().expect("an object"),
-    )));
-    let refusal = session.request(&again).expect_err("its name is taken");
+    let again = UserAction::Recreate(thing);
+    let refusal = perform(&mut session, &again).unwrap_err();
     assert_eq!(message(&refusal), "configmaps \"a\" already exists");
     assert!(session.player().is_none());
 
-    ask(&mut session, &Deed::Delete(map, Cascade::Background));
+    ask(&mut session, &UserAction::Delete(thing, Cascade::Background));
     run(&mut session);
     assert_eq!(session.live(thing), crate::cluster::Live::Held);
-    let finalizer = session
-        .world()
-        .cluster()
-        .names
-        .find("example.com/hold")
-        .expect("it was written");
-    ask(&mut session, &Deed::RemoveFinalizer(map, finalizer));
+    ask(
+        &mut session,
+        &UserAction::Change(thing, Change::RemoveFinalizer("example.com/hold".to_owned())),
+    );
     assert_eq!(session.live(thing), crate::cluster::Live::Gone);
     let position = session.player().expect("watched").position();
     ask(&mut session, &again);
@@ -906,8 +899,17 @@ fn requests_go_to_the_running_cluster_and_what_they_create_is_seen() {
     assert_eq!(session.live(new), crate::cluster::Live::NotYet);
     // It is no part of what was opened.
     assert_eq!(session.document().objects.len(), source.catalog.object_count());
-    let absent = session.request(&Deed::AddOwner(web, Owner::Object(map)));
-    assert_eq!(absent.expect_err("it is gone at this step").why, Why::Gone);
+    let absent = perform(
+        &mut session,
+        &UserAction::Change(
+            source.catalog.by_key(&web).unwrap(),
+            Change::AddOwner(Owner::Object(map)),
+        ),
+    );
+    assert_eq!(
+        absent.expect_err("it is gone at this step").reason,
+        RejectionReason::Gone
+    );
     session.leave();
     assert_eq!(
         session.source().catalog.object_count(),

@@ -1,4 +1,4 @@
-use crate::state::Script;
+use crate::state::ScenarioSource;
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ pub enum LensSource {
     /// One of the lens's presets, by its slug.
     Preset(String),
     /// A file that the user opened. It is not filtered, so Share warns about it and the tab may not store it.
-    Scenario(Script),
+    Scenario(ScenarioSource),
     /// The open cluster.
     Cluster,
 }
@@ -23,6 +23,17 @@ pub struct LensState<O = Value> {
     pub position: u64,
     /// The user's actions, changed settings and view options.
     pub options: O,
+}
+
+impl LensState {
+    /// The start of a source, with default options.
+    pub fn at_start(source: LensSource) -> Self {
+        LensState {
+            source,
+            position: 0,
+            options: Value::Null,
+        }
+    }
 }
 
 /// Asks a lens to show a state.

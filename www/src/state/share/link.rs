@@ -1,5 +1,5 @@
-use super::{SavedState, SharedPlace, snapshot_controllers};
-use crate::state::Script;
+use super::{SavedState, SharedPosition, snapshot_controllers};
+use crate::state::ScenarioSource;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use flate2::Compression;
@@ -24,18 +24,18 @@ const PREFIX: &str = "#v3/";
 
 /// What a link carries.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Shared {
+pub struct SharedCluster {
     /// What is open, and what is asked, as a scenario file; null where a file is played.
     pub scenario: Value,
     /// The file that is played.
-    pub script: Option<Script>,
+    pub script: Option<ScenarioSource>,
     /// Which moment is time 0, where that is not the newest of what is open.
     pub epoch: Option<Epoch>,
     /// Where its sender stood.
-    pub place: SharedPlace,
+    pub place: SharedPosition,
 }
 
-impl Shared {
+impl SharedCluster {
     /// A scenario file by itself: its first deletion says which policy is chosen, and nothing is watched.
     pub fn of_scenario(scenario: Value) -> Self {
         let policy = &scenario["actions"][0]["delete"]["propagationPolicy"];
@@ -45,9 +45,9 @@ impl Shared {
             Some("Foreground") => Cascade::Foreground,
             _ => Cascade::ApiDefault,
         };
-        Shared {
+        SharedCluster {
             epoch: None,
-            place: SharedPlace {
+            place: SharedPosition {
                 deletes: true,
                 cascade,
                 schedule: Schedule::Fair,
@@ -60,8 +60,8 @@ impl Shared {
     }
 
     /// A scenario file that is played, from its start.
-    pub fn of_script(script: Script, place: SharedPlace) -> Self {
-        Shared {
+    pub fn of_script(script: ScenarioSource, place: SharedPosition) -> Self {
+        SharedCluster {
             scenario: Value::Null,
             script: Some(script),
             epoch: None,
@@ -88,12 +88,12 @@ impl Shared {
 
     /// Parses content that lists its objects.
     pub(super) fn from_json(content: &Value) -> Option<Self> {
-        Some(Shared {
+        Some(SharedCluster {
             script: None,
             epoch: Some(Epoch {
                 unix_s: content["epoch"].as_i64()?,
             }),
-            place: SharedPlace::of_json(&content["place"])?,
+            place: SharedPosition::of_json(&content["place"])?,
             scenario: content
                 .get("scenario")
                 .filter(|scenario| scenario.is_object())
@@ -174,7 +174,7 @@ pub fn unpack_text(packed: &str) -> Option<String> {
 }
 
 #[cfg(test)]
-pub fn link(shared: &Shared) -> Result<String, LinkError> {
+pub fn link(shared: &SharedCluster) -> Result<String, LinkError> {
     SavedState {
         cluster: Some(shared.clone()),
         ..SavedState::default()
@@ -183,7 +183,7 @@ pub fn link(shared: &Shared) -> Result<String, LinkError> {
 }
 
 #[cfg(test)]
-pub fn read_link(fragment: &str) -> Option<Result<Shared, LinkError>> {
+pub fn read_link(fragment: &str) -> Option<Result<SharedCluster, LinkError>> {
     Some(SavedState::from_link(fragment)?.map(|saved| saved.cluster.expect("a Deletion link")))
 }
 
@@ -192,14 +192,14 @@ mod tests {
     use super::super::Chosen;
     use super::*;
 
-    fn shared(title: &str) -> Shared {
-        Shared {
+    fn shared(title: &str) -> SharedCluster {
+        SharedCluster {
             scenario: json!({ "kubeloupe": "v1", "title": title, "objects": [] }),
             script: None,
             epoch: Some(Epoch {
                 unix_s: 1_800_000_000,
             }),
-            place: SharedPlace {
+            place: SharedPosition {
                 deletes: true,
                 cascade: Cascade::Orphan,
                 schedule: Schedule::Random,
@@ -225,7 +225,7 @@ mod tests {
 
     #[test]
     fn a_version_has_any_spelling_and_must_be_supported() {
-        let minor = |version| Shared::of_scenario(json!({ "kubernetes": version })).minor();
+        let minor = |version| SharedCluster::of_scenario(json!({ "kubernetes": version })).minor();
         for version in ["1.31", "v1.31", "1.31.4", "1.31+", "v1.31.4-eks-2d5f260"] {
             assert_eq!(minor(version), Some(31), "{version}");
         }
@@ -272,4 +272,11 @@ mod tests {
             [Some(MOST_CONTENT), None]
         );
     }
+}
+
+/// The CRC-32 of a text.
+pub fn checksum(text: &str) -> u32 {
+    let mut crc = flate2::Crc::new();
+    crc.update(text.as_bytes());
+    crc.sum()
 }

@@ -1,4 +1,4 @@
-use crate::cluster::{Answer, Catalog, Mark};
+use crate::cluster::{Catalog, Mark, Outcomes};
 use crate::graph::{Common, Edge, Node, Picture};
 use crate::text::kind_count;
 use std::fmt::Write;
@@ -13,7 +13,7 @@ const CLASSES: [(Mark, &str); 4] = [
 
 /// A picture as a flowchart in Mermaid: owners on top, a thick arrow for a reference that blocks its owner's deletion,
 /// and the fate of each thing as a shape in its label.
-pub fn mermaid(catalog: &Catalog, picture: &Picture, answer: Option<&Answer>) -> String {
+pub fn mermaid(catalog: &Catalog, picture: &Picture, answer: Option<&Outcomes>) -> String {
     let mut text = String::from("flowchart BT\n");
     let mut say = |line: String| {
         // Writing into a string cannot fail.
@@ -34,7 +34,7 @@ pub fn mermaid(catalog: &Catalog, picture: &Picture, answer: Option<&Answer>) ->
                     plain(&kind_count(count, catalog.text(kind)))
                 ));
             }
-            Node::Thing(id) => {
+            Node::Object(id) => {
                 let label = format!("{} {}", catalog.kind_of(*id), catalog.name_of(*id));
                 let mark = answer.map_or(Mark::Untouched, |answer| answer.mark(*id));
                 let sign = sign(mark);
@@ -54,7 +54,7 @@ pub fn mermaid(catalog: &Catalog, picture: &Picture, answer: Option<&Answer>) ->
     }
     for (mark, style) in CLASSES {
         let marked = picture.nodes.iter().enumerate().filter(|(_, node)| match node {
-            Node::Thing(id) => answer.is_some_and(|answer| answer.mark(*id) == mark),
+            Node::Object(id) => answer.is_some_and(|answer| answer.mark(*id) == mark),
             Node::Group(_) => false,
         });
         let marked: Vec<String> = marked.map(|(number, _)| format!("n{number}")).collect();

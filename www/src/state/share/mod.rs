@@ -1,6 +1,6 @@
 //! What leaves the page because somebody asks for it: links, scenarios, reports, pictures as text, traces.
 
-mod deed;
+mod action;
 mod lens_state;
 mod link;
 mod mermaid;
@@ -8,12 +8,12 @@ mod place;
 mod saved;
 mod scenario;
 
-pub use deed::{as_replayed, deed, read_deed, worded_action};
+pub use action::{read_scenario_action, to_exact_scenario_action, to_scenario_action};
 pub use lens_state::{LensExports, LensRequest, LensSource, LensState};
-pub use link::{LinkError, Shared, pack_link, unpack_text};
+pub use link::{LinkError, SharedCluster, checksum, pack_link, unpack_text};
 #[cfg(test)]
 pub use link::{link, read_link};
 pub use mermaid::mermaid;
-pub use place::{Chosen, SharedPlace};
+pub use place::{Chosen, SharedPosition};
 pub use saved::SavedState;
-pub use scenario::{scenario, snapshot_controllers};
+pub use scenario::{deletion, scenario, snapshot_controllers, target};

@@ -1,4 +1,4 @@
-use super::deed;
+use super::to_exact_scenario_action;
 use crate::state::deletion_session::DeletionSession;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 /// Where in a history somebody stands, and how that place is come to: by the schedule, but for the steps that were
 /// chosen.
 #[derive(Clone, PartialEq, Debug)]
-pub struct SharedPlace {
+pub struct SharedPosition {
     /// Whether playback starts with the deletion. It does not if the user started it with a fix or a request.
     pub deletes: bool,
     /// The policy of the deletion.
@@ -79,7 +79,7 @@ impl Chosen {
                 .find_map(|(id, action)| (action == *taken).then_some(Chosen::Action(id)))
         };
         by_id(&[])
-            .or_else(|| deed(player.world(), epoch, taken).map(Chosen::Request))
+            .or_else(|| to_exact_scenario_action(player.world(), epoch, taken).map(Chosen::Request))
             .or_else(|| by_id(fixes))
     }
 
@@ -95,7 +95,7 @@ impl Chosen {
     }
 }
 
-impl SharedPlace {
+impl SharedPosition {
     /// The place at which a player stands; `None` if a step on the way there cannot be told.
     pub fn of(
         cascade: Cascade,
@@ -104,7 +104,7 @@ impl SharedPlace {
         player: Option<&DeletionSession>,
         fixes: &[Fix],
     ) -> Option<Self> {
-        let mut place = SharedPlace {
+        let mut place = SharedPosition {
             deletes: player.is_none_or(|player| player.starts_with_requests()),
             cascade,
             schedule,
@@ -152,7 +152,7 @@ impl SharedPlace {
             };
             chosen.push((number(&pair[0])?, what));
         }
-        Some(SharedPlace {
+        Some(SharedPosition {
             schedule: SCHEDULES.iter().find(|(_, word)| *word == schedule)?.0,
             cascade: CASCADES.iter().find(|(_, word)| *word == cascade)?.0,
             deletes: value["deletes"] != false,

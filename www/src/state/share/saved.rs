@@ -1,8 +1,8 @@
 //! The content of a `#v3/` link, which is also what a tab stores over a reload.
 
-use super::{LensSource, LensState, Shared, SharedPlace, snapshot_controllers};
+use super::{LensSource, LensState, SharedCluster, SharedPosition, snapshot_controllers};
 use crate::cluster::Sample;
-use crate::state::{Lens, Lesson, Script};
+use crate::state::{ExampleScenario, Lens, ScenarioSource};
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ pub struct SavedState {
     /// The simulated version.
     pub minor: Option<u32>,
     /// The open cluster and the state of the Deletion lens.
-    pub cluster: Option<Shared>,
+    pub cluster: Option<SharedCluster>,
     /// The other lenses. A link has at most one, and opens it.
     pub lenses: Vec<(Lens, LensState)>,
 }
@@ -33,7 +33,7 @@ impl SavedState {
     /// Whether it contains one of the user's files or pod templates, unfiltered.
     pub fn is_private(&self) -> bool {
         let script = self.cluster.as_ref().and_then(|cluster| cluster.script.as_ref());
-        script.is_some_and(|script| Lesson::of_script(script).is_none())
+        script.is_some_and(|script| ExampleScenario::of_script(script).is_none())
             || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
 
@@ -41,7 +41,7 @@ impl SavedState {
     pub fn to_json(&self) -> Option<Value> {
         let mut content = match &self.cluster {
             None => json!({}),
-            Some(Shared {
+            Some(SharedCluster {
                 script: Some(script),
                 place,
                 ..
@@ -74,16 +74,16 @@ impl SavedState {
                     .filter(|minor| SUPPORTED_MINORS.contains(minor))?,
             ),
         };
-        let place = || SharedPlace::of_json(&content["place"]);
+        let place = || SharedPosition::of_json(&content["place"]);
         let cluster = if let Some(script) = content.get("script") {
-            Some(Shared::of_script(read_script(script)?, place()?))
+            Some(SharedCluster::of_script(read_script(script)?, place()?))
         } else if content.get("sample").is_some() {
-            Some(Shared {
+            Some(SharedCluster {
                 place: place()?,
-                ..Shared::of_scenario(read_sample(content, minor?)?)
+                ..SharedCluster::of_scenario(read_sample(content, minor?)?)
             })
         } else if content.get("scenario").is_some() {
-            Some(Shared::from_json(content)?)
+            Some(SharedCluster::from_json(content)?)
         } else {
             None
         };
@@ -119,36 +119,36 @@ impl SavedState {
 impl LensSource {
     /// Whether it is one of the user's files.
     pub fn is_private(&self) -> bool {
-        matches!(self, LensSource::Scenario(script) if Lesson::of_script(script).is_none())
+        matches!(self, LensSource::Scenario(script) if ExampleScenario::of_script(script).is_none())
     }
 }
 
-impl Shared {
+impl SharedCluster {
     /// The built-in sample that replaces `objects`, if any.
     pub fn sample(&self) -> Option<Sample> {
         Sample::of_slug(self.scenario["sample"].as_str()?)
     }
 }
 
-fn write_script(script: &Script) -> Option<Value> {
-    Lesson::of_script(script)
+fn write_script(script: &ScenarioSource) -> Option<Value> {
+    ExampleScenario::of_script(script)
         .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), script.minor]))
         .or_else(|| script.to_json())
 }
 
-fn read_script(value: &Value) -> Option<Script> {
+fn read_script(value: &Value) -> Option<ScenarioSource> {
     if !value.is_array() {
-        return Script::of_json(value);
+        return ScenarioSource::of_json(value);
     }
     let (slug, tag, minor): (String, String, Option<u32>) = serde_json::from_value(value.clone()).ok()?;
     let lang = Lang::ALL.into_iter().find(|lang| lang.tag() == tag)?;
-    Some(Script {
+    Some(ScenarioSource {
         minor: minor.filter(|minor| SUPPORTED_MINORS.contains(minor)),
-        ..Lesson::of_slug(&slug)?.script(lang)
+        ..ExampleScenario::of_slug(&slug)?.script(lang)
     })
 }
 
-fn write_sample(Shared { scenario, place, .. }: &Shared) -> Value {
+fn write_sample(SharedCluster { scenario, place, .. }: &SharedCluster) -> Value {
     let actions = scenario["actions"].as_array().into_iter().flatten();
     let targets = actions
         .map(|action| ["apiVersion", "kind", "namespace", "name"].map(|field| &action["delete"][field]));

@@ -1,12 +1,13 @@
-use crate::cluster::{Source, ThingId};
+use crate::cluster::{ObjectId, Source};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::object::Object;
+use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_formats::wire::{kind_declaration, object_json};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 /// What is open and what is asked, as a scenario file.
-pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Value {
+pub fn scenario(source: &Source, question: &[ObjectId], cascade: Cascade) -> Value {
     let cluster = &source.cluster;
     let objects = source.catalog.opened();
     let objects = objects.filter_map(|id| source.catalog.get(id).object.as_deref());
@@ -26,7 +27,7 @@ pub fn scenario(source: &Source, question: &[ThingId], cascade: Cascade) -> Valu
             .map(|object| object_json(cluster, source.epoch, &source.silent_nodes, object))
             .collect::<Vec<Value>>(),
         "actions": deletions
-            .map(|object| json!({ "at": "0s", "delete": deletion(source, object, cascade) }))
+            .map(|object| json!({ "at": "0s", "delete": deletion(cluster, object.key(), cascade) }))
             .collect::<Vec<Value>>(),
     });
     if let Some(controllers) = source.controllers {
@@ -45,25 +46,28 @@ pub fn snapshot_controllers(scenario: &Value) -> Option<ControllerSet> {
     ControllerSet::from_names(names.iter().map(|name| name.as_str().unwrap_or_default())).ok()
 }
 
-fn deletion(source: &Source, object: &Object, cascade: Cascade) -> Value {
-    let cluster = &source.cluster;
-    let mut shown = Map::new();
-    let mut set = |key: &str, text: &str| {
-        if !text.is_empty() {
-            shown.insert(key.to_owned(), text.into());
-        }
+/// The fields that identify an object in a scenario action.
+pub fn target(cluster: &Cluster, key: ObjectKey) -> Value {
+    let (names, kind) = (&cluster.names, cluster.kinds.get(key.kind));
+    let mut target = json!({
+        "apiVersion": names.text(kind.preferred()),
+        "kind": names.text(kind.kind),
+        "name": names.text(key.name),
+    });
+    if key.namespace != Name::EMPTY {
+        target["namespace"] = names.text(key.namespace).into();
+    }
+    target
+}
+
+/// The value of a `delete` action.
+pub fn deletion(cluster: &Cluster, key: ObjectKey, cascade: Cascade) -> Value {
+    let mut deletion = target(cluster, key);
+    deletion["propagationPolicy"] = match cascade {
+        Cascade::Background => "Background".into(),
+        Cascade::Foreground => "Foreground".into(),
+        Cascade::Orphan => "Orphan".into(),
+        Cascade::ApiDefault => return deletion,
     };
-    let kind = cluster.kinds.get(object.kind);
-    set("apiVersion", cluster.names.text(kind.preferred()));
-    set("kind", cluster.names.text(kind.kind));
-    set("namespace", cluster.names.text(object.meta.namespace));
-    set("name", cluster.names.text(object.meta.name));
-    let policy = match cascade {
-        Cascade::Background => "Background",
-        Cascade::Foreground => "Foreground",
-        Cascade::Orphan => "Orphan",
-        Cascade::ApiDefault => "",
-    };
-    set("propagationPolicy", policy);
-    Value::Object(shown)
+    deletion
 }

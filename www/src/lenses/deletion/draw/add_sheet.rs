@@ -1,10 +1,12 @@
 use super::kind_picker::KindPicker;
-use crate::cluster::{Source, ThingId};
-use crate::components::{SheetFrame, ThingPicker};
-use crate::hooks::{Desk, use_desk};
-use crate::lenses::deletion::thing_name::ThingName;
+use crate::cluster::{ObjectId, Source};
+use crate::components::{ObjectPicker, SheetFrame};
+use crate::lenses::deletion::legacy::{Act, Desk, use_desk};
+use crate::lenses::deletion::thing_name::ObjectName;
+use crate::state::UserAction;
 use crate::state::{
-    Act, CustomDraft, Deed, Draft, Edit, KindChoice, KindDraft, Place, Refusal, Why, kind_choices, owner_of,
+    CustomDraft, Draft, Edit, KindChoice, KindDraft, ObjectField, Rejection, RejectionReason, kind_choices,
+    owner_of,
 };
 use crate::ui::use_lang;
 use std::rc::Rc;
@@ -20,7 +22,7 @@ pub struct Props {
     /// A history is watched, so that adding is a request.
     pub watching: bool,
     /// The chosen thing, in whose namespace the new one begins.
-    pub selected: Option<ThingId>,
+    pub selected: Option<ObjectId>,
 }
 
 /// What is typed for a new object.
@@ -32,7 +34,7 @@ struct Typed {
     namespace: String,
     name: String,
     node: String,
-    owner: Option<ThingId>,
+    owner: Option<ObjectId>,
 }
 
 /// A new object: its kind out of those that are known, or one of the user's own, its name and its namespace.
@@ -59,7 +61,7 @@ pub fn AddSheet(props: &Props) -> Html {
             ..Typed::default()
         }
     });
-    let refusal = use_state_eq(|| None::<Refusal>);
+    let refusal = use_state_eq(|| None::<Rejection>);
     let namespaced = if typed.own {
         typed.custom.namespaced
     } else {
@@ -101,7 +103,7 @@ pub fn AddSheet(props: &Props) -> Html {
     };
     let on_owner = {
         let typed = typed.clone();
-        Callback::from(move |owner: ThingId| {
+        Callback::from(move |owner: ObjectId| {
             typed.set(Typed {
                 owner: Some(owner),
                 ..(*typed).clone()
@@ -119,7 +121,9 @@ pub fn AddSheet(props: &Props) -> Html {
             let kind = match (&typed.kind, typed.own) {
                 (_, true) => KindDraft::Custom(typed.custom.clone()),
                 (Some(kind), false) => KindDraft::Known(kind.id),
-                (None, false) => return refusal.set(Some(Refusal::at(Place::Kind, Why::Gone))),
+                (None, false) => {
+                    return refusal.set(Some(Rejection::at(ObjectField::Kind, RejectionReason::Gone)));
+                }
             };
             let is_pod = !typed.own && typed.kind.as_ref().is_some_and(is_pod);
             let draft = Box::new(Draft {
@@ -139,7 +143,7 @@ pub fn AddSheet(props: &Props) -> Html {
                 makes_namespace,
             });
             let added = if watching {
-                desk.request(&Deed::Create(draft))
+                desk.perform(&UserAction::Create(draft))
             } else {
                 desk.draw(&Edit::Add(draft))
             };
@@ -157,11 +161,11 @@ pub fn AddSheet(props: &Props) -> Html {
         })
     };
     let make_both = move |_: MouseEvent| add(true);
-    let wrong = |place: Place| {
+    let wrong = |place: ObjectField| {
         let about = refusal.as_ref().filter(|refusal| at(refusal) == place);
-        about.map(|refusal| html! { <p id={wrong_id(place)} class="refusal" role="alert">{refusal.why.message(lang)}</p> })
+        about.map(|refusal| html! { <p id={wrong_id(place)} class="refusal" role="alert">{refusal.reason.message(lang)}</p> })
     };
-    let described = |place: Place| {
+    let described = |place: ObjectField| {
         refusal
             .as_ref()
             .filter(|refusal| at(refusal) == place)
@@ -170,7 +174,7 @@ pub fn AddSheet(props: &Props) -> Html {
     let no_namespace = !props.watching
         && refusal
             .as_ref()
-            .is_some_and(|refusal| matches!(refusal.why, Why::NoNamespace(_)));
+            .is_some_and(|refusal| matches!(refusal.reason, RejectionReason::NoNamespace(_)));
     let namespaces: Vec<String> = catalog
         .objects()
         .filter(|&thing| catalog.kind_of(thing) == "Namespace")
@@ -184,28 +188,28 @@ pub fn AddSheet(props: &Props) -> Html {
                 }
                 if typed.own {
                     <div class="own-kind">
-                        <div class="edit-field"><label for="new-version">{"apiVersion"}</label><input id="new-version" type="text" spellcheck="false" placeholder="example.com/v1" value={typed.custom.api_version.clone()} aria-describedby={described(Place::ApiVersion)} oninput={set(|typed, text| typed.custom.api_version = text)} />{wrong(Place::ApiVersion)}</div>
-                        <div class="edit-field"><label for="new-kind">{tr!(lang, editor_kind)}</label><input id="new-kind" type="text" spellcheck="false" placeholder="Database" value={typed.custom.kind.clone()} aria-describedby={described(Place::Kind)} oninput={set(|typed, text| { typed.custom.resource = plural(&text, &typed.custom); typed.custom.kind = text; })} />{wrong(Place::Kind)}</div>
-                        <div class="edit-field"><label for="new-resource">{tr!(lang, editor_resource)}</label><input id="new-resource" type="text" spellcheck="false" placeholder="databases" value={typed.custom.resource.clone()} aria-describedby={described(Place::Resource)} oninput={set(|typed, text| typed.custom.resource = text)} />{wrong(Place::Resource)}</div>
+                        <div class="edit-field"><label for="new-version">{"apiVersion"}</label><input id="new-version" type="text" spellcheck="false" placeholder="example.com/v1" value={typed.custom.api_version.clone()} aria-describedby={described(ObjectField::ApiVersion)} oninput={set(|typed, text| typed.custom.api_version = text)} />{wrong(ObjectField::ApiVersion)}</div>
+                        <div class="edit-field"><label for="new-kind">{tr!(lang, editor_kind)}</label><input id="new-kind" type="text" spellcheck="false" placeholder="Database" value={typed.custom.kind.clone()} aria-describedby={described(ObjectField::Kind)} oninput={set(|typed, text| { typed.custom.resource = plural(&text, &typed.custom); typed.custom.kind = text; })} />{wrong(ObjectField::Kind)}</div>
+                        <div class="edit-field"><label for="new-resource">{tr!(lang, editor_resource)}</label><input id="new-resource" type="text" spellcheck="false" placeholder="databases" value={typed.custom.resource.clone()} aria-describedby={described(ObjectField::Resource)} oninput={set(|typed, text| typed.custom.resource = text)} />{wrong(ObjectField::Resource)}</div>
                         <label class="check"><input type="checkbox" checked={typed.custom.namespaced} onclick={update(|typed| typed.custom.namespaced = !typed.custom.namespaced)} />{tr!(lang, editor_namespaced)}</label>
                         <button type="button" class="link" onclick={update(|typed| typed.own = false)}>{tr!(lang, editor_known_kind)}</button>
                     </div>
                 } else {
                     <KindPicker source={props.source.clone()} chosen={typed.kind.clone()} on_pick={on_kind} />
-                    {wrong(Place::Kind)}
+                    {wrong(ObjectField::Kind)}
                     if !props.watching {
                         <button type="button" class="link own" onclick={update(|typed| typed.own = true)}>{tr!(lang, editor_custom_kind)}</button>
                     }
                 }
                 <div class="edit-field">
                     <label for="new-name">{tr!(lang, editor_name)}</label>
-                    <input id="new-name" type="text" spellcheck="false" placeholder={suggestion} value={typed.name.clone()} aria-invalid={described(Place::Name).map(|_| "true")} aria-describedby={described(Place::Name)} oninput={set(|typed, text| typed.name = text)} />
-                    {wrong(Place::Name)}
+                    <input id="new-name" type="text" spellcheck="false" placeholder={suggestion} value={typed.name.clone()} aria-invalid={described(ObjectField::Name).map(|_| "true")} aria-describedby={described(ObjectField::Name)} oninput={set(|typed, text| typed.name = text)} />
+                    {wrong(ObjectField::Name)}
                 </div>
                 <div class="edit-field">
                     <label for="new-namespace">{tr!(lang, editor_namespace)}</label>
                     if namespaced {
-                        <input id="new-namespace" type="text" spellcheck="false" list="namespaces" value={typed.namespace.clone()} aria-invalid={described(Place::Namespace).map(|_| "true")} aria-describedby={described(Place::Namespace)} oninput={set(|typed, text| typed.namespace = text)} />
+                        <input id="new-namespace" type="text" spellcheck="false" list="namespaces" value={typed.namespace.clone()} aria-invalid={described(ObjectField::Namespace).map(|_| "true")} aria-describedby={described(ObjectField::Namespace)} oninput={set(|typed, text| typed.namespace = text)} />
                         <datalist id="namespaces">
                             for namespace in namespaces {
                                 <option value={namespace} />
@@ -214,7 +218,7 @@ pub fn AddSheet(props: &Props) -> Html {
                     } else {
                         <input id="new-namespace" type="text" disabled=true value="" placeholder={tr!(lang, editor_no_namespace)} />
                     }
-                    {wrong(Place::Namespace)}
+                    {wrong(ObjectField::Namespace)}
                     if no_namespace {
                         <button type="button" class="ghost make-namespace" onclick={make_both}>{tr!(lang, editor_make_namespace)}</button>
                     }
@@ -226,11 +230,11 @@ pub fn AddSheet(props: &Props) -> Html {
                     <div class="edit-field">
                         <span class="label">{tr!(lang, editor_owner)}</span>
                         if let Some(owner) = typed.owner {
-                            <span class="picked-owner"><ThingName source={props.source.clone()} thing={owner} /><button type="button" class="ghost" aria-label={tr!(lang, deletion_deselect, object = catalog.name_of(owner))} onclick={update(|typed| typed.owner = None)}>{tr!(lang, editor_no_owner)}</button></span>
+                            <span class="picked-owner"><ObjectName source={props.source.clone()} thing={owner} /><button type="button" class="ghost" aria-label={tr!(lang, deletion_deselect, object = catalog.name_of(owner))} onclick={update(|typed| typed.owner = None)}>{tr!(lang, editor_no_owner)}</button></span>
                         } else {
-                            <ThingPicker id="new-owner" source={props.source.clone()} label={tr!(lang, editor_add_owner)} placeholder={tr!(lang, editor_no_owner)} on_pick={on_owner} />
+                            <ObjectPicker id="new-owner" source={props.source.clone()} label={tr!(lang, editor_add_owner)} placeholder={tr!(lang, editor_no_owner)} on_pick={on_owner} />
                         }
-                        {wrong(Place::Owners(None))}
+                        {wrong(ObjectField::Owners(None))}
                     </div>
                 }
                 <p class="submit"><button type="submit" class="primary">{tr!(lang, editor_submit)}</button></p>
@@ -244,21 +248,26 @@ fn is_pod(kind: &KindChoice) -> bool {
 }
 
 /// At which field a refusal is shown.
-fn at(refusal: &Refusal) -> Place {
-    match refusal.place {
-        Some(place @ (Place::Kind | Place::Resource | Place::ApiVersion | Place::Namespace)) => place,
-        Some(Place::Owners(_)) => Place::Owners(None),
-        _ => Place::Name,
+fn at(refusal: &Rejection) -> ObjectField {
+    match refusal.field {
+        Some(
+            place @ (ObjectField::Kind
+            | ObjectField::Resource
+            | ObjectField::ApiVersion
+            | ObjectField::Namespace),
+        ) => place,
+        Some(ObjectField::Owners(_)) => ObjectField::Owners(None),
+        _ => ObjectField::Name,
     }
 }
 
-fn wrong_id(place: Place) -> &'static str {
+fn wrong_id(place: ObjectField) -> &'static str {
     match place {
-        Place::Kind => "wrong-kind",
-        Place::Resource => "wrong-resource",
-        Place::ApiVersion => "wrong-version",
-        Place::Namespace => "wrong-namespace",
-        Place::Owners(_) => "wrong-owner",
+        ObjectField::Kind => "wrong-kind",
+        ObjectField::Resource => "wrong-resource",
+        ObjectField::ApiVersion => "wrong-version",
+        ObjectField::Namespace => "wrong-namespace",
+        ObjectField::Owners(_) => "wrong-owner",
         _ => "wrong-name",
     }
 }

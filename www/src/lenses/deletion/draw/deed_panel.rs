@@ -1,6 +1,6 @@
-use crate::cluster::{Live, Source, ThingId};
-use crate::hooks::use_desk;
-use crate::state::{Deed, Refusal};
+use crate::cluster::{Live, ObjectId, Source};
+use crate::lenses::deletion::legacy::use_desk;
+use crate::state::{Change, Rejection, UserAction};
 use crate::text::policy_name;
 use crate::ui::use_lang;
 use kubeloupe_core::analyse::Cascade;
@@ -14,7 +14,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
     /// Grows when the world that is shown changes.
     pub revision: u64,
 }
@@ -23,7 +23,7 @@ pub struct Props {
 #[component]
 pub fn DeedPanel(props: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
-    let refusal = use_state_eq(|| None::<Refusal>);
+    let refusal = use_state_eq(|| None::<Rejection>);
     let cascade = use_state_eq(|| Cascade::Background);
     let Some(object) = props.source.catalog.get(props.thing).object.clone() else {
         return Html::default();
@@ -47,9 +47,9 @@ pub fn DeedPanel(props: &Props) -> Html {
     let free = desk
         .with_world(|world| world.api().get(&key).is_none())
         .unwrap_or(false);
-    let ask = |deed: Deed| {
+    let ask = |deed: UserAction| {
         let (desk, refusal) = (desk.clone(), refusal.setter());
-        move |_: MouseEvent| refusal.set(desk.request(&deed).err())
+        move |_: MouseEvent| refusal.set(desk.perform(&deed).err())
     };
     let onchange = {
         let cascade = cascade.setter();
@@ -69,22 +69,22 @@ pub fn DeedPanel(props: &Props) -> Html {
                         <option selected={one == *cascade}>{policy_name(lang, one)}</option>
                     }
                 </select>
-                <button type="button" class="ghost danger" disabled={!here} onclick={ask(Deed::Delete(key, *cascade))}>{tr!(lang, editor_delete)}</button>
+                <button type="button" class="ghost danger" disabled={!here} onclick={ask(UserAction::Delete(props.thing, *cascade))}>{tr!(lang, editor_delete)}</button>
             </div>
-            for (finalizer, text) in held {
+            for (_, text) in held {
                 <div class="deed-row">
                     <code>{text.clone()}</code>
-                    <button type="button" class="ghost danger" aria-label={format!("{}: {text}", tr!(lang, editor_remove_finalizer))} onclick={ask(Deed::RemoveFinalizer(key, finalizer))}>{tr!(lang, editor_remove_finalizer)}</button>
+                    <button type="button" class="ghost danger" aria-label={format!("{}: {text}", tr!(lang, editor_remove_finalizer))} onclick={ask(UserAction::Change(props.thing, Change::RemoveFinalizer(text.clone())))}>{tr!(lang, editor_remove_finalizer)}</button>
                 </div>
             }
             <div class="deed-row">
-                <button type="button" class="ghost" disabled={!free} onclick={ask(Deed::Recreate(Box::new((*object).clone())))}>{tr!(lang, editor_recreate)}</button>
+                <button type="button" class="ghost" disabled={!free} onclick={ask(UserAction::Recreate(props.thing))}>{tr!(lang, editor_recreate)}</button>
                 if !free {
                     <small>{tr!(lang, editor_recreate_about)}</small>
                 }
             </div>
             if let Some(refusal) = &*refusal {
-                <p class="refusal" role="alert">{refusal.why.message(lang)}</p>
+                <p class="refusal" role="alert">{refusal.reason.message(lang)}</p>
             }
         </section>
     }

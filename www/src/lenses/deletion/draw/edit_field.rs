@@ -1,4 +1,4 @@
-use crate::state::Refusal;
+use crate::state::Rejection;
 use crate::ui::use_lang;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -26,7 +26,7 @@ pub struct Props {
     #[prop_or_default]
     pub list: Option<AttrValue>,
     /// Something else was written; the refusal is shown below it.
-    pub on_commit: Callback<String, Result<(), Refusal>>,
+    pub on_commit: Callback<String, Result<(), Rejection>>,
 }
 
 /// A field that changes something when it is left or Enter is pressed. What is refused stays in it, with the reason.
@@ -62,7 +62,12 @@ pub fn EditField(props: &Props) -> Html {
             if text.as_str() == value.as_str() {
                 return refusal.set(None);
             }
-            refusal.set(commit.emit(text).err().map(|refusal| refusal.why.message(lang)));
+            refusal.set(
+                commit
+                    .emit(text)
+                    .err()
+                    .map(|refusal| refusal.reason.message(lang)),
+            );
         })
     };
     let onkeydown = {

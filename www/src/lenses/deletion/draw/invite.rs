@@ -1,4 +1,4 @@
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::ui::{Icon, Shape, use_lang};
 use yew::prelude::*;
 

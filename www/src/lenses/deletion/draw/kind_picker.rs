@@ -1,5 +1,5 @@
 use crate::cluster::Source;
-use crate::hooks::use_desk;
+use crate::lenses::deletion::legacy::use_desk;
 use crate::state::{KindChoice, kind_choices};
 use crate::ui::use_lang;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
-use crate::cluster::{Source, ThingId};
+use crate::cluster::{ObjectId, Source};
 use crate::graph::{Camera, Point, Rect};
-use crate::hooks::{Desk, use_desk};
-use crate::state::{Act, Change, Deed, Edit, owner_of};
+use crate::lenses::deletion::legacy::{Act, Desk, use_desk};
+use crate::state::{Change, Edit, owner_of};
 use crate::ui::use_lang;
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The things that are seen, with their places in the picture.
-    pub things: Vec<(ThingId, Rect)>,
+    pub things: Vec<(ObjectId, Rect)>,
     /// Which part of the picture is seen.
     pub camera: Camera,
     /// A history is watched, so that a reference is a request.
@@ -25,10 +25,10 @@ pub struct Props {
 /// A reference that is being drawn.
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
-    from: ThingId,
+    from: ObjectId,
     start: Point,
     at: Point,
-    over: Option<ThingId>,
+    over: Option<ObjectId>,
 }
 
 /// More handles than these would hide the picture.
@@ -52,7 +52,7 @@ pub fn LinkLayer(props: &Props) -> Html {
             })
         }
     };
-    let onpointerdown = |thing: ThingId, start: Point| {
+    let onpointerdown = |thing: ObjectId, start: Point| {
         let (drag, place) = (drag.setter(), place.clone());
         Callback::from(move |event: PointerEvent| {
             if event.button() != 0 {
@@ -108,7 +108,7 @@ pub fn LinkLayer(props: &Props) -> Html {
                 return;
             };
             if let Some(refusal) = link(&desk, &source, from, owner, watching).err() {
-                desk.act(Act::Problem(Some(refusal.why.message(lang).into())));
+                desk.shell.report(refusal.reason.message(lang));
             }
         })
     };
@@ -171,16 +171,16 @@ fn holds(rect: Rect, at: Point) -> bool {
 fn link(
     desk: &Desk,
     source: &Source,
-    from: ThingId,
-    owner: ThingId,
+    from: ObjectId,
+    owner: ObjectId,
     watching: bool,
-) -> Result<(), crate::state::Refusal> {
+) -> Result<(), crate::state::Rejection> {
     let Some(object) = &source.catalog.get(from).object else {
         return Ok(());
     };
     let (key, owner) = (object.key(), owner_of(source, owner));
     if watching {
-        desk.request(&Deed::AddOwner(key, owner))
+        desk.change(key, Change::AddOwner(owner))
     } else {
         desk.draw(&Edit::Change(key, Change::AddOwner(owner)))
     }

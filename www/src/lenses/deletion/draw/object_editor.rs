@@ -1,9 +1,9 @@
 use super::deed_panel::DeedPanel;
 use super::edit_field::EditField;
 use super::owner_editor::OwnerEditor;
-use crate::cluster::{Source, ThingId};
-use crate::hooks::use_desk;
-use crate::state::{Act, Change, Edit, Place, Refusal, Why};
+use crate::cluster::{ObjectId, Source};
+use crate::lenses::deletion::legacy::{Act, use_desk};
+use crate::state::{Change, Edit, ObjectField, Rejection, RejectionReason};
 use crate::ui::use_lang;
 use kubeloupe_core::object::Name;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
     /// A history is watched, so that changes are requests.
     pub watching: bool,
     /// Grows when the world that is shown changes.
@@ -33,7 +33,7 @@ pub fn ObjectEditor(props: &Props) -> Html {
     };
     let text = |name: Name| AttrValue::from(catalog.text(name).to_owned());
     let key = object.key();
-    let commit = |change: fn(String) -> Result<Change, Refusal>| {
+    let commit = |change: fn(String) -> Result<Change, Rejection>| {
         let desk = desk.clone();
         Callback::from(move |text: String| desk.draw(&Edit::Change(key, change(text)?)))
     };
@@ -41,7 +41,7 @@ pub fn ObjectEditor(props: &Props) -> Html {
         let desk = desk.clone();
         move |_: MouseEvent| {
             if let Err(refusal) = desk.draw(&edit) {
-                desk.act(Act::Problem(Some(refusal.why.message(lang).into())));
+                desk.shell.report(refusal.reason.message(lang));
             }
         }
     };
@@ -86,10 +86,13 @@ fn parts(text: &str) -> Vec<String> {
     lines.filter(|line| !line.is_empty()).map(str::to_owned).collect()
 }
 
-fn read_labels(text: &str) -> Result<Change, Refusal> {
+fn read_labels(text: &str) -> Result<Change, Rejection> {
     let labels = parts(text).into_iter().map(|line| match line.split_once('=') {
         Some((key, value)) => Ok((key.trim().to_owned(), value.trim().to_owned())),
-        None => Err(Refusal::at(Place::Labels, Why::NotLabel(line))),
+        None => Err(Rejection::at(
+            ObjectField::Labels,
+            RejectionReason::NotLabel(line),
+        )),
     });
-    Ok(Change::Labels(labels.collect::<Result<_, Refusal>>()?))
+    Ok(Change::Labels(labels.collect::<Result<_, Rejection>>()?))
 }

@@ -1,8 +1,8 @@
-use crate::cluster::{Source, ThingId, ownerships};
-use crate::components::{RuleLink, ThingPicker};
-use crate::hooks::use_desk;
+use crate::cluster::{ObjectId, Source, ownerships};
+use crate::components::{ObjectPicker, RuleLink};
+use crate::lenses::deletion::legacy::use_desk;
 use crate::lenses::deletion::reference_list::{owner_because, owner_class};
-use crate::state::{Change, Deed, Edit, OwnerDraft, Refusal, owner_of};
+use crate::state::{Change, Edit, OwnerDraft, Rejection, owner_of};
 use crate::ui::{Icon, Shape, use_lang};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -14,7 +14,7 @@ pub struct Props {
     /// What is open.
     pub source: Rc<Source>,
     /// The thing.
-    pub thing: ThingId,
+    pub thing: ObjectId,
     /// A history is watched, so that changes are requests.
     pub watching: bool,
     /// Grows when the world that is shown changes.
@@ -25,7 +25,7 @@ pub struct Props {
 #[component]
 pub fn OwnerEditor(props: &Props) -> Html {
     let (lang, desk) = (use_lang(), use_desk());
-    let refusal = use_state_eq(|| None::<Refusal>);
+    let refusal = use_state_eq(|| None::<Rejection>);
     let typed = use_state_eq(OwnerDraft::default);
     let source = &props.source;
     let Some(object) = source.catalog.get(props.thing).object.clone() else {
@@ -52,10 +52,10 @@ pub fn OwnerEditor(props: &Props) -> Html {
     };
     let on_pick = {
         let (desk, refusal, source) = (desk.clone(), refusal.setter(), source.clone());
-        Callback::from(move |thing: ThingId| {
+        Callback::from(move |thing: ObjectId| {
             let owner = owner_of(&source, thing);
             let made = if watching {
-                desk.request(&Deed::AddOwner(key, owner))
+                desk.change(key, Change::AddOwner(owner))
             } else {
                 desk.draw(&Edit::Change(key, Change::AddOwner(owner)))
             };
@@ -66,7 +66,7 @@ pub fn OwnerEditor(props: &Props) -> Html {
         let (desk, refusal, attempt) = (desk.clone(), refusal.setter(), attempt.clone());
         move |_: MouseEvent| {
             if watching {
-                refusal.set(desk.request(&Deed::RemoveOwner(key, reference)).err());
+                refusal.set(desk.change(key, Change::RemoveOwner(number)).err());
             } else {
                 attempt.emit(Change::RemoveOwner(number));
             }
@@ -125,9 +125,9 @@ pub fn OwnerEditor(props: &Props) -> Html {
                 }
             </ul>
             if let Some(refusal) = &*refusal {
-                <p class="refusal" role="alert">{refusal.why.message(lang)}</p>
+                <p class="refusal" role="alert">{refusal.reason.message(lang)}</p>
             }
-            <ThingPicker id="add-owner" source={source.clone()} label={tr!(lang, editor_add_owner)} placeholder={tr!(lang, editor_add_owner)} {on_pick} />
+            <ObjectPicker id="add-owner" source={source.clone()} label={tr!(lang, editor_add_owner)} placeholder={tr!(lang, editor_add_owner)} {on_pick} />
             if !watching {
                 <details class="by-hand">
                     <summary>{tr!(lang, editor_manual_owner)}</summary>

@@ -1,16 +1,15 @@
-use crate::hooks::{Desk, use_desk};
 use crate::state::Lens;
+use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
-/// Undo and redo by keys, wherever no text is being typed; and leaving the page asks while something is unsaved.
+/// Undo and redo by keys, wherever no text is being typed.
 #[hook]
-pub fn use_draw_keys(at_risk: bool) {
-    let desk = use_desk();
+pub fn use_draw_keys() {
+    let desk = use_stores();
     let host = desk.host().clone();
-    let is_page = host.is_page();
     use_effect_with((), move |()| {
         let listener = host.listened().map(|listened| {
             EventListener::new_with_options(
@@ -26,14 +25,6 @@ pub fn use_draw_keys(at_risk: bool) {
                     }
                 },
             )
-        });
-        move || drop(listener)
-    });
-    use_effect_with(at_risk && is_page, |&at_risk| {
-        let window = web_sys::window().filter(|_| at_risk);
-        let listener = window.map(|window| {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&window, "beforeunload", options, |event| event.prevent_default())
         });
         move || drop(listener)
     });
@@ -54,16 +45,16 @@ fn is_text(event: &KeyboardEvent) -> bool {
     })
 }
 
-fn press(desk: &Desk, event: &KeyboardEvent) -> bool {
+fn press(desk: &Stores, event: &KeyboardEvent) -> bool {
     // Nothing is changed unseen.
-    if !desk.view().shows(Lens::Deletion) {
+    if !desk.shell.state().shows(Lens::Deletion) {
         return false;
     }
     let command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
     match event.key().as_str() {
-        "z" | "Z" if command && event.shift_key() => desk.redo(),
-        "z" | "Z" if command => desk.undo(),
-        "y" | "Y" if command => desk.redo(),
+        "z" | "Z" if command && event.shift_key() => desk.drawing.redo(),
+        "z" | "Z" if command => desk.drawing.undo(),
+        "y" | "Y" if command => desk.drawing.redo(),
         _ => return false,
     }
     true

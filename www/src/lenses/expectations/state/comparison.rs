@@ -1,7 +1,7 @@
 //! A scenario and the user's changes to it, played with and without expectations.
 
 use super::{RunView, UserAction};
-use crate::state::{LensSource, LensState, Script};
+use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Fault, HistoryError};
 use kubeloupe_core::sorted::sort_by_key;
@@ -80,7 +80,7 @@ enum Origin {
 
 pub struct Comparison {
     pub source: LensSource,
-    pub file: Script,
+    pub file: ScenarioSource,
     pub options: Options,
     pub session: Session<Recording>,
     /// Each run at the position. The runs' own worlds move on while they are simulated.
@@ -94,7 +94,7 @@ pub struct Comparison {
 impl Comparison {
     pub fn new(
         source: LensSource,
-        file: Script,
+        file: ScenarioSource,
         options: Options,
         target: Target,
         lang: Lang,
@@ -173,7 +173,7 @@ impl Comparison {
     /// The same source and user actions, at the same time, with other settings.
     pub fn reconfigured(&self, mut options: Options, minor: u32, lang: Lang) -> Result<Self, String> {
         options.edits.iter_mut().for_each(|edit| edit.position = None);
-        let file = Script {
+        let file = ScenarioSource {
             minor: Some(minor),
             ..self.file.clone()
         };

@@ -1,7 +1,7 @@
 //! Turns a preset or a ReplicaSet of the open cluster into a scenario file.
 
 use crate::cluster::Source;
-use crate::state::{LensSource, Script};
+use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
@@ -17,7 +17,7 @@ pub fn scenario_file(
     cluster: Option<&Source>,
     replica_set: &str,
     lang: Lang,
-) -> Result<Script, String> {
+) -> Result<ScenarioSource, String> {
     let (name, text) = match source {
         LensSource::Scenario(file) => return Ok(file.clone()),
         LensSource::Preset(slug) => {
@@ -33,7 +33,7 @@ pub fn scenario_file(
             )
         }
     };
-    Ok(Script {
+    Ok(ScenarioSource {
         name: name.into(),
         text: text.into(),
         files: [].into(),

@@ -1,5 +1,5 @@
 use super::*;
-use crate::state::{LensSource, Script};
+use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::Verdict;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
@@ -42,7 +42,7 @@ fn peak(lens: &Comparison, run: usize) -> i64 {
 
 /// Runs the exported file as the CLI does, and returns its number of expectations.
 fn assert_export_matches(lens: &mut Comparison) -> usize {
-    let file = Script {
+    let file = ScenarioSource {
         text: lens.export().into(),
         ..lens.file.clone()
     };

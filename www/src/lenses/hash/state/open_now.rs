@@ -1,4 +1,4 @@
-use crate::cluster::{Source, ThingId, call};
+use crate::cluster::{ObjectId, Source, call};
 use kubeloupe_core::Map;
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_formats::template::TemplateObject;
@@ -21,9 +21,9 @@ const KINDS: [&str; 8] = [
 pub struct OpenNow {
     source: Rc<Source>,
     /// Things with a template by their uids.
-    by_uid: Map<String, ThingId>,
+    by_uid: Map<String, ObjectId>,
     /// The same by kind, namespace and name. Those that were found are taken away.
-    by_name: Map<(String, String, String), ThingId>,
+    by_name: Map<(String, String, String), ObjectId>,
 }
 
 impl OpenNow {
@@ -60,7 +60,7 @@ impl OpenNow {
         let called = (read.kind.clone(), namespace.to_owned(), read.name.clone());
         let text = |name| catalog.text(name).to_owned();
         // Manifests say no uid, and in copies two objects may say the same one.
-        let has_uid = |id: &ThingId| catalog.text(catalog.get(*id).identity.uid) == read.uid;
+        let has_uid = |id: &ObjectId| catalog.text(catalog.get(*id).identity.uid) == read.uid;
         let same = self.by_name.get(&called).copied();
         let same = same.filter(|id| read.uid.is_empty() || has_uid(id));
         let id = same.or_else(|| self.by_uid.get(&read.uid).copied())?;
@@ -92,10 +92,10 @@ impl OpenNow {
 
     /// What would have a template and was found in no file: it was drawn.
     pub fn without_template(&self) -> Vec<String> {
-        let mut things: Vec<ThingId> = self.by_name.values().copied().collect();
+        let mut things: Vec<ObjectId> = self.by_name.values().copied().collect();
         things.sort_unstable();
         let catalog = &self.source.catalog;
-        let call_it = |id: &ThingId| call(catalog, &catalog.get(*id).identity);
+        let call_it = |id: &ObjectId| call(catalog, &catalog.get(*id).identity);
         things.iter().map(call_it).collect()
     }
 }

@@ -2,7 +2,7 @@
 
 use super::entry::manifest;
 use super::{Entry, HashView, Other, Search, Stage};
-use crate::state::{LensSource, LensState, Script};
+use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{Form, Integers, go_json};
 use kubeloupe_core::object::merge_fields;
@@ -119,7 +119,7 @@ impl HashView {
         };
         let source = source.unwrap_or_else(|| {
             let objects: Value = self.entries.iter().map(|entry| object(entry)).collect();
-            LensSource::Scenario(Script {
+            LensSource::Scenario(ScenarioSource {
                 name: self.entry().map_or("", |entry| &entry.object.source).into(),
                 text: objects.to_string().into(),
                 files: [].into(),
@@ -238,7 +238,7 @@ mod tests {
         assert_eq!(revisions(&again), revisions(&view));
 
         // The exported scenario rolls the edit out, and the simulated controller computes the same hash.
-        let script = Script {
+        let script = ScenarioSource {
             name: "export".into(),
             text: view.scenario(37).into(),
             files: [].into(),

@@ -1,7 +1,7 @@
 //! Writes the state of the lens as a scenario file.
 
 use super::{NodesState, Options};
-use crate::state::{LensSource, Script};
+use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::with_actions;
@@ -45,7 +45,7 @@ pub fn scenario_file(state: &NodesState) -> String {
         _ => state.preset().map(|preset| super::load::script(preset.file())),
     };
     if let Some(script) = original.filter(|_| state.options == Options::default()) {
-        return Script {
+        return ScenarioSource {
             minor: Some(state.minor),
             ..script
         }

@@ -3,7 +3,7 @@
 use super::export::base_document;
 use super::fleet::BATCH;
 use super::{Checkpoint, EventKind, Fleet, NodesState, Preset};
-use crate::state::{LensSource, Script};
+use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Facts, Object};
@@ -20,7 +20,7 @@ pub async fn load(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> 
         LensSource::Cluster => from_cluster(state, lang, job).await,
         LensSource::Scenario(script) => Fleet::new(
             lang,
-            Script {
+            ScenarioSource {
                 minor: Some(state.minor),
                 ..script.clone()
             }
@@ -29,8 +29,8 @@ pub async fn load(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> 
     }
 }
 
-pub(super) fn script(text: &str) -> Script {
-    Script {
+pub(super) fn script(text: &str) -> ScenarioSource {
+    ScenarioSource {
         name: "nodes.json".into(),
         text: text.into(),
         files: [].into(),

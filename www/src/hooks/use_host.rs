@@ -1,0 +1,46 @@
+//! Hooks that depend on whether the app is a page or an element.
+
+use crate::host::Host;
+use crate::state::{Lens, Theme};
+use crate::store::{Timeline, use_shell, use_stores};
+use crate::ui::StepCommand;
+use kubeloupe_formats::text::Lang;
+use yew::prelude::*;
+
+/// The tag of a screen's main part. An element must not add a second `main` to its page.
+#[hook]
+pub fn use_main_tag() -> &'static str {
+    if use_stores().host().is_page() {
+        "main"
+    } else {
+        "div"
+    }
+}
+
+/// Sets the theme and the language on the root element, for style sheets and screen readers.
+#[hook]
+pub fn use_theme(host: &Host, theme: Theme, language: Lang) {
+    let host = host.clone();
+    use_effect_with((theme, language), move |&(theme, language)| {
+        let Some(root) = host.ground() else { return };
+        // These calls fail only for invalid attribute names.
+        let _ = root.set_attribute("lang", language.tag());
+        let _ = match theme {
+            Theme::System => root.remove_attribute("data-theme"),
+            Theme::Light => root.set_attribute("data-theme", "light"),
+            Theme::Dark => root.set_attribute("data-theme", "dark"),
+        };
+    });
+}
+
+/// Connects the timeline of a lens to the element's methods and `step` event. Deletion needs no such call.
+#[hook]
+pub fn use_remote(lens: Lens, timeline: Timeline, on_command: Callback<StepCommand>) {
+    let (lenses, is_shown) = (use_stores().lenses.clone(), use_shell().lens == lens);
+    lenses.register_timeline(lens, timeline, on_command);
+    use_effect_with((timeline, is_shown), move |&(timeline, is_shown)| {
+        if is_shown {
+            lenses.report_timeline(timeline);
+        }
+    });
+}

@@ -1,0 +1,221 @@
+//! What surrounds the lenses: language, theme, navigation, the open sheet, problems and progress.
+
+use super::drawing_storage::open_drawing;
+use super::observable::Observable;
+use crate::hooks::{address, addressed_lens, behind_proxy, keep, kept};
+use crate::host::Host;
+use crate::state::{Busy, Lens, OpenLesson, Screen, Sheet, Theme};
+use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+// Each setting has its own key and is written only when it changes, so that other tabs do not reset it.
+const THEME_KEY: &str = "kubeloupe.theme";
+const LANGUAGE_KEY: &str = "kubeloupe.language";
+const VERSION_KEY: &str = "kubeloupe.version";
+
+const THEME_NAMES: [(Theme, &str); 3] = [
+    (Theme::System, "system"),
+    (Theme::Light, "light"),
+    (Theme::Dark, "dark"),
+];
+
+#[derive(Clone, Debug)]
+pub struct ShellState {
+    pub language: Lang,
+    pub theme: Theme,
+    pub screen: Screen,
+    pub lens: Lens,
+    /// The lenses that are mounted. They keep their state while they are hidden.
+    pub visited: [bool; Lens::ALL.len()],
+    /// The last lesson that was opened. It stays open behind other screens.
+    pub lesson: Option<Rc<OpenLesson>>,
+    pub presenting: bool,
+    /// Whether the presenter has revealed the outcomes.
+    pub revealed: bool,
+    /// The latest error message, until it is dismissed.
+    pub problem: Option<Rc<str>>,
+    pub sheet: Option<Sheet>,
+}
+
+impl ShellState {
+    /// Whether a lens is visible.
+    pub fn shows(&self, lens: Lens) -> bool {
+        self.screen == Screen::Workbench && self.lens == lens
+    }
+}
+
+/// A kind of background work. If several run, the progress of the first is shown.
+#[derive(Clone, Copy)]
+pub(super) enum Activity {
+    Loading,
+    Playback,
+    Forecast,
+}
+
+pub struct ShellStore {
+    pub(super) host: Host,
+    pub(super) state: Observable<ShellState>,
+    pub(super) progress: Observable<[Option<Busy>; 3]>,
+}
+
+impl ShellStore {
+    /// A page starts with the stored settings and its address. An element uses only its attributes.
+    pub(super) fn new(host: &Host) -> Self {
+        let (language, theme, lens) = match host.options() {
+            Some(options) => (options.language, options.theme, options.lens),
+            None => (
+                kept(LANGUAGE_KEY).map(|tag| Lang::of_tag(&tag)),
+                stored_theme().unwrap_or_default(),
+                addressed_lens().unwrap_or_default(),
+            ),
+        };
+        let state = ShellState {
+            language: language.unwrap_or_else(browser_language),
+            theme,
+            screen: if host.is_page() {
+                first_screen()
+            } else {
+                Screen::Workbench
+            },
+            lens,
+            visited: Lens::ALL.map(|one| one == lens),
+            lesson: None,
+            presenting: false,
+            revealed: false,
+            problem: None,
+            // A user who serves the page with `kubectl proxy` wants to read that cluster.
+            sheet: (host.is_page() && behind_proxy()).then_some(Sheet::Open),
+        };
+        ShellStore {
+            host: host.clone(),
+            state: Observable::new(state),
+            progress: Observable::default(),
+        }
+    }
+
+    pub fn state(&self) -> Rc<ShellState> {
+        self.state.get()
+    }
+
+    pub fn language(&self) -> Lang {
+        self.state().language
+    }
+
+    pub fn set_language(&self, language: Lang) {
+        self.state.update(|state| state.language = language);
+        self.store_setting(LANGUAGE_KEY, language.tag());
+    }
+
+    pub fn set_theme(&self, theme: Theme) {
+        self.state.update(|state| state.theme = theme);
+        self.store_setting(THEME_KEY, THEME_NAMES[theme as usize].1);
+    }
+
+    pub fn show_screen(&self, screen: Screen) {
+        self.state.update(|state| {
+            state.problem.take_if(|_| screen != state.screen);
+            (state.screen, state.sheet) = (screen, None);
+        });
+    }
+
+    pub fn show_lens(&self, lens: Lens) {
+        self.mount_lens(lens);
+        self.state
+            .update(|state| (state.lens, state.revealed) = (lens, false));
+        self.show_screen(Screen::Workbench);
+    }
+
+    /// Shows the workbench if another screen covers it.
+    pub fn enter_workbench(&self) {
+        if self.state().screen != Screen::Workbench {
+            self.show_lens(self.host.options().map_or(Lens::Deletion, |options| options.lens));
+        }
+    }
+
+    pub(super) fn mount_lens(&self, lens: Lens) {
+        self.state.update(|state| state.visited[lens as usize] = true);
+    }
+
+    pub(super) fn show_lesson(&self, lesson: OpenLesson) {
+        self.show_screen(Screen::Lesson);
+        self.state
+            .update(|state| (state.lesson, state.problem) = (Some(Rc::new(lesson)), None));
+    }
+
+    pub fn set_presenting(&self, presenting: bool) {
+        self.state
+            .update(|state| (state.presenting, state.revealed) = (presenting, false));
+    }
+
+    pub fn set_revealed(&self, revealed: bool) {
+        self.state.update(|state| state.revealed = revealed);
+    }
+
+    pub fn set_sheet(&self, sheet: Option<Sheet>) {
+        self.state.update(|state| state.sheet = sheet);
+    }
+
+    pub fn toggle_sheet(&self, sheet: Sheet) {
+        self.set_sheet(Some(sheet).filter(|_| self.state().sheet != Some(sheet)));
+    }
+
+    /// Shows an error message.
+    pub fn report(&self, problem: impl Into<Rc<str>>) {
+        self.set_problem(Some(problem.into()));
+    }
+
+    pub fn clear_problem(&self) {
+        self.set_problem(None);
+    }
+
+    fn set_problem(&self, problem: Option<Rc<str>>) {
+        if self.state().problem != problem {
+            self.state.update(|state| state.problem = problem);
+        }
+    }
+
+    pub(super) fn set_progress(&self, activity: Activity, busy: Option<Busy>) {
+        let mut progress = *self.progress.get();
+        progress[activity as usize] = busy;
+        self.progress.set(progress);
+    }
+
+    /// The version that the user last chose on the page, otherwise the newest.
+    pub(super) fn preferred_minor(&self) -> u32 {
+        kept(VERSION_KEY)
+            .and_then(|text| text.strip_prefix("1.")?.parse().ok())
+            .filter(|minor| self.host.is_page() && COMPARED_MINORS.contains(minor))
+            .unwrap_or(*COMPARED_MINORS.end())
+    }
+
+    pub(super) fn set_preferred_minor(&self, minor: u32) {
+        self.store_setting(VERSION_KEY, &format!("1.{minor}"));
+    }
+
+    fn store_setting(&self, key: &str, value: &str) {
+        if self.host.is_page() {
+            keep(key, value);
+        }
+    }
+}
+
+fn stored_theme() -> Option<Theme> {
+    let stored = kept(THEME_KEY)?;
+    THEME_NAMES
+        .into_iter()
+        .find_map(|(theme, name)| (name == stored).then_some(theme))
+}
+
+fn browser_language() -> Lang {
+    let tag = web_sys::window().and_then(|window| window.navigator().language());
+    Lang::of_tag(&tag.unwrap_or_default())
+}
+
+/// The bare address opens the workbench if the tab has a drawing open, or if there is a cluster to read.
+fn first_screen() -> Screen {
+    match address().as_str() {
+        "" if open_drawing().is_some() || behind_proxy() => Screen::Workbench,
+        fragment => Screen::from_fragment(fragment),
+    }
+}
