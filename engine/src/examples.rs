@@ -28,8 +28,8 @@ impl Example {
     /// All examples. The presets of a view are JSON, so that opening it does not load the YAML parser.
     pub const ALL: &[Example] = examples! {
         Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage";
-        Nodes "nodes" ".json": "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones" "stale-breaker"
-            "stale-no-breaker";
+        Nodes "nodes" ".json": "three-zones" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
+            "stale-breaker" "stale-no-breaker";
         Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
             "same-name" "two-sets" "label-away" "restart" "burst";
         Hash "hash" ".yaml": "template-hash" "collision";

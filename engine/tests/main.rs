@@ -6,5 +6,6 @@ mod expectations_picture;
 mod figures;
 mod kubectl;
 mod lessons;
+mod nodes_picture;
 mod session;
 mod view_figures;

@@ -1,4 +1,4 @@
-//! The events and drawings of the nodes and hash figures.
+//! The events and drawings of the hash figure.
 
 use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Width};
@@ -28,33 +28,6 @@ fn assert_shows(story: &Story, name: &str, expected: &[&str]) {
     assert!(
         expected.iter().all(|text| shown.contains(text)),
         "{name}: {shown}"
-    );
-}
-
-#[test]
-fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
-    let story = example_story("one-zone");
-    assert_eq!(count(&story, "nodeDown"), (20, 1));
-    assert_eq!(count(&story, "tainted"), (20, 2));
-    assert_eq!(count(&story, "evicted"), (200, 2));
-    assert_eq!(count(&story, "evictionCancelled"), (0, 0));
-    assert_shows(
-        &story,
-        "zoneState",
-        &["Partial disruption|zone-b", "Taint rate|0/s", "Normal|zone-c"],
-    );
-    assert_shows(&story, "end", &["Pods evicted|200"]);
-}
-
-#[test]
-fn the_circuit_breaker_opens_and_closes_once() {
-    let story = example_story("stale-breaker");
-    let counts = ["breakerOpened", "breakerClosed", "nodeNotReady"].map(|name| count(&story, name).0);
-    assert_eq!(counts, [1, 1, 0]);
-    assert_shows(
-        &story,
-        "breakerOpened",
-        &["stalled|Circuit breaker: health checks paused"],
     );
 }
 

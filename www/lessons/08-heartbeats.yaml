@@ -62,7 +62,7 @@ lesson:
     - at: heartbeat Node node-1
       say:
         en: As its heartbeat, each kubelet renews a small Lease object every 10 seconds. The bar shows the time since the last renewal.
-        zh: 每个 kubelet 每 10 秒续约一次 Lease 对象，作为心跳。进度条显示距上次续租的时间。
+        zh: 每个 kubelet 每 10 秒续约一次 Lease 对象，作为心跳。进度条显示距上次续约的时间。
     - at: nodeDown
       say:
         en: At 10 seconds, `node-1` loses power. Nothing reports that, so the API server still shows the node and its pods as Ready.
@@ -112,7 +112,7 @@ lesson:
       why:
         en: The kubelet must confirm that the containers have stopped. While it is down, the pod stays Terminating.
         zh: 必须由 kubelet 确认容器已经停止。kubelet 宕机期间，Pod 一直处于 Terminating。
-    - at: removed Pod shop/web
+    - at: untainted
       say:
         en: "The kubelet is back and finishes the deletions. Remember the sum: about 50 seconds to detect the failure, plus the pod's toleration."
         zh: kubelet 恢复后完成删除。请记住：驱逐前的等待时间，等于约 50 秒的故障检测时间加上 Pod 的容忍时间。

@@ -20,9 +20,9 @@ lesson:
   view: nodes
   steps:
     - say:
-        en: Each square is a node with one pod. The node controller groups nodes by zone, and gives each zone its own taint queue and rate limiter.
-        zh: 每个方块是一个节点，各运行一个 Pod。节点控制器按可用区对节点分组，每个可用区有自己的污点队列和限速器。
-    - at: nodeNotReady
+        en: Each tile is a node, and each circle a pod. The node controller groups nodes by zone, and gives each zone its own taint queue and rate limiter.
+        zh: 每个方块是一个节点，每个圆圈是一个 Pod。节点控制器按可用区对节点分组，每个可用区有自己的污点队列和限速器。
+    - at: queued
       nth: 2
       say:
         en: Two nodes in `zone-b` fail and become Unknown. They join the taint queue. Their pods are safe from eviction until the NoExecute taint is added.

@@ -59,7 +59,7 @@ lesson:
       say:
         en: Kubelets renew their Leases in the API server (upper bar). The node controller reads a cached copy (lower bar), which watch events update a moment later.
         zh: kubelet 在 API 服务器中续约 Lease（上方进度条）。节点控制器读取的是缓存副本（下方进度条），它由监视事件稍后更新。
-    - at: cacheStalled
+    - at: cacheBehind
       say:
         en: The watch stalls, as it can on an overloaded control plane. Heartbeats still reach the API server, but the cached Leases only get older.
         zh: 监视停滞了，控制平面过载时就可能如此。心跳仍能到达 API 服务器，但缓存中的 Lease 越来越旧。

@@ -85,15 +85,39 @@ impl Timeline {
         self.0.iter().filter(|entry| entry.name == name).count()
     }
 
+    /// Whether the last event has this name and position.
+    pub(crate) fn ends_with(&self, name: &str, position: usize) -> bool {
+        self.0
+            .last()
+            .is_some_and(|entry| (entry.name, entry.position) == (name, position))
+    }
+
+    /// Whether the last event is at this position.
+    pub(crate) fn has_event_at(&self, position: usize) -> bool {
+        self.0.last().is_some_and(|entry| entry.position == position)
+    }
+
     /// All events.
     pub(crate) fn events(&self) -> impl Iterator<Item = KeyEvent> {
-        self.with_importance().map(|(entry, (count, important))| {
-            let (subject, detail) = (entry.subject.clone(), entry.detail.clone());
-            let caption = |lang| entry.caption(lang, count);
-            let mut event = KeyEvent::new(entry.position, entry.time, entry.name, subject, detail, caption);
-            event.important = important;
-            event
-        })
+        self.with_importance()
+            .map(|(entry, (count, important))| entry.event(count, important))
+    }
+
+    /// The important events, and the last of any simultaneous events with the same name and detail.
+    pub(crate) fn condensed(&self) -> Vec<KeyEvent> {
+        let (mut events, mut seen) = (Vec::<KeyEvent>::new(), Vec::new());
+        let entries: Vec<_> = self.with_importance().collect();
+        for (entry, (count, important)) in entries.into_iter().rev() {
+            if events.last().is_some_and(|later| later.time != entry.time) {
+                seen.clear();
+            }
+            if important || !seen.contains(&(entry.name, &entry.detail)) {
+                seen.push((entry.name, &entry.detail));
+                events.push(entry.event(count, important));
+            }
+        }
+        events.reverse();
+        events
     }
 
     /// The positions of the important events.
@@ -145,6 +169,14 @@ impl Timeline {
 }
 
 impl Entry {
+    fn event(&self, count: usize, important: bool) -> KeyEvent {
+        let (subject, detail) = (self.subject.clone(), self.detail.clone());
+        let caption = |lang| self.caption(lang, count);
+        let mut event = KeyEvent::new(self.position, self.time, self.name, subject, detail, caption);
+        event.important = important;
+        event
+    }
+
     fn caption(&self, lang: Lang, count: usize) -> String {
         let name = self.subject.rsplit([' ', '/']).next().unwrap_or_default();
         (self.caption)(lang, name, count)

@@ -5,7 +5,7 @@ pub(super) const NAMES: &[&str] = &[
     // Nodes
     "heartbeat", "nodeDown", "nodeUp", "heartbeatMissed", "nodeNotReady", "nodeReady", "podNotReady", "zoneState",
     "allZonesDown", "tainted", "untainted", "evictionScheduled", "evictionCancelled", "evicted", "cacheStalled",
-    "cacheResumed", "breakerOpened", "breakerClosed",
+    "cacheBehind", "cacheResumed", "breakerOpened", "breakerClosed",
     // Expectations
     "scaled", "expectsCreations", "expectsDeletions", "batch", "batchFailed", "observed", "fulfilled", "syncWaits",
     "expired", "eventLost", "adopted", "released",

@@ -20,6 +20,7 @@ pub use deletion::{DeletionPicture, Forecast, Marks, Playback, Step, TooManyObje
 pub use error::FigureError;
 pub use frame_file::{Frame, FrameFile, Sheet};
 pub use hash::{HashPipeline, scenario_objects};
+pub use nodes::{ZoneControl, ZonePicture};
 pub use options::{StoryOptions, Viewport, Width};
 pub use still::Theme;
 pub use story::Story;

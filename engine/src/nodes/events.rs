@@ -1,55 +1,81 @@
 //! The key events of the nodes view.
 
-use super::{MAX_LISTED, Mark, NodeStateFlags, evicted_from, taint_rate};
+use super::faults::FaultEvents;
+use super::{Mark, NodeStateFlags, describe_rate, evicted_from, taint_rate};
 use crate::events::{Importance, Timeline, subject_of};
-use crate::recorder::{RecordedStep, Recorder};
+use crate::recorder::RecordedStep;
 use crate::text::format_duration;
-use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeFault, ZoneKey, ZoneState};
-use kubeloupe_core::object::{Facts, Name, Object, Time};
+use kubeloupe_core::nodes::{NodeAction, NodeEffect, ZoneState};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::ready_since;
-use kubeloupe_formats::text::{describe_request, zone_name};
+use kubeloupe_formats::text::{Lang, describe_request, zone_name};
 
+/// Takes a Pod's name, and the number of Pods that the event has happened to.
+type PodCaption = fn(Lang, &str, usize) -> String;
+
+/// The default records every event, as lessons and figures need.
 #[derive(Default)]
 pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
-    /// The position and node of each eviction.
-    pub(crate) evictions: Vec<(usize, Name)>,
-    /// When each kubelet is due next, and whether it renewed its Lease the last time.
-    kubelets: Map<Name, (Time, Option<bool>)>,
-    /// Whether the last outage fault of each node stopped it.
-    down: Map<Name, bool>,
+    faults: FaultEvents,
     breaker_open: bool,
+    /// Omits heartbeats and the readiness of Pods.
+    is_condensed: bool,
+    /// If set, the Pods of one step share an event.
+    batches: Option<Vec<PodBatch>>,
 }
 
-impl Recorder for NodeEvents {
-    fn record(&mut self, step: &RecordedStep<'_>) {
+/// The Pods that one kind of event has happened to since the last fault.
+struct PodBatch {
+    name: &'static str,
+    count: usize,
+    /// The event of the current step.
+    pending: Option<(String, Importance, PodCaption)>,
+}
+
+pub(super) fn node_subject(step: &RecordedStep<'_>, node: Name) -> String {
+    format!("Node {}", step.world.cluster().names.text(node))
+}
+
+impl NodeEvents {
+    /// The events that the workbench shows. `batches_pods` keeps their number small in a large cluster.
+    pub(super) fn condensed(batches_pods: bool) -> Self {
+        NodeEvents {
+            is_condensed: true,
+            batches: batches_pods.then(Vec::new),
+            ..NodeEvents::default()
+        }
+    }
+
+    pub(crate) fn record(&mut self, step: &RecordedStep<'_>) {
+        let timeline = &mut self.timeline;
         match step.action {
-            Action::Fault(Fault::Nodes(fault)) => self.fault(step, *fault),
+            Action::Fault(Fault::Nodes(fault)) => {
+                self.faults.fault(timeline, step, *fault);
+                self.batches.iter_mut().for_each(Vec::clear);
+            }
             Action::Fault(Fault::RestartControllers) => {
-                let event = self
-                    .timeline
-                    .add(step, "fault", "", Importance::Phase)
-                    .detail("restartControllers");
-                event.caption(|lang, _, _| tr!(lang, node_event_restart).into());
+                let event = timeline.add(step, "fault", "", Importance::Phase);
+                event
+                    .detail("restartControllers")
+                    .caption(|lang, _, _| tr!(lang, node_event_restart).into());
             }
             Action::Client(request) => {
                 let cluster = step.world.cluster();
                 let text = describe_request(&cluster.names, &cluster.kinds, request);
-                let event = self.timeline.add(step, "request", "", Importance::Phase);
+                let event = timeline.add(step, "request", "", Importance::Phase);
                 event.caption(move |lang, _, _| tr!(lang, node_event_request, request = text));
             }
-            _ => {}
+            _ => self.faults.observe(timeline, step),
         }
-        if self.kubelets.is_empty()
-            || matches!(
-                step.action,
-                Action::Nodes(NodeAction::Heartbeats | NodeAction::One(_))
-            )
-        {
-            self.heartbeats(step);
+        let has_heartbeats = matches!(
+            step.action,
+            Action::Nodes(NodeAction::Heartbeats | NodeAction::One(_))
+        );
+        if !self.is_condensed && (has_heartbeats || step.position == 1) {
+            self.faults.heartbeats(timeline, step);
         }
         for effect in step.effects {
             match effect {
@@ -59,123 +85,44 @@ impl Recorder for NodeEvents {
                     after,
                     by,
                     ..
-                } if matches!(after.facts, Facts::Node(_)) => {
-                    self.node_written(step, before, after, *by);
-                }
+                } if matches!(after.facts, Facts::Node(_)) => self.node_written(step, before, after, *by),
                 _ => self.pod_written(step, effect),
             }
         }
+        for batch in self.batches.iter_mut().flatten() {
+            if let Some((subject, importance, caption)) = batch.pending.take() {
+                let (count, event) = (
+                    batch.count,
+                    self.timeline.add(step, batch.name, &subject, importance),
+                );
+                event.caption(move |lang, name, _| caption(lang, name, count));
+            }
+        }
     }
-}
 
-fn node_subject(step: &RecordedStep<'_>, node: Name) -> String {
-    format!("Node {}", step.world.cluster().names.text(node))
-}
-
-impl NodeEvents {
-    fn fault(&mut self, step: &RecordedStep<'_>, fault: NodeFault) {
-        let cluster = step.world.cluster();
-        let (node, id) = match fault {
-            NodeFault::Node { node, down } => return self.outage(step, node, down),
-            NodeFault::Zone { zone, down } => {
-                let nodes = step
-                    .world
-                    .api()
-                    .objects()
-                    .filter(|node| matches!(node.facts, Facts::Node(_)));
-                for node in nodes.filter(|node| ZoneKey::of(node) == zone) {
-                    self.outage(step, node.meta.name, down);
-                }
-                return;
-            }
-            NodeFault::Cache { kind, stalls } => {
-                let kind = cluster.names.text(cluster.kinds.get(kind).kind).to_owned();
-                let name = if stalls { "cacheStalled" } else { "cacheResumed" };
-                let event = self.timeline.add(step, name, "", Importance::Phase).detail(&kind);
-                return event
-                    .caption(move |lang, _, _| tr!(lang, node_event_cache, stalls = stalls, kind = kind));
-            }
-            NodeFault::Lease { node, stops: true } => (Some(node), "leaseStops"),
-            NodeFault::Lease { node, .. } => (Some(node), "leaseResumes"),
-            NodeFault::Status { node, stops: true } => (Some(node), "statusStops"),
-            NodeFault::Status { node, .. } => (Some(node), "statusResumes"),
-            NodeFault::Clock { node, .. } => (Some(node), "clockBack"),
-            NodeFault::Ready { node, .. } => (Some(node), "kubeletReports"),
-            NodeFault::Refuse(_) => (None, "apiErrors"),
+    fn pod_event(
+        &mut self,
+        step: &RecordedStep<'_>,
+        (name, importance): (&'static str, Importance),
+        pod: &Object,
+        caption: PodCaption,
+    ) {
+        let subject = subject_of(step.world.cluster(), pod);
+        let Some(batches) = &mut self.batches else {
+            return self
+                .timeline
+                .add(step, name, &subject, importance)
+                .caption(caption);
         };
-        let subject = node.map(|node| node_subject(step, node)).unwrap_or_default();
-        let event = self
-            .timeline
-            .add(step, "fault", &subject, Importance::Phase)
-            .detail(id);
-        event.caption(move |lang, name, count| {
-            let nodes = tr!(lang, node_event_nodes, name = name, count = count);
-            tr!(lang, node_event_fault, fault = id, nodes = nodes)
-        });
-    }
-
-    fn outage(&mut self, step: &RecordedStep<'_>, node: Name, down: bool) {
-        if self.down.insert(node, down) == Some(down) {
-            return;
-        }
-        let name = if down { "nodeDown" } else { "nodeUp" };
-        let event = self
-            .timeline
-            .add(step, name, &node_subject(step, node), Importance::Phase);
-        event.caption(move |lang, name, count| match down {
-            true => tr!(lang, node_event_down, name = name, count = count),
-            false => tr!(lang, node_event_up, name = name, count = count),
-        });
-    }
-
-    /// Reports each node's first heartbeat, and the first one that it misses after a fault.
-    fn heartbeats(&mut self, step: &RecordedStep<'_>) {
-        let config = &step.world.config().nodes;
-        let (interval, grace) = (config.renew_interval, config.flags.monitor_grace_period);
-        let kubelets = step.world.nodes().and_then(|nodes| nodes.kubelets());
-        for (node, kubelet) in kubelets.into_iter().flat_map(|kubelets| kubelets.iter()) {
-            let (due, renewed) = self.kubelets.entry(node).or_insert((kubelet.next, None));
-            if std::mem::replace(due, kubelet.next) == kubelet.next {
-                continue;
-            }
-            let renews = kubelet.renews && !kubelet.down;
-            match (renewed.replace(renews), renews) {
-                (None, true) => {
-                    let is_first = self.timeline.count("heartbeat") == 0;
-                    let importance = if is_first && self.kubelets.len() <= MAX_LISTED {
-                        Importance::First
-                    } else {
-                        Importance::Never
-                    };
-                    let event = self
-                        .timeline
-                        .add(step, "heartbeat", &node_subject(step, node), importance);
-                    event.caption(move |lang, name, _| {
-                        let time = format_duration(lang, interval);
-                        tr!(lang, node_event_heartbeat, name = name, time = time)
-                    });
-                }
-                (None | Some(true), false) => {
-                    let event = self.timeline.add(
-                        step,
-                        "heartbeatMissed",
-                        &node_subject(step, node),
-                        Importance::First,
-                    );
-                    event.caption(move |lang, name, _| {
-                        let time = format_duration(lang, grace);
-                        tr!(lang, node_event_missed, name = name, time = time)
-                    });
-                }
-                _ => {}
-            }
-        }
+        let earlier = batches.iter().position(|batch| batch.name == name);
+        let count = earlier.map_or(0, |index| batches.remove(index).count) + 1;
+        let pending = Some((subject, importance, caption));
+        batches.push(PodBatch { name, count, pending });
     }
 
     fn decision(&mut self, step: &RecordedStep<'_>, effect: NodeEffect) {
         let (timeline, names) = (&mut self.timeline, &step.world.cluster().names);
         let lifecycle = step.world.nodes().and_then(|nodes| nodes.lifecycle());
-        let pod = |namespace, name| format!("Pod {}/{}", names.text(namespace), names.text(name));
         match effect {
             NodeEffect::ZoneChanged {
                 from: ZoneState::Initial,
@@ -200,18 +147,25 @@ impl NodeEvents {
                 } else {
                     Importance::First
                 };
+                let limit = step.world.config().nodes.flags.large_cluster_size_threshold;
                 let event = timeline.add(step, "zoneState", &zone_name(zone, names), importance);
                 event.detail(to.text()).caption(move |lang, name, _| {
-                    let rate = tr!(
-                        lang,
-                        node_event_rate,
-                        paused = rate <= 0.0,
-                        rate = rate.to_string()
-                    );
+                    let is_large = i64::from(size) > i64::from(limit);
+                    let cause = match to {
+                        _ if all_down => "all",
+                        ZoneState::PartialDisruption if !is_large => "small",
+                        _ if rate <= 0.0 => "stopped",
+                        ZoneState::PartialDisruption => "large",
+                        ZoneState::FullDisruption => "full",
+                        _ => "normal",
+                    };
+                    let rate = describe_rate(lang, rate);
+                    let rate = tr!(lang, node_event_rate, cause = cause, limit = limit, rate = rate);
+                    let state = to.text();
                     tr!(
                         lang,
                         node_event_zone,
-                        state = to.text(),
+                        state = state,
                         name = name,
                         count = not_ready,
                         size = size,
@@ -219,6 +173,9 @@ impl NodeEvents {
                     )
                 });
             }
+            NodeEffect::Queued { node, .. } => timeline
+                .add(step, "queued", &node_subject(step, node), Importance::First)
+                .caption(|lang, name, count| tr!(lang, node_event_queued, name = name, count = count)),
             NodeEffect::MasterDisruptionEntered => {
                 let event = timeline.add(step, "allZonesDown", "", Importance::First);
                 event.caption(|lang, _, _| tr!(lang, node_event_all_down).into());
@@ -242,33 +199,34 @@ impl NodeEvents {
                 event.caption(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
             }
             NodeEffect::EvictionSet { namespace, name, at } => {
+                if self.batches.is_some() && timeline.ends_with("evictionScheduled", step.position) {
+                    return;
+                }
                 let delay = at - step.world.now();
-                let event = timeline.add(
-                    step,
-                    "evictionScheduled",
-                    &pod(namespace, name),
-                    Importance::First,
-                );
+                let subject = format!("Pod {}/{}", names.text(namespace), names.text(name));
+                let event = timeline.add(step, "evictionScheduled", &subject, Importance::First);
                 event.caption(move |lang, name, _| {
                     let time = format_duration(lang, delay);
                     tr!(lang, node_event_scheduled, name = name, time = time)
                 });
             }
             NodeEffect::EvictionCancelled { namespace, name } => {
-                let subject = pod(namespace, name);
-                let mut pods = step
-                    .world
-                    .nodes()
-                    .into_iter()
-                    .flat_map(|nodes| step.world.api().of_kind(nodes.kinds().pod));
-                // The controller also cancels the timer of a pod that it has already evicted.
-                if pods.any(|pod| {
-                    (pod.meta.namespace, pod.meta.name) == (namespace, name) && !pod.meta.is_deleting()
-                }) {
-                    let event = timeline.add(step, "evictionCancelled", &subject, Importance::Never);
-                    event.caption(|lang, name, count| {
-                        tr!(lang, node_event_cancelled, name = name, count = count)
-                    });
+                let kind = step.world.nodes().map(|nodes| nodes.kinds().pod);
+                let pod = kind.and_then(|kind| {
+                    step.world.api().get(&ObjectKey {
+                        kind,
+                        namespace,
+                        name,
+                    })
+                });
+                // The controller also cancels the timer of a Pod that it has already evicted.
+                if let Some(pod) = pod.filter(|pod| !pod.meta.is_deleting()) {
+                    self.pod_event(
+                        step,
+                        ("evictionCancelled", Importance::Never),
+                        pod,
+                        |lang, name, count| tr!(lang, node_event_cancelled, name = name, count = count),
+                    );
                 }
             }
             _ => {}
@@ -322,25 +280,38 @@ impl NodeEvents {
         if !matches!(after.facts, Facts::Pod(_)) {
             return;
         }
-        let (timeline, subject) = (&mut self.timeline, subject_of(step.world.cluster(), after));
-        if let Some(node) = evicted_from(effect) {
-            self.evictions.push((step.position, node));
-            let event = timeline.add(step, "evicted", &subject, Importance::FirstAndLast);
-            event.caption(|lang, name, count| tr!(lang, node_event_evicted, name = name, count = count));
+        if evicted_from(effect).is_some() {
+            self.pod_event(
+                step,
+                ("evicted", Importance::FirstAndLast),
+                after,
+                |lang, name, count| tr!(lang, node_event_evicted, name = name, count = count),
+            );
         }
-        let was_ready = before
-            .as_ref()
-            .is_some_and(|pod| ready_since(pod, Name::READY).is_some());
+        let was_ready = || {
+            before
+                .as_ref()
+                .is_some_and(|pod| ready_since(pod, Name::READY).is_some())
+        };
         match (change, by) {
-            (Change::Deleted, _) => timeline
-                .add(step, "removed", &subject, Importance::Last)
-                .caption(|lang, name, count| tr!(lang, node_event_removed, name = name, count = count)),
-            (Change::Added, _) => timeline
-                .add(step, "created", &subject, Importance::Last)
-                .caption(|lang, name, count| tr!(lang, node_event_created, name = name, count = count)),
-            (_, Actor::NodeLifecycle) if was_ready => timeline
-                .add(step, "podNotReady", &subject, Importance::Never)
-                .caption(|lang, name, _| tr!(lang, node_event_pod_not_ready, name = name)),
+            (Change::Deleted, _) => {
+                self.pod_event(step, ("removed", Importance::Last), after, |lang, name, count| {
+                    tr!(lang, node_event_removed, name = name, count = count)
+                })
+            }
+            (Change::Added, _) => {
+                self.pod_event(step, ("created", Importance::Last), after, |lang, name, count| {
+                    tr!(lang, node_event_created, name = name, count = count)
+                })
+            }
+            (_, Actor::NodeLifecycle) if !self.is_condensed && was_ready() => {
+                self.pod_event(
+                    step,
+                    ("podNotReady", Importance::Never),
+                    after,
+                    |lang, name, _| tr!(lang, node_event_pod_not_ready, name = name),
+                );
+            }
             _ => {}
         }
     }

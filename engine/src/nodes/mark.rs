@@ -141,6 +141,11 @@ impl NodeStateFlags {
         self.0 & STATUS_MASK == 0
     }
 
+    /// Whether the node has a fault that it can recover from.
+    pub fn is_faulty(self) -> bool {
+        self.has(Self::SILENT | Self::DEGRADED) || self.status() == Mark::NotReady
+    }
+
     /// Returns the mark with the highest precedence that applies.
     pub fn mark(self) -> Mark {
         if self.has(Self::ABSENT) {

@@ -1,20 +1,31 @@
-//! The state of nodes and zones, as the Nodes lens and figures show it.
+//! The state of nodes and zones over time, as the Nodes lens and figures show it.
+//!
+//! A [`NodeRecorder`] samples a run into a [`NodeHistory`], which `figure::ZonePicture` draws. A [`NodeReport`] adds
+//! the key steps and their captions.
 
 mod events;
+mod faults;
+pub(crate) mod history;
 mod mark;
+mod pods;
+mod recorder;
+mod report;
+mod roster;
 
 pub use crate::compat::renamed::nodes::*;
 pub(crate) use events::NodeEvents;
+pub use history::{NodeCounts, NodeHistory, ZoneSample};
 pub use mark::{Mark, NodeStateFlags};
+pub use recorder::NodeRecorder;
+pub use report::NodeReport;
+pub(crate) use report::SAME_STEP;
+pub use roster::{Roster, RosterNode, RosterZone};
 
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{Limiter, ZoneState};
-use kubeloupe_core::object::{Facts, Name};
+use kubeloupe_core::object::{Duration, Facts, Name};
 use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_formats::text::Lang;
-
-/// With more nodes, or more pods on one node, a figure omits individual Leases and pods.
-pub(crate) const MAX_LISTED: usize = 4;
 
 /// If the effect is the eviction of a pod, that pod's node.
 pub fn evicted_from(effect: &Effect) -> Option<Name> {
@@ -53,4 +64,20 @@ pub(crate) fn taint_rate(limiter: &Limiter) -> f32 {
     } else {
         limiter.qps()
     }
+}
+
+/// A positive rate in words, such as "1 node every 10 s".
+pub(crate) fn describe_rate(lang: Lang, rate: f32) -> String {
+    if rate > 1.0 {
+        tr!(lang, node_rate_fast, rate = rate.to_string())
+    } else {
+        let seconds = (10.0 / f64::from(rate)).round() / 10.0;
+        tr!(lang, node_rate_slow, seconds = seconds.to_string())
+    }
+}
+
+/// Rounds to the nearest second.
+pub(crate) fn whole_seconds(duration: Duration) -> i64 {
+    const SECOND: i64 = Duration::from_secs(1).0;
+    duration.0.max(0).saturating_add(SECOND / 2) / SECOND
 }

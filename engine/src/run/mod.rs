@@ -282,6 +282,10 @@ impl<R: Recorder> Run<R> {
         self.current_data().cursors[position.min(self.length())].acted
     }
 
+    pub(crate) fn recorder_and_world(&mut self) -> (&mut R, &World) {
+        (&mut self.recorder, self.history.world())
+    }
+
     fn current_data(&self) -> &BranchData {
         &self.branch_data[self.history.branch().0]
     }

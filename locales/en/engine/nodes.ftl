@@ -7,7 +7,7 @@ node_event_missed = { $name } misses a heartbeat. The node controller allows a g
 node_event_down = { $count ->
     [1] { $name } goes down, and its heartbeats stop.
    *[other] { $count } nodes go down, and their heartbeats stop.
-    }
+    } The node controller waits { $time } after the last heartbeat.
 node_event_up = { $count ->
     [1] { $name } is running again.
    *[other] { $count } nodes are running again.
@@ -29,6 +29,7 @@ node_event_cache = { $stalls ->
     [yes] The node controller's { $kind } cache stops receiving watch events.
    *[no] The node controller's { $kind } cache receives watch events again.
     }
+node_event_cache_behind = Kubelets still renew their Leases, but the cached Leases only get older. They look expired after { $time }.
 node_event_restart = The controllers restart and lose their queues and timers.
 node_event_request = A user sends a request: { $request }.
 node_event_unknown = { $count ->
@@ -43,8 +44,12 @@ node_event_ready = { $count ->
     [1] The kubelet on { $name } reports Ready.
    *[other] { $count } nodes have reported Ready.
     }
+node_event_queued = { $count ->
+    [1] { $name } joins the taint queue of its zone.
+   *[other] { $count } nodes have joined the taint queues of their zones.
+    }
 node_event_tainted = { $count ->
-    [1] { $name } leaves the taint queue and gets a NoExecute taint.
+    [1] { $name } takes its zone's token and gets a NoExecute taint.
    *[other] { $count } nodes have now passed the rate limiter and received a NoExecute taint.
     }
 node_event_untainted = { $count ->
@@ -53,12 +58,16 @@ node_event_untainted = { $count ->
     }
 node_event_zone = { $state ->
     [PartialDisruption] { $name } is partially disrupted: { $count } of { $size } nodes are not ready. { $rate }
-    [FullDisruption] { $name } is fully disrupted: none of its nodes is ready. { $rate }
+    [FullDisruption] { $name } is fully disrupted. { $rate }
    *[Normal] { $name } is back to normal. { $rate }
     }
-node_event_rate = { $paused ->
-    [yes] Tainting stops.
-   *[no] Its taint rate is { $rate } nodes per second.
+node_event_rate = { $cause ->
+    [small] It has at most { $limit } nodes, so tainting stops.
+    [large] It has more than { $limit } nodes, so tainting slows to { $rate }.
+    [full] Another zone has ready nodes, so the normal rate applies: { $rate }.
+    [all] No other zone has a ready node, so tainting stops.
+    [stopped] Its rate limiter is stopped, so no nodes are tainted.
+   *[normal] The normal rate applies: { $rate }.
     }
 node_event_all_down = No zone has a ready node. The controller assumes that it has lost connectivity, and stops all evictions.
 node_event_breaker_opened = The cached Lease of { $name } has expired, but the API server has a newer one. The circuit breaker pauses health checks.
@@ -82,26 +91,66 @@ node_event_created = { $count ->
    *[other] { $count } new pods have been created.
     }
 
-## Figure
+## Captions between key events
 
-node_figure_title = Nodes by zone
-node_figure_lease = Lease age
-node_figure_cached = In the cache
-node_figure_age = { $age } / { $grace } s
-node_figure_eviction = Evict in { $time }
-node_figure_not_ready = Not ready
-node_figure_queue = Taint queue
-node_figure_rate = Taint rate
-node_figure_per_second = { $rate }/s
-node_figure_cache = { $stalled ->
+node_caption_pair = { $first } { $second }
+node_caption_earlier = At { $time }: { $event }
+node_caption_next_taint = Each token taints one node. { $name } is next, in { $time }.
+
+## Picture
+
+node_seconds = { $seconds } s
+node_clock = { $minutes } min { $seconds } s
+node_api_server = API server
+node_cache = { $stalled ->
     [yes] Lease cache: stalled
    *[no] Lease cache: updating
     }
-node_figure_breaker = { $state ->
+node_breaker = { $state ->
     [open] Circuit breaker: health checks paused
     [closed] Circuit breaker: enabled
    *[disabled] Circuit breaker: disabled
     }
+node_zone_fail = Fail zone
+node_zone_recover = Recover
+node_zone_menu = Faults in { $name }
+node_zone_paused = Checks paused
+node_zone_share = { $count } of { $size } not ready
+node_zone_evicted = { $count } evicted
+node_zone_pending = { $count } evicted, { $pending } Pending
+node_tile_lease = Lease age
+node_tile_cached = In cache
+node_tile_age = { $age } / { $grace } s
+node_tile_eviction = evicted in { $seconds } s
+node_tile_terminating = { $count } Terminating
+node_tile_silent = no heartbeats
+node_tile_skipped = not checked
+node_tile_degraded = kubelet fault
+node_tile_excluded = excluded
+node_pod_not_ready = Not ready
+node_queue_title = Waiting for a NoExecute taint
+node_queue_short_title = Taint queue
+node_queue_described = Nodes waiting for a NoExecute taint: { $count }
+node_gate_token = token
+node_gate_closed = closed
+node_gate_described = Rate limiter: { $state }
+node_rate_slow = 1 node every { $seconds } s
+node_rate_fast = { $rate } nodes per second
+node_rate_stopped = Stopped
+node_rate_reason = { $cause ->
+    [all] No zone has a ready node.
+    [large] A large zone with { $percent } or more not ready.
+    [small] A small zone with { $percent } or more not ready.
+    [stopped] The rate limiter gets no new tokens.
+    [full] Other zones can take the Pods.
+    [below] Less than { $percent } of the zone is not ready.
+    [few] Fewer than 3 nodes are not ready.
+    [pending] The next health check decides the rate.
+   *[idle] Nothing is waiting.
+    }
+node_legend_cached = Lease age in the cache
+node_legend_new_pod = New Pod
+nodes_no_zone = (no zone)
 
 ## Labels
 

@@ -7,7 +7,7 @@ node_event_missed = { $name } 错过了一次心跳。节点控制器的宽限�
 node_event_down = { $count ->
     [1] { $name } 宕机，心跳停止。
    *[other] { $count } 个节点宕机，心跳停止。
-    }
+    }节点控制器会从最后一次心跳起等待 { $time }。
 node_event_up = { $count ->
     [1] { $name } 恢复运行。
    *[other] { $count } 个节点恢复运行。
@@ -17,8 +17,8 @@ node_event_nodes = { $count ->
    *[other] { $count } 个节点
     }
 node_event_fault = { $fault ->
-    [leaseStops] { $nodes }：停止续租。
-    [leaseResumes] { $nodes }：恢复续租。
+    [leaseStops] { $nodes }：停止续约。
+    [leaseResumes] { $nodes }：恢复续约。
     [statusStops] { $nodes }：停止上报状态。
     [statusResumes] { $nodes }：恢复上报状态。
     [clockBack] { $nodes }：时钟被调整。
@@ -29,6 +29,7 @@ node_event_cache = { $stalls ->
     [yes] 节点控制器的 { $kind } 缓存不再收到监视事件。
    *[no] 节点控制器的 { $kind } 缓存重新收到监视事件。
     }
+node_event_cache_behind = kubelet 仍在续约，但缓存中的 Lease 越来越旧，超过 { $time }后就会显得已过期。
 node_event_restart = 控制器重启，队列和计时器全部丢失。
 node_event_request = 用户发送请求：{ $request }。
 node_event_unknown = { $count ->
@@ -43,8 +44,12 @@ node_event_ready = { $count ->
     [1] { $name } 上的 kubelet 上报 Ready。
    *[other] 已有 { $count } 个节点上报 Ready。
     }
+node_event_queued = { $count ->
+    [1] { $name } 进入所在可用区的污点队列。
+   *[other] 已有 { $count } 个节点进入各自可用区的污点队列。
+    }
 node_event_tainted = { $count ->
-    [1] { $name } 离开污点队列，被添加 NoExecute 污点。
+    [1] { $name } 取得所在可用区的令牌，被添加 NoExecute 污点。
    *[other] 至此已有 { $count } 个节点通过限速器，被添加 NoExecute 污点。
     }
 node_event_untainted = { $count ->
@@ -53,12 +58,16 @@ node_event_untainted = { $count ->
     }
 node_event_zone = { $state ->
     [PartialDisruption] { $name } 部分中断：{ $size } 个节点中有 { $count } 个未就绪。{ $rate }
-    [FullDisruption] { $name } 完全中断：没有就绪节点。{ $rate }
+    [FullDisruption] { $name } 完全中断。{ $rate }
    *[Normal] { $name } 恢复正常。{ $rate }
     }
-node_event_rate = { $paused ->
-    [yes] 停止添加污点。
-   *[no] 污点速率为每秒 { $rate } 个节点。
+node_event_rate = { $cause ->
+    [small] 它的节点不超过 { $limit } 个，因此停止添加污点。
+    [large] 它的节点超过 { $limit } 个，因此速率降为{ $rate }。
+    [full] 其他可用区仍有就绪节点，因此使用正常速率：{ $rate }。
+    [all] 其他可用区也没有就绪节点，因此停止添加污点。
+    [stopped] 它的限速器已停止，因此不会添加污点。
+   *[normal] 使用正常速率：{ $rate }。
     }
 node_event_all_down = 所有可用区都没有就绪节点。控制器认为是自身的连接出了问题，停止所有驱逐。
 node_event_breaker_opened = 缓存中 { $name } 的 Lease 已过期，但 API 服务器上有更新的版本。断路器暂停健康检查。
@@ -82,26 +91,66 @@ node_event_created = { $count ->
    *[other] 已创建 { $count } 个新 Pod。
     }
 
-## Figure
+## Captions between key events
 
-node_figure_title = 各可用区的节点
-node_figure_lease = 距上次续租
-node_figure_cached = 缓存中
-node_figure_age = { $age } / { $grace } 秒
-node_figure_eviction = { $time }后驱逐
-node_figure_not_ready = 未就绪
-node_figure_queue = 污点队列
-node_figure_rate = 污点速率
-node_figure_per_second = { $rate }/秒
-node_figure_cache = { $stalled ->
+node_caption_pair = { $first }{ $second }
+node_caption_earlier = { $time }时：{ $event }
+node_caption_next_taint = 每个令牌可为一个节点添加污点。{ $time }后轮到 { $name }。
+
+## Picture
+
+node_seconds = { $seconds } 秒
+node_clock = { $minutes } 分 { $seconds } 秒
+node_api_server = API 服务器
+node_cache = { $stalled ->
     [yes] Lease 缓存：停止更新
    *[no] Lease 缓存：正常更新
     }
-node_figure_breaker = { $state ->
+node_breaker = { $state ->
     [open] 断路器：已暂停健康检查
     [closed] 断路器：已启用
    *[disabled] 断路器：已禁用
     }
+node_zone_fail = 全区宕机
+node_zone_recover = 恢复
+node_zone_menu = { $name } 的故障
+node_zone_paused = 检查已暂停
+node_zone_share = { $count } / { $size } 未就绪
+node_zone_evicted = 已驱逐 { $count } 个
+node_zone_pending = 已驱逐 { $count } 个，{ $pending } 个 Pending
+node_tile_lease = 距上次续约
+node_tile_cached = 缓存中
+node_tile_age = { $age } / { $grace } 秒
+node_tile_eviction = { $seconds } 秒后驱逐
+node_tile_terminating = { $count } 个正在终止
+node_tile_silent = 没有心跳
+node_tile_skipped = 未检查
+node_tile_degraded = kubelet 故障
+node_tile_excluded = 不计入
+node_pod_not_ready = 未就绪
+node_queue_title = 等待添加 NoExecute 污点
+node_queue_short_title = 污点队列
+node_queue_described = 等待添加 NoExecute 污点的节点：{ $count } 个
+node_gate_token = 令牌
+node_gate_closed = 关闭
+node_gate_described = 限速器：{ $state }
+node_rate_slow = 每 { $seconds } 秒 1 个节点
+node_rate_fast = 每秒 { $rate } 个节点
+node_rate_stopped = 已停止
+node_rate_reason = { $cause ->
+    [all] 所有可用区都没有就绪节点。
+    [large] 大型可用区，未就绪比例达到 { $percent }。
+    [small] 小型可用区，未就绪比例达到 { $percent }。
+    [stopped] 限速器不再获得新令牌。
+    [full] 其他可用区可以接收这些 Pod。
+    [below] 未就绪比例低于 { $percent }。
+    [few] 未就绪的节点不足 3 个。
+    [pending] 速率将由下一次健康检查决定。
+   *[idle] 没有等待中的节点。
+    }
+node_legend_cached = 缓存中距上次续约
+node_legend_new_pod = 新 Pod
+nodes_no_zone = （无可用区）
 
 ## Labels
 

@@ -12,7 +12,6 @@ use crate::figure::{FigureError, StoryOptions, Viewport};
 use crate::lens::Lens;
 use crate::nodes::NodeEvents;
 use crate::picture::{Clip, Drawing, text_width};
-use crate::recorder::Recorder;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;

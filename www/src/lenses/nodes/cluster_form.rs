@@ -1,4 +1,4 @@
-use super::PanelProps;
+use super::StateProps;
 use super::fault_form::number;
 use super::state::{Msg, Preset, check_topology};
 use crate::state::LensSource;
@@ -7,39 +7,39 @@ use kubeloupe_formats::scenario::Topology;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Generates a cluster, or switches to the open one.
+/// The size of the cluster, what was assumed about a dump, and a form that generates another cluster.
 #[component]
-pub fn ClusterForm(PanelProps { state, act }: &PanelProps) -> Html {
+pub fn ClusterForm(StateProps { state, send }: &StateProps) -> Html {
     let lang = use_lang();
-    let fields = use_memo((), |()| <[NodeRef; 4]>::default());
-    let problem = use_state_eq(|| None);
-    let preset = state.preset().unwrap_or(Preset::DEFAULT);
-    // The inputs are set only when the cluster changes, so that playback does not overwrite what the user types.
-    use_effect_with(
-        (
-            state.options.generate,
-            preset.slug,
-            fields.clone(),
-            problem.setter(),
-        ),
-        move |(generate, _, fields, problem)| {
-            let size = generate.unwrap_or_else(|| {
-                serde_json::from_value(preset.document()["generate"].take()).unwrap_or_default()
-            });
-            let inputs = fields.iter().filter_map(NodeRef::cast::<HtmlInputElement>);
-            for (input, value) in inputs.zip([
-                size.zones,
-                size.nodes_per_zone,
-                size.pods_per_node,
-                size.toleration_seconds,
-            ]) {
-                input.set_value(&value.to_string());
-            }
-            problem.set(None);
-        },
+    let (fields, problem) = (
+        use_memo((), |()| <[NodeRef; 4]>::default()),
+        use_state_eq(|| None),
     );
+    let (preset, inputs, set_problem) = (
+        state.preset().unwrap_or(Preset::DEFAULT),
+        fields.clone(),
+        problem.setter(),
+    );
+    // The inputs are set only when the cluster changes, so that playback does not overwrite what the user types.
+    use_effect_with((state.options.generate, preset.slug), move |(generate, _)| {
+        let size = generate.unwrap_or_else(|| preset.topology());
+        let values = [
+            size.zones,
+            size.nodes_per_zone,
+            size.pods_per_node,
+            size.toleration_seconds,
+        ];
+        for (input, value) in inputs
+            .iter()
+            .filter_map(NodeRef::cast::<HtmlInputElement>)
+            .zip(values)
+        {
+            input.set_value(&value.to_string());
+        }
+        set_problem.set(None);
+    });
     let onsubmit = {
-        let (fields, act, problem) = (fields.clone(), act.clone(), problem.setter());
+        let (fields, send, problem) = (fields.clone(), send.clone(), problem.setter());
         move |event: SubmitEvent| {
             event.prevent_default();
             let mut size = Topology::default();
@@ -51,7 +51,7 @@ pub fn ClusterForm(PanelProps { state, act }: &PanelProps) -> Html {
             ] = fields.each_ref().map(|field| number(field).unwrap_or(0.0) as u32);
             problem.set(
                 check_topology(lang, size)
-                    .map(|()| act.emit(Msg::Generate(size)))
+                    .map(|()| send.emit(Msg::Generate(size)))
                     .err(),
             );
         }
@@ -62,37 +62,30 @@ pub fn ClusterForm(PanelProps { state, act }: &PanelProps) -> Html {
         tr!(lang, nodes_pods_per_node),
         "tolerationSeconds",
     ];
-    let replaces = state.options.replaces;
+    let replaces = state.replaces_pods();
     html! {
-        <form class="plan-form" {onsubmit}>
-            <div class="numbers">
+        <>
+            <p class="cluster-size note" role="status">
+                if let Some(problem) = problem.as_ref().or(state.error.as_ref()) {
+                    <span class="invalid">{problem}</span>
+                } else if let Some(roster) = state.loaded.as_ref().map(|loaded| &loaded.roster) {
+                    {tr!(lang, nodes_size, zones = roster.zones.len(), nodes = roster.nodes.len(), pods = roster.pods)}
+                }
+            </p>
+            if let Some(snapshot) = state.loaded.as_ref().and_then(|loaded| loaded.snapshot.as_ref()) {
+                <p class="note">{tr!(lang, nodes_assumes_running)}</p>
+                if snapshot.assumes_ready { <p class="note">{tr!(lang, nodes_assumes_ready)}</p> }
+                if snapshot.assumes_tolerations { <p class="note">{tr!(lang, nodes_assumes_tolerations)}</p> }
+            }
+            <form class="field-grid" {onsubmit}>
                 for (index, label) in labels.into_iter().enumerate() {
                     <label>{label}<input ref={&fields[index]} type="number" required=true min={if index < 2 { "1" } else { "0" }} max="1000000000" /></label>
                 }
-            </div>
-            <div class="plan-buttons">
                 <button type="submit" class="ghost">{tr!(lang, nodes_generate)}</button>
-                if state.cluster.is_some() {
-                    <button type="button" class="ghost" aria-pressed={(state.source == LensSource::Cluster).to_string()} onclick={act.reform(|_| Msg::UseCluster)}>{tr!(lang, nodes_use_cluster)}</button>
-                }
-            </div>
-            <p class="plan-size note" role="status">
-                if let Some(problem) = problem.as_ref().or(state.error.as_ref()) {
-                    <span class="wrong">{problem}</span>
-                } else if let Some(fleet) = &state.fleet {
-                    {tr!(lang, nodes_size, zones = fleet.zones.len(), nodes = fleet.nodes.len(), pods = fleet.pods)}
-                }
-            </p>
-            if let Some(snapshot) = state.fleet.as_ref().and_then(|fleet| fleet.snapshot.as_ref()) {
-                <ul class="dump-notes note">
-                    <li>{tr!(lang, nodes_assumes_running)}</li>
-                    if snapshot.assumes_ready { <li>{tr!(lang, nodes_assumes_ready)}</li> }
-                    if snapshot.assumes_tolerations { <li>{tr!(lang, nodes_assumes_tolerations)}</li> }
-                </ul>
-            }
+            </form>
             if !matches!(state.source, LensSource::Scenario(_)) {
-                <label class="replaces">{tr!(lang, nodes_replaces)}<input type="checkbox" checked={replaces} onchange={act.reform(move |_| Msg::Replaces(!replaces))} /></label>
+                <label class="check"><input type="checkbox" checked={replaces} onchange={send.reform(move |_| Msg::Replaces(!replaces))} />{tr!(lang, nodes_replaces)}</label>
             }
-        </form>
+        </>
     }
 }

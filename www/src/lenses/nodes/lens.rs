@@ -1,49 +1,93 @@
-use super::PanelProps;
+use super::StateProps;
 use super::charts::ZoneCharts;
-use super::event_list::EventList;
-use super::fault_bar::FaultBar;
-use super::settings_panel::SettingsPanel;
+use super::dock::NodesDock;
+use super::event_log::EventLog;
+use super::picture::Picture;
+use super::settings::SettingsForm;
 use super::state::{Msg, NodesState, Options, Preset, load, scenario_file, simulate};
-use super::summary::Summary;
-use super::time_panel::TimePanel;
-use super::values::Values;
-use super::zones::Zones;
-use crate::components::MissingInput;
+use super::toolbar::{DrawerKind, Toolbar};
+use crate::components::{MissingInput, use_source_name};
 use crate::hooks::{use_lens_keys, use_main_tag};
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Lens, LensSource, LensState};
-use crate::store::use_cluster;
-use crate::ui::{StepCommand, use_job, use_lang};
+use crate::store::{use_cluster, use_stores};
+use crate::ui::{Drawer, StepCommand, use_job, use_lang, use_playhead};
 use std::rc::Rc;
 use yew::prelude::*;
 
-struct Store(Rc<NodesState>);
-
-impl Reducible for Store {
+impl Reducible for NodesState {
     type Action = Msg;
 
     fn reduce(self: Rc<Self>, msg: Msg) -> Rc<Self> {
-        Rc::new(Store(Rc::new(self.0.after(msg))))
+        Rc::new(self.after(msg))
     }
 }
 
-/// Shows when nodes are tainted and pods are evicted after a failure.
+/// Shows when nodes are tainted and Pods are evicted after a failure.
 #[component]
-pub fn NodesLens(LensProps { hidden }: &LensProps) -> Html {
-    let (lang, view) = (use_lang(), use_cluster());
-    let store = use_reducer(|| Store(Rc::new(NodesState::new(view.minor))));
-    let act = use_callback(store.dispatcher(), |msg, store| store.dispatch(msg));
-    let panel = PanelProps {
-        state: store.0.clone(),
-        act,
+pub fn NodesLens(&LensProps { hidden }: &LensProps) -> Html {
+    let (lang, main, playhead) = (use_lang(), use_main_tag(), use_playhead());
+    let props = use_nodes_state();
+    let send = props.send.clone();
+    use_effect_with(hidden, move |_| send.emit(Msg::Step(StepCommand::Play(false))));
+    let StateProps { state, send } = props.clone();
+    let on_key = move |event: KeyboardEvent| {
+        let command = key_command(&event.key(), state.playing);
+        command.map(|command| send.emit(Msg::Step(command))).is_some()
     };
-    let send = panel.act.clone();
-    use_effect_with((view.minor, view.source.clone()), move |(minor, source)| {
-        send.emit(Msg::Shell(*minor, source.clone()))
+    use_lens_keys(hidden, on_key.into());
+    let state = &props.state;
+    let name = match &state.source {
+        LensSource::Scenario(file) => Some(file.name.to_string()),
+        _ => state.preset().map(|preset| (preset.label)(lang).to_owned()),
+    };
+    use_source_name(Lens::Nodes, name);
+
+    let drawer = use_state_eq(|| None::<DrawerKind>);
+    let setter = drawer.setter();
+    let on_open = Callback::from(move |kind| setter.set(kind));
+    let on_close = on_open.reform(|()| None);
+    let faults = state.loaded.as_ref().map_or(0, |loaded| loaded.scripted.len()) + state.faults().len();
+    html! {
+        <@{main} data-main="" class="workspace nodes-lens" {hidden} lang={lang.tag()} data-until={state.until().0.to_string()} data-faults={faults.to_string()}>
+            <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
+            <Toolbar nodes={props.clone()} open={*drawer} {on_open} />
+            <MissingInput source={state.cluster.clone().filter(|_| state.source == LensSource::Cluster)} />
+            <Picture nodes={props.clone()} playhead={playhead.clone()}>
+                if *drawer == Some(DrawerKind::Settings) {
+                    <Drawer title={tr!(lang, nodes_settings)} on_close={on_close.clone()}><SettingsForm ..props.clone() /></Drawer>
+                }
+                if *drawer == Some(DrawerKind::Charts) {
+                    <Drawer title={tr!(lang, nodes_charts)} class="right wide" {on_close}>
+                        <ZoneCharts ..props.clone() />
+                        <EventLog ..props.clone() />
+                    </Drawer>
+                }
+            </Picture>
+            <NodesDock nodes={props.clone()} {playhead} />
+        </@>
+    }
+}
+
+/// The state, connected to the shell and to the jobs that load and simulate it.
+#[hook]
+fn use_nodes_state() -> StateProps {
+    let (lang, stores, cluster) = (use_lang(), use_stores(), use_cluster());
+    let store = use_reducer(|| NodesState::new(cluster.minor));
+    let props = StateProps {
+        state: Rc::new((*store).clone()),
+        send: use_callback(store.dispatcher(), |msg, store| store.dispatch(msg)),
+    };
+    let send = props.send.clone();
+    use_effect_with((cluster.minor, cluster.source.clone()), move |(minor, source)| {
+        send.emit(Msg::ClusterChanged {
+            minor: *minor,
+            source: source.clone(),
+            is_sample: stores.cluster.unedited_sample().is_some(),
+        });
     });
-    let send = panel.act.clone();
-    use_effect_with(*hidden, move |_| send.emit(Msg::Step(StepCommand::Play(false))));
-    let (PanelProps { state, act }, exported) = (panel.clone(), panel.state.clone());
+
+    let (StateProps { state, send }, exported) = (props.clone(), props.state.clone());
     let open = move |opened: LensState<Options>, _| {
         if let LensSource::Preset(slug) = &opened.source
             && Preset::find(slug).is_none()
@@ -53,7 +97,7 @@ pub fn NodesLens(LensProps { hidden }: &LensProps) -> Html {
         opened
             .options
             .check(lang)
-            .map(|()| act.emit(Msg::Open(opened.into())))
+            .map(|()| send.emit(Msg::Open(opened.into())))
     };
     use_lens_state(
         Lens::Nodes,
@@ -61,59 +105,32 @@ pub fn NodesLens(LensProps { hidden }: &LensProps) -> Html {
         move || scenario_file(&exported),
         open,
     );
-    let PanelProps { state, act } = panel.clone();
+
+    let StateProps { state, send } = props.clone();
     use_job(state.generation, async move |generation, mut job| {
-        let fleet = load(&state, lang, &mut job).await;
-        job.checkpoint()
-            .await
-            .map(|_| act.emit(Msg::Loaded(generation, fleet.map(Rc::new))))
+        let loaded = load(&state, lang, &mut job).await;
+        job.checkpoint().await?;
+        send.emit(Msg::Loaded(generation, loaded.map(Rc::new)));
+        Some(())
     });
-    let PanelProps { state, act } = panel.clone();
+    let StateProps { state, send } = props.clone();
     use_job([0, 1].map(|side| state.request(side)), async move |_, mut job| {
         let unfinished = (0..2).filter(|side| !state.is_complete(*side));
         let requests: Vec<_> = unfinished
             .filter_map(|side| Some((side, state.request(side)?)))
             .collect();
-        simulate(&requests, &mut job, |msg| act.emit(msg)).await
+        simulate(&requests, lang, &mut job, |msg| send.emit(msg)).await
     });
-    let PanelProps { state, act } = panel.clone();
-    let on_key = move |event: KeyboardEvent| {
-        key_message(&state, &event.key())
-            .map(|msg| act.emit(msg))
-            .is_some()
-    };
-    use_lens_keys(*hidden, on_key.into());
-    let PanelProps { state, act } = panel.clone();
-    let series = state.series(state.options.side).cloned();
-    let main = use_main_tag();
-    html! {
-        <@{main} data-main="" class="lens nodes-lens" hidden={*hidden} lang={lang.tag()}>
-            <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
-            <FaultBar ..panel.clone() />
-            <Summary ..panel.clone() />
-            <MissingInput source={state.cluster.clone().filter(|_| state.source == LensSource::Cluster)} />
-            <div class="nodes-deck">
-                <div class="nodes-stage">
-                    <Zones ..panel.clone() />
-                    <ZoneCharts ..panel.clone() />
-                    <EventList fleet={state.fleet.clone()} series={series.clone()} cursor={state.cursor()} {act} />
-                    <Values fleet={state.fleet.clone()} {series} />
-                </div>
-                <SettingsPanel ..panel.clone() />
-            </div>
-            <TimePanel ..panel />
-        </@>
-    }
+    props
 }
 
-fn key_message(state: &NodesState, key: &str) -> Option<Msg> {
-    Some(Msg::Step(match key {
-        " " => StepCommand::Play(!state.playing),
+fn key_command(key: &str, playing: bool) -> Option<StepCommand> {
+    Some(match key {
+        " " => StepCommand::Play(!playing),
         "Home" => StepCommand::Start,
         "End" => StepCommand::End,
         "ArrowRight" => StepCommand::Next,
         "ArrowLeft" => StepCommand::Back,
-        "n" | "N" => return Some(Msg::NextZoneEvent),
         _ => return None,
-    }))
+    })
 }

@@ -1,26 +1,30 @@
-//! The Nodes lens. It simulates a scenario to its end, records a time series, and shows one moment of that series.
+//! The Nodes lens. It simulates a scenario to its end, and shows any moment of the engine's record of it.
 
 mod charts;
 mod cluster_form;
-mod event_list;
-mod fault_bar;
+mod dock;
+mod event_log;
 mod fault_form;
+mod fault_menu;
 mod lens;
-mod node_grid;
-mod settings_panel;
+mod picture;
+mod prompt;
+mod settings;
 mod state;
-mod summary;
 mod text;
-mod time_panel;
-mod values;
-mod zone_card;
-mod zones;
+mod toolbar;
 
 pub use lens::NodesLens;
 
-/// The properties of the panels that read the whole state.
-#[derive(yew::Properties, Clone, PartialEq)]
-pub struct PanelProps {
+/// The properties of the components that read the whole state.
+#[derive(yew::Properties, Clone)]
+pub struct StateProps {
     state: std::rc::Rc<state::NodesState>,
-    act: yew::Callback<state::Msg>,
+    send: yew::Callback<state::Msg>,
+}
+
+impl PartialEq for StateProps {
+    fn eq(&self, other: &Self) -> bool {
+        std::rc::Rc::ptr_eq(&self.state, &other.state)
+    }
 }

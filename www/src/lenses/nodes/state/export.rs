@@ -2,6 +2,7 @@
 
 use super::{NodesState, Options};
 use crate::state::{LensSource, ScenarioSource};
+use kubeloupe_core::object::{Time, merge_fields};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::with_actions;
@@ -19,7 +20,7 @@ pub(super) fn base_document(state: &NodesState) -> Value {
         if let Some(topology) = options.generate {
             document["generate"] = json!(topology);
         }
-        document["generate"]["replicaSets"] = options.replaces.into();
+        document["generate"]["replicaSets"] = state.replaces_pods().into();
     }
     if let LensSource::Scenario(script) = &state.source {
         let source = Source {
@@ -30,7 +31,7 @@ pub(super) fn base_document(state: &NodesState) -> Value {
     } else {
         let controllers = ["kubelet", "nodelifecycle", "tainteviction"].into_iter();
         document["controllers"] = controllers
-            .chain(options.replaces.then_some("replicaset"))
+            .chain(state.replaces_pods().then_some("replicaset"))
             .collect();
         document["maxSteps"] = Limit::Steps.default_value().into();
     }
@@ -63,10 +64,16 @@ pub fn scenario_file(state: &NodesState) -> String {
     if let Some(until) = state.planned_end() {
         document["until"] = until.to_string().into();
     }
-    if let Some(fleet) = &state.fleet {
+    if let Some(loaded) = &state.loaded {
         let scripted = document["actions"].as_array().into_iter().flatten().cloned();
+        let requests = state.options.requests.iter().map(|request| {
+            let mut action = request.action.clone();
+            merge_fields(&mut action, &json!({ "at": Time(request.at).to_string() }));
+            action
+        });
         document["actions"] = scripted
-            .chain(state.faults().iter().flat_map(|fault| fault.to_json(fleet)))
+            .chain(state.faults().iter().flat_map(|fault| fault.to_json(loaded)))
+            .chain(requests)
             .collect();
     }
     format!("{document:#}\n")

@@ -1,8 +1,9 @@
-//! Turns a preset, a file or the open cluster into a [`Fleet`], in slices.
+//! Turns a preset, a file or the open cluster into a [`LoadedScenario`], in slices.
 
 use super::export::base_document;
-use super::fleet::BATCH;
-use super::{Checkpoint, EventKind, Fleet, NodesState, Preset};
+use super::loaded::BATCH;
+use super::{Checkpoint, LoadedScenario, NodesState, Preset, ScriptedAction};
+use crate::cluster::Source;
 use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::ControllerSet;
@@ -14,11 +15,15 @@ use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
 /// The error is a message for the user. It is empty if the job was cancelled.
-pub async fn load(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> Result<Fleet, String> {
+pub async fn load(
+    state: &NodesState,
+    lang: Lang,
+    job: &mut impl Checkpoint,
+) -> Result<LoadedScenario, String> {
     match &state.source {
         LensSource::Preset(_) => from_preset(state, lang, job).await,
         LensSource::Cluster => from_cluster(state, lang, job).await,
-        LensSource::Scenario(script) => Fleet::new(
+        LensSource::Scenario(script) => LoadedScenario::new(
             lang,
             ScenarioSource {
                 minor: Some(state.minor),
@@ -27,6 +32,12 @@ pub async fn load(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> 
             .read(lang)?,
         ),
     }
+}
+
+pub fn has_nodes(source: &Source) -> bool {
+    let (catalog, kind) = (&source.catalog, source.cluster.kind_named(("", "Node")));
+    let mut objects = catalog.objects().filter_map(|id| catalog.get(id).object.as_ref());
+    objects.any(|object| Some(object.kind) == kind)
 }
 
 pub(super) fn script(text: &str) -> ScenarioSource {
@@ -39,8 +50,12 @@ pub(super) fn script(text: &str) -> ScenarioSource {
     }
 }
 
-async fn from_preset(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> Result<Fleet, String> {
-    let original = Fleet::new(
+async fn from_preset(
+    state: &NodesState,
+    lang: Lang,
+    job: &mut impl Checkpoint,
+) -> Result<LoadedScenario, String> {
+    let original = LoadedScenario::new(
         lang,
         script(state.preset().unwrap_or(Preset::DEFAULT).file()).read(lang)?,
     )?;
@@ -61,17 +76,21 @@ async fn from_preset(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) 
             job.checkpoint().await.ok_or("")?;
         }
     }
-    let mut fleet = Fleet::new(lang, scenario)?;
-    fleet
+    let mut loaded = LoadedScenario::new(lang, scenario)?;
+    loaded
         .preset_faults
-        .extend(original.scripted.iter().filter_map(|event| match event.what {
-            EventKind::Fault(fault) => Some(fault),
-            _ => None,
+        .extend(original.scripted.iter().filter_map(|action| match *action {
+            ScriptedAction::Fault(fault) => Some(fault),
+            ScriptedAction::Other(_) => None,
         }));
-    Ok(fleet)
+    Ok(loaded)
 }
 
-async fn from_cluster(state: &NodesState, lang: Lang, job: &mut impl Checkpoint) -> Result<Fleet, String> {
+async fn from_cluster(
+    state: &NodesState,
+    lang: Lang,
+    job: &mut impl Checkpoint,
+) -> Result<LoadedScenario, String> {
     let source = state.cluster.as_ref().ok_or(tr!(lang, nodes_none))?;
     let mut scenario = script(&base_document(state).to_string()).read(lang)?;
     let Scenario {
@@ -92,7 +111,7 @@ async fn from_cluster(state: &NodesState, lang: Lang, job: &mut impl Checkpoint)
         objects.extend(of_kind(kind));
         job.checkpoint().await.ok_or("")?;
     }
-    if state.options.replaces {
+    if state.replaces_pods() {
         // As in a forecast, a ReplicaSet is simulated only if the dump has all of its pods.
         let workloads = of_kind(("", "Pod"))
             .chain(of_kind(("apps", "ReplicaSet")))
@@ -122,7 +141,7 @@ async fn from_cluster(state: &NodesState, lang: Lang, job: &mut impl Checkpoint)
             }
         }
     }
-    let mut fleet = Fleet::new(lang, scenario)?;
-    fleet.snapshot = Some(snapshot);
-    Ok(fleet)
+    let mut loaded = LoadedScenario::new(lang, scenario)?;
+    loaded.snapshot = Some(snapshot);
+    Ok(loaded)
 }

@@ -1,8 +1,9 @@
-use super::{FaultPlan, Flag, Settings, What};
+use super::{FaultKind, FaultPlan, Flag, Settings};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 const MAX_ZONES: u32 = 9;
@@ -17,10 +18,12 @@ pub const MAX_SECONDS: i64 = 86_400;
 pub struct Options {
     /// Replaces the cluster of a preset.
     pub generate: Option<Topology>,
-    /// Runs the ReplicaSet controller, for a preset or the open cluster.
-    pub replaces: bool,
+    /// Runs the ReplicaSet controller, for a preset or the open cluster. By default, the preset decides.
+    pub replaces: Option<bool>,
     /// Replaces the faults of a preset, or adds to the actions of a file.
     pub faults: Option<Vec<FaultPlan>>,
+    /// What the user did with kubectl.
+    pub requests: Vec<TimedRequest>,
     /// The duration in seconds.
     pub until: Option<i64>,
     /// The changed settings of runs A and B.
@@ -29,6 +32,29 @@ pub struct Options {
     pub compares: bool,
     /// The index of the run that is shown.
     pub side: usize,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct TimedRequest {
+    /// The time in nanoseconds.
+    pub at: i64,
+    /// A scenario action without `at`, such as `{"delete": {…}}`.
+    pub action: Value,
+}
+
+impl TimedRequest {
+    /// The verb, kind and name.
+    pub fn summary(&self) -> String {
+        let entries = self.action.as_object().into_iter().flatten();
+        let words = entries.flat_map(|(verb, target)| {
+            [
+                Some(verb.as_str()),
+                target["kind"].as_str(),
+                target["name"].as_str(),
+            ]
+        });
+        words.flatten().collect::<Vec<_>>().join(" ")
+    }
 }
 
 /// Settings that differ from those of the scenario.
@@ -78,7 +104,14 @@ impl Options {
         let checks = [
             (
                 "faults",
-                faults.all(|fault| times.contains(&fault.at) && What::ALL.contains(&fault.what)),
+                faults.all(|fault| times.contains(&fault.at) && FaultKind::ALL.contains(&fault.kind)),
+            ),
+            (
+                "requests",
+                // kubectl creates nothing, and the picture could not show a new Node.
+                self.requests
+                    .iter()
+                    .all(|request| times.contains(&Time(request.at)) && request.action["create"].is_null()),
             ),
             (
                 "until",
@@ -88,7 +121,7 @@ impl Options {
                 "changes",
                 self.changes
                     .iter()
-                    .all(|one| one.valid_flags().count() == one.flags.len()),
+                    .all(|changes| changes.valid_flags().count() == changes.flags.len()),
             ),
             ("side", self.side <= usize::from(self.compares)),
         ];

@@ -1,5 +1,6 @@
 use super::Options;
 use kubeloupe_engine::examples::Example;
+use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
 
 /// A built-in scenario file. Presets are JSON, so the lens opens without the YAML module.
@@ -7,31 +8,28 @@ use kubeloupe_formats::text::Lang;
 pub struct Preset {
     pub slug: &'static str,
     pub label: fn(Lang) -> &'static str,
-    /// The time that is shown first, in seconds.
-    pub opens_at: i64,
 }
 
 macro_rules! preset {
-    ($slug:literal, $label:ident, $opens_at:literal) => {
+    ($slug:literal, $label:ident) => {
         Preset {
             slug: $slug,
             label: |lang| tr!(lang, $label),
-            opens_at: $opens_at,
         }
     };
 }
 
 impl Preset {
-    pub const DEFAULT: Preset = Preset::ALL[1];
-    pub const ALL: [Preset; 7] = [
-        preset!("one-node", nodes_preset_one_node, 66),
-        preset!("half-zone", nodes_preset_half_zone, 78),
-        preset!("half-large-zone", nodes_preset_half_large_zone, 320),
-        preset!("one-zone", nodes_preset_one_zone, 130),
-        preset!("all-zones", nodes_preset_all_zones, 90),
-        preset!("stale-breaker", nodes_preset_stale_breaker, 77),
-        // Kubelets soon report Ready again, so this is when most healthy nodes are Unknown.
-        preset!("stale-no-breaker", nodes_preset_stale_no_breaker, 77),
+    pub const DEFAULT: Preset = Preset::ALL[0];
+    pub const ALL: [Preset; 8] = [
+        preset!("three-zones", nodes_preset_three_zones),
+        preset!("one-node", nodes_preset_one_node),
+        preset!("half-zone", nodes_preset_half_zone),
+        preset!("half-large-zone", nodes_preset_half_large_zone),
+        preset!("one-zone", nodes_preset_one_zone),
+        preset!("all-zones", nodes_preset_all_zones),
+        preset!("stale-breaker", nodes_preset_stale_breaker),
+        preset!("stale-no-breaker", nodes_preset_stale_no_breaker),
     ];
 
     pub fn find(slug: &str) -> Option<Self> {
@@ -51,6 +49,10 @@ impl Preset {
         };
         options.changes[1].breaker = breaker.map(|enabled| !enabled);
         options
+    }
+
+    pub fn topology(self) -> Topology {
+        serde_json::from_value(self.document()["generate"].take()).unwrap_or_default()
     }
 
     pub fn document(self) -> serde_json::Value {

@@ -3,31 +3,23 @@ use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Config;
 use kubeloupe_core::versions::{Switch, Switches};
 
-/// How the controller is set.
+/// The settings of the node lifecycle controller.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Settings {
-    /// Its flags.
     pub flags: NodeFlags,
-    /// Gate NodeControllerLeaseCircuitBreaker.
+    /// The feature gate `NodeControllerLeaseCircuitBreaker`.
     pub breaker: bool,
 }
 
-/// A flag with a slider.
+/// A flag of kube-controller-manager (K-1 to K-7).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Flag {
-    /// `--node-monitor-period` (K-1).
     MonitorPeriod,
-    /// `--node-monitor-grace-period` (K-2).
     GracePeriod,
-    /// `--node-startup-grace-period` (K-3).
     StartupGrace,
-    /// `--node-eviction-rate` (K-4).
     EvictionRate,
-    /// `--secondary-node-eviction-rate` (K-5).
     SecondaryRate,
-    /// `--large-cluster-size-threshold` (K-6).
     LargeThreshold,
-    /// `--unhealthy-zone-threshold` (K-7).
     UnhealthyThreshold,
 }
 
@@ -51,7 +43,7 @@ impl Settings {
 }
 
 impl Flag {
-    /// All of them, in the order of the page.
+    /// In the order of the sliders.
     pub const ALL: [Flag; 7] = [
         Flag::MonitorPeriod,
         Flag::GracePeriod,
@@ -62,7 +54,7 @@ impl Flag {
         Flag::UnhealthyThreshold,
     ];
 
-    /// Its name upstream.
+    /// The name without `--`, which is also its key in links.
     pub fn name(self) -> &'static str {
         match self {
             Flag::MonitorPeriod => "node-monitor-period",
@@ -75,12 +67,11 @@ impl Flag {
         }
     }
 
-    /// Whether its value is a span of time.
-    pub fn is_span(self) -> bool {
+    pub fn is_duration(self) -> bool {
         matches!(self, Flag::MonitorPeriod | Flag::GracePeriod | Flag::StartupGrace)
     }
 
-    /// The values that its slider stops at: seconds, nodes per second, nodes, a share.
+    /// The values that its slider offers: seconds, nodes per second, nodes, or a fraction.
     pub fn stops(self) -> &'static [f32] {
         match self {
             Flag::MonitorPeriod => &[1.0, 2.0, 3.0, 5.0, 7.0, 10.0, 15.0, 20.0, 30.0],
@@ -97,28 +88,23 @@ impl Flag {
         }
     }
 
-    /// Its value.
     pub fn get(self, settings: &Settings) -> f32 {
         let flags = &settings.flags;
-        #[expect(clippy::cast_precision_loss, reason = "spans of minutes at most")]
-        let seconds = |span: Duration| (span.0 / 1_000_000) as f32 / 1e3;
+        let seconds = |duration: Duration| (duration.0 / 1_000_000) as f32 / 1e3;
         match self {
             Flag::MonitorPeriod => seconds(flags.monitor_period),
             Flag::GracePeriod => seconds(flags.monitor_grace_period),
             Flag::StartupGrace => seconds(flags.startup_grace_period),
             Flag::EvictionRate => flags.eviction_rate.get(),
             Flag::SecondaryRate => flags.secondary_eviction_rate.get(),
-            #[expect(clippy::cast_precision_loss, reason = "thousands of nodes at most")]
             Flag::LargeThreshold => flags.large_cluster_size_threshold as f32,
             Flag::UnhealthyThreshold => flags.unhealthy_zone_threshold.get(),
         }
     }
 
-    /// The settings with this value.
     #[must_use]
     pub fn set(self, mut settings: Settings, value: f32) -> Settings {
         let flags = &mut settings.flags;
-        #[expect(clippy::cast_possible_truncation, reason = "the values of `stops`")]
         let whole = value as i64;
         match self {
             Flag::MonitorPeriod => flags.monitor_period = Duration::from_secs(whole),
@@ -134,12 +120,11 @@ impl Flag {
         settings
     }
 
-    /// The stop nearest to its value.
-    pub fn stop(self, settings: &Settings) -> usize {
+    pub fn nearest_stop(self, settings: &Settings) -> usize {
         let value = self.get(settings);
-        let off = |stop: f32| (stop - value).abs();
+        let distance = |stop: f32| (stop - value).abs();
         let stops = self.stops().iter().enumerate();
-        let nearest = stops.min_by(|(_, left), (_, right)| off(**left).total_cmp(&off(**right)));
+        let nearest = stops.min_by(|(_, left), (_, right)| distance(**left).total_cmp(&distance(**right)));
         nearest.map_or(0, |(index, _)| index)
     }
 }

@@ -1,20 +1,24 @@
 //! Plays the runs on an engine session, in slices.
 
-use super::fleet::BATCH;
-use super::recorder::NodeRecorder;
-use super::{FaultPlan, Fleet, Msg, Settings};
+use super::loaded::BATCH;
+use super::{FaultPlan, LoadedScenario, Msg, Settings, TimedRequest};
 use crate::ui::{Job, TimeSlicer};
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::Switch;
+use kubeloupe_engine::nodes::{NodeRecorder, NodeReport};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::scenario::{Scenario, TimedAction, Until};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unbound_action};
+use kubeloupe_formats::text::{Lang, describe_error};
 use std::rc::Rc;
 
 /// The most nodes, pods or events that one step handles in a large cluster.
 const STEP_SIZE: u32 = 64;
-/// The first and the longest interval between two partial results, in time slices.
-const REPORT_INTERVALS: (u32, u32) = (4, 80);
+/// The first and the longest interval between two partial results, in time slices. A small cluster needs none.
+const REPORT_INTERVALS: (u32, u32) = (30, 80);
 
 /// A [`Job`], or its stand-in outside a browser.
 pub trait Checkpoint {
@@ -27,58 +31,106 @@ impl Checkpoint for Job {
     }
 }
 
+/// A report that is compared by identity.
+#[derive(Clone)]
+pub struct Report(Rc<NodeReport>);
+
+impl PartialEq for Report {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl std::ops::Deref for Report {
+    type Target = NodeReport;
+
+    fn deref(&self) -> &NodeReport {
+        &self.0
+    }
+}
+
 /// Everything that determines a run.
 #[derive(Clone, PartialEq)]
 pub struct RunRequest {
-    pub fleet: Rc<Fleet>,
+    pub loaded: Rc<LoadedScenario>,
     pub settings: Settings,
     pub faults: Vec<FaultPlan>,
+    pub requests: Vec<TimedRequest>,
     pub until: Until,
 }
 
 impl RunRequest {
-    /// A run whose world is still empty.
-    fn start(&self) -> Run<NodeRecorder> {
+    /// The world after all steps up to `time`, simulated at once.
+    pub fn world_at(&self, time: Time, lang: Lang) -> Option<World> {
+        let mut run = self.start(Until::Time(time), lang).ok()?;
+        run.world_mut().ok()?.load(self.loaded.objects.iter().cloned());
+        run.advance(u32::MAX).ok()?;
+        Some(run.world().clone())
+    }
+
+    /// A run whose world is still empty. The error is a message about an invalid request.
+    fn start(&self, until: Until, lang: Lang) -> Result<Run<NodeRecorder>, String> {
         let mut scenario = Scenario {
-            until: self.until,
-            ..self.fleet.scenario.clone()
+            until,
+            ..self.loaded.scenario.clone()
         };
-        scenario.config.nodes.flags = self.settings.flags;
-        scenario
-            .config
+        let config = &mut scenario.config;
+        config.nodes.flags = self.settings.flags;
+        config
             .overrides
             .set(Switch::NodeLeaseCircuitBreaker, self.settings.breaker);
         // Splitting steps would change the choices of a random schedule.
-        if self.fleet.objects.len() > BATCH && scenario.schedule == Schedule::Fair {
-            scenario.config.nodes.most_at_once = STEP_SIZE;
+        if self.loaded.objects.len() > BATCH && scenario.schedule == Schedule::Fair {
+            config.nodes.most_at_once = STEP_SIZE;
+        }
+        let mut world = World::new(config.clone(), scenario.cluster.clone(), scenario.seed);
+        if scenario.namespaces_assumed {
+            world.assume_namespaces();
         }
         for fault in &self.faults {
-            let actions = fault.actions(&self.fleet).into_iter();
+            let actions = fault.actions(&self.loaded).into_iter();
             scenario
                 .actions
                 .extend(actions.map(|action| TimedAction { at: fault.at, action }));
         }
-        sort_by_key(&mut scenario.actions, |timed| timed.at);
-        let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
-        if scenario.namespaces_assumed {
-            world.assume_namespaces();
+        for request in &self.requests {
+            let text = request.action.to_string();
+            let source = Source {
+                name: "kubectl",
+                bytes: text.as_bytes(),
+            };
+            let action = read_unbound_action(source, &mut world, scenario.epoch, Limits::default());
+            let (at, action) = (
+                Time(request.at),
+                action.map_err(|error| describe_error(&error, lang))?,
+            );
+            scenario.actions.push(TimedAction { at, action });
         }
-        Run::without_history(world, NodeRecorder::new(self)).playing(scenario.into())
+        sort_by_key(&mut scenario.actions, |timed| timed.at);
+        let recorder = NodeRecorder::new(self.loaded.roster.clone(), &scenario.config);
+        Ok(Run::without_history(world, recorder).playing(scenario.into()))
     }
 }
 
-/// Simulates each pair of side and request, and reports partial and final samples.
+/// Simulates each pair of side and request, and sends partial and final reports.
 pub async fn simulate(
     requests: &[(usize, RunRequest)],
+    lang: Lang,
     job: &mut impl Checkpoint,
-    mut report: impl FnMut(Msg),
+    mut send: impl FnMut(Msg),
 ) -> Option<()> {
-    let mut runs = requests.iter().map(|(_, request)| request.start());
+    let runs = requests
+        .iter()
+        .map(|(_, request)| request.start(request.until, lang));
+    let runs = runs
+        .collect::<Result<Vec<_>, _>>()
+        .map_err(|error| send(Msg::Failed(error)));
+    let mut runs = runs.ok()?.into_iter();
     let first = Session::new(runs.next()?);
     let mut session = runs.fold(first, Session::with);
     let finished = async {
         for (run, (_, request)) in session.runs_mut().iter_mut().zip(requests) {
-            for batch in request.fleet.objects.chunks(BATCH) {
+            for batch in request.loaded.objects.chunks(BATCH) {
                 run.world_mut().ok()?.load(batch.iter().cloned());
                 job.checkpoint().await?;
             }
@@ -89,12 +141,16 @@ pub async fn simulate(
             slices += u32::from(job.checkpoint().await?);
             if done || slices >= interval {
                 (slices, interval) = (0, REPORT_INTERVALS.1.min(interval * 3 / 2));
-                for (run, (side, request)) in session.runs().iter().zip(requests) {
-                    report(Msg::Sampled(
-                        *side,
-                        request.clone(),
-                        Rc::new(run.recorder.series(run.world(), done)),
-                    ));
+                for (run, (side, request)) in session.runs_mut().iter_mut().zip(requests) {
+                    let report = if done {
+                        NodeReport::finish(run)
+                    } else {
+                        NodeReport::so_far(run)
+                    };
+                    if let Some(report) = report {
+                        send(Msg::Reported(*side, request.clone(), Report(report.into())));
+                    }
+                    job.checkpoint().await?;
                 }
             }
             if done {

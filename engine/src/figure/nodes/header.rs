@@ -1,0 +1,95 @@
+//! The row above the zones: the clock, and the path of Leases to the controller if its cache ever stalls.
+
+use super::scene::{BAD, GOOD, NEUTRAL, PAUSED, Scene};
+use crate::nodes::NodeHistory;
+use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
+use crate::text::format_time;
+use kubeloupe_core::object::Time;
+
+const ROW: f64 = 26.0;
+/// In a narrower picture, the circuit breaker has its own row and the API server is omitted.
+const ONE_ROW_WIDTH: f64 = 760.0;
+const ARROW: f64 = 44.0;
+
+pub(super) fn height(history: &NodeHistory, is_interactive: bool, width: f64) -> f64 {
+    match (history.has_stale_cache(), is_interactive) {
+        (true, _) if width < ONE_ROW_WIDTH => 2.0 * ROW + 4.0,
+        (true, _) => ROW + 6.0,
+        (false, true) => 4.0,
+        (false, false) => ROW,
+    }
+}
+
+pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
+    let (layout, lang, history) = (scene.layout, scene.lang, scene.history);
+    if !layout.is_interactive {
+        // Whole seconds can count up while time elapses.
+        let seconds = scene.frame.moment.time.0 / Time::from_secs(1).0;
+        let time = match seconds {
+            ..60 => format_time(lang, Time::from_secs(seconds)),
+            _ => tr!(
+                lang,
+                node_clock,
+                minutes = (seconds / 60).to_string(),
+                seconds = (seconds % 60).to_string()
+            ),
+        };
+        drawing
+            .group("clock", layout.width - layout.margin - 2.0, 17.0)
+            .describe("", tr!(lang, figure_time, time = time))
+            .text(
+                Line::new(&time, 0.0, 0.0, Ink::Text)
+                    .size(layout.text + 1.0)
+                    .bold()
+                    .right(),
+            );
+    }
+    if !history.has_stale_cache() {
+        return;
+    }
+    let cache = history.cache.at(scene.frame.zones).copied().unwrap_or_default();
+    let (state, colours) = match (cache.is_paused, history.has_breaker) {
+        (true, _) => ("open", PAUSED),
+        (false, true) => ("closed", GOOD),
+        (false, false) => ("disabled", NEUTRAL),
+    };
+    let (cache_text, breaker) = (
+        tr!(lang, node_cache, stalled = cache.is_stalled),
+        tr!(lang, node_breaker, state = state),
+    );
+    let pen = drawing.group("cache", layout.margin, 2.0);
+    pen.describe("", cache_text.clone());
+    let (is_one_row, mut x) = (layout.width - 2.0 * layout.margin >= ONE_ROW_WIDTH, 0.0);
+    if is_one_row {
+        x += scene.pill(pen, x, tr!(lang, node_api_server), NEUTRAL);
+        arrow(pen, x, cache.is_stalled);
+        x += ARROW;
+    }
+    x += scene.pill(pen, x, &cache_text, if cache.is_stalled { BAD } else { GOOD });
+    if is_one_row {
+        arrow(pen, x, false);
+    }
+    let (x, y) = if is_one_row { (x + ARROW, 0.0) } else { (0.0, ROW) };
+    let pen = drawing.group("breaker", layout.margin + x, 2.0 + y);
+    scene.pill(pen.describe("", breaker.clone()), 0.0, &breaker, colours);
+}
+
+/// An arrow from `x` to the next label, which is crossed out if nothing arrives.
+fn arrow(pen: &mut impl Pen, x: f64, is_broken: bool) {
+    let point = |right: f64, down: f64| Point::new(x + right, 11.0 + down);
+    let line = |from: Point, to: Point| [PathSegment::Move(from), PathSegment::Line(to)];
+    let tip = point(ARROW - 5.0, 0.0);
+    let shaft = [
+        line(point(5.0, 0.0), tip),
+        line(point(ARROW - 10.0, -4.0), tip),
+        line(point(ARROW - 10.0, 4.0), tip),
+    ];
+    pen.path(shaft.as_flattened(), None, Some(Stroke::new(Ink::Kind, 1.5)));
+    if is_broken {
+        let cross = [
+            line(point(15.0, -6.0), point(27.0, 6.0)),
+            line(point(27.0, -6.0), point(15.0, 6.0)),
+        ];
+        pen.path(cross.as_flattened(), None, Some(Stroke::new(Ink::Deleted, 2.5)));
+    }
+}

@@ -1,0 +1,141 @@
+//! Places the zones in a viewport. The layout depends on the whole run, so nothing shifts while it plays.
+
+use super::legend::Legend;
+use super::scene::marks_of;
+use super::tile_layout::{Detail, TileLayout};
+use super::{Viewport, header};
+use crate::nodes::NodeHistory;
+use crate::picture::{Point, Rect, Size};
+use kubeloupe_formats::text::Lang;
+
+/// With more nodes in one zone or in all, nodes are counted by their state instead of drawn.
+const MAX_TILES: (usize, usize) = (100, 400);
+/// The least height of one count.
+pub(super) const COUNT_ROW: f64 = 20.0;
+
+pub(super) struct Layout {
+    pub width: f64,
+    pub height: f64,
+    /// The smallest font size.
+    pub text: f64,
+    pub is_interactive: bool,
+    /// Whether the drawing has no given height.
+    pub is_figure: bool,
+    /// Whether zones have room for labels and for the reason for their rate.
+    pub is_roomy: bool,
+    pub margin: f64,
+    /// The space between a zone's border and its content.
+    pub padding: f64,
+    /// The size of every zone.
+    pub zone: Size,
+    /// The area of a zone's nodes, relative to the zone.
+    pub body: Rect,
+    /// `None` if nodes are only counted.
+    pub tiles: Option<TileLayout>,
+    pub legend: Legend,
+    top: f64,
+    gap: f64,
+    columns: usize,
+}
+
+impl Layout {
+    pub(super) fn new(history: &NodeHistory, viewport: Viewport, lang: Lang) -> Self {
+        // Tiles with less detail need a longer legend, which leaves less room for them.
+        let suffices = |&(detail, ref layout): &(Detail, Layout)| {
+            layout.tiles.as_ref().is_none_or(|tiles| tiles.detail >= detail)
+        };
+        let layouts = [Detail::Named, Detail::Card].into_iter();
+        layouts
+            .map(|detail| (detail, Layout::with_legend(history, viewport, lang, detail)))
+            .find(suffices)
+            .map_or_else(
+                || Layout::with_legend(history, viewport, lang, Detail::Small),
+                |found| found.1,
+            )
+    }
+
+    /// The top left corner of a zone.
+    pub(super) fn origin(&self, zone: usize) -> Point {
+        Point::new(
+            self.margin + (zone % self.columns) as f64 * (self.zone.width + self.gap),
+            self.top + (zone / self.columns) as f64 * (self.zone.height + self.gap),
+        )
+    }
+
+    /// The width of a zone's content.
+    pub(super) fn inner_width(&self) -> f64 {
+        self.body.width
+    }
+
+    fn with_legend(history: &NodeHistory, viewport: Viewport, lang: Lang, detail: Detail) -> Self {
+        let (width, is_interactive, roster) = (viewport.width, viewport.interactive, &history.roster);
+        let text = if viewport.height.is_some() { 13.0 } else { 12.0 };
+        let (margin, gap, min_width) = match (is_interactive, viewport.is_narrow()) {
+            (true, false) => (20.0, 16.0, 290.0),
+            (true, true) => (12.0, 8.0, 290.0),
+            (false, _) => (1.0, 8.0, if viewport.height.is_some() { 260.0 } else { 200.0 }),
+        };
+        let (count, inner) = (roster.zones.len().max(1), width - 2.0 * margin);
+        let rows = count.div_ceil((((inner + gap) / (min_width + gap)) as usize).max(1));
+        let columns = count.div_ceil(rows);
+        let zone_width = ((inner + gap) / columns as f64 - gap).floor();
+
+        let largest = roster
+            .zones
+            .iter()
+            .map(|zone| zone.nodes.len())
+            .max()
+            .unwrap_or(1);
+        let has_tiles = largest <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
+        let mut legend = Legend::new(
+            history,
+            lang,
+            if has_tiles { detail } else { Detail::Named },
+            text,
+            inner,
+        );
+        let top = header::height(history, is_interactive, inner);
+        let bottom = legend.height + if is_interactive { 6.0 } else { 1.0 };
+        let available = viewport.height.map_or(0.0, |height| height - top - bottom);
+        let offered = ((available + gap) / rows as f64 - gap).floor();
+
+        let arrange = |is_roomy: bool| {
+            let (padding, above, below) = if is_roomy {
+                (14.0, 86.0, 132.0)
+            } else {
+                (8.0, 54.0, 64.0)
+            };
+            let body_width = zone_width - 2.0 * padding;
+            let needed = match has_tiles {
+                true => TileLayout::min_height(history, largest, body_width, viewport.height.is_none()),
+                false => marks_of(history).count() as f64 * COUNT_ROW,
+            };
+            let body = Rect::new(padding, above, body_width, needed.max(offered - above - below));
+            (body, above + body.height + below)
+        };
+        let is_roomy = zone_width >= 290.0 && offered >= 400.0 && arrange(true).1 <= offered;
+        let (body, zone_height) = arrange(is_roomy);
+        let end = top + rows as f64 * (zone_height + gap) - gap;
+        legend.origin = Point::new(margin + 2.0, end);
+        Layout {
+            width,
+            height: (end + bottom).max(viewport.height.unwrap_or(0.0)),
+            text,
+            is_interactive,
+            is_figure: viewport.height.is_none(),
+            is_roomy,
+            margin,
+            padding: body.x,
+            zone: Size {
+                width: zone_width,
+                height: zone_height,
+            },
+            body,
+            tiles: has_tiles.then(|| TileLayout::new(history, largest, body, text)),
+            legend,
+            top,
+            gap,
+            columns,
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Explains what small tiles have no room to say in words.
+
+use super::scene::{bar, circle, mark_colours, marks_of};
+use super::tile_layout::Detail;
+use super::{pods, tile};
+use crate::nodes::{Mark, NodeHistory};
+use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
+use kubeloupe_formats::text::Lang;
+
+const ROW: f64 = 19.0;
+
+pub(super) struct Legend {
+    pub origin: Point,
+    pub height: f64,
+    size: f64,
+    entries: Vec<(Point, Symbol, &'static str)>,
+}
+
+#[derive(Clone, Copy)]
+enum Symbol {
+    Lease(Ink),
+    Pod { is_new: bool },
+    Mark(Mark),
+}
+
+impl Symbol {
+    fn width(self) -> f64 {
+        if matches!(self, Symbol::Lease(_)) {
+            29.0
+        } else {
+            20.0
+        }
+    }
+}
+
+impl Legend {
+    pub(super) fn new(history: &NodeHistory, lang: Lang, detail: Detail, size: f64, width: f64) -> Self {
+        let (has_leases, pods) = (!history.leases.is_empty(), &history.pods);
+        let parts = [
+            (has_leases, Symbol::Lease(Ink::Kept), tr!(lang, node_tile_lease)),
+            (
+                has_leases && history.has_stale_cache(),
+                Symbol::Lease(tile::CACHED),
+                tr!(lang, node_legend_cached),
+            ),
+            (!pods.is_empty(), Symbol::Pod { is_new: false }, "Pod"),
+            (
+                pods.iter().any(|pod| pod.is_new),
+                Symbol::Pod { is_new: true },
+                tr!(lang, node_legend_new_pod),
+            ),
+        ];
+        let marks = marks_of(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
+        let all = parts
+            .into_iter()
+            .chain(marks.map(|mark| (true, Symbol::Mark(mark), mark.label(lang))));
+        let (mut entries, mut at) = (Vec::new(), Point::new(0.0, 5.0));
+        for (_, symbol, label) in all.filter(|entry| entry.0 && detail != Detail::Named) {
+            let length = (symbol.width() + text_width(label, size)).ceil();
+            if at.x + length > width - 2.0 {
+                at = Point::new(0.0, at.y + ROW);
+            }
+            entries.push((at, symbol, label));
+            at.x += length + 10.0;
+        }
+        Legend {
+            origin: Point::default(),
+            height: if entries.is_empty() { 0.0 } else { at.y + ROW - 2.0 },
+            size,
+            entries,
+        }
+    }
+
+    pub(super) fn draw(&self, drawing: &mut Drawing) {
+        let pen = drawing.group("legend", self.origin.x, self.origin.y);
+        for &(Point { x, y }, symbol, label) in &self.entries {
+            match symbol {
+                Symbol::Lease(ink) => bar(pen, Rect::new(x, y + 6.0, 24.0, 5.0), 0.5, (ink, Ink::Line)),
+                Symbol::Pod { is_new } => {
+                    let (fill, ink) = if is_new {
+                        (pods::NEW, pods::NEW)
+                    } else {
+                        (Ink::Panel, Ink::Kept)
+                    };
+                    circle(
+                        pen,
+                        Point::new(x + 8.0, y + 8.5),
+                        6.0,
+                        Some(fill),
+                        Some(Stroke::new(ink, 1.5)),
+                    );
+                }
+                Symbol::Mark(mark) => {
+                    let (ink, fill) = mark_colours(mark);
+                    pen.rect(
+                        Rect::new(x, y + 1.0, 15.0, 15.0),
+                        3.0,
+                        Some(fill),
+                        Some(Stroke::new(ink, 1.0)),
+                    );
+                    pen.text(
+                        Line::new(mark.symbol(), x + 7.5, y + 13.0, ink)
+                            .size(self.size)
+                            .bold()
+                            .centred(),
+                    );
+                }
+            }
+            pen.text(Line::new(label, x + symbol.width(), y + 13.0, Ink::Heading).size(self.size));
+        }
+    }
+}

@@ -1,0 +1,249 @@
+//! A zone's taint queue, the gate whose token admits one node at a time, and the reason for its rate.
+
+use super::scene::{BOLD, Scene, WARNING, circle};
+use super::{pods, tile, zone};
+use crate::nodes::{Mark, ZoneSample, describe_rate, taint_rate, whole_seconds};
+use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
+use kubeloupe_core::nodes::{Limiter, ZoneState};
+
+/// The queue's lane and the gate, in the drawing's coordinates.
+struct Geometry {
+    lane: Rect,
+    gate: Point,
+    radius: f64,
+}
+
+impl Geometry {
+    fn of(scene: &Scene<'_>, zone: usize) -> Self {
+        let (layout, origin) = (scene.layout, scene.layout.origin(zone));
+        let (above, height, radius, arrow) = if layout.is_roomy {
+            (30.0, 46.0, 27.0, 24.0)
+        } else {
+            (8.0, 32.0, 18.0, 16.0)
+        };
+        let (x, y) = (
+            origin.x + layout.padding,
+            origin.y + layout.body.y + layout.body.height + above,
+        );
+        Geometry {
+            lane: Rect::new(x, y, layout.inner_width() - 2.0 * radius - arrow - 2.0, height),
+            gate: Point::new(x + layout.inner_width() - radius - 2.0, y + height / 2.0),
+            radius,
+        }
+    }
+}
+
+pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
+    let (layout, lang, Geometry { lane, gate, radius }) =
+        (scene.layout, scene.lang, Geometry::of(scene, zone));
+    let (sample, queued) = (
+        scene.zone(zone, scene.frame.zones),
+        scene.zone(zone, scene.frame.queues).queued,
+    );
+    // This is the limiter that the controller creates when it first sees the zone.
+    let limiter = sample
+        .limiter
+        .clone()
+        .unwrap_or_else(|| Limiter::bucket(scene.history.flags.eviction_rate.get()));
+
+    let pen = drawing.group(format!("queue:{zone}"), lane.x, lane.y);
+    pen.describe("", tr!(lang, node_queue_described, count = queued));
+    pen.rect(
+        Rect::new(0.0, 0.0, lane.width, lane.height),
+        9.0,
+        Some(Ink::Sunk),
+        None,
+    );
+    let (tip, middle) = (gate.x - radius - lane.x - 5.0, lane.height / 2.0);
+    let arrow = [
+        PathSegment::Move(Point::new(tip - 8.0, middle - 4.5)),
+        PathSegment::Line(Point::new(tip, middle)),
+        PathSegment::Line(Point::new(tip - 8.0, middle + 4.5)),
+        PathSegment::Close,
+    ];
+    pen.path(&arrow, Some(Ink::Border), None);
+    if layout.is_roomy {
+        pen.text(scene.text(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading));
+    } else if queued == 0 {
+        pen.text(scene.text(tr!(lang, node_queue_short_title), 9.0, middle + 4.5, Ink::Kind));
+    }
+    draw_gate(
+        scene,
+        drawing.group(format!("gate:{zone}"), gate.x, gate.y),
+        &limiter,
+        radius,
+    );
+
+    let rate = taint_rate(&limiter);
+    let title = if rate > 0.0 {
+        describe_rate(lang, rate)
+    } else {
+        tr!(lang, node_rate_stopped).to_owned()
+    };
+    let (width, size, y) = (
+        layout.inner_width(),
+        if layout.is_roomy { 17.0 } else { layout.text },
+        if layout.is_roomy { 26.0 } else { 17.0 },
+    );
+    let pen = drawing.group(format!("rate:{zone}"), lane.x, lane.y + lane.height + y);
+    pen.describe("", title.clone());
+    pen.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
+    if layout.is_roomy {
+        let reason = reason(scene, &sample, rate, queued);
+        pen.describe("", tr!(lang, nodes_described, name = title, marks = reason));
+        pen.text(scene.text(&fit(&reason, layout.text * 0.94, width), 0.0, 20.0, Ink::Heading));
+    }
+    let evictions = describe_evictions(scene, zone);
+    let has_room =
+        |text: &String| text_width(&title, size * BOLD) + text_width(text, layout.text) <= width + 12.0;
+    if let Some(text) = evictions.into_iter().flatten().find(has_room) {
+        drawing
+            .group(
+                format!("evicted:{zone}"),
+                lane.x + width,
+                lane.y + lane.height + y,
+            )
+            .describe("", text.clone())
+            .text(scene.text(&text, 0.0, 0.0, Ink::Deleted).right());
+    }
+}
+
+/// Draws the nodes in the queue, from its head at the gate to the left.
+pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
+    let (layout, Geometry { lane, gate, .. }) = (scene.layout, Geometry::of(scene, zone));
+    let (sample, roster) = (scene.zone(zone, scene.frame.queues), &scene.history.roster);
+    let is_admitting = scene.zone(zone, scene.frame.admitting).tainted > sample.tainted;
+    let label = |node: usize| {
+        let tile = layout.tiles.as_ref().map(|tiles| tiles.labels[node].as_str());
+        let name = &roster.nodes[node].name;
+        let host = name.split('.').next().unwrap_or(name);
+        let short = tile
+            .filter(|label| !label.is_empty())
+            .or_else(|| host.rsplit('-').next());
+        fit(short.unwrap_or(name), layout.text, 90.0)
+    };
+    let labels: Vec<String> = sample.queue.iter().map(|&node| label(node)).collect();
+    let width = labels
+        .iter()
+        .map(|label| scene.pill_width(label))
+        .fold(0.0, f64::max);
+    let (height, pitch) = (lane.height.min(36.0) - 8.0, width + 4.0);
+    let mut shown = sample.queue.len().min(((lane.width - 6.0) / pitch) as usize);
+    if shown < sample.queued {
+        let counter = text_width(&format!("+{}", sample.queued), layout.text);
+        shown = shown.min(((lane.width - 14.0 - counter) / pitch) as usize);
+        let text = format!("+{}", sample.queued - shown);
+        let pen = drawing.group(format!("more:{zone}"), lane.x + 8.0, gate.y + 4.5);
+        pen.text(scene.text(&text, 0.0, 0.0, WARNING.0).bold());
+    }
+    for (place, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(shown) {
+        let x = match place {
+            0 if is_admitting => gate.x,
+            _ => lane.x + lane.width - 5.0 - width / 2.0 - place as f64 * pitch,
+        };
+        let (from, to) = match layout.tiles {
+            Some(_) => (tile::key(scene, node), tile::key(scene, node)),
+            None => (
+                zone::count_key(zone, Mark::Unknown),
+                zone::count_key(zone, Mark::Tainted),
+            ),
+        };
+        let pen = drawing
+            .group(format!("queued:{node}"), x, gate.y)
+            .enter_from(from)
+            .exit_to(to);
+        let rect = Rect::new(-width / 2.0, -height / 2.0, width, height);
+        pen.rect(
+            rect,
+            height / 2.0,
+            Some(WARNING.1),
+            Some(Stroke::new(WARNING.0, 1.5)),
+        );
+        pen.text(scene.text(label, 0.0, 4.5, Ink::Text).centred());
+    }
+}
+
+/// A ring that fills until the next token, which is then drawn inside it.
+fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64) {
+    let (lang, time, centre) = (scene.lang, scene.frame.moment.time, Point::default());
+    let width = if scene.layout.is_roomy { 6.0 } else { 3.5 };
+    circle(
+        pen,
+        centre,
+        radius,
+        Some(Ink::Panel),
+        Some(Stroke::new(Ink::Line, width)),
+    );
+    let wait = limiter.next_token(time).map(whole_seconds);
+    let level = wait.map_or(0.0, |_| limiter.level(time).unwrap_or(1.0));
+    pen.dial(centre, radius, level, Stroke::new(Ink::Accent, width));
+    let text = match wait {
+        None => tr!(lang, node_gate_closed).to_owned(),
+        Some(_) if level >= 0.999 => tr!(lang, node_gate_token).to_owned(),
+        Some(seconds) => tr!(lang, node_seconds, seconds = seconds.to_string()),
+    };
+    pen.describe("", tr!(lang, node_gate_described, state = text));
+    match wait {
+        None if !scene.layout.is_roomy => {
+            pen.rect(Rect::new(-8.0, -2.0, 16.0, 4.0), 2.0, Some(Ink::Heading), None)
+        }
+        Some(_) if level >= 0.999 && !scene.layout.is_roomy => {
+            circle(pen, centre, 7.0, Some(Ink::Accent), None)
+        }
+        _ => pen.text(
+            Line {
+                bold: scene.layout.is_roomy,
+                ..scene.text(&text, 0.0, 4.5, Ink::Text)
+            }
+            .centred(),
+        ),
+    }
+}
+
+/// Why a zone has its rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
+fn reason(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize) -> String {
+    let (flags, counts) = (scene.history.flags, sample.counts);
+    let states = scene
+        .history
+        .zones
+        .iter()
+        .filter_map(|zone| zone.at(scene.frame.zones)?.state);
+    let is_large = counts.counted as i64 > i64::from(flags.large_cluster_size_threshold);
+    let is_below = (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted as f32;
+    let cause = match sample.state {
+        Some(ZoneState::FullDisruption) if states.clone().all(|state| state == ZoneState::FullDisruption) => {
+            "all"
+        }
+        Some(ZoneState::PartialDisruption) if is_large => "large",
+        Some(ZoneState::PartialDisruption) => "small",
+        _ if rate <= 0.0 => "stopped",
+        Some(ZoneState::FullDisruption) => "full",
+        _ if counts.unhealthy == 0 && queued == 0 => "idle",
+        _ if is_below => "below",
+        _ if counts.unhealthy < 3 => "few",
+        _ => "pending",
+    };
+    tr!(
+        scene.lang,
+        node_rate_reason,
+        cause = cause,
+        percent = zone::threshold_percent(scene)
+    )
+}
+
+/// The number of evicted Pods, with and without the replacements that no node accepts.
+fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
+    let (history, count) = (scene.history, scene.zone(zone, scene.frame.pods).evicted);
+    let unscheduled = history
+        .pods
+        .iter()
+        .filter(|pod| pod.place.is_none() && pods::sample(scene, pod).is_some());
+    let origins = unscheduled.filter_map(|pod| history.pods[pod.replaces?].place);
+    let pending = origins
+        .filter(|place| history.roster.nodes[place.0].zone == zone)
+        .count();
+    [
+        (pending > 0).then(|| tr!(scene.lang, node_zone_pending, count = count, pending = pending)),
+        (count > 0).then(|| tr!(scene.lang, node_zone_evicted, count = count)),
+    ]
+}

@@ -1,0 +1,200 @@
+//! Plans the motion between two moments: time elapses, and then each change is shown from cause to effect.
+
+use super::ZonePicture;
+use super::scene::Frame;
+use crate::nodes::history::{Moment, layer};
+use crate::nodes::{NodeHistory, SAME_STEP};
+use crate::picture::{Clip, Drawing, Transition};
+use kubeloupe_core::object::{Duration, Time};
+
+/// A longer clip is played faster.
+const MAX_MILLIS: u32 = 6_000;
+/// If there are more changes, only the last one is shown layer by layer.
+const MAX_STAGED: usize = 4;
+/// Of the others, at most this many get a beat of their own.
+const MAX_JUMPS: usize = 8;
+/// A shorter time does not elapse visibly.
+const MIN_ELAPSED: Duration = Duration::from_millis(300);
+/// Over a longer time, single Lease renewals would only flicker.
+const MAX_RENEWALS_SHOWN: Duration = Duration::from_secs(65);
+
+struct Plan<'a> {
+    history: &'a NodeHistory,
+    beats: Vec<(Frame, Transition)>,
+    frame: Frame,
+    /// The least real time between two drawings while time elapses.
+    drawing_millis: u32,
+}
+
+/// Appends the motion, which ends with the drawing of `to`.
+pub(super) fn animate(
+    picture: &ZonePicture<'_>,
+    clip: &mut Clip,
+    [from, to]: [Moment; 2],
+    position: &dyn Fn(Moment) -> usize,
+) {
+    let mut plan = Plan {
+        history: picture.history,
+        beats: Vec::new(),
+        frame: Frame::at(from),
+        drawing_millis: drawing_millis(picture),
+    };
+    let changes = changes_between(picture.history, from, to);
+    let stride = changes.len().div_ceil(MAX_JUMPS);
+    for (index, &(moment, layers)) in changes.iter().enumerate() {
+        if changes.len() <= MAX_STAGED || index + 1 == changes.len() {
+            plan.elapse(moment);
+            plan.stage(moment, layers);
+        } else if (changes.len() - 2 - index).is_multiple_of(stride) {
+            plan.elapse(moment);
+            plan.push(Frame::at(moment), Transition::TRAVEL);
+        }
+    }
+    plan.elapse(to);
+    plan.push(Frame::at(to), Transition::CHANGE);
+
+    let (mut beats, mut previous) = (
+        Vec::<(Drawing, Transition, Moment)>::new(),
+        picture.draw_frame(Frame::at(from)),
+    );
+    let count = plan.beats.len();
+    for (index, (frame, transition)) in plan.beats.into_iter().enumerate() {
+        let drawing = picture.draw_frame(frame);
+        let is_visible = drawing != previous || matches!(transition, Transition::Elapse(_));
+        if is_visible || index + 1 == count {
+            previous.clone_from(&drawing);
+            beats.push((
+                drawing,
+                if is_visible {
+                    transition
+                } else {
+                    Transition::Change(0)
+                },
+                frame.moment,
+            ));
+        }
+    }
+    let total: u32 = beats.iter().map(|beat| millis(beat.1)).sum();
+    for (drawing, transition, moment) in beats {
+        let scaled = millis(transition) * MAX_MILLIS / total.max(MAX_MILLIS);
+        let transition = match transition {
+            Transition::Change(_) => Transition::Change(scaled),
+            Transition::Elapse(_) => Transition::Elapse(scaled),
+        };
+        clip.push(drawing, transition, position(moment), moment.time);
+    }
+}
+
+fn millis(transition: Transition) -> u32 {
+    let (Transition::Change(millis) | Transition::Elapse(millis)) = transition;
+    millis
+}
+
+/// Larger drawings get fewer beats. So do figures and lessons, whose clips are downloaded.
+fn drawing_millis(picture: &ZonePicture<'_>) -> u32 {
+    let (history, layout) = (picture.history, &picture.layout);
+    let cost = (history.nodes.len() * 3 + history.pods.len() / 2).min(2_000) as u32;
+    match (layout.is_figure, layout.is_interactive) {
+        (true, _) => (10 * cost).max(120),
+        (false, true) => (cost / 2).max(50),
+        (false, false) => (3 * cost).max(60),
+    }
+}
+
+/// The changes after `from` and up to `to`. Those that follow each other at once are merged.
+fn changes_between(history: &NodeHistory, from: Moment, to: Moment) -> Vec<(Moment, u8)> {
+    let [start, end] = [from, to].map(|moment| {
+        history
+            .changes
+            .partition_point(|change| change.0.position <= moment.position)
+    });
+    let bursts = history.changes[start..end.max(start)]
+        .chunk_by(|earlier, later| later.0.time - earlier.0.time <= SAME_STEP);
+    let merged = bursts.map(|burst| {
+        (
+            burst[burst.len() - 1].0,
+            burst.iter().fold(0, |layers, change| layers | change.1),
+        )
+    });
+    merged.collect()
+}
+
+impl Plan<'_> {
+    fn push(&mut self, frame: Frame, transition: Transition) {
+        self.frame = frame;
+        self.beats.push((frame, transition));
+    }
+
+    /// Runs the clock up to `end`. Leases age and are renewed, and tokens and tolerations count.
+    fn elapse(&mut self, end: Moment) {
+        let (start, duration) = (self.frame.moment.time, end.time - self.frame.moment.time);
+        if duration < MIN_ELAPSED {
+            self.frame.moment = end;
+            return;
+        }
+        let total = millis(Transition::elapse(duration));
+        let most = if duration > MAX_RENEWALS_SHOWN {
+            10
+        } else {
+            duration.0 / Duration::from_secs(1).0
+        };
+        let count = i64::from(total / self.drawing_millis).min(most).max(1);
+        for index in 1..=count {
+            let mut moment = self.history.moment_at(Time(start.0 + duration.0 / count * index));
+            if index == count || moment.position > end.position {
+                moment = end;
+            }
+            self.push(
+                Frame { moment, ..self.frame },
+                Transition::Elapse(total / count as u32),
+            );
+        }
+    }
+
+    /// Shows the layers of a change one after the other.
+    fn stage(&mut self, moment: Moment, layers: u8) {
+        let (position, is_admission) = (moment.position, layers & layer::ADMISSION != 0);
+        let mut beat = |applies: bool, transition: Transition, change: fn(&mut Frame, usize)| {
+            let mut frame = self.frame;
+            change(&mut frame, position);
+            if applies {
+                self.push(frame, transition);
+            }
+        };
+        // A node enters the gate, takes the token and returns to its tile, which then shows the taint.
+        beat(is_admission, Transition::Change(450), |frame, position| {
+            frame.admitting = position
+        });
+        beat(is_admission, Transition::TRAVEL, |frame, position| {
+            (frame.zones, frame.queues) = (position, position)
+        });
+        beat(
+            layers & layer::NODES != 0,
+            Transition::Change(450),
+            |frame, position| frame.nodes = position,
+        );
+        beat(
+            layers & layer::ZONES != 0,
+            Transition::Change(550),
+            |frame, position| frame.zones = position,
+        );
+        beat(
+            layers & layer::QUEUES != 0,
+            Transition::Change(900),
+            |frame, position| {
+                (frame.queues, frame.admitting) = (position, position);
+            },
+        );
+        beat(
+            layers & layer::PODS != 0,
+            Transition::CHANGE,
+            |frame, position| frame.pods = position,
+        );
+        beat(
+            layers & layer::PODS != 0,
+            Transition::Change(1_000),
+            |frame, position| frame.new_pods = position,
+        );
+        self.frame = Frame::at(moment);
+    }
+}

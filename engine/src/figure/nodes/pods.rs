@@ -1,0 +1,147 @@
+//! The Pods of a node. A ring counts down a Pod's toleration, and a replacement travels from the Pod that it replaces.
+
+use super::scene::{Scene, circle};
+use super::tile::Tile;
+use super::tile_layout::{Detail, TileLayout};
+use crate::nodes::history::{PodHistory, PodSample};
+use crate::nodes::whole_seconds;
+use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Stroke, fit};
+use kubeloupe_core::object::Time;
+
+/// The colour of a Pod that was created during the run.
+pub(super) const NEW: Ink = Ink::Accent;
+
+/// The state of a Pod, if it is drawn.
+pub(super) fn sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodSample> {
+    let &(created, _) = pod
+        .samples
+        .iter()
+        .next()
+        .filter(|first| first.0 <= scene.frame.new_pods)?;
+    let sample = pod.samples.at(scene.frame.pods.max(created)).copied();
+    sample.filter(|sample| *sample != PodSample::Removed)
+}
+
+/// The time until an eviction, in whole seconds so that the player can count it down.
+pub(super) fn countdown(scene: &Scene<'_>, due: Time, is_short: bool) -> String {
+    let seconds = whole_seconds(due - scene.frame.moment.time).to_string();
+    match is_short {
+        true => tr!(scene.lang, node_seconds, seconds = seconds),
+        false => tr!(scene.lang, node_tile_eviction, seconds = seconds),
+    }
+}
+
+pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usize, tile: &Tile) {
+    let Some(grid) = &layout.pods else { return };
+    let all = &scene.history.pods;
+    let pods = tile.pods.iter().map(|&(index, sample)| {
+        let place = all[index].place.map_or(0, |place| place.1);
+        (index, sample, grid.centre(place))
+    });
+    if !grid.has_groups {
+        let pen = drawing.group(format!("pods:{node}"), tile.origin.x, tile.origin.y);
+        return pods.for_each(|(index, sample, centre)| {
+            ring(
+                scene,
+                pen,
+                (centre, grid.radius),
+                (&all[index], sample),
+                tile.colours.0,
+            );
+        });
+    }
+    for (index, sample, centre) in pods {
+        let (pod, origin) = (&all[index], Point::default());
+        let pen = drawing.group(
+            format!("pod:{index}"),
+            tile.origin.x + centre.x,
+            tile.origin.y + centre.y,
+        );
+        if let Some(old) = pod.replaces {
+            pen.enter_from(format!("pod:{old}"));
+        }
+        if layout.detail != Detail::Named {
+            ring(scene, pen, (origin, grid.radius), (pod, sample), tile.colours.0);
+            continue;
+        }
+        let (state, ink) = match sample {
+            PodSample::Ready => ("Ready".to_owned(), Ink::Kept),
+            PodSample::Pending => ("Pending".to_owned(), Ink::Heading),
+            PodSample::NotReady => (tr!(scene.lang, node_pod_not_ready).to_owned(), Ink::Stuck),
+            PodSample::Tolerating { due, .. } => (
+                countdown(scene, due, grid.cell.width < 8.0 * layout.text),
+                Ink::Deleted,
+            ),
+            PodSample::Terminating | PodSample::Removed => ("Terminating".to_owned(), Ink::Deleted),
+        };
+        pen.describe(
+            format!("Pod {}/{}", pod.namespace, pod.name),
+            format!("Pod {}: {state}", pod.name),
+        );
+        ring(scene, pen, (origin, grid.radius), (pod, sample), ink);
+        let (size, name) = (layout.text, fit(&pod.name, layout.text, grid.cell.width - 4.0));
+        pen.text(
+            Line::new(&name, 0.0, grid.radius + 1.25 * size, Ink::Text)
+                .size(size)
+                .centred(),
+        );
+        pen.text(
+            Line::new(&state, 0.0, grid.radius + 2.4 * size, ink)
+                .size(size)
+                .centred(),
+        );
+    }
+}
+
+fn ring(
+    scene: &Scene<'_>,
+    pen: &mut Group,
+    (centre, radius): (Point, f64),
+    (pod, sample): (&PodHistory, PodSample),
+    ink: Ink,
+) {
+    let outline = if radius < 6.0 { 1.0 } else { 1.5 };
+    let fill = Some(if pod.is_new { NEW } else { Ink::Panel });
+    match sample {
+        PodSample::Tolerating { since, due } => {
+            let (remaining, total) = ((due - scene.frame.moment.time).0, (due - since).0.max(1));
+            let width = (radius * 0.8).round() / 2.0;
+            circle(
+                pen,
+                centre,
+                radius,
+                Some(Ink::Panel),
+                Some(Stroke::new(Ink::Deleted, 0.5)),
+            );
+            let stroke = Stroke::new(Ink::Deleted, width);
+            pen.dial(
+                centre,
+                radius + (outline - width) / 2.0,
+                remaining as f64 / total as f64,
+                stroke,
+            );
+        }
+        PodSample::Terminating | PodSample::Removed => {
+            let stroke = Stroke::new(Ink::Deleted, outline);
+            circle(pen, centre, radius, None, Some(stroke.dashed(2.0 * outline)));
+            let corner =
+                |x: f64, y: f64| Point::new(centre.x + 0.4 * radius * x, centre.y + 0.4 * radius * y);
+            let cross = [
+                PathSegment::Move(corner(-1.0, -1.0)),
+                PathSegment::Line(corner(1.0, 1.0)),
+                PathSegment::Move(corner(1.0, -1.0)),
+                PathSegment::Line(corner(-1.0, 1.0)),
+            ];
+            pen.path(if radius < 6.0 { &[] } else { &cross }, None, Some(stroke));
+        }
+        PodSample::Pending | PodSample::Ready | PodSample::NotReady => {
+            circle(
+                pen,
+                centre,
+                radius,
+                fill,
+                Some(Stroke::new(if pod.is_new { NEW } else { ink }, outline)),
+            );
+        }
+    }
+}

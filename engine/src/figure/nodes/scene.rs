@@ -1,0 +1,112 @@
+//! What one drawing shows, and the styles that its parts share.
+
+use super::layout::Layout;
+use crate::nodes::history::Moment;
+use crate::nodes::{Mark, NodeHistory, ZoneSample};
+use crate::picture::{Ink, Line, Pen, Point, Rect, Stroke, text_width};
+use kubeloupe_formats::text::Lang;
+
+/// A foreground colour and its background colour.
+pub(super) type Colours = (Ink, Ink);
+pub(super) const GOOD: Colours = (Ink::Kept, Ink::KeptBg);
+pub(super) const PAUSED: Colours = (Ink::Waiting, Ink::WaitingBg);
+pub(super) const WARNING: Colours = (Ink::Stuck, Ink::StuckBg);
+pub(super) const BAD: Colours = (Ink::Deleted, Ink::DeletedBg);
+pub(super) const NEUTRAL: Colours = (Ink::Heading, Ink::Sunk);
+/// How much wider bold text is.
+pub(super) const BOLD: f64 = 1.12;
+
+/// The position at which each layer is drawn. Motion advances them one by one, to show causes before their effects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Frame {
+    /// The clock, and the position of the Leases.
+    pub moment: Moment,
+    pub nodes: usize,
+    pub zones: usize,
+    pub queues: usize,
+    pub pods: usize,
+    /// The Pods that were created up to this position are drawn.
+    pub new_pods: usize,
+    /// If a zone taints a node between `queues` and this position, the head of its queue is drawn in the gate.
+    pub admitting: usize,
+}
+
+impl Frame {
+    pub(super) fn at(moment: Moment) -> Self {
+        let position = moment.position;
+        Frame {
+            moment,
+            nodes: position,
+            zones: position,
+            queues: position,
+            pods: position,
+            new_pods: position,
+            admitting: position,
+        }
+    }
+}
+
+pub(super) struct Scene<'a> {
+    pub history: &'a NodeHistory,
+    pub layout: &'a Layout,
+    pub lang: Lang,
+    pub frame: Frame,
+}
+
+impl Scene<'_> {
+    pub(super) fn zone(&self, zone: usize, position: usize) -> ZoneSample {
+        self.history.zones[zone].at(position).cloned().unwrap_or_default()
+    }
+
+    /// A line in the smallest size.
+    pub(super) fn text<'t>(&self, text: &'t str, x: f64, y: f64, ink: Ink) -> Line<'t> {
+        Line::new(text, x, y, ink).size(self.layout.text)
+    }
+
+    /// Draws a label with round ends, and returns its width.
+    pub(super) fn pill(&self, pen: &mut impl Pen, x: f64, text: &str, (ink, fill): Colours) -> f64 {
+        let width = self.pill_width(text);
+        pen.rect(Rect::new(x, 0.0, width, 22.0), 11.0, Some(fill), None);
+        pen.text(self.text(text, x + width / 2.0, 15.5, ink).centred());
+        width
+    }
+
+    pub(super) fn pill_width(&self, text: &str) -> f64 {
+        (text_width(text, self.layout.text) + 14.0).ceil()
+    }
+}
+
+pub(super) fn mark_colours(mark: Mark) -> Colours {
+    match mark {
+        Mark::Ready => GOOD,
+        Mark::Excluded | Mark::Silent | Mark::Absent => NEUTRAL,
+        Mark::Skipped => PAUSED,
+        Mark::NotReady | Mark::Unknown => WARNING,
+        Mark::Tainted | Mark::Draining => BAD,
+    }
+}
+
+/// The marks that occur in a run.
+pub(super) fn marks_of(history: &NodeHistory) -> impl Iterator<Item = Mark> + use<> {
+    let marks = history.marks;
+    let occurs = move |mark: &Mark| *mark != Mark::Absent && marks & 1 << *mark as u16 != 0;
+    Mark::ALL.into_iter().filter(occurs)
+}
+
+/// A track that is filled to `fraction`.
+pub(super) fn bar(pen: &mut impl Pen, track: Rect, fraction: f64, (ink, background): Colours) {
+    let width = track.width * fraction.clamp(0.0, 1.0);
+    pen.rect(track, track.height / 2.0, Some(background), None);
+    pen.rect(Rect { width, ..track }, track.height / 2.0, Some(ink), None);
+}
+
+pub(super) fn circle(
+    pen: &mut impl Pen,
+    centre: Point,
+    radius: f64,
+    fill: Option<Ink>,
+    stroke: Option<Stroke>,
+) {
+    let rect = Rect::new(centre.x - radius, centre.y - radius, 2.0 * radius, 2.0 * radius);
+    pen.rect(rect, radius, fill, stroke);
+}

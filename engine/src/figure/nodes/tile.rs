@@ -1,0 +1,198 @@
+//! A node: its name, its state and the age of its Lease.
+
+use super::scene::{Colours, Scene, bar, mark_colours};
+use super::tile_layout::{Detail, TileLayout};
+use super::{ZoneControl, pods};
+use crate::nodes::history::PodSample;
+use crate::nodes::{Mark, NodeStateFlags, whole_seconds};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit};
+
+/// The colour of a cached Lease.
+pub(super) const CACHED: Ink = Ink::Orphaned;
+
+/// A node in one drawing.
+pub(super) struct Tile {
+    pub origin: Point,
+    pub flags: NodeStateFlags,
+    pub colours: Colours,
+    /// The index and state of each of its Pods.
+    pub pods: Vec<(usize, PodSample)>,
+}
+
+pub(super) fn key(scene: &Scene<'_>, node: usize) -> String {
+    format!("Node {}", scene.history.roster.nodes[node].name)
+}
+
+pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing) {
+    let (roster, body) = (&scene.history.roster, scene.layout.body);
+    let tiles = roster.nodes.iter().enumerate().map(|(index, node)| {
+        let (zone, offset) = (
+            scene.layout.origin(node.zone),
+            layout.origin(index - roster.zones[node.zone].nodes.start),
+        );
+        let flags = scene.history.node(index, scene.frame.nodes);
+        Tile {
+            origin: Point::new(zone.x + body.x + offset.x, zone.y + body.y + offset.y),
+            flags,
+            colours: mark_colours(flags.mark()),
+            pods: Vec::new(),
+        }
+    });
+    let mut tiles: Vec<Tile> = tiles.collect();
+    for (index, pod) in scene.history.pods.iter().enumerate() {
+        if let (Some((node, _)), Some(sample)) = (pod.place, pods::sample(scene, pod)) {
+            tiles[node].pods.push((index, sample));
+        }
+    }
+    let existing = || {
+        tiles
+            .iter()
+            .enumerate()
+            .filter(|(_, tile)| tile.flags.mark() != Mark::Absent)
+    };
+    for (node, tile) in existing() {
+        draw(scene, layout, drawing, node, tile);
+        if !layout.leases.is_empty() {
+            let pen = drawing.group(format!("lease:{node}"), tile.origin.x, tile.origin.y);
+            draw_leases(scene, layout, pen, node, tile);
+        }
+    }
+    // Pods travel over the tiles.
+    for (node, tile) in existing() {
+        pods::draw(scene, layout, drawing, node, tile);
+    }
+}
+
+fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usize, tile: &Tile) {
+    let (key, flags, (ink, fill)) = (key(scene, node), tile.flags, tile.colours);
+    let pen = drawing.group(key.clone(), tile.origin.x, tile.origin.y);
+    pen.describe(
+        key,
+        flags.describe(scene.lang, &scene.history.roster.nodes[node].name),
+    );
+    if scene.layout.is_interactive {
+        pen.control(ZoneControl::Node(node).id());
+    }
+    let (width, height, left) = (layout.size.width, layout.size.height, layout.padding);
+    let dash = if flags.has(NodeStateFlags::SILENT) && flags.is_ready() {
+        4.0
+    } else {
+        0.0
+    };
+    let (radius, outline) = if layout.detail == Detail::Small {
+        (5.0, 1.0)
+    } else {
+        (9.0, 1.5)
+    };
+    let stroke = Stroke::new(ink, outline).dashed(dash);
+    pen.rect(
+        Rect::new(0.0, 0.0, width, height),
+        radius,
+        Some(fill),
+        Some(stroke),
+    );
+
+    let ((size, baseline), label) = (layout.title, &layout.labels[node]);
+    let title = Line::new(label, left, baseline, Ink::Text).size(size).bold();
+    let state = match layout.detail {
+        Detail::Small => flags.mark().symbol(),
+        _ if flags.has(NodeStateFlags::TAINTED) => "NoExecute",
+        _ => flags.status().label(scene.lang),
+    };
+    let state_line = Line::new(state, width - left, baseline, ink).size(layout.text);
+    if layout.detail == Detail::Small && !layout.has_state_beside {
+        let at = Point::new(width / 2.0, baseline);
+        let line = if state.is_empty() {
+            title
+        } else {
+            state_line.bold()
+        };
+        return pen.text(Line { at, ..line }.centred());
+    }
+    pen.text(title);
+    if layout.has_state_beside {
+        pen.text(
+            Line {
+                bold: layout.detail == Detail::Small,
+                ..state_line
+            }
+            .right(),
+        );
+    }
+    if layout.detail != Detail::Small {
+        let note = footer(scene, layout, tile)
+            .unwrap_or_else(|| if layout.has_state_beside { "" } else { state }.into());
+        let note = fit(&note, layout.text * 0.94, width - 4.0);
+        pen.text(
+            Line::new(&note, width / 2.0, height - 0.55 * layout.text, ink)
+                .size(layout.text)
+                .centred(),
+        );
+    }
+}
+
+/// The most pressing fact about a node that its state does not show.
+fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String> {
+    let (lang, flags) = (scene.lang, tile.flags);
+    let samples = || {
+        tile.pods
+            .iter()
+            .map(|pod| pod.1)
+            .filter(|_| layout.detail != Detail::Named)
+    };
+    let due = samples().filter_map(|sample| match sample {
+        PodSample::Tolerating { due, .. } => Some(due),
+        _ => None,
+    });
+    let terminating = samples()
+        .filter(|sample| *sample == PodSample::Terminating)
+        .count();
+    let is_named = layout.detail == Detail::Named;
+    Some(match due.min() {
+        Some(due) => pods::countdown(scene, due, false),
+        None if terminating > 0 => tr!(lang, node_tile_terminating, count = terminating),
+        None if flags.has(NodeStateFlags::SILENT) && (is_named || flags.is_ready()) => {
+            tr!(lang, node_tile_silent).into()
+        }
+        None if flags.has(NodeStateFlags::SKIPPED) => tr!(lang, node_tile_skipped).into(),
+        None if flags.has(NodeStateFlags::DEGRADED) => tr!(lang, node_tile_degraded).into(),
+        None if flags.has(NodeStateFlags::EXCLUDED) => tr!(lang, node_tile_excluded).into(),
+        None => return None,
+    })
+}
+
+/// Each bar is full when its Lease is as old as the grace period.
+fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: usize, tile: &Tile) {
+    let (lang, moment, grace) = (
+        scene.lang,
+        scene.frame.moment,
+        scene.history.flags.monitor_grace_period,
+    );
+    let rows = [
+        (tr!(lang, node_tile_lease), tile.colours.0),
+        (tr!(lang, node_tile_cached), CACHED),
+    ];
+    for ((&track, renewals), (label, ink)) in layout.leases.iter().zip(&scene.history.leases[node]).zip(rows)
+    {
+        let age = moment.time - renewals.at(moment.position).copied().unwrap_or_default();
+        bar(
+            pen,
+            track,
+            age.0 as f64 / grace.0.max(1) as f64,
+            (ink, Ink::Panel),
+        );
+        if layout.detail == Detail::Named {
+            let (age, grace) = (whole_seconds(age).to_string(), whole_seconds(grace).to_string());
+            let (value, y) = (
+                tr!(lang, node_tile_age, age = age, grace = grace),
+                track.y + track.height / 2.0 + 0.35 * layout.text,
+            );
+            pen.text(Line::new(label, layout.padding, y, Ink::Heading).size(layout.text));
+            pen.text(
+                Line::new(&value, layout.size.width - layout.padding, y, ink)
+                    .size(layout.text)
+                    .right(),
+            );
+        }
+    }
+}

@@ -1,0 +1,242 @@
+//! A zone: its name and state, the share of its nodes that are not ready, and the counts that replace many tiles.
+
+use super::layout::COUNT_ROW;
+use super::scene::{BAD, BOLD, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, bar, mark_colours, marks_of};
+use super::{ZoneControl, limiter};
+use crate::nodes::{Mark, zone_state};
+use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
+use kubeloupe_core::nodes::ZoneState;
+
+pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
+    let (layout, lang) = (scene.layout, scene.lang);
+    let (origin, state) = (layout.origin(zone), scene.zone(zone, scene.frame.zones).state);
+    let is_paused = scene
+        .history
+        .cache
+        .at(scene.frame.zones)
+        .is_some_and(|cache| cache.is_paused);
+    let (label, colours) = match state {
+        Some(ZoneState::Normal) => (zone_state(lang, state), GOOD),
+        Some(ZoneState::PartialDisruption) => (zone_state(lang, state), WARNING),
+        Some(ZoneState::FullDisruption) => (zone_state(lang, state), BAD),
+        None if is_paused => (tr!(lang, node_zone_paused), PAUSED),
+        _ => (zone_state(lang, state), NEUTRAL),
+    };
+    let name = scene.history.roster.zones[zone].name(lang);
+    let border = if [WARNING, BAD].contains(&colours) {
+        colours.0
+    } else {
+        Ink::Border
+    };
+    let frame = Rect::new(0.0, 0.0, layout.zone.width, layout.zone.height);
+    drawing
+        .group(
+            format!("zone:{zone}:{}", state.map_or("", ZoneState::text)),
+            origin.x,
+            origin.y,
+        )
+        .describe(name, tr!(lang, nodes_described, name = name, marks = label))
+        .rect(frame, 12.0, None, Some(Stroke::new(border, 1.5)));
+    draw_heading(scene, drawing, zone, label, colours);
+    draw_share(scene, drawing, zone, colours);
+    if layout.tiles.is_none() {
+        draw_counts(scene, drawing, zone);
+    }
+    limiter::draw(scene, drawing, zone);
+}
+
+/// The key of the group from which a zone's nodes travel if they have no tiles.
+pub(super) fn count_key(zone: usize, mark: Mark) -> String {
+    format!("count:{zone}:{}", mark.class())
+}
+
+fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &str, colours: Colours) {
+    let (layout, lang, origin) = (scene.layout, scene.lang, scene.layout.origin(zone));
+    let (size, height, top) = if layout.is_roomy {
+        (18.0, 30.0, 10.0)
+    } else {
+        (layout.text + 2.0, 26.0, 5.0)
+    };
+    let (x, y, width) = (origin.x + layout.padding, origin.y + top, layout.inner_width());
+    let name = scene.history.roster.zones[zone].name(lang);
+    let actions = [tr!(lang, node_zone_fail), tr!(lang, node_zone_recover)];
+    let (button, arrow) = match layout.is_interactive {
+        true => (
+            actions
+                .map(|action| scene.pill_width(action))
+                .into_iter()
+                .fold(0.0, f64::max)
+                + height
+                - 22.0,
+            14.0,
+        ),
+        false => (0.0, 0.0),
+    };
+    let title = fit(
+        name,
+        size * BOLD,
+        width - button - arrow - scene.pill_width(state) - 6.0,
+    );
+    let title_width = text_width(&title, size * BOLD);
+    let pen = drawing.group(format!("name:{zone}"), x, y);
+    if layout.is_interactive {
+        pen.control(ZoneControl::Zone(zone).id())
+            .describe("", tr!(lang, node_zone_menu, name = name));
+        pen.rect(
+            Rect::new(-4.0, 0.0, title_width + arrow + 6.0, height),
+            7.0,
+            None,
+            None,
+        );
+        let point = |x: f64, y: f64| Point::new(title_width + 7.0 + x, height / 2.0 + y);
+        let chevron = [
+            PathSegment::Move(point(-4.0, -1.0)),
+            PathSegment::Line(point(0.0, 3.0)),
+            PathSegment::Line(point(4.0, -1.0)),
+        ];
+        pen.path(&chevron, None, Some(Stroke::new(Ink::Kind, 1.5)));
+    }
+    pen.text(
+        Line::new(&title, 0.0, height / 2.0 + 0.35 * size, Ink::Text)
+            .size(size)
+            .bold(),
+    );
+
+    let spare = width - title_width - arrow - button - scene.pill_width(state);
+    let left = title_width
+        + arrow
+        + if layout.is_interactive {
+            (spare / 2.0).min(10.0)
+        } else {
+            spare
+        };
+    scene.pill(
+        drawing.group(format!("state:{zone}:{state}"), x + left, y + height / 2.0 - 11.0),
+        0.0,
+        state,
+        colours,
+    );
+    if layout.is_interactive {
+        let (control, action) = match scene.zone(zone, scene.frame.nodes).counts.faulty {
+            0 => (ZoneControl::FailZone(zone), actions[0]),
+            _ => (ZoneControl::RecoverZone(zone), actions[1]),
+        };
+        let pen = drawing.group(format!("button:{zone}"), x + width - button, y);
+        pen.control(control.id())
+            .describe("", tr!(lang, nodes_described, name = action, marks = name));
+        pen.rect(
+            Rect::new(0.0, 0.0, button, height),
+            7.0,
+            Some(Ink::Panel),
+            Some(Stroke::new(Ink::Border, 1.0)),
+        );
+        pen.text(
+            scene
+                .text(action, button / 2.0, height / 2.0 + 4.5, Ink::Text)
+                .centred(),
+        );
+    }
+}
+
+/// The share of nodes that are not ready, with a tick at `--unhealthy-zone-threshold`.
+fn draw_share(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, colours: Colours) {
+    let (layout, origin, counts) = (
+        scene.layout,
+        scene.layout.origin(zone),
+        scene.zone(zone, scene.frame.nodes).counts,
+    );
+    let threshold = f64::from(scene.history.flags.unhealthy_zone_threshold.get()).clamp(0.0, 1.0);
+    let describe = |count: usize| tr!(scene.lang, node_zone_share, count = count, size = counts.counted);
+    let (label, percent, width) = (
+        describe(counts.unhealthy),
+        threshold_percent(scene),
+        layout.inner_width(),
+    );
+    let label_width = text_width(&describe(counts.counted), layout.text) + 4.0;
+    let pen = drawing.group(
+        format!("share:{zone}"),
+        origin.x + layout.padding,
+        origin.y + layout.body.y,
+    );
+    let track = if layout.is_roomy {
+        pen.text(scene.text(&label, 0.0, -26.0, Ink::Heading));
+        let x = (width * threshold).min(width - 16.0).max(label_width + 16.0);
+        pen.text(scene.text(&percent, x, -26.0, Ink::Heading).centred());
+        Rect::new(0.0, -19.0, width, 8.0)
+    } else {
+        pen.text(scene.text(&label, 0.0, -8.0, Ink::Heading));
+        Rect::new(label_width, -15.0, (width - label_width).max(0.0), 6.0)
+    };
+    let ink = if colours == BAD || colours == WARNING {
+        colours.0
+    } else {
+        Ink::Kind
+    };
+    bar(
+        pen,
+        track,
+        counts.unhealthy as f64 / counts.counted.max(1) as f64,
+        (ink, Ink::Line),
+    );
+    let tick = Rect::new(
+        track.x + track.width * threshold - 1.0,
+        track.y - 3.0,
+        2.0,
+        track.height + 6.0,
+    );
+    pen.rect(tick, 1.0, Some(Ink::Text), None);
+}
+
+pub(super) fn threshold_percent(scene: &Scene<'_>) -> String {
+    let threshold = scene.history.flags.unhealthy_zone_threshold.get();
+    format!("{}%", (threshold * 1000.0).round() / 10.0)
+}
+
+/// One bar for each state that nodes have at any time.
+fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
+    let (history, body, origin) = (scene.history, scene.layout.body, scene.layout.origin(zone));
+    let (nodes, mut counts) = (
+        history.roster.zones[zone].nodes.clone(),
+        [0_usize; Mark::ALL.len()],
+    );
+    for node in nodes.clone() {
+        counts[history.node(node, scene.frame.nodes).mark() as usize] += 1;
+    }
+    let pitch = (body.height / marks_of(history).count().max(1) as f64)
+        .min(3.0 * COUNT_ROW)
+        .floor();
+    for (row, mark) in marks_of(history).enumerate() {
+        let (count, label, (ink, fill)) = (counts[mark as usize], mark.label(scene.lang), mark_colours(mark));
+        let pen = drawing.group(
+            count_key(zone, mark),
+            origin.x + body.x,
+            origin.y + body.y + row as f64 * pitch,
+        );
+        pen.describe(
+            "",
+            tr!(
+                scene.lang,
+                nodes_described,
+                name = label,
+                marks = count.to_string()
+            ),
+        );
+        let track = Rect::new(0.0, 0.0, body.width, pitch - (pitch / 8.0).floor());
+        let width = track.width * count as f64 / nodes.len() as f64;
+        pen.rect(track, 5.0, None, Some(Stroke::new(Ink::Line, 1.0)));
+        pen.rect(
+            Rect { width, ..track },
+            5.0,
+            Some(fill),
+            Some(Stroke::new(ink, 1.0)),
+        );
+        let (y, ink) = (track.height / 2.0 + 4.5, if count > 0 { ink } else { Ink::Kind });
+        pen.text(scene.text(label, 8.0, y, ink));
+        pen.text(
+            scene
+                .text(&count.to_string(), body.width - 8.0, y, ink)
+                .bold()
+                .right(),
+        );
+    }
+}

@@ -1,0 +1,169 @@
+//! The key events of faults and heartbeats.
+
+use super::events::node_subject;
+use crate::events::{Importance, Timeline};
+use crate::recorder::RecordedStep;
+use crate::text::format_duration;
+use kubeloupe_core::Map;
+use kubeloupe_core::nodes::{Kubelet, NodeFault, Nodes, ZoneKey};
+use kubeloupe_core::object::{Duration, Name, Time};
+
+/// In a cluster with more nodes, the first heartbeat is not a key frame.
+const MAX_NODES_FOR_HEARTBEAT: usize = 4;
+/// After this many renewal intervals, every Lease in a stalled cache is visibly out of date.
+const INTERVALS_UNTIL_BEHIND: i64 = 3;
+
+#[derive(Default)]
+pub(super) struct FaultEvents {
+    /// Each kubelet before its next fault. A fault that changes nothing has no event.
+    kubelets: Map<Name, Kubelet>,
+    /// When each kubelet is due next, and whether it renewed its Lease the last time.
+    heartbeats: Map<Name, (Time, Option<bool>)>,
+    has_heartbeat: bool,
+    /// When the Lease cache stalled, until that has been reported as `cacheBehind`.
+    stalled_at: Option<Time>,
+}
+
+fn kubelets<'a>(step: &RecordedStep<'a>) -> impl Iterator<Item = (Name, &'a Kubelet)> + use<'a> {
+    let kubelets = step.world.nodes().and_then(Nodes::kubelets);
+    kubelets.into_iter().flat_map(|kubelets| kubelets.iter())
+}
+
+impl FaultEvents {
+    /// Call this for every step that is not a fault.
+    pub(super) fn observe(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>) {
+        if self.kubelets.is_empty() {
+            self.kubelets = kubelets(step).map(|(node, kubelet)| (node, *kubelet)).collect();
+        }
+        let config = &step.world.config().nodes;
+        let delay = Duration(config.renew_interval.0.saturating_mul(INTERVALS_UNTIL_BEHIND));
+        if self
+            .stalled_at
+            .take_if(|at| step.world.now() - *at >= delay)
+            .is_some()
+        {
+            let grace = config.flags.monitor_grace_period;
+            let event = timeline.add(step, "cacheBehind", "", Importance::First);
+            event.caption(move |lang, _, _| {
+                tr!(lang, node_event_cache_behind, time = format_duration(lang, grace))
+            });
+        }
+    }
+
+    pub(super) fn fault(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>, fault: NodeFault) {
+        let Some(controllers) = step.world.nodes() else {
+            return;
+        };
+        let (node, id) = match fault {
+            NodeFault::Node { node, down } => return self.outage(timeline, step, node, down),
+            NodeFault::Zone { zone, down } => {
+                let nodes = step.world.api().of_kind(controllers.kinds().node);
+                for node in nodes.filter(|node| ZoneKey::of(node) == zone) {
+                    self.outage(timeline, step, node.meta.name, down);
+                }
+                return;
+            }
+            NodeFault::Cache { kind, stalls } => {
+                if kind == controllers.kinds().lease {
+                    self.stalled_at = stalls.then(|| step.world.now());
+                }
+                let cluster = step.world.cluster();
+                let kind = cluster.names.text(cluster.kinds.get(kind).kind).to_owned();
+                let name = if stalls { "cacheStalled" } else { "cacheResumed" };
+                let event = timeline.add(step, name, "", Importance::Phase).detail(&kind);
+                return event
+                    .caption(move |lang, _, _| tr!(lang, node_event_cache, stalls = stalls, kind = kind));
+            }
+            NodeFault::Lease { node, stops: true } => (Some(node), "leaseStops"),
+            NodeFault::Lease { node, .. } => (Some(node), "leaseResumes"),
+            NodeFault::Status { node, stops: true } => (Some(node), "statusStops"),
+            NodeFault::Status { node, .. } => (Some(node), "statusResumes"),
+            NodeFault::Clock { node, .. } => (Some(node), "clockBack"),
+            NodeFault::Ready { node, .. } => (Some(node), "kubeletReports"),
+            NodeFault::Refuse(_) => (None, "apiErrors"),
+        };
+        if node.is_some_and(|node| !self.update_kubelet(step, node)) {
+            return;
+        }
+        let subject = node.map(|node| node_subject(step, node)).unwrap_or_default();
+        let event = timeline
+            .add(step, "fault", &subject, Importance::Phase)
+            .detail(id);
+        event.caption(move |lang, name, count| {
+            let nodes = tr!(lang, node_event_nodes, name = name, count = count);
+            tr!(lang, node_event_fault, fault = id, nodes = nodes)
+        });
+    }
+
+    /// Reports each node's first heartbeat, and the first one that it misses after a fault.
+    pub(super) fn heartbeats(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>) {
+        let config = &step.world.config().nodes;
+        let (interval, grace) = (config.renew_interval, config.flags.monitor_grace_period);
+        for (node, kubelet) in kubelets(step) {
+            let (due, renewed) = self.heartbeats.entry(node).or_insert((kubelet.next, None));
+            if std::mem::replace(due, kubelet.next) == kubelet.next {
+                continue;
+            }
+            let renews = kubelet.renews && !kubelet.down;
+            match (renewed.replace(renews), renews) {
+                (None, true) => {
+                    let is_first = !std::mem::replace(&mut self.has_heartbeat, true);
+                    let importance = if is_first && self.heartbeats.len() <= MAX_NODES_FOR_HEARTBEAT {
+                        Importance::First
+                    } else {
+                        Importance::Never
+                    };
+                    let event = timeline.add(step, "heartbeat", &node_subject(step, node), importance);
+                    event.caption(move |lang, name, _| {
+                        let time = format_duration(lang, interval);
+                        tr!(lang, node_event_heartbeat, name = name, time = time)
+                    });
+                }
+                (None | Some(true), false) => {
+                    let subject = node_subject(step, node);
+                    let event = timeline.add(step, "heartbeatMissed", &subject, Importance::First);
+                    event.caption(move |lang, name, _| {
+                        let time = format_duration(lang, grace);
+                        tr!(lang, node_event_missed, name = name, time = time)
+                    });
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn outage(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>, node: Name, down: bool) {
+        if !self.update_kubelet(step, node) {
+            return;
+        }
+        let grace = step.world.config().nodes.flags.monitor_grace_period;
+        let name = if down { "nodeDown" } else { "nodeUp" };
+        let event = timeline.add(step, name, &node_subject(step, node), Importance::Phase);
+        event.caption(move |lang, name, count| match down {
+            true => tr!(
+                lang,
+                node_event_down,
+                name = name,
+                count = count,
+                time = format_duration(lang, grace)
+            ),
+            false => tr!(lang, node_event_up, name = name, count = count),
+        });
+    }
+
+    /// Returns whether a fault has changed the kubelet, or could have.
+    fn update_kubelet(&mut self, step: &RecordedStep<'_>, node: Name) -> bool {
+        let faults = |kubelet: Kubelet| {
+            (
+                kubelet.down,
+                kubelet.renews,
+                kubelet.posts,
+                kubelet.ready,
+                kubelet.behind,
+            )
+        };
+        let kubelet = step.world.nodes().and_then(|nodes| nodes.kubelets()?.get(node));
+        kubelet
+            .is_none_or(|&kubelet| self.kubelets.insert(node, kubelet).map(faults) != Some(faults(kubelet)))
+    }
+}

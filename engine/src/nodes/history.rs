@@ -1,0 +1,214 @@
+//! What a run did to its nodes, zones and Pods: enough to draw any moment without the world.
+
+use super::{NodeStateFlags, Roster};
+use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
+use kubeloupe_core::object::{Name, Time};
+use std::rc::Rc;
+
+/// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
+#[derive(Clone, Debug)]
+pub struct NodeHistory {
+    pub roster: Rc<Roster>,
+    /// The largest number of nodes that were not ready at one time.
+    pub peak_not_ready: usize,
+    pub(crate) flags: NodeFlags,
+    /// Whether the Lease circuit breaker is enabled.
+    pub(crate) has_breaker: bool,
+    pub(crate) zones: Vec<Track<ZoneSample>>,
+    pub(crate) nodes: Vec<Track<NodeStateFlags>>,
+    /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty in a
+    /// large cluster.
+    pub(crate) leases: Vec<[Track<Time>; 2]>,
+    /// Empty in a large cluster.
+    pub(crate) pods: Vec<PodHistory>,
+    pub(crate) cache: Track<CacheSample>,
+    /// The union of the bits `1 << mark` of all marks that occur.
+    pub(crate) marks: u16,
+    /// Every sample.
+    pub(crate) moments: Vec<Moment>,
+    /// The samples at which anything but a Lease changed, with the bits of [`layer`] that say what.
+    pub(crate) changes: Vec<(Moment, u8)>,
+}
+
+/// The state after `position` steps, with the clock at `time`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Moment {
+    pub position: usize,
+    pub time: Time,
+}
+
+/// The parts of the picture that change separately.
+pub(crate) mod layer {
+    pub(crate) const NODES: u8 = 1;
+    pub(crate) const ZONES: u8 = 1 << 1;
+    pub(crate) const QUEUES: u8 = 1 << 2;
+    /// A node passed its zone's rate limiter.
+    pub(crate) const ADMISSION: u8 = 1 << 3;
+    pub(crate) const PODS: u8 = 1 << 4;
+}
+
+/// The values that something had, each with the position from which it applies.
+#[derive(Clone, Debug)]
+pub(crate) struct Track<T>(Vec<(usize, T)>);
+
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct ZoneSample {
+    /// `None` while the controller has no state for the zone.
+    pub state: Option<ZoneState>,
+    /// `None` until the controller has seen the zone.
+    pub limiter: Option<Limiter>,
+    pub counts: NodeCounts,
+    /// The length of the taint queue.
+    pub queued: usize,
+    /// The nodes that have passed the rate limiter so far.
+    pub tainted: usize,
+    /// The Pods that have been evicted so far.
+    pub evicted: usize,
+    /// The indexes of the first nodes in the taint queue.
+    pub(crate) queue: Vec<usize>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct NodeCounts {
+    pub existing: usize,
+    pub ready: usize,
+    /// The nodes that count towards the zone's health.
+    pub(crate) counted: usize,
+    /// The counted nodes that are not ready.
+    pub(crate) unhealthy: usize,
+    pub(crate) faulty: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct CacheSample {
+    pub is_stalled: bool,
+    /// Whether the circuit breaker has paused health checks.
+    pub is_paused: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct PodHistory {
+    pub namespace: String,
+    pub name: String,
+    /// The UID of its controller.
+    pub owner: Option<Name>,
+    /// Its node, and its place among that node's Pods. `None` if it is never scheduled.
+    pub place: Option<(usize, usize)>,
+    /// Whether it was created during the run.
+    pub is_new: bool,
+    /// The index of the Pod that it replaces.
+    pub replaces: Option<usize>,
+    pub is_replaced: bool,
+    pub samples: Track<PodSample>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum PodSample {
+    Pending,
+    Ready,
+    NotReady,
+    /// The Pod's toleration runs from `since`, and it is evicted at `due`.
+    Tolerating {
+        since: Time,
+        due: Time,
+    },
+    Terminating,
+    Removed,
+}
+
+impl NodeHistory {
+    /// The time of the last sample.
+    pub fn end(&self) -> Time {
+        self.moments.last().map_or(Time::START, |moment| moment.time)
+    }
+
+    /// The last sample of each zone.
+    pub fn totals(&self) -> impl Iterator<Item = &ZoneSample> {
+        self.zones.iter().filter_map(Track::last)
+    }
+
+    /// The samples of a zone, each with the time from which it applies.
+    pub fn zone_samples(&self, zone: usize) -> impl Iterator<Item = (Time, &ZoneSample)> {
+        self.zones[zone].iter().map(|(position, sample)| {
+            let index = self.moments.partition_point(|moment| moment.position < *position);
+            (self.moments[index].time, sample)
+        })
+    }
+
+    /// The state of a node after all steps up to `time`.
+    pub fn node_at(&self, node: usize, time: Time) -> NodeStateFlags {
+        self.node(node, self.moment_at(time).position)
+    }
+
+    /// When the node's Lease was last renewed. `None` in a large cluster.
+    pub fn lease_renewal(&self, node: usize, time: Time) -> Option<Time> {
+        self.leases.get(node)?[0]
+            .at(self.moment_at(time).position)
+            .copied()
+    }
+
+    /// The names of a node's Pods, each with the time of its scheduled eviction. Empty in a large cluster.
+    pub fn pods_at(&self, node: usize, time: Time) -> impl Iterator<Item = (&str, Option<Time>)> {
+        let position = self.moment_at(time).position;
+        let pods = self.pods.iter();
+        pods.filter(move |pod| pod.place.is_some_and(|place| place.0 == node))
+            .filter_map(move |pod| match *pod.samples.at(position)? {
+                PodSample::Removed => None,
+                PodSample::Tolerating { due, .. } => Some((pod.name.as_str(), Some(due))),
+                _ => Some((pod.name.as_str(), None)),
+            })
+    }
+
+    pub(crate) fn node(&self, node: usize, position: usize) -> NodeStateFlags {
+        let flags = self.nodes[node].at(position).copied();
+        flags.unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT))
+    }
+
+    /// The state after all steps up to `time`.
+    pub(crate) fn moment_at(&self, time: Time) -> Moment {
+        let count = self.moments.partition_point(|moment| moment.time <= time);
+        let last = self.moments.get(count.saturating_sub(1));
+        let position = last.map_or(0, |moment| moment.position);
+        Moment { position, time }
+    }
+
+    /// Whether the Lease cache is stale at any time.
+    pub(crate) fn has_stale_cache(&self) -> bool {
+        self.cache
+            .iter()
+            .any(|(_, cache)| cache.is_stalled || cache.is_paused)
+    }
+}
+
+impl<T> Default for Track<T> {
+    fn default() -> Self {
+        Track(Vec::new())
+    }
+}
+
+impl<T: PartialEq> Track<T> {
+    /// Returns whether the value has changed.
+    pub(super) fn set(&mut self, position: usize, value: T) -> bool {
+        let is_changed = self.last() != Some(&value);
+        if is_changed {
+            self.0.push((position, value));
+        }
+        is_changed
+    }
+
+    /// `None` before the first sample.
+    pub(crate) fn at(&self, position: usize) -> Option<&T> {
+        let count = self.0.partition_point(|sample| sample.0 <= position);
+        Some(&self.0[count.checked_sub(1)?].1)
+    }
+
+    pub(crate) fn last(&self) -> Option<&T> {
+        self.0.last().map(|sample| &sample.1)
+    }
+
+    pub(crate) fn iter(&self) -> std::slice::Iter<'_, (usize, T)> {
+        self.0.iter()
+    }
+}

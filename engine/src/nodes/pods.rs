@@ -1,0 +1,109 @@
+//! Samples the Pods of a small cluster.
+
+use super::NodeHistory;
+use super::history::{PodHistory, PodSample, Track};
+use kubeloupe_core::Map;
+use kubeloupe_core::nodes::PodId;
+use kubeloupe_core::object::{Facts, Name, Object, PodPhase, Time};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::ready_since;
+
+pub(super) struct PodTracker {
+    /// Indexes into the history's Pods, by UID.
+    indexes: Map<Name, usize>,
+    /// For each node, the Pod that last had each place.
+    places: Vec<Vec<usize>>,
+    max_pods: usize,
+}
+
+impl PodTracker {
+    pub(super) fn new(nodes: usize, max_pods: usize) -> Self {
+        PodTracker {
+            indexes: Map::default(),
+            places: vec![Vec::new(); nodes],
+            max_pods,
+        }
+    }
+
+    /// Returns whether any Pod has changed, or `None` once there are too many.
+    pub(super) fn sample(
+        &mut self,
+        world: &World,
+        history: &mut NodeHistory,
+        position: usize,
+    ) -> Option<bool> {
+        let (controllers, is_first) = (world.nodes()?, history.moments.is_empty());
+        let timers = controllers
+            .eviction()
+            .into_iter()
+            .flat_map(|eviction| eviction.timers());
+        let timers: Map<PodId, (Time, Time)> = timers
+            .filter_map(|timer| Some((timer.pod, timer.waiting?)))
+            .collect();
+        let pods = &mut history.pods;
+        let mut samples = vec![PodSample::Removed; pods.len()];
+        for pod in world.api().of_kind(controllers.kinds().pod) {
+            let Facts::Pod(facts) = &pod.facts else { continue };
+            let index = *self.indexes.entry(pod.meta.uid).or_insert(pods.len());
+            if index == self.max_pods {
+                return None;
+            } else if index == pods.len() {
+                pods.push(new_pod(world, pod, !is_first));
+                samples.push(PodSample::Removed);
+            }
+            samples[index] = match timers.get(&PodId::of(pod)) {
+                _ if pod.meta.is_deleting() => PodSample::Terminating,
+                Some(&(since, due)) => PodSample::Tolerating { since, due },
+                None if ready_since(pod, Name::READY).is_some() => PodSample::Ready,
+                None if facts.phase == PodPhase::Pending => PodSample::Pending,
+                None => PodSample::NotReady,
+            };
+            if pods[index].place.is_none()
+                && let Some(node) = history.roster.find(facts.node)
+            {
+                pods[index].place = Some((node, self.take_place(node, index, pods)));
+            }
+        }
+        let mut is_changed = false;
+        for (index, &sample) in samples.iter().enumerate() {
+            let (earlier, [pod, ..]) = pods.split_at_mut(index) else {
+                break;
+            };
+            if pod.is_new && pod.samples.last().is_none() && pod.owner.is_some() {
+                pod.replaces = earlier.iter().zip(&samples).position(|(old, sample)| {
+                    let has_left = matches!(sample, PodSample::Terminating | PodSample::Removed);
+                    has_left && old.owner == pod.owner && !old.is_replaced
+                });
+                pod.replaces.inspect(|&old| earlier[old].is_replaced = true);
+            }
+            is_changed |= pod.samples.set(position, sample);
+        }
+        Some(is_changed)
+    }
+
+    /// Gives a Pod the first free place on its node.
+    fn take_place(&mut self, node: usize, pod: usize, pods: &[PodHistory]) -> usize {
+        let places = &mut self.places[node];
+        let is_free = |&old: &usize| pods[old].samples.last() == Some(&PodSample::Removed);
+        let place = places.iter().position(is_free).unwrap_or(places.len());
+        places.resize(places.len().max(place + 1), pod);
+        places[place] = pod;
+        place
+    }
+}
+
+fn new_pod(world: &World, pod: &Object, is_new: bool) -> PodHistory {
+    let (names, mut owners) = (&world.cluster().names, pod.meta.owner_references.iter());
+    PodHistory {
+        namespace: names.text(pod.meta.namespace).to_owned(),
+        name: names.text(pod.meta.name).to_owned(),
+        owner: owners
+            .find(|owner| owner.controller == Some(true))
+            .map(|owner| owner.uid),
+        place: None,
+        is_new,
+        replaces: None,
+        is_replaced: false,
+        samples: Track::default(),
+    }
+}

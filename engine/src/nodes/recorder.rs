@@ -1,0 +1,316 @@
+//! Samples a run into a [`NodeHistory`].
+
+use super::history::{CacheSample, Moment, NodeCounts, Track, layer};
+use super::pods::PodTracker;
+use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_from};
+use crate::recorder::{RecordedStep, Recorder};
+use kubeloupe_core::Set;
+use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes};
+use kubeloupe_core::object::{Facts, Name, ObjectKey, Time};
+use kubeloupe_core::sim::{Action, Config, Effect, InformerId, Watcher, World};
+use kubeloupe_core::versions::Switch;
+use std::rc::Rc;
+
+/// In a cluster with more nodes, Leases are not sampled.
+const MAX_LEASES: usize = 200;
+/// In a cluster with more Pods, they are only counted.
+const MAX_PODS: usize = 2_000;
+/// The number of queued nodes that are sampled by name.
+const QUEUE_HEAD: usize = 12;
+
+/// Records the key events of a run, and takes a sample whenever the clock moves.
+pub struct NodeRecorder {
+    pub(crate) events: NodeEvents,
+    pub(crate) history: NodeHistory,
+    /// The latest step.
+    moment: Moment,
+    /// `None` in a large cluster.
+    pods: Option<PodTracker>,
+    /// The current state of each zone.
+    zones: Vec<ZoneSample>,
+    /// The latest `renewTime` of each Lease in the API server and in the cache.
+    renew_times: Vec<[Option<Time>; 2]>,
+    /// Whether Pods were evicted from each node since it was tainted.
+    draining: Vec<bool>,
+    /// The nodes that the last health check skipped.
+    skipped: Set<Name>,
+    outdated: Outdated,
+}
+
+/// What the next sample must read again.
+#[derive(Default)]
+struct Outdated {
+    all_nodes: bool,
+    nodes: Vec<usize>,
+    zones: bool,
+    pods: bool,
+    leases: bool,
+}
+
+impl Recorder for NodeRecorder {
+    fn before(&mut self, _: &World, action: &Action) -> bool {
+        !matches!(action, Action::Nodes(NodeAction::Deliver(_)) | Action::Deliver(_))
+    }
+
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        let time = step.world.now();
+        // A step that moves the clock changes nothing else that is sampled.
+        if time != self.moment.time {
+            self.sample(step.world);
+        }
+        self.moment = Moment {
+            position: step.position,
+            time,
+        };
+        self.events.record(step);
+        if matches!(step.action, Action::Fault(_) | Action::Client(_)) {
+            self.outdated = Outdated::everything();
+        }
+        self.outdated.leases |= !matches!(step.action, Action::Advance);
+        for effect in step.effects {
+            self.observe(effect);
+        }
+    }
+}
+
+impl Outdated {
+    fn everything() -> Self {
+        Outdated {
+            all_nodes: true,
+            nodes: Vec::new(),
+            zones: true,
+            pods: true,
+            leases: true,
+        }
+    }
+}
+
+impl NodeRecorder {
+    pub fn new(roster: Rc<Roster>, config: &Config) -> Self {
+        let (nodes, zones) = (roster.nodes.len(), roster.zones.len());
+        let leases = if nodes <= MAX_LEASES { nodes } else { 0 };
+        let lists_pods = leases > 0 && roster.pods <= MAX_PODS;
+        NodeRecorder {
+            events: NodeEvents::condensed(!lists_pods),
+            moment: Moment::default(),
+            pods: lists_pods.then(|| PodTracker::new(nodes, 2 * MAX_PODS)),
+            zones: vec![ZoneSample::default(); zones],
+            renew_times: vec![[None; 2]; leases],
+            draining: vec![false; nodes],
+            skipped: Set::default(),
+            outdated: Outdated::everything(),
+            history: NodeHistory {
+                roster,
+                peak_not_ready: 0,
+                flags: config.nodes.flags,
+                has_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
+                zones: vec![Track::default(); zones],
+                nodes: vec![Track::default(); nodes],
+                leases: vec![Default::default(); leases],
+                pods: Vec::new(),
+                cache: Track::default(),
+                marks: 0,
+                moments: Vec::new(),
+                changes: Vec::new(),
+            },
+        }
+    }
+
+    /// Takes a sample of the latest step, whose state is `world`.
+    pub(crate) fn sample(&mut self, world: &World) {
+        let Some(controllers) = world.nodes() else {
+            return;
+        };
+        let (mut outdated, mut layers) = (std::mem::take(&mut self.outdated), 0);
+        let leases = InformerId {
+            watcher: Watcher::NodeLifecycle,
+            kind: controllers.kinds().lease,
+        };
+        if outdated.leases {
+            self.sample_leases(world, leases);
+        }
+        if let Some(lifecycle) = controllers.lifecycle().filter(|_| outdated.zones) {
+            outdated.all_nodes |= self.update_skipped(lifecycle);
+            let cache = CacheSample {
+                is_stalled: controllers.stalled().any(|informer| informer == leases),
+                is_paused: !lifecycle.consistency().is_empty(),
+            };
+            layers |= layer::ZONES * u8::from(self.history.cache.set(self.moment.position, cache));
+        }
+        if outdated.all_nodes {
+            outdated.nodes = (0..self.draining.len()).collect();
+        }
+        for &node in &outdated.nodes {
+            layers |= layer::NODES * u8::from(self.sample_node(world, node));
+        }
+        if outdated.zones || layers != 0 {
+            layers |= self.sample_zones(controllers);
+        }
+        if let Some(pods) = self.pods.as_mut().filter(|_| outdated.pods) {
+            match pods.sample(world, &mut self.history, self.moment.position) {
+                Some(is_changed) => layers |= layer::PODS * u8::from(is_changed),
+                None => (self.pods, self.history.pods) = (None, Vec::new()),
+            }
+        }
+        self.history.moments.push(self.moment);
+        if layers != 0 {
+            self.history.changes.push((self.moment, layers));
+        }
+    }
+
+    fn observe(&mut self, effect: &Effect) {
+        let (roster, outdated) = (&self.history.roster, &mut self.outdated);
+        match effect {
+            Effect::Written { after, .. } => {
+                outdated.pods |= matches!(after.facts, Facts::Pod(_));
+                if matches!(after.facts, Facts::Node(_)) {
+                    outdated.nodes.extend(roster.find(after.meta.name));
+                }
+                if let Some(node) = evicted_from(effect).and_then(|node| roster.find(node)) {
+                    self.draining[node] = true;
+                    self.zones[roster.nodes[node].zone].evicted += 1;
+                    outdated.nodes.push(node);
+                    outdated.zones = true;
+                }
+            }
+            Effect::Nodes { effect, .. } => match *effect {
+                NodeEffect::Heartbeats { .. } => {}
+                NodeEffect::EvictionSet { .. } | NodeEffect::EvictionCancelled { .. } => outdated.pods = true,
+                NodeEffect::Token { node, tainted, .. } => {
+                    if let Some(node) = roster.find(node) {
+                        self.zones[roster.nodes[node].zone].tainted += usize::from(tainted);
+                    }
+                    outdated.zones = true;
+                }
+                _ => outdated.zones = true,
+            },
+            _ => {}
+        }
+    }
+
+    /// Returns whether the set has changed.
+    fn update_skipped(&mut self, lifecycle: &NodeLifecycle) -> bool {
+        let skipped = lifecycle.skipped();
+        let is_same =
+            skipped.len() == self.skipped.len() && skipped.iter().all(|node| self.skipped.contains(&node.0));
+        if !is_same {
+            self.skipped = skipped.iter().map(|node| node.0).collect();
+        }
+        !is_same
+    }
+
+    /// Returns whether the node has changed.
+    fn sample_node(&mut self, world: &World, index: usize) -> bool {
+        let history = &mut self.history;
+        let node = &history.roster.nodes[index];
+        let stored = || {
+            let key = ObjectKey {
+                kind: world.nodes()?.kinds().node,
+                namespace: Name::EMPTY,
+                name: node.id,
+            };
+            Some(NodeStateFlags::of_node(world.api().get(&key)?))
+        };
+        let flags = NodeStateFlags::of(
+            world,
+            node.id,
+            self.draining[index],
+            self.skipped.contains(&node.id),
+        )
+        .or_else(stored)
+        .unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT));
+        self.draining[index] = flags.has(NodeStateFlags::DRAINING);
+        let counts = &mut self.zones[node.zone].counts;
+        if let Some(&old) = history.nodes[index].last() {
+            counts.count(old, -1);
+        }
+        counts.count(flags, 1);
+        history.marks |= 1 << flags.mark() as u16;
+        history.nodes[index].set(self.moment.position, flags)
+    }
+
+    /// Returns the layers that have changed.
+    fn sample_zones(&mut self, controllers: &Nodes) -> u8 {
+        let (history, mut layers) = (&mut self.history, 0);
+        let not_ready = self
+            .zones
+            .iter()
+            .map(|zone| zone.counts.existing - zone.counts.ready);
+        history.peak_not_ready = history.peak_not_ready.max(not_ready.sum());
+        for (index, zone) in self.zones.iter_mut().enumerate() {
+            let key = history.roster.zones[index].key;
+            let known = controllers.lifecycle().and_then(|lifecycle| lifecycle.zone(key));
+            let queue = known.and_then(|known| known.queue.as_ref());
+            zone.state = known.and_then(|known| known.state);
+            zone.limiter = queue.map(|queue| queue.limiter().clone());
+            let heap = queue.map_or(&[][..], |queue| queue.queue().heap());
+            let head = heap.first().and_then(|entry| history.roster.find(entry.value));
+            // Sorting a long queue at every sample would be slow.
+            if (heap.len(), head.as_ref()) != (zone.queued, zone.queue.first()) || heap.len() <= QUEUE_HEAD {
+                let entries = queue.map(|queue| queue.queue().in_order()).unwrap_or_default();
+                let nodes = entries
+                    .iter()
+                    .filter_map(|entry| history.roster.find(entry.value));
+                (zone.queued, zone.queue) = (heap.len(), nodes.take(QUEUE_HEAD).collect());
+            }
+            if let Some(old) = history.zones[index].last() {
+                let is_admission = zone.tainted > old.tainted;
+                let is_swapped = !is_admission && zone.limiter != old.limiter;
+                layers |= (layer::ZONES * u8::from(zone.state != old.state || is_swapped))
+                    | (layer::QUEUES * u8::from((zone.queued, &zone.queue) != (old.queued, &old.queue)))
+                    | (layer::ADMISSION * u8::from(is_admission))
+                    | (layer::PODS * u8::from(zone.evicted != old.evicted));
+            }
+            history.zones[index].set(self.moment.position, zone.clone());
+        }
+        layers
+    }
+
+    /// Like the controller, this counts a renewal when `renewTime` advances, and dates it by its own clock.
+    fn sample_leases(&mut self, world: &World, informer: InformerId) {
+        let cache = world.informers().get(informer);
+        for (index, latest) in self.renew_times.iter_mut().enumerate() {
+            let key = ObjectKey {
+                kind: informer.kind,
+                namespace: Name::NODE_LEASE_NAMESPACE,
+                name: self.history.roster.nodes[index].id,
+            };
+            let copies = [world.api().get(&key), cache.and_then(|cache| cache.get(&key))];
+            for ((lease, latest), track) in copies
+                .into_iter()
+                .zip(latest)
+                .zip(&mut self.history.leases[index])
+            {
+                let renew_time = match lease.map(|lease| &lease.facts) {
+                    Some(Facts::Lease(lease)) => lease.renew_time,
+                    _ => None,
+                };
+                if renew_time > *latest || track.last().is_none() {
+                    *latest = renew_time;
+                    // A Lease of the initial state keeps its age.
+                    let initial = renew_time.filter(|_| self.moment.time == Time::START);
+                    track.set(self.moment.position, initial.unwrap_or(self.moment.time));
+                }
+            }
+        }
+    }
+}
+
+impl NodeCounts {
+    /// Adds a node (1), or removes it (-1).
+    fn count(&mut self, node: NodeStateFlags, change: isize) {
+        let is_counted = !node.has(NodeStateFlags::EXCLUDED);
+        let counters = [
+            (&mut self.existing, true),
+            (&mut self.ready, node.is_ready()),
+            (&mut self.counted, is_counted),
+            (&mut self.unhealthy, is_counted && !node.is_ready()),
+            (&mut self.faulty, node.is_faulty()),
+        ];
+        for (counter, applies) in counters {
+            if applies && node.mark() != Mark::Absent {
+                *counter = counter.saturating_add_signed(change);
+            }
+        }
+    }
+}

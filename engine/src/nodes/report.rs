@@ -1,0 +1,151 @@
+//! A run as the workbench plays it: its history, its key steps and their captions.
+
+use super::{NodeHistory, NodeRecorder};
+use crate::events::KeyEvent;
+use crate::run::Run;
+use crate::text::{format_duration, format_time};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_formats::text::Lang;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// An event that follows another within this time belongs to the same key step.
+pub(crate) const SAME_STEP: Duration = Duration::from_millis(50);
+/// After each fault, this many taints are key steps of their own.
+const SINGLE_TAINTS: usize = 3;
+/// A caption gets a second event only if it stays within this many bytes.
+const MAX_CAPTION_BYTES: usize = 200;
+/// Which events of a key step make its caption. Those that are not listed come first.
+#[rustfmt::skip]
+const CAPTION_ORDER: [&str; 14] = [
+    "allZonesDown", "breakerOpened", "breakerClosed", "zoneState", "tainted", "evicted", "evictionScheduled",
+    "nodeNotReady", "nodeReady", "untainted", "queued", "created", "removed", "evictionCancelled",
+];
+
+/// A copy of what a [`NodeRecorder`] has recorded so far.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct NodeReport {
+    pub history: NodeHistory,
+    /// Of simultaneous events with the same name and detail, this has only the last.
+    pub log: Vec<KeyEvent>,
+    /// Whether the run has ended.
+    pub is_complete: bool,
+    /// The key steps, as ranges of `log`.
+    steps: Vec<Range<usize>>,
+}
+
+impl NodeReport {
+    /// The report of a run that continues. `None` before its first sample.
+    pub fn so_far(run: &Run<NodeRecorder>) -> Option<Self> {
+        Self::new(&run.recorder, false)
+    }
+
+    /// The report of a run that has ended.
+    pub fn finish(run: &mut Run<NodeRecorder>) -> Option<Self> {
+        let (recorder, world) = run.recorder_and_world();
+        recorder.sample(world);
+        Self::new(recorder, true)
+    }
+
+    fn new(recorder: &NodeRecorder, is_complete: bool) -> Option<Self> {
+        recorder.history.moments.last()?;
+        let (history, mut log) = (recorder.history.clone(), recorder.events.timeline.condensed());
+        // The events of the current time have no sample yet.
+        log.retain(|event| event.time <= history.end());
+        let (mut taints, mut zone_states) = (0, BTreeSet::new());
+        for event in &mut log {
+            match event.name {
+                "nodeDown" | "nodeUp" | "fault" | "cacheStalled" | "cacheResumed" => {
+                    (taints, zone_states) = (0, BTreeSet::new());
+                }
+                "tainted" => {
+                    taints += 1;
+                    event.important |= taints <= SINGLE_TAINTS;
+                }
+                "zoneState" => {
+                    event.important |= zone_states.insert(format!("{} {}", event.subject, event.detail))
+                }
+                _ => {}
+            }
+        }
+        let (mut steps, mut start) = (Vec::new(), 0);
+        for events in log.chunk_by(|earlier, later| later.time - earlier.time <= SAME_STEP) {
+            if events.iter().any(|event| event.important) {
+                steps.push(start..start + events.len());
+            }
+            start += events.len();
+        }
+        Some(NodeReport {
+            history,
+            log,
+            is_complete,
+            steps,
+        })
+    }
+
+    /// The times at which stepping stops, in order.
+    pub fn key_times(&self) -> impl DoubleEndedIterator<Item = Time> {
+        self.steps.iter().map(|step| self.log[step.end - 1].time)
+    }
+
+    /// Describes the key step at `time`. Between key steps, it names the next taint or the last event.
+    pub fn caption(&self, time: Time, lang: Lang) -> String {
+        let past = self.log.partition_point(|event| event.time <= time);
+        let Some(last) = self.log[..past].last() else {
+            return tr!(lang, node_event_start).to_owned();
+        };
+        let step = self.steps.iter().find(|step| step.contains(&(past - 1)));
+        match step.filter(|_| time - last.time <= SAME_STEP) {
+            Some(step) => self.step_caption(&self.log[step.start..past], time, lang),
+            None if self.is_complete && time >= self.history.end() => {
+                let totals = || self.history.totals();
+                let taints: usize = totals().map(|zone| zone.tainted).sum();
+                let pods: usize = totals().map(|zone| zone.evicted).sum();
+                tr!(lang, node_event_end, taints = taints, pods = pods)
+            }
+            None => self.next_taint(time, lang).unwrap_or_else(|| {
+                let (time, event) = (format_time(lang, last.time), last.caption(lang));
+                tr!(lang, node_caption_earlier, time = time, event = event)
+            }),
+        }
+    }
+
+    fn step_caption(&self, events: &[KeyEvent], time: Time, lang: Lang) -> String {
+        let rank = |event: &KeyEvent| CAPTION_ORDER.iter().position(|name| *name == event.name);
+        let best = |excluded: Option<&KeyEvent>| {
+            let is_other = |event: &&KeyEvent| {
+                excluded.is_none_or(|first| (first.name, &first.detail) != (event.name, &event.detail))
+            };
+            let candidates = events.iter().rev().filter(is_other);
+            candidates.min_by_key(|event| (!event.important, rank(event)))
+        };
+        let Some(first) = best(None) else {
+            return String::new();
+        };
+        let second = match best(Some(first)) {
+            Some(second) if second.important || first.name != "tainted" => {
+                Some(second.caption(lang).to_owned())
+            }
+            _ if first.name == "tainted" => self.next_taint(time, lang),
+            _ => None,
+        };
+        let first = first.caption(lang);
+        match second.filter(|second| first.len() + second.len() <= MAX_CAPTION_BYTES) {
+            Some(second) => tr!(lang, node_caption_pair, first = first, second = second),
+            None => first.to_owned(),
+        }
+    }
+
+    /// Names the queued node that gets the next token, if any will.
+    fn next_taint(&self, time: Time, lang: Lang) -> Option<String> {
+        let (history, position) = (&self.history, self.history.moment_at(time).position);
+        let zones = history.zones.iter().filter_map(|zone| zone.at(position));
+        let heads =
+            zones.filter_map(|zone| Some((zone.limiter.as_ref()?.next_token(time)?, *zone.queue.first()?)));
+        let (wait, node) = heads.min()?;
+        let wait = format_duration(lang, Duration::from_secs(super::whole_seconds(wait)));
+        let name = history.roster.nodes[node].name.as_str();
+        Some(tr!(lang, node_caption_next_taint, name = name, time = wait))
+    }
+}

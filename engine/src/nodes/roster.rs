@@ -1,0 +1,98 @@
+//! The zones and nodes of a scenario, in the order in which they are drawn.
+
+use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
+use kubeloupe_core::object::{Facts, Name};
+use kubeloupe_core::sim::Action;
+use kubeloupe_core::sorted::sort_by;
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::text::Lang;
+use std::ops::Range;
+
+/// Every node that exists at the start or that an action creates, ordered by zone and name. Links refer to zones and
+/// nodes by these indexes. A node that is relabelled stays in its first zone.
+#[derive(Debug, Default)]
+pub struct Roster {
+    pub zones: Vec<RosterZone>,
+    pub nodes: Vec<RosterNode>,
+    /// The number of Pods at the start.
+    pub pods: usize,
+    indexes: Map<Name, usize>,
+}
+
+#[derive(Debug)]
+pub struct RosterZone {
+    pub key: ZoneKey,
+    /// Indexes into [`Roster::nodes`].
+    pub nodes: Range<usize>,
+    name: String,
+}
+
+#[derive(Debug)]
+pub struct RosterNode {
+    pub id: Name,
+    pub name: String,
+    /// An index into [`Roster::zones`].
+    pub zone: usize,
+}
+
+impl Roster {
+    pub fn new(scenario: &Scenario) -> Self {
+        let mut roster = Roster::default();
+        let (names, kinds) = (&scenario.cluster.names, NodeKinds::of(&scenario.cluster));
+        let created = scenario.actions.iter().filter_map(|timed| match &timed.action {
+            Action::Client(request) => match &request.verb {
+                Verb::Create(create) => Some(&create.object),
+                _ => None,
+            },
+            _ => None,
+        });
+        let mut zones: Map<Name, ZoneKey> = Map::default();
+        for object in created.chain(scenario.objects.iter().map(|object| &**object)) {
+            if kinds.is_some_and(|kinds| kinds.node == object.kind) {
+                zones.insert(object.meta.name, ZoneKey::of(object));
+            }
+            roster.pods += usize::from(matches!(object.facts, Facts::Pod(_)));
+        }
+        let mut nodes: Vec<_> = zones.iter().map(|(name, zone)| (*name, *zone)).collect();
+        sort_by(&mut nodes, |left, right| {
+            let by_zone = left.1.compare(right.1, names);
+            by_zone.then_with(|| names.compare(left.0, right.0))
+        });
+        for members in nodes.chunk_by(|left, right| left.1 == right.1) {
+            let (start, key) = (roster.nodes.len(), members[0].1);
+            for &(id, _) in members {
+                roster.indexes.insert(id, roster.nodes.len());
+                let (name, zone) = (names.text(id).to_owned(), roster.zones.len());
+                roster.nodes.push(RosterNode { id, name, zone });
+            }
+            let label = if key.zone == Name::EMPTY {
+                key.region
+            } else {
+                key.zone
+            };
+            roster.zones.push(RosterZone {
+                key,
+                nodes: start..roster.nodes.len(),
+                name: names.text(label).to_owned(),
+            });
+        }
+        roster
+    }
+
+    /// The index of a node.
+    pub fn find(&self, node: Name) -> Option<usize> {
+        self.indexes.get(&node).copied()
+    }
+}
+
+impl RosterZone {
+    pub fn name(&self, lang: Lang) -> &str {
+        if self.name.is_empty() {
+            tr!(lang, nodes_no_zone)
+        } else {
+            &self.name
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! The events, drawings and motion of the nodes view.
+
+use crate::common::example_story;
+use kubeloupe_engine::figure::{Story, Viewport, Width};
+use kubeloupe_engine::picture::{Clip, Drawing, Group, Shape};
+use kubeloupe_engine::{Lens, ScenarioFile};
+use kubeloupe_formats::text::Lang;
+use serde_json::json;
+
+const WORKBENCH: Viewport = Viewport {
+    width: 1280.0,
+    height: Some(500.0),
+    interactive: true,
+};
+
+/// The number of events with this name, and how many of them are frames.
+fn count(story: &Story, name: &str) -> (usize, usize) {
+    let events = || story.events().iter().filter(|event| event.name == name);
+    (events().count(), events().filter(|event| event.important).count())
+}
+
+/// The index of the `nth` event with this name, from 0.
+fn find(story: &Story, name: &str, nth: usize) -> usize {
+    let mut indexes = (0..story.events().len()).filter(|index| story.events()[*index].name == name);
+    indexes.nth(nth).unwrap()
+}
+
+fn groups<'a>(drawing: &'a Drawing, prefix: &'a str) -> impl Iterator<Item = &'a Group> {
+    drawing
+        .groups
+        .iter()
+        .filter(move |group| group.key.starts_with(prefix))
+}
+
+/// The texts of the groups whose keys start with `prefix`.
+fn texts(drawing: &Drawing, prefix: &str) -> String {
+    let shapes = groups(drawing, prefix).flat_map(|group| &group.shapes);
+    let texts = shapes.filter_map(|shape| match shape {
+        Shape::Text { text, .. } => Some(text.as_str()),
+        _ => None,
+    });
+    texts.collect::<Vec<_>>().join("|")
+}
+
+fn outage(zones: u32, nodes: u32, pods: u32) -> Story {
+    let scenario = json!({
+        "kubeloupe": "v1",
+        "controllers": ["kubelet", "nodelifecycle", "tainteviction"],
+        "generate": {"zones": zones, "nodesPerZone": nodes, "podsPerNode": pods},
+        "actions": [{"fault": {"zoneOutage": {"zone": "zone-a"}}}],
+        "until": "70s",
+    });
+    Story::open(
+        ScenarioFile::new("outage.json", scenario.to_string()),
+        Lens::Nodes.into(),
+    )
+    .unwrap()
+}
+
+#[test]
+fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
+    let story = example_story("one-zone");
+    assert_eq!(count(&story, "nodeDown"), (20, 1));
+    assert_eq!(count(&story, "tainted"), (20, 2));
+    assert_eq!(count(&story, "evicted"), (200, 2));
+    assert_eq!(count(&story, "evictionCancelled"), (0, 0));
+    let end = story.draw(usize::MAX, Width::Wide, Lang::En);
+    assert_eq!(texts(&end, "evicted:"), "200 evicted");
+}
+
+#[test]
+fn each_zone_shows_its_state_queue_and_rate() {
+    let story = example_story("three-zones");
+    let drawing = story.draw_in(find(&story, "tainted", 2), WORKBENCH, Lang::En);
+    assert_eq!(
+        texts(&drawing, "state:"),
+        "Normal|Full disruption|Partial disruption"
+    );
+    assert_eq!(texts(&drawing, "gate:"), "token|10 s|closed");
+    assert_eq!(texts(&drawing, "button:"), "Fail zone|Recover|Recover");
+    assert_eq!(
+        texts(&drawing, "rate:2"),
+        "Stopped|A small zone with 55% or more not ready."
+    );
+    assert_eq!(groups(&drawing, "queued:").count(), 3 + 4);
+    assert_eq!(texts(&drawing, "Node ").matches("NoExecute").count(), 3);
+}
+
+#[test]
+fn a_node_passes_the_gate_before_its_tile_shows_the_taint() {
+    let (story, mut clip) = (example_story("three-zones"), Clip::default());
+    let (from, to) = (find(&story, "tainted", 1), find(&story, "tainted", 2));
+    story.animate(&mut clip, from, to, WORKBENCH, Lang::En);
+    let stage = |drawing: Drawing| {
+        let gate = groups(&drawing, "gate:1").next().unwrap().x;
+        let is_in_gate = groups(&drawing, "queued:").any(|node| node.x == gate);
+        (
+            is_in_gate,
+            groups(&drawing, "queued:").count(),
+            texts(&drawing, "Node ").matches("NoExecute").count(),
+        )
+    };
+    let mut stages: Vec<_> = clip.drawings().map(stage).collect();
+    stages.dedup();
+    assert_eq!(
+        stages,
+        [(false, 8, 2), (true, 8, 2), (false, 7, 2), (false, 7, 3)]
+    );
+}
+
+#[test]
+fn replacement_pods_are_drawn_as_soon_as_they_are_created() {
+    let story = example_story("three-zones");
+    let pods = |index| groups(&story.draw(index, Width::Wide, Lang::En), "pod:").count();
+    assert_eq!([0, find(&story, "created", 17)].map(pods), [54, 72]);
+}
+
+#[test]
+fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
+    let story = example_story("stale-breaker");
+    let counts =
+        ["cacheBehind", "breakerOpened", "breakerClosed", "nodeNotReady"].map(|name| count(&story, name).0);
+    assert_eq!(counts, [1, 1, 1, 0]);
+    let behind = story.draw_in(find(&story, "cacheBehind", 0), WORKBENCH, Lang::En);
+    assert_eq!(groups(&behind, "lease:").count(), 60);
+    for lease in groups(&behind, "lease:") {
+        let [
+            _,
+            Shape::Rect { width: live, .. },
+            _,
+            Shape::Rect { width: cached, .. },
+        ] = lease.shapes[..]
+        else {
+            panic!("{lease:?}");
+        };
+        assert!(cached > 2.0 * live, "{lease:?}");
+    }
+    let opened = story.draw(find(&story, "breakerOpened", 0), Width::Wide, Lang::En);
+    assert_eq!(texts(&opened, "breaker"), "Circuit breaker: health checks paused");
+}
+
+#[test]
+fn clips_are_short_and_end_with_the_drawing_of_their_event() {
+    for name in ["three-zones", "stale-no-breaker"] {
+        let story = example_story(name);
+        for pair in story.key_frames().windows(2) {
+            let mut clip = Clip::default();
+            story.animate(&mut clip, pair[0], pair[1], WORKBENCH, Lang::En);
+            assert!(
+                clip.drawings().last() == Some(story.draw_in(pair[1], WORKBENCH, Lang::En)),
+                "{name} {pair:?}"
+            );
+            assert!(clip.millis() <= 6_000, "{name} {pair:?}");
+        }
+    }
+}
+
+#[test]
+fn any_cluster_fits_the_width_of_its_viewport() {
+    let phone = Viewport {
+        width: 390.0,
+        ..WORKBENCH
+    };
+    for (zones, nodes, pods) in [
+        (1, 1, 0),
+        (1, 3, 5),
+        (2, 13, 40),
+        (3, 100, 0),
+        (9, 2, 1),
+        (2, 101, 1),
+    ] {
+        let story = outage(zones, nodes, pods);
+        for viewport in [WORKBENCH, phone, Width::Narrow.into(), Width::Wide.into()] {
+            let drawing = story.draw_in(usize::MAX, viewport, Lang::En);
+            assert_eq!(
+                groups(&drawing, "Node ").count() as u32,
+                if nodes > 100 { 0 } else { zones * nodes }
+            );
+            for (group, bounds) in drawing
+                .groups
+                .iter()
+                .filter_map(|group| Some((group, group.bounds()?)))
+            {
+                let (right, bottom) = (
+                    group.x + bounds.x + bounds.width,
+                    group.y + bounds.y + bounds.height,
+                );
+                assert!(
+                    right <= drawing.width && bottom <= drawing.height,
+                    "{zones} {nodes} {viewport:?} {}",
+                    group.key
+                );
+            }
+        }
+    }
+}

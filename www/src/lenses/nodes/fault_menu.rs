@@ -1,0 +1,96 @@
+use super::state::{FaultKind, FaultTarget, Msg};
+use super::{StateProps, text};
+use crate::ui::{Menu, MenuItem, use_lang};
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::figure::ZoneControl;
+use kubeloupe_engine::nodes::NodeHistory;
+use kubeloupe_engine::picture::Rect;
+use kubeloupe_engine::text::{format_duration, format_time};
+use kubeloupe_formats::text::Lang;
+use yew::prelude::*;
+
+const MAX_LISTED_PODS: usize = 4;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub nodes: StateProps,
+    /// A node, or the name of a zone.
+    pub control: ZoneControl,
+    pub anchor: Rect,
+    pub on_close: Callback<()>,
+}
+
+/// The faults that can start on a node or in a zone at the shown time, and a node's details.
+#[component]
+pub fn FaultMenu(props: &Props) -> Html {
+    let (lang, StateProps { state, send }) = (use_lang(), &props.nodes);
+    let Some(report) = state.report(state.options.side) else {
+        return Html::default();
+    };
+    let (history, time) = (&report.history, state.cursor());
+    let target = match props.control {
+        ZoneControl::Node(node) => FaultTarget::Node(node),
+        ZoneControl::Zone(zone) | ZoneControl::FailZone(zone) | ZoneControl::RecoverZone(zone) => {
+            FaultTarget::Zone(zone)
+        }
+    };
+    let name = text::target(lang, &history.roster, target);
+    let is_faulty = target
+        .nodes(&history.roster)
+        .any(|node| history.node_at(node, time).is_faulty());
+    let item = |kind: FaultKind, label: String| {
+        let disabled = kind == FaultKind::Recovers && !is_faulty;
+        html! { <MenuItem {label} {disabled} on_select={send.reform(move |()| Msg::Inject(kind, target))} /> }
+    };
+    let main = [FaultKind::Down, FaultKind::Recovers];
+    let others = FaultKind::ALL
+        .into_iter()
+        .filter(|kind| kind.affects_nodes() && !main.contains(kind));
+    html! {
+        <Menu label={name.clone()} anchor={props.anchor} on_close={&props.on_close}>
+            <p class="menu-heading">{tr!(lang, nodes_menu_heading, name = name, time = format_time(lang, time))}</p>
+            {item(FaultKind::Down, tr!(lang, nodes_menu_fail).into())}
+            {item(FaultKind::Recovers, tr!(lang, nodes_menu_recover).into())}
+            <hr />
+            {for others.map(|kind| item(kind, text::fault_kind(lang, kind)))}
+            if let FaultTarget::Node(node) = target {
+                <hr />
+                for line in details(lang, history, node, time) {
+                    <p class="menu-heading node-detail">{line}</p>
+                }
+            }
+        </Menu>
+    }
+}
+
+fn details(lang: Lang, history: &NodeHistory, node: usize, time: Time) -> Vec<String> {
+    let mut lines = vec![
+        history
+            .node_at(node, time)
+            .describe(lang, tr!(lang, nodes_detail_state)),
+    ];
+    if let Some(renewal) = history.lease_renewal(node, time) {
+        lines.push(tr!(
+            lang,
+            nodes_detail_lease,
+            time = format_duration(lang, time - renewal)
+        ));
+    }
+    let mut pods = history.pods_at(node, time);
+    lines.extend(
+        pods.by_ref()
+            .take(MAX_LISTED_PODS)
+            .map(|(name, eviction)| match eviction {
+                Some(at) => tr!(
+                    lang,
+                    nodes_detail_eviction,
+                    name = name,
+                    time = format_time(lang, at)
+                ),
+                None => format!("Pod {name}"),
+            }),
+    );
+    let more = pods.count();
+    lines.extend((more > 0).then(|| tr!(lang, nodes_detail_more_pods, count = more)));
+    lines
+}

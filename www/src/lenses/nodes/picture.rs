@@ -1,0 +1,110 @@
+use super::StateProps;
+use super::fault_menu::FaultMenu;
+use super::state::{FaultKind, FaultTarget, Msg, NodesState, Report};
+use crate::ui::{Activation, Playhead, Stage, use_lang};
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::figure::{Viewport, ZoneControl, ZonePicture};
+use kubeloupe_engine::picture::{Clip, Rect, Transition};
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub nodes: StateProps,
+    pub playhead: Playhead,
+    /// The open drawer.
+    pub children: Html,
+}
+
+/// Everything that a drawing depends on.
+#[derive(Clone, PartialEq)]
+struct Shown {
+    report: Report,
+    time: Time,
+    viewport: Viewport,
+    lang: Lang,
+}
+
+/// The stage, and the menus of its nodes and zones.
+#[component]
+pub fn Picture(props: &Props) -> Html {
+    let (lang, StateProps { state, send }) = (use_lang(), &props.nodes);
+    let (viewport, previous) = (use_state_eq(|| None::<Viewport>), use_mut_ref(|| None::<Shown>));
+    let (time, report) = (state.cursor(), state.report(state.options.side).cloned());
+    let shown = report.zip(*viewport).map(|(report, viewport)| Shown {
+        report,
+        time,
+        viewport,
+        lang,
+    });
+    let clip = use_memo(shown, |shown| {
+        let previous = previous.replace(shown.clone());
+        Some(Rc::new(clip(state, shown.as_ref()?, previous)))
+    });
+
+    // A menu belongs to the cluster in which it was opened.
+    let menu = use_state_eq(|| None::<(u32, ZoneControl, Rect)>);
+    let (generation, open) = (state.generation, menu.filter(|menu| menu.0 == state.generation));
+    let on_activate = {
+        let (menu, send) = (menu.setter(), send.clone());
+        move |Activation { control, anchor }| {
+            let inject = |kind, zone| {
+                send.emit(Msg::Inject(kind, FaultTarget::Zone(zone)));
+                None
+            };
+            menu.set(match ZoneControl::parse(&control) {
+                Some(ZoneControl::FailZone(zone)) => inject(FaultKind::Down, zone),
+                Some(ZoneControl::RecoverZone(zone)) => inject(FaultKind::Recovers, zone),
+                control => control.map(|control| (generation, control, anchor)),
+            });
+        }
+    };
+    let (setter, resize) = (menu.setter(), viewport.setter());
+    let on_close = Callback::from(move |()| setter.set(None));
+    html! {
+        <Stage
+            clip={(*clip).clone()}
+            label={tr!(lang, nodes_picture)}
+            position={state.position_of(time)}
+            {time}
+            selected={Vec::from_iter(open.map(|menu| menu.1.id()))}
+            playhead={props.playhead.clone()}
+            on_resize={move |viewport| resize.set(Some(viewport))}
+            {on_activate}
+            on_dismiss={on_close.clone()}
+        >
+            if clip.is_none() {
+                <p class="nodes-placeholder" role="status">{state.error.as_deref().unwrap_or(tr!(lang, nodes_loading))}</p>
+            }
+            if let Some((_, control, anchor)) = open {
+                <FaultMenu key={control.id()} nodes={props.nodes.clone()} {control} {anchor} {on_close} />
+            }
+            {props.children.clone()}
+        </Stage>
+    }
+}
+
+/// A step forward is animated. Any other change blends to the new drawing.
+fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> Clip {
+    let (picture, time) = (
+        ZonePicture::new(&shown.report.history, shown.viewport, shown.lang),
+        shown.time,
+    );
+    match previous.filter(|previous| previous.viewport == shown.viewport) {
+        None => Clip::still(picture.draw(time)),
+        Some(previous) if previous.time < time && state.stepped_from == Some(previous.time) => {
+            picture.animate(previous.time, time, &|time| state.position_of(time))
+        }
+        Some(_) => {
+            let mut clip = Clip::default();
+            clip.push(
+                picture.draw(time),
+                Transition::Change(120),
+                state.position_of(time),
+                time,
+            );
+            clip
+        }
+    }
+}

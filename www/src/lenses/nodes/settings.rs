@@ -1,0 +1,119 @@
+use super::cluster_form::ClusterForm;
+use super::fault_form::FaultForm;
+use super::state::{Flag, Msg, SIDES, Settings};
+use super::{StateProps, text};
+use crate::ui::{Icon, Select, Shape, use_lang};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::text::{format_duration, format_time};
+use kubeloupe_formats::text::Lang;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The durations that are offered, in seconds.
+const DURATIONS: [i64; 7] = [300, 600, 900, 1800, 3600, 7200, 14_400];
+/// How many actions of a scenario file are listed. The event log has all of them.
+const MAX_SCRIPTED: usize = 50;
+
+/// The faults, the flags and the cluster.
+#[component]
+pub fn SettingsForm(props: &StateProps) -> Html {
+    let (lang, StateProps { state, send }) = (use_lang(), props);
+    let (settings, base, compares) = (state.settings(), state.base_settings(), state.options.compares);
+    let duration = DURATIONS
+        .into_iter()
+        .find(|seconds| Time::from_secs(*seconds) == state.until());
+    html! {
+        <div class="nodes-settings">
+            <h3>{tr!(lang, nodes_faults)}</h3>
+            {action_list(lang, props)}
+            <FaultForm ..props.clone() />
+
+            <h3>
+                {"kube-controller-manager"}
+                if compares { {format!(" ({})", SIDES[state.options.side])} }
+                <button type="button" class="link" disabled={settings == base} onclick={send.reform(move |_| Msg::Set(base))}>{tr!(lang, nodes_reset)}</button>
+            </h3>
+            {for Flag::ALL.map(|flag| slider(lang, flag, props))}
+            <label class="check">
+                <input type="checkbox" checked={settings.breaker} onchange={send.reform(move |_| Msg::Set(Settings { breaker: !settings.breaker, ..settings }))} />
+                <code>{"NodeControllerLeaseCircuitBreaker"}</code>
+            </label>
+            <p class="note">{tr!(lang, nodes_breaker_about)}</p>
+            <label class="check">
+                <input type="checkbox" checked={compares} onchange={send.reform(move |_| Msg::Compare(!compares))} />
+                {tr!(lang, nodes_compare)}
+            </label>
+
+            <h3>{tr!(lang, nodes_cluster)}</h3>
+            <ClusterForm ..props.clone() />
+            <label class="duration">{tr!(lang, nodes_duration)}
+                <Select value={duration.unwrap_or(0).to_string()} on_change={send.reform(|value: String| Msg::Until(value.parse().unwrap_or(DURATIONS[0])))}>
+                    for seconds in DURATIONS { <option value={seconds.to_string()}>{format_time(lang, Time::from_secs(seconds))}</option> }
+                    if duration.is_none() { <option value="0">{format_time(lang, state.until())}</option> }
+                </Select>
+            </label>
+        </div>
+    }
+}
+
+/// The actions of a file, and the faults and requests that the user can remove.
+fn action_list(lang: Lang, StateProps { state, send }: &StateProps) -> Html {
+    let Some(loaded) = &state.loaded else {
+        return Html::default();
+    };
+    let item = |at: Time, label: String, remove: Option<Callback<MouseEvent>>| {
+        let time = format_time(lang, at);
+        html! {
+            <li>
+                <button type="button" onclick={send.reform(move |_| Msg::Seek(at))}><b>{&time}</b>{" "}<span>{&label}</span></button>
+                if let Some(onclick) = remove {
+                    <button type="button" class="square" aria-label={tr!(lang, nodes_remove_fault, fault = label, time = time)} {onclick}><Icon shape={Shape::Cross} /></button>
+                }
+            </li>
+        }
+    };
+    let scripted = loaded.scripted.iter().take(MAX_SCRIPTED);
+    let scripted =
+        scripted.map(|action| item(action.time(loaded), text::scripted(lang, loaded, *action), None));
+    let faults = state.faults().into_iter().enumerate().map(|(index, fault)| {
+        item(
+            fault.at,
+            text::fault(lang, &loaded.roster, fault),
+            Some(send.reform(move |_| Msg::RemoveFault(index))),
+        )
+    });
+    let requests = state.options.requests.iter().enumerate().map(|(index, request)| {
+        item(
+            Time(request.at),
+            request.summary(),
+            Some(send.reform(move |_| Msg::RemoveRequest(index))),
+        )
+    });
+    let items: Vec<Html> = scripted.chain(faults).chain(requests).collect();
+    match items.is_empty() {
+        true => html! { <p class="note">{tr!(lang, nodes_no_faults)}</p> },
+        false => html! { <ul class="fault-list">{items}</ul> },
+    }
+}
+
+fn slider(lang: Lang, flag: Flag, StateProps { state, send }: &StateProps) -> Html {
+    let (settings, stops) = (state.settings(), flag.stops());
+    let value = flag.get(&settings);
+    let label = match flag.is_duration() {
+        true => format_duration(lang, Duration::from_millis((value * 1e3) as i64)),
+        false => value.to_string(),
+    };
+    let oninput = send.reform(move |event: InputEvent| {
+        let stop = event
+            .target_unchecked_into::<HtmlInputElement>()
+            .value_as_number();
+        Msg::Set(flag.set(settings, stops[stop as usize]))
+    });
+    html! {
+        <label class={classes!("flag", (value != flag.get(&state.base_settings())).then_some("changed"))}>
+            <code>{"--"}{flag.name()}</code>
+            <b>{&label}</b>
+            <input type="range" max={(stops.len() - 1).to_string()} ~value={flag.nearest_stop(&settings).to_string()} aria-label={format!("--{}", flag.name())} aria-valuetext={label.clone()} {oninput} />
+        </label>
+    }
+}

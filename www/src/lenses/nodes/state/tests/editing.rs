@@ -1,0 +1,121 @@
+//! Faults, settings, links and the shown time.
+
+use super::*;
+use crate::ui::StepCommand;
+
+#[test]
+fn a_generated_cluster_has_the_requested_size_within_the_limits() {
+    let roster = preset("one-node").loaded.unwrap().roster.clone();
+    assert_eq!(
+        (roster.zones.len(), roster.nodes.len(), roster.pods),
+        (3, 60, 600)
+    );
+    assert_eq!(
+        [0, 59].map(|node| roster.nodes[node].name.as_str()),
+        ["zone-a-01", "zone-c-20"]
+    );
+    assert_eq!(roster.zones[1].nodes, 20..40);
+    assert_eq!(check_topology(Lang::En, topology(3, 1667, 30)), Ok(()));
+    for (size, error) in [
+        (topology(0, 1, 1), "no Nodes"),
+        (topology(10, 1, 1), "9 zones"),
+        (topology(2, 6_000, 1), "6,000 nodes"),
+        (topology(1, 6_000, 31), "180,000 pods"),
+        (topology(9, u32::MAX, u32::MAX), "6,000 nodes"),
+    ] {
+        assert!(check_topology(Lang::En, size).unwrap_err().contains(error));
+    }
+}
+
+#[test]
+fn sliders_offer_the_defaults_and_keep_each_value() {
+    let settings = Settings::of(MINOR);
+    for flag in Flag::ALL {
+        assert_eq!(
+            flag.stops()[flag.nearest_stop(&settings)],
+            flag.get(&settings),
+            "{flag:?}"
+        );
+        for &stop in flag.stops() {
+            assert_eq!(flag.get(&flag.set(settings, stop)), stop, "{flag:?}");
+        }
+    }
+    assert!(settings.breaker && !Settings::of(36).breaker);
+    assert_eq!(Flag::GracePeriod.get(&Settings::of(31)), 40.0);
+}
+
+#[test]
+fn invalid_options_of_a_link_are_rejected() {
+    for options in [
+        json!({ "side": 1 }),
+        json!({ "until": -1 }),
+        json!({ "generate": { "nodesPerZone": 7000 } }),
+        json!({ "changes": [{ "flags": { "node-monitor-period": 0 } }, {}] }),
+        json!({ "faults": [{ "at": -1, "what": "down", "place": "all" }] }),
+        json!({ "requests": [{ "at": 0, "action": { "create": {} } }] }),
+    ] {
+        assert!(from_value::<Options>(options).unwrap().check(Lang::En).is_err());
+    }
+    let state = preset("three-zones").then(Msg::Request(vec![json!({ "explode": {} })]));
+    assert!(state.error.as_ref().unwrap().contains("explode"));
+    assert_eq!(state.then(Msg::RemoveRequest(0)).error, None);
+}
+
+#[test]
+fn edits_keep_what_still_applies() {
+    let state = preset("half-zone");
+    let more = state.after(add(3, FaultKind::Down, FaultTarget::Zone(2)));
+    assert_eq!(
+        (more.is_complete(0), more.faults()[0].target),
+        (false, FaultTarget::Zone(2))
+    );
+    assert_eq!(more.after(Msg::RemoveFault(0)).faults(), state.faults());
+    assert_eq!(more.after(Msg::RemoveFault(99)).faults().len(), 3);
+    assert!(more.then(Msg::Generate(topology(1, 3, 0))).faults().is_empty());
+    let faster = state.after(Msg::Set(Flag::EvictionRate.set(state.settings(), 1.0)));
+    let older = faster.then(Msg::ClusterChanged {
+        minor: 31,
+        source: None,
+        is_sample: false,
+    });
+    assert_eq!(older.settings(), Flag::EvictionRate.set(Settings::of(31), 1.0));
+    let compared = faster.after(Msg::Compare(true));
+    assert_eq!(
+        (compared.options.side, compared.settings()),
+        (1, faster.settings())
+    );
+}
+
+#[test]
+fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
+    let ended = preset("three-zones").after(Msg::Step(StepCommand::End));
+    let failed = ended.after(Msg::Inject(FaultKind::Down, FaultTarget::Node(0)));
+    assert_eq!((failed.cursor(), failed.until()), (at(480), at(960)));
+    assert_eq!(failed.after(Msg::Step(StepCommand::Next)).cursor(), at(480));
+    let stepped = failed.then(Msg::Step(StepCommand::Next));
+    assert!(stepped.cursor() > at(480) && stepped.stepped_from == Some(at(480)));
+    assert!(stepped.zone_at(0, 960).evicted > 0);
+}
+
+#[test]
+fn a_recovery_reports_only_what_it_changes() {
+    let state = preset("three-zones").then(add(200, FaultKind::Recovers, FaultTarget::Zone(2)));
+    assert_eq!(
+        state.shown().caption(at(200), Lang::En),
+        "4 nodes are running again."
+    );
+}
+
+#[test]
+fn back_retraces_the_key_steps_and_play_restarts_at_the_end() {
+    let step = |state: &NodesState, command| state.after(Msg::Step(command));
+    let (mut state, mut stops) = (preset("one-zone"), 0);
+    while state.cursor() < state.until() {
+        let next = step(&state, StepCommand::Next);
+        assert_eq!(step(&next, StepCommand::Back).cursor(), state.cursor());
+        (state, stops) = (next, stops + 1);
+    }
+    assert!((8..=20).contains(&stops), "{stops}");
+    assert_eq!(state.after(Msg::Seek(at(1_000_000))).cursor(), at(900));
+    assert_eq!(step(&state, StepCommand::Play(true)).cursor(), Time::START);
+}

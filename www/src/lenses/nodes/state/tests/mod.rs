@@ -1,0 +1,103 @@
+mod dumps;
+mod editing;
+mod runs;
+
+use super::load::script;
+use super::*;
+use crate::state::{LensSource, LensState};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::scenario::Topology;
+use kubeloupe_formats::text::Lang;
+use serde_json::{from_value, json};
+use std::rc::Rc;
+use std::task::{Context, Waker};
+
+const MINOR: u32 = 37;
+
+impl Checkpoint for () {
+    async fn checkpoint(&mut self) -> Option<bool> {
+        Some(false)
+    }
+}
+
+impl NodesState {
+    /// Applies a message and runs the jobs that it starts.
+    fn then(&self, msg: Msg) -> Self {
+        let mut state = self.after(msg);
+        let jobs = async {
+            if state.loaded.is_none() {
+                let loaded = load(&state, Lang::En, &mut ()).await;
+                state = state.after(Msg::Loaded(state.generation, loaded.map(Rc::new)));
+            }
+            let requests: Vec<_> = (0..2)
+                .filter_map(|side| Some((side, state.request(side)?)))
+                .collect();
+            simulate(&requests, Lang::En, &mut (), |msg| state = state.after(msg)).await;
+        };
+        assert!(
+            Box::pin(jobs)
+                .as_mut()
+                .poll(&mut Context::from_waker(Waker::noop()))
+                .is_ready()
+        );
+        state
+    }
+
+    fn shown(&self) -> &Report {
+        self.current_report(self.options.side)
+            .unwrap_or_else(|| panic!("{:?}", self.error))
+    }
+
+    /// The most nodes that were not ready, the taints and the evictions.
+    fn totals(&self) -> [usize; 3] {
+        let history = &self.shown().history;
+        let (taints, evictions) = history
+            .totals()
+            .map(|zone| (zone.tainted, zone.evicted))
+            .unzip::<_, _, Vec<_>, Vec<_>>();
+        [
+            history.peak_not_ready,
+            taints.iter().sum(),
+            evictions.iter().sum(),
+        ]
+    }
+
+    fn zone_at(&self, zone: usize, seconds: i64) -> &kubeloupe_engine::nodes::ZoneSample {
+        let samples = self.shown().history.zone_samples(zone);
+        samples
+            .take_while(|sample| sample.0 <= at(seconds))
+            .last()
+            .unwrap()
+            .1
+    }
+
+    fn count_events(&self, name: &str) -> usize {
+        self.shown().log.iter().filter(|event| event.name == name).count()
+    }
+}
+
+fn preset(slug: &str) -> NodesState {
+    NodesState::new(MINOR).then(Msg::Preset(Preset::find(slug).unwrap()))
+}
+
+fn file(text: &str) -> NodesState {
+    let state = LensState {
+        source: LensSource::Scenario(script(text)),
+        position: 0,
+        options: Options::default(),
+    };
+    NodesState::new(MINOR).then(Msg::Open(state.into()))
+}
+
+fn topology(zones: u32, nodes: u32, pods: u32) -> Topology {
+    from_value(json!({ "zones": zones, "nodesPerZone": nodes, "podsPerNode": pods })).unwrap()
+}
+
+fn add(seconds: i64, kind: FaultKind, target: FaultTarget) -> Msg {
+    let at = at(seconds);
+    Msg::AddFault(FaultPlan { at, kind, target })
+}
+
+fn at(seconds: i64) -> Time {
+    Time::from_secs(seconds)
+}
