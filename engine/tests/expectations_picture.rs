@@ -121,7 +121,7 @@ fn a_lost_event_stays_visible_and_leads_to_an_extra_pod() {
     assert!(text(&draw(&story, "eventLost"), "event:").starts_with("lost|"));
     let expired = draw(&story, "expired");
     assert_eq!(text(&expired, "stored-count"), "4 Pods|1 too many");
-    assert_eq!(text(&expired, "check"), "!|Expectations have expired");
+    assert_eq!(text(&expired, "check"), "!|Expectations expired");
     assert_eq!(text(&draw(&story, "terminating"), "request:"), "DELETE");
     assert_eq!(text(&draw(&story, "end"), "event:"), "");
 }

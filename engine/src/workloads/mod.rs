@@ -10,7 +10,7 @@ pub(crate) use playback::thin_out;
 pub use playback::{caption, key_positions, outcome, timeline_position, waypoints};
 pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
 pub use run_view::{PodState, PodView, RunView, SetView};
-pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests};
+pub(crate) use scene::{Decision, PodCopy, PodEvent, RECENT, Requests};
 pub use scene::{Scene, ScenePod};
 
 use kubeloupe_core::workloads::Verdict;

@@ -10,8 +10,8 @@ use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{InformerId, Watcher, World};
 use kubeloupe_core::workloads::{Expected, Verdict, controller_of};
 
-/// How long after the start of a sync its requests stay in the picture.
-const RECENT: Duration = Duration::from_millis(200);
+/// How long after the start of a sync it is highlighted, and its requests stay in the picture.
+pub(crate) const RECENT: Duration = Duration::from_millis(200);
 
 /// One run at one moment. Motion passes through scenes that mix the fields of two positions.
 #[derive(Clone, PartialEq, Debug, Default)]

@@ -119,6 +119,7 @@ ex_figure_drops_deletion = drops next deletion
 ex_figure_lost = lost
 ex_figure_event = Watch event for { $name }: { $kind }
 ex_figure_controller = ReplicaSet controller
+ex_figure_cache = Cache
 ex_figure_expectations = Expectations
 ex_figure_creations = creations
 ex_figure_deletions = deletions
@@ -127,12 +128,12 @@ ex_figure_sync = Last sync
 ex_figure_no_sync = None yet
 ex_figure_retry = retry in { $time }
 ex_figure_check = { $verdict ->
-    [fulfilled] Expectations are satisfied
-    [expired] Expectations have expired
-    [waiting] Expectations are not satisfied
-    [ignored] Expectations are ignored
-    [stale] The cache is stale
-   *[unset] Nothing is expected
+    [fulfilled] Expectations satisfied
+    [expired] Expectations expired
+    [waiting] Expectations not satisfied
+    [ignored] Expectations ignored
+    [stale] Stale cache
+   *[unset] No expectations
     }
 ex_figure_counted = { $cached } cached, { $desired } desired
 ex_figure_decision = { $decision ->

@@ -92,6 +92,7 @@ ex_figure_drops_deletion = 将丢弃下一次删除
 ex_figure_lost = 丢失
 ex_figure_event = { $name } 的监视事件：{ $kind }
 ex_figure_controller = ReplicaSet 控制器
+ex_figure_cache = 缓存
 ex_figure_expectations = 预期
 ex_figure_creations = 次创建
 ex_figure_deletions = 次删除

@@ -41,24 +41,13 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
     } else {
         Ink::Border
     };
-    let track = if layout.is_wide { x } else { x - 32.0 };
-    canvas.arrow(
-        "request-track",
-        Point::new(track, end - 3.0),
-        Point::new(track, top + 3.0),
-        ink,
-    );
+    canvas.arrow("request-track", Point::new(x, end - 3.0), Point::new(x, top + 3.0), ink);
     // New Pods come from here.
-    canvas.group("inlet", x, top + 24.0);
-    if layout.is_wide || requests.latest.is_none() {
-        let pen = canvas.group("request-label", track + 10.0, middle(layout.watch) + 6.0);
-        pen.text(centred_on(
-            tr!(lang, ex_figure_requests),
-            0.0,
-            0.0,
-            layout.small,
-            Ink::Kind,
-        ));
+    canvas.group("inlet", x, top + 26.0);
+    if requests.latest.is_none() {
+        let pen = canvas.group("request-label", x, middle(layout.watch) + 3.0);
+        let (text, size) = (tr!(lang, ex_figure_requests), layout.small);
+        pill(pen, 0.0, 0.0, text, size, (Ink::Kind, Ink::Bg));
     }
     let Some((sent, count)) = requests.latest else {
         return;
@@ -76,7 +65,7 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
         canvas.key(&name),
     );
     let pen = canvas
-        .group(&name, x, top + 24.0)
+        .group(&name, x, top + 26.0)
         .enter_from(sync)
         .describe("", &text);
     pill(pen, 0.0, 0.0, &text, layout.small, (Ink::OnAccent, Ink::Accent));

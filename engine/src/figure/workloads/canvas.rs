@@ -89,7 +89,7 @@ pub(super) fn centred_on(text: &str, x: f64, y: f64, size: f64, ink: Ink) -> Lin
 }
 
 pub(super) fn pill_width(text: &str, size: f64) -> f64 {
-    (text_width(text, size) + 14.0).round()
+    (1.1 * text_width(text, size) + 14.0).round()
 }
 
 /// Text on a rounded background, with its centre at `x`, `y`.

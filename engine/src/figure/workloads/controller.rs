@@ -3,7 +3,7 @@
 use super::canvas::{Canvas, centred_on, countdown, pill, pill_width};
 use super::layout::{bottom, middle, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
-use crate::workloads::{Decision, verdict_label};
+use crate::workloads::{Decision, RECENT, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict};
 
 const OUTLINE: Stroke = Stroke::new(Ink::Line, 1.0);
@@ -26,7 +26,8 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     } else {
         cache.height / 2.0 - 0.6 * size
     };
-    let title = centred_on(tr!(lang, ex_lane_cache), layout.padding, y, size, Ink::Text);
+    let title = if layout.is_wide { tr!(lang, ex_lane_cache) } else { tr!(lang, ex_figure_cache) };
+let title = centred_on(title, layout.padding, y, size, Ink::Text);
     canvas
         .card("cache", cache, Ink::Panel, OUTLINE)
         .text(title.bold());
@@ -188,7 +189,7 @@ fn sync(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, size, indent) = (layout.sync, layout.text, layout.padding);
     let is_current =
-        scene.sync.is_some_and(|sync| sync.time == scene.time) || scene.requests.latest.is_some();
+        scene.sync.is_some_and(|sync| scene.time - sync.time < RECENT) || scene.requests.latest.is_some();
     let title = named(canvas, tr!(lang, ex_figure_sync), 0.58 * area.width);
     let pen = canvas.card(
         "sync",
@@ -245,10 +246,7 @@ fn sync(canvas: &mut Canvas<'_>) {
             Some(tr!(lang, ex_figure_check, verdict = check)),
         ),
         ("count", "•", Ink::Kind, counted),
-        (
-            "decision",
-            "▸",
-            Ink::Accent,
+        ("decision", "▸", if is_current { Ink::Accent } else { Ink::Kind },
             Some(tr!(lang, ex_figure_decision, decision = id, count = count)),
         ),
     ];
@@ -257,12 +255,12 @@ fn sync(canvas: &mut Canvas<'_>) {
         let pen = canvas
             .group(name, area.x + indent, sync_row(area, row).1)
             .describe("", &text);
-        let mut line = centred_on(&text, size + 4.0, 0.0, size, Ink::Text);
+        let mut line = centred_on(&text, size + 4.0, 0.0, size, if is_current { Ink::Text } else { Ink::Kind });
         if name == "decision" && sync.decision != Decision::Nothing {
             let height = pitch.min(32.0);
             let highlight = Rect::new(5.0 - indent, -height / 2.0, area.width - 10.0, height);
-            pen.rect(highlight, 6.0, Some(Ink::AccentBg), None);
-            (line.ink, line.bold) = (Ink::Accent, true);
+            let (ink, fill) = if is_current { (Ink::Accent, Ink::AccentBg) } else { (Ink::Heading, Ink::Bg) };
+pen.rect(highlight, 6.0, Some(fill), None); (line.ink, line.bold) = (ink, true);
         }
         pen.text(centred_on(mark, size / 2.0 - 1.0, 0.0, size, ink).centred());
         pen.text(line);

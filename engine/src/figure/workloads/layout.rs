@@ -121,7 +121,7 @@ impl Layout {
                 ),
             ],
             watch: row(bottom(api_server), top - bottom(api_server)),
-            requests: x + 52.0,
+            requests: x + if is_wide { 60.0 } else { 54.0 },
             controller,
             cache,
             expectations,

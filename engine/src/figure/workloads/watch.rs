@@ -94,9 +94,9 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
             if event.due.is_some() {
                 pen.enter_from(from).exit_to(to);
             }
-            let width = pill_width(word, size) - 8.0;
-            match width <= pitch + 6.0 {
-                true => chip(pen, event, word, width.min(pitch - 1.0), size),
+            let width = pill_width(word, size) - 10.0;
+            match width + 2.0 <= pitch {
+                true => chip(pen, event, word, width, size),
                 false => chip(pen, event, symbol(event), CHIP.min(pitch - 1.0), size),
             }
         }
