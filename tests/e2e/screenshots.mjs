@@ -37,7 +37,7 @@ const SCREENS = {
     }
   },
   nodes: (page) => page.locator('.outcome[data-side="A"][data-complete="true"]').waitFor(),
-  expectations: (page) => page.locator('.expectations-lens .transport[data-complete="true"]').waitFor(),
+  expectations: (page) => page.locator('.expectations-lens .dock[data-complete="true"]').waitFor(),
   hash: (page) => page.locator('.hash-versions ol[aria-busy="false"]').waitFor(),
 };
 

@@ -52,9 +52,9 @@ test("firefox: the app plays its demo, opens a lesson and steps a simulation", a
   await page.waitForSelector('.lesson[data-page="0"] svg text');
 
   await page.evaluate(() => location.assign("#/expectations"));
-  await page.waitForSelector('.expectations-lens .transport[data-complete="true"]');
+  await page.waitForSelector('.expectations-lens .dock[data-complete="true"]');
   await page.keyboard.press("Home");
-  await page.waitForSelector('.expectations-lens .transport[data-step="0"]');
+  await page.waitForSelector('.expectations-lens .dock[data-step="0"]');
   await page.keyboard.press("ArrowRight");
-  await page.waitForSelector('.expectations-lens .transport:not([data-step="0"])');
+  await page.waitForSelector('.expectations-lens .dock:not([data-step="0"])');
 });

@@ -51,12 +51,11 @@ const expectationsState = (page) =>
     const { step, steps, time, complete } = all("[data-steps]")[0]?.dataset ?? {};
     return {
       position: { step, steps, time },
-      runs: all(".ex-world").map((run) => ({
-        complete: complete === "true",
-        replicaSets: run.querySelectorAll(".ex-set").length,
-        storedPods: Number(run.dataset.active),
-        cachedPods: Number(run.dataset.observed),
-      })),
+      runs: all('[data-key$=":set:0"]').map(({ ariaLabel }, run) => {
+        const [storedPods, cachedPods] = ariaLabel.match(/\d+/g).slice(-2).map(Number);
+        const replicaSets = all(`[data-key^="${run}:set:"]`).length;
+        return { complete: complete === "true", replicaSets, storedPods, cachedPods };
+      }),
     };
   });
 

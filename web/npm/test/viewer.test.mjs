@@ -227,7 +227,7 @@ test("attributes, methods and events drive the player in every view", async (t) 
     [{ scenario: "half-zone" }, ".zone"],
     [{ scenario: "outage", lens: "nodes" }, ".zone"],
     [{ src: "nodes.json", lens: "nodes" }, ".zone"],
-    [{ scenario: "lost-add" }, ".ex-world"],
+    [{ scenario: "lost-add" }, ".expectations-lens .picture"],
     [{ src: "dump.json", lens: "nodes" }, '.zone[data-zone*="only"]'],
     [{ src: "hash.yaml", lens: "hash" }, ".hash-answer"],
   ]) {

@@ -41,7 +41,12 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
     } else {
         Ink::Border
     };
-    canvas.arrow("request-track", Point::new(x, end - 3.0), Point::new(x, top + 3.0), ink);
+    canvas.arrow(
+        "request-track",
+        Point::new(x, end - 3.0),
+        Point::new(x, top + 3.0),
+        ink,
+    );
     // New Pods come from here.
     canvas.group("inlet", x, top + 26.0);
     if requests.latest.is_none() {

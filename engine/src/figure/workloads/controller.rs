@@ -26,8 +26,12 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     } else {
         cache.height / 2.0 - 0.6 * size
     };
-    let title = if layout.is_wide { tr!(lang, ex_lane_cache) } else { tr!(lang, ex_figure_cache) };
-let title = centred_on(title, layout.padding, y, size, Ink::Text);
+    let title = if layout.is_wide {
+        tr!(lang, ex_lane_cache)
+    } else {
+        tr!(lang, ex_figure_cache)
+    };
+    let title = centred_on(title, layout.padding, y, size, Ink::Text);
     canvas
         .card("cache", cache, Ink::Panel, OUTLINE)
         .text(title.bold());
@@ -246,7 +250,10 @@ fn sync(canvas: &mut Canvas<'_>) {
             Some(tr!(lang, ex_figure_check, verdict = check)),
         ),
         ("count", "•", Ink::Kind, counted),
-        ("decision", "▸", if is_current { Ink::Accent } else { Ink::Kind },
+        (
+            "decision",
+            "▸",
+            if is_current { Ink::Accent } else { Ink::Kind },
             Some(tr!(lang, ex_figure_decision, decision = id, count = count)),
         ),
     ];
@@ -255,12 +262,23 @@ fn sync(canvas: &mut Canvas<'_>) {
         let pen = canvas
             .group(name, area.x + indent, sync_row(area, row).1)
             .describe("", &text);
-        let mut line = centred_on(&text, size + 4.0, 0.0, size, if is_current { Ink::Text } else { Ink::Kind });
+        let mut line = centred_on(
+            &text,
+            size + 4.0,
+            0.0,
+            size,
+            if is_current { Ink::Text } else { Ink::Kind },
+        );
         if name == "decision" && sync.decision != Decision::Nothing {
             let height = pitch.min(32.0);
             let highlight = Rect::new(5.0 - indent, -height / 2.0, area.width - 10.0, height);
-            let (ink, fill) = if is_current { (Ink::Accent, Ink::AccentBg) } else { (Ink::Heading, Ink::Bg) };
-pen.rect(highlight, 6.0, Some(fill), None); (line.ink, line.bold) = (ink, true);
+            let (ink, fill) = if is_current {
+                (Ink::Accent, Ink::AccentBg)
+            } else {
+                (Ink::Heading, Ink::Bg)
+            };
+            pen.rect(highlight, 6.0, Some(fill), None);
+            (line.ink, line.bold) = (ink, true);
         }
         pen.text(centred_on(mark, size / 2.0 - 1.0, 0.0, size, ink).centred());
         pen.text(line);

@@ -1,10 +1,10 @@
 //! The data of the lens's charts.
 
-use super::state::{Comparison, Sample};
-use crate::text::format_time;
+use super::state::Comparison;
 use crate::ui::chart::{ChartData, Plot, Series, Unit};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::workloads::counter_labels;
+use kubeloupe_engine::text::format_time;
+use kubeloupe_engine::workloads::{Sample, counter_labels, timeline_position};
 use kubeloupe_formats::text::Lang;
 
 /// The `x` and time of each position. Every step has a width, and idle time adds its logarithm.
@@ -24,7 +24,7 @@ impl TimeAxis {
     }
 
     pub fn x(&self, position: usize) -> f64 {
-        self.0[position].0
+        self.0[position.min(self.0.len() - 1)].0
     }
 
     pub fn position(&self, x: f64) -> usize {
@@ -73,7 +73,7 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
         ],
         ticks,
         markers: actions
-            .filter_map(|own| Some(axis.x(comparison.timeline_position(own)?)))
+            .filter_map(|own| Some(axis.x(timeline_position(&comparison.session, 0, own)?)))
             .collect(),
         end: 1.0,
     }

@@ -1,285 +1,211 @@
-use super::action_panel::action_panel;
-use super::caption::caption;
 use super::charts::{TimeAxis, chart_data};
-use super::run_card::run_card;
-use super::source_bar::source_bar;
-use super::state::{Command, Comparison, Options, Target, replica_sets, scenario_file};
+use super::examples::{cluster_sets, examples_menu};
+use super::handle::{Handle, use_handle};
+use super::menus::{control_menu, immediate_action};
+use super::prompt::use_prompt;
+use super::settings::settings;
+use super::state::{Comparison, MAX_STEPS, Motion};
 use super::sync_log::sync_log;
-use crate::components::RuleLink;
+use crate::components::use_source_name;
 use crate::hooks::{Timeline, use_lens_keys, use_main_tag, use_remote};
-use crate::lenses::{LensProps, use_lens_state};
-use crate::state::{Lens, LensSource, LensState};
+use crate::lenses::LensProps;
+use crate::state::{Lens, LensSource};
 use crate::store::use_cluster;
-use crate::store::use_stores;
-use crate::text::format_clock;
 use crate::ui::chart::Charts;
-use crate::ui::{Speed, StepBar, StepCommand, Terms, use_job, use_lang};
-use kubeloupe_core::object::Name;
-use std::cell::{Cell, RefCell};
-use std::collections::BTreeSet;
+use crate::ui::{Activation, Dock, Drawer, DrawerButton, Stage, StepCommand, use_lang, use_playhead};
+use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
+use kubeloupe_engine::picture::{Clip, Transition};
+use kubeloupe_engine::text::format_clock;
+use kubeloupe_engine::workloads::{caption, key_positions, outcome};
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the lens reads from the stores.
-pub struct View {
-    pub language: kubeloupe_formats::text::Lang,
-    minor: u32,
-    pub source: Option<Rc<crate::cluster::Source>>,
+#[derive(Clone, PartialEq)]
+enum Overlay {
+    Settings,
+    Charts,
+    Menu(Activation),
 }
 
-/// The lens's state, for callbacks.
-#[derive(Clone)]
-struct Handle {
-    comparison: Rc<RefCell<Comparison>>,
-    /// Increases whenever there are new steps to simulate.
-    revision: Rc<Cell<u64>>,
-    view: Rc<View>,
-    playing: UseStateHandle<bool>,
-    redraw: UseForceUpdateHandle,
-    on_error: Callback<String>,
-}
+#[component]
+pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
+    let (lang, main, handle, playhead) = (use_lang(), use_main_tag(), use_handle(), use_playhead());
+    let (viewport, overlay) = (
+        use_state_eq(|| None::<Viewport>),
+        use_state_eq(|| None::<Overlay>),
+    );
+    let (state, source) = (&handle.state, use_cluster().source.clone());
+    state.playing.update(|playing| playing && !hidden);
+    let (playing, on_command) = (state.playing.get(), handle.callback(Handle::step));
+    use_lens_keys(hidden, keys(playing, on_command.clone()));
+    let sets = use_memo(source, |source| cluster_sets(source.as_deref()));
+    let prompt = use_prompt(&handle);
 
-impl Handle {
-    fn send(&self, command: Command) {
-        if let Err(error) = self.execute(command) {
-            self.on_error.emit(error);
-        }
-        self.redraw.force_update();
-    }
-
-    fn execute(&self, command: Command) -> Result<(), String> {
-        let lang = self.view.language;
-        match command {
-            Command::Open(source, replica_set) => {
-                let options = Options {
-                    replica_set,
-                    single: self.comparison.borrow().options.single,
-                    ..Options::default()
-                };
-                // A ReplicaSet of the open cluster starts once the controller has synced it.
-                let target = if source == LensSource::Cluster {
-                    Target::Position(usize::MAX)
-                } else {
-                    Target::Highlight
-                };
-                self.replace(open(&self.view, source, options, target)?);
-            }
-            Command::Configure(options) => {
-                let next = self
-                    .comparison
-                    .borrow()
-                    .reconfigured(options, self.view.minor, lang)?;
-                self.replace(next);
-            }
-            Command::Act(action) => {
-                self.comparison.borrow_mut().act(action, lang)?;
-                self.revision.update(|revision| revision + 1);
-            }
-            Command::Seek(position) => self
-                .comparison
-                .borrow_mut()
-                .seek(position)
-                .map_err(|_| tr!(lang, ex_failed))?,
-        }
-        Ok(())
-    }
-
-    fn replace(&self, comparison: Comparison) {
-        self.comparison.replace(comparison);
-        self.revision.update(|revision| revision + 1);
-        self.playing.set(false);
-        self.redraw.force_update();
-    }
-
-    /// Follows a change of the open cluster or the simulated version.
-    fn follow_shell(&self) {
-        let (view, file) = (&self.view, self.comparison.borrow().file.clone());
-        let LensState { source, options, .. } = self.comparison.borrow().state();
-        match scenario_file(
-            &source,
-            view.source.as_deref(),
-            &options.replica_set,
-            view.language,
-        ) {
-            Err(_) => self.send(Command::Open(first_preset(), String::new())),
-            Ok(new) if new.text != file.text => self.send(Command::Open(source, options.replica_set)),
-            Ok(_) if file.minor != Some(view.minor) => self.send(Command::Configure(options)),
-            Ok(_) => {}
-        }
-    }
-}
-
-fn first_preset() -> LensSource {
-    LensSource::Preset("behind".to_owned())
-}
-
-fn open(view: &View, source: LensSource, options: Options, target: Target) -> Result<Comparison, String> {
-    let mut file = scenario_file(
-        &source,
-        view.source.as_deref(),
-        &options.replica_set,
-        view.language,
-    )?;
-    file.minor = Some(view.minor);
-    Comparison::new(source, file, options, target, view.language)
-}
-
-/// Creates the state, connects it to the shell and simulates it in the background.
-#[hook]
-fn use_handle(view: &Rc<View>) -> Handle {
-    let stores = use_stores();
-    let handle = Handle {
-        comparison: use_mut_ref(|| {
-            open(view, first_preset(), Options::default(), Target::Highlight).expect("presets are valid")
-        }),
-        revision: use_memo((), |()| Cell::new(0)),
-        view: view.clone(),
-        playing: use_state_eq(|| false),
-        redraw: use_force_update(),
-        on_error: Callback::from(move |error: String| stores.shell.report(error)),
-    };
-    let [follower, opener, worker] = [(); 3].map(|()| handle.clone());
-    use_effect_with((view.minor, view.source.clone()), move |_| {
-        follower.follow_shell()
-    });
-    let [shared, exported] = [(); 2].map(|()| handle.comparison.clone());
-    use_lens_state(
+    let comparison = state.comparison.borrow();
+    let (session, time) = (&comparison.session, comparison.time());
+    let (position, length, complete) = (session.position(), session.length(), comparison.is_complete());
+    use_remote(
         Lens::Expectations,
-        move || shared.borrow().state(),
-        move || exported.borrow().export(),
-        move |state: LensState<Options>, _| {
-            let target = Target::Position(state.position.try_into().unwrap_or(usize::MAX));
-            open(&opener.view, state.source, state.options, target).map(|next| opener.replace(next))
+        Timeline {
+            position,
+            length,
+            complete,
+            time,
+        },
+        on_command.clone(),
+    );
+    use_source_name(Lens::Expectations, source_name(&comparison, lang));
+    let clip = use_clip(&comparison.motion, *viewport, lang);
+    let steps = (state.revision.get(), length, complete);
+    let marks = use_memo(steps, |_| Vec::from_iter(key_positions(session)));
+    let charts = use_memo(
+        (steps, lang, *overlay == Some(Overlay::Charts)),
+        |&(.., is_open)| {
+            let axis = is_open.then(|| TimeAxis::new(&comparison))?;
+            Some((Rc::new(chart_data(&comparison, &axis, lang)), Rc::new(axis)))
         },
     );
-    use_job(handle.revision.get(), async move |_, mut job| {
-        loop {
-            let done = worker.comparison.borrow_mut().advance();
-            let done = done
-                .map_err(|_| worker.on_error.emit(tr!(worker.view.language, ex_failed).into()))
-                .ok()?;
-            if done || job.checkpoint().await? {
-                worker.redraw.force_update();
-            }
-            if done {
-                return Some(());
+
+    let setter = overlay.setter();
+    let show = Callback::from(move |overlay| setter.set(overlay));
+    let close = show.reform(|()| None);
+    let drawer_button = |drawer: Overlay, label: &'static str| {
+        let open = overlay.as_ref() == Some(&drawer);
+        html! { <DrawerButton {open} on_toggle={show.reform(move |open: bool| open.then(|| drawer.clone()))}>{label}</DrawerButton> }
+    };
+    let on_activate = {
+        let (handle, show) = (handle.clone(), show.clone());
+        move |activation: Activation| {
+            let action = immediate_action(&handle.state.comparison.borrow(), &activation.control);
+            show.emit(action.is_none().then_some(Overlay::Menu(activation)));
+            match action {
+                Some(action) => action.into_iter().for_each(|action| handle.perform(action)),
+                None => handle.step(StepCommand::Play(false)),
             }
         }
-    });
-    handle
-}
-
-/// The ReplicaSet controller with and without expectations.
-#[component]
-pub fn ExpectationsLens(LensProps { hidden }: &LensProps) -> Html {
-    let view = &Rc::new(View {
-        language: use_lang(),
-        minor: use_cluster().minor,
-        source: use_cluster().source.clone(),
-    });
-    let (lang, main, handle) = (use_lang(), use_main_tag(), use_handle(view));
-    let speed = use_state_eq(|| Speed::at(1));
-    let every_step = use_state_eq(|| false);
-    let selected = use_state_eq(|| None::<Name>);
-    let playing = *handle.playing && !hidden;
-    let send = {
-        let handle = handle.clone();
-        Callback::from(move |command| handle.send(command))
     };
-    let on_command = {
-        let (handle, speed, every_step) = (handle.clone(), speed.setter(), *every_step);
-        Callback::from(move |command| {
-            let position = handle.comparison.borrow().session.position();
-            let keys = || handle.comparison.borrow().key_positions();
-            let forward = |steps: usize| match steps.checked_sub(1) {
-                Some(skipped) if !every_step => keys()
-                    .range(position + 1..)
-                    .nth(skipped)
-                    .map_or(usize::MAX, |key| *key),
-                _ => position.saturating_add(steps),
-            };
-            handle.send(Command::Seek(match command {
-                StepCommand::Play(on) => return handle.playing.set(on),
-                StepCommand::Speed(new) => return speed.set(new),
-                StepCommand::Start => 0,
-                StepCommand::Back if every_step => position.saturating_sub(1),
-                StepCommand::Back => keys().range(..position).next_back().map_or(0, |key| *key),
-                StepCommand::Next => forward(1),
-                StepCommand::Tick(steps) => forward(steps),
-                StepCommand::Seek(position) => position,
-                StepCommand::End => usize::MAX,
-            }));
-        })
-    };
-    let on_key = on_command.clone();
-    use_lens_keys(
-        *hidden,
-        Callback::from(move |event: KeyboardEvent| {
-            on_key.emit(match event.key().as_str() {
-                " " => StepCommand::Play(!playing),
-                "ArrowRight" => StepCommand::Next,
-                "ArrowLeft" => StepCommand::Back,
-                "Home" => StepCommand::Start,
-                "End" => StepCommand::End,
-                _ => return false,
-            });
-            true
-        }),
+    let (setter, reset) = (
+        viewport.setter(),
+        (comparison.source.clone(), comparison.options.replica_set.clone()),
     );
-    let cluster_sets = use_memo(view.source.clone(), |source| {
-        source
-            .iter()
-            .flat_map(|source| replica_sets(source))
-            .map(|(key, _)| key)
-            .collect::<BTreeSet<_>>()
-    });
-
-    let comparison = handle.comparison.borrow();
-    let (position, length) = (comparison.session.position(), comparison.session.length());
-    let (complete, time) = (comparison.is_complete(), comparison.views[0].time);
-    let timeline = Timeline {
-        position,
-        length,
-        complete,
-        time,
-    };
-    use_remote(Lens::Expectations, timeline, on_command.clone());
-    let steps = (handle.revision.get(), length, complete);
-    let axis = use_memo(steps, |_| TimeAxis::new(&comparison));
-    let data = use_memo((steps, lang), |_| chart_data(&comparison, &axis, lang));
-    let (cursor, hovered) = (axis.x(position), axis.clone());
-    let caption = caption(&comparison, lang);
-    html! {
-        <@{main} data-main="" class="lens expectations-lens" hidden={*hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
-            <h2 class="unseen">{tr!(lang, ex_counters)}</h2>
-            {source_bar(&comparison, view, &cluster_sets, &send)}
-            <div class="ex-deck">
-                {action_panel(&comparison, *selected, &send.reform(Command::Act), lang)}
-                <div class={classes!("ex-worlds", (comparison.views.len() > 1).then_some("two"))}>
-                    {for (0..comparison.views.len()).map(|run| run_card(&comparison, run, &selected, lang))}
-                </div>
-            </div>
-            <section class="time ex-time" aria-label={tr!(lang, ex_timeline)}>
-                <StepBar {position} {length} {complete} {playing} speed={*speed} clock={format_clock(lang, time)} time={time.0} {on_command}>
-                    <label class="ex-switch"><input type="checkbox" checked={*every_step} onchange={let every_step = every_step.clone(); move |_| every_step.set(!*every_step)} />{tr!(lang, ex_every_step)}</label>
-                </StepBar>
-                <div class="say ex-say">
-                    <p aria-live={if playing { "off" } else { "polite" }}><Terms {lang} text={caption.text.clone()} /></p>
-                    <span class="rules">
-                        for rule in caption.rules {
-                            <RuleLink key={rule} {rule} />
-                        }
-                    </span>
-                </div>
-                <div class="ex-below">
+    let (selected, content) = match (&*overlay, &*charts) {
+        (Some(Overlay::Menu(activation)), _) => (
+            vec![activation.control.clone()],
+            control_menu(&handle, activation, close.clone(), lang),
+        ),
+        (Some(Overlay::Settings), _) => (
+            Vec::new(),
+            html! { <Drawer key="settings" title={tr!(lang, ex_settings)} on_close={&close}>{settings(&handle, &sets, lang)}</Drawer> },
+        ),
+        (_, Some((data, axis))) => {
+            let (hovered, sought) = (axis.clone(), axis.clone());
+            let drawer = html! {
+                <Drawer key="charts" title={tr!(lang, ex_charts)} class="right wide" on_close={&close}>
                     <Charts
-                        compact=true {data} {cursor} label={tr!(lang, ex_charts)}
+                        data={data.clone()} cursor={axis.x(position)} label={tr!(lang, ex_charts_label)}
                         time_at={Callback::from(move |x| format_clock(lang, hovered.time(x)))}
-                        on_seek={send.reform(move |x| Command::Seek(axis.position(x)))}
+                        on_seek={on_command.reform(move |x| StepCommand::Seek(sought.position(x)))}
                     />
-                    {sync_log(&comparison, &send, lang)}
-                </div>
-            </section>
+                    {sync_log(&comparison, &on_command, lang)}
+                </Drawer>
+            };
+            (Vec::new(), drawer)
+        }
+        _ => Default::default(),
+    };
+    html! {
+        <@{main} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
+            <div class="toolbar">
+                {examples_menu(&handle, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
+                {drawer_button(Overlay::Settings, tr!(lang, ex_settings))}
+                {drawer_button(Overlay::Charts, tr!(lang, ex_charts))}
+                if !comparison.options.edits.is_empty() {
+                    <button type="button" class="ghost" title={tr!(lang, ex_reset_help)} onclick={handle.callback(Handle::open).reform(move |_| reset.clone())}>{tr!(lang, ex_reset)}</button>
+                }
+                <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
+            </div>
+            <Stage
+                {clip} label={tr!(lang, ex_picture)} {position} {time} {selected} playhead={playhead.clone()}
+                on_resize={move |size| setter.set(Some(size))} {on_activate} on_dismiss={close}
+            >
+                {content}
+            </Stage>
+            <Dock
+                {position} {length} {complete} {playing} {time} {on_command} {playhead} marks={(*marks).clone()}
+                caption={html! { <p>{caption_text(&comparison, lang)}</p> }}
+            >
+                {prompt}
+            </Dock>
         </@>
     }
+}
+
+/// Plays each motion once. A new size or language only redraws its end.
+#[hook]
+fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Option<Rc<Clip>> {
+    let shown = use_mut_ref(|| None::<(Rc<Motion>, ExpectationsPicture, Rc<Clip>)>);
+    let (mut shown, picture) = (
+        shown.borrow_mut(),
+        ExpectationsPicture {
+            viewport: viewport?,
+            lang,
+            sets: 1,
+        },
+    );
+    let (position, scenes) = motion.end();
+    let mut clip = Clip::default();
+    match &*shown {
+        Some((old, same, clip)) if Rc::ptr_eq(old, motion) && *same == picture => return Some(clip.clone()),
+        Some((_, same, _)) if *same == picture => match &motion.start {
+            Some(start) => picture.animate(&mut clip, start, &motion.waypoints),
+            None => clip.push(
+                picture.draw(scenes),
+                Transition::Change(120),
+                *position,
+                scenes[0].time,
+            ),
+        },
+        _ => clip = Clip::still(picture.draw(scenes)),
+    }
+    Some(shown.insert((motion.clone(), picture, clip.into())).2.clone())
+}
+
+fn keys(playing: bool, on_command: Callback<StepCommand>) -> Callback<KeyboardEvent, bool> {
+    Callback::from(move |event: KeyboardEvent| {
+        on_command.emit(match event.key().as_str() {
+            " " => StepCommand::Play(!playing),
+            "ArrowRight" => StepCommand::Next,
+            "ArrowLeft" => StepCommand::Back,
+            "Home" => StepCommand::Start,
+            "End" => StepCommand::End,
+            _ => return false,
+        });
+        true
+    })
+}
+
+fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
+    match &comparison.source {
+        LensSource::Preset(slug) => Some(tr!(lang, ex_preset_title, slug = slug)),
+        LensSource::Scenario(file) => Some(file.name.to_string()),
+        LensSource::Cluster => None,
+    }
+}
+
+/// A source that has just been opened is introduced instead of its current step.
+fn caption_text(comparison: &Comparison, lang: Lang) -> String {
+    let (position, scenes) = comparison.motion.end();
+    match &comparison.source {
+        LensSource::Preset(slug) if comparison.is_new => tr!(lang, ex_preset_summary, slug = slug),
+        LensSource::Cluster if comparison.is_new => tr!(lang, ex_cluster_summary).into(),
+        _ => caption(&comparison.session, *position, &scenes[0], lang),
+    }
+}
+
+fn outcome_text(Comparison { session, .. }: &Comparison, lang: Lang) -> String {
+    if session.runs().iter().any(|run| run.length() as u64 >= MAX_STEPS) {
+        return tr!(lang, ex_step_limit, count = MAX_STEPS);
+    }
+    outcome(session, lang)
 }

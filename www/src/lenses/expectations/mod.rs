@@ -1,14 +1,12 @@
-//! The ReplicaSet controller with and without expectations, side by side.
+//! The ReplicaSet controller with and without expectations.
 
-mod action_panel;
-mod batches;
-mod caption;
 mod charts;
-mod counters;
-mod lanes;
+mod examples;
+mod handle;
 mod lens;
-mod run_card;
-mod source_bar;
+mod menus;
+mod prompt;
+mod settings;
 mod state;
 mod sync_log;
 

@@ -1,59 +1,58 @@
 //! The syncs of the run with expectations, newest first.
 
-use super::counters::verdict_badge;
-use super::state::{Command, Comparison, RequestKind, SyncRecord};
-use crate::text::format_clock;
+use super::state::Comparison;
+use crate::ui::StepCommand;
+use kubeloupe_engine::text::format_clock;
+use kubeloupe_engine::workloads::{RequestKind, SyncRecord, timeline_position, verdict_label};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 const MAX_ROWS: usize = 40;
 
-pub fn sync_log(comparison: &Comparison, send: &Callback<Command>, lang: Lang) -> Html {
-    let (view, run) = (&comparison.views[0], comparison.session.primary());
-    let syncs = run
+pub fn sync_log(comparison: &Comparison, on_command: &Callback<StepCommand>, lang: Lang) -> Html {
+    let (session, sets) = (&comparison.session, &comparison.scenes()[0].sets);
+    let position = session.run_position(0, session.position());
+    let syncs = session
+        .primary()
         .recorder
         .syncs
         .iter()
         .rev()
-        .filter(|sync| sync.start <= view.position && view.shows(sync.key));
+        .filter(|sync| sync.start <= position);
+    let syncs = syncs.filter_map(|sync| Some((sync, sets.iter().find(|set| set.key == sync.key)?)));
     let count = syncs.clone().count();
-    let rows = syncs.take(MAX_ROWS).map(|sync| {
-        let start = comparison.timeline_position(sync.start).unwrap_or(0);
+    let rows = syncs.take(MAX_ROWS).map(|(sync, set)| {
+        let start = timeline_position(session, 0, sync.start).unwrap_or(0);
         html! {
-            <tr key={sync.start} class={(!sync.has_ended(view.position)).then_some("now")}>
-                <td><button type="button" class="link" onclick={send.reform(move |_| Command::Seek(start))}>{format_clock(lang, sync.time)}</button></td>
-                if view.sets.len() > 1 {
-                    <td>{run.world().cluster().names.text(sync.key)}</td>
-                }
-                <td>{sync.verdict.map(|verdict| verdict_badge(Some(verdict), lang))}</td>
+            <tr key={sync.start}>
+                <td><button type="button" class="link" onclick={on_command.reform(move |_| StepCommand::Seek(start))}>{format_clock(lang, sync.time)}</button></td>
+                <td>{&set.name}</td>
+                <td>{sync.verdict.map(|verdict| verdict_label(lang, Some(verdict)).1)}</td>
                 <td>{sync.counted.map(|(cached, desired)| format!("{cached} / {desired}"))}</td>
-                <td>{result(sync, view.position, lang)}</td>
+                <td>{result(sync, position, lang)}</td>
             </tr>
         }
     });
+    let headings = [
+        tr!(lang, ex_sync_time),
+        "ReplicaSet",
+        tr!(lang, ex_counters),
+        tr!(lang, ex_sync_pods),
+        tr!(lang, ex_sync_result),
+    ];
     html! {
-        <section class="ex-log card" aria-label={tr!(lang, ex_syncs)} tabindex="0">
-            <h3>{tr!(lang, ex_syncs)}<small>{count}</small></h3>
-            if count == 0 {
-                <p class="empty">{tr!(lang, ex_no_syncs)}</p>
-            } else {
-                <table>
-                    <thead><tr>
-                        <th scope="col">{tr!(lang, ex_sync_time)}</th>
-                        if view.sets.len() > 1 {
-                            <th scope="col">{"ReplicaSet"}</th>
-                        }
-                        <th scope="col">{tr!(lang, ex_counters)}</th>
-                        <th scope="col">{tr!(lang, ex_sync_pods)}</th>
-                        <th scope="col">{tr!(lang, ex_sync_result)}</th>
-                    </tr></thead>
-                    <tbody>{for rows}</tbody>
-                </table>
-            }
-            if count > MAX_ROWS {
-                <p class="more">{tr!(lang, ex_earlier, count = count - MAX_ROWS)}</p>
-            }
-        </section>
+        <>
+        if count > 0 {
+            <table class="ex-syncs">
+                <caption>{tr!(lang, ex_syncs)}</caption>
+                <thead><tr>{for headings.map(|heading| html! { <th scope="col">{heading}</th> })}</tr></thead>
+                <tbody>{for rows}</tbody>
+            </table>
+        }
+        if count > MAX_ROWS {
+            <p class="note">{tr!(lang, ex_earlier, count = count - MAX_ROWS)}</p>
+        }
+        </>
     }
 }
 

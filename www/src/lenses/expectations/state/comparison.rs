@@ -1,21 +1,19 @@
 //! A scenario and the user's changes to it, played with and without expectations.
 
-use super::{RunView, UserAction};
+use super::{Motion, Target, UserAction};
 use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Fault, HistoryError};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
+use kubeloupe_engine::kubectl::default_namespace;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::scenario::{
-    Scenario, TimedAction, Until, parse_duration, read_unbound_action, with_actions,
-};
+use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unbound_action};
 use kubeloupe_formats::{Source, limits::Limits, text::Lang};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Without expectations, a controller with a stale cache may create and delete Pods forever.
@@ -47,31 +45,9 @@ pub struct Edit {
     action: UserAction,
 }
 
-/// What the lens's controls ask for.
-pub enum Command {
-    /// Opens a source without the user's changes, showing this ReplicaSet.
-    Open(LensSource, String),
-    /// Plays the same source with other options.
-    Configure(Options),
-    Act(UserAction),
-    Seek(usize),
-}
-
-/// A position to show once it has been simulated.
-#[derive(Clone, Copy, Debug)]
-pub enum Target {
-    Position(usize),
-    /// The last position up to this time.
-    Time(Time),
-    /// Where every run has performed this many of the scenario's actions.
-    Acted(usize),
-    /// Where expectations make the most difference.
-    Highlight,
-}
-
 /// The origin of one of the scenario's actions.
 #[derive(Clone)]
-enum Origin {
+pub(super) enum Origin {
     /// The index among the file's actions, ordered by time.
     File(usize),
     User(Value),
@@ -83,12 +59,17 @@ pub struct Comparison {
     pub file: ScenarioSource,
     pub options: Options,
     pub session: Session<Recording>,
-    /// Each run at the position. The runs' own worlds move on while they are simulated.
-    pub views: Vec<RunView>,
-    origins: Vec<Origin>,
+    pub motion: Rc<Motion>,
+    /// Whether the user has neither moved nor acted since choosing the source.
+    pub is_new: bool,
+    /// The kubectl command for the user's last action, if it has one.
+    pub last_command: Option<String>,
+    pub(super) origins: Vec<Origin>,
     /// How many of the edits the runs contain.
     applied: usize,
-    target: Option<Target>,
+    pub(super) target: Option<Target>,
+    /// Whether the way to the target is played.
+    pub(super) animated: bool,
 }
 
 impl Comparison {
@@ -126,7 +107,10 @@ impl Comparison {
             source,
             file,
             options,
-            views: views(&session),
+            motion: Motion::jump(&session).into(),
+            is_new: matches!(target, Target::Highlight | Target::Settled),
+            last_command: None,
+            animated: false,
             session,
             origins,
             applied: 0,
@@ -150,23 +134,17 @@ impl Comparison {
         self.session.is_complete() && !self.has_pending_edit()
     }
 
-    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
-        self.target = Some(Target::Position(position));
-        self.show_target()
-    }
-
     /// Adds an action at the position. Later steps are simulated again, and upcoming actions keep their times.
     pub fn act(&mut self, action: UserAction, lang: Lang) -> Result<(), String> {
         check_edits(self.options.edits.len() + 1, lang)?;
-        // The position is about to change if an earlier action has not been shown yet.
-        let is_busy = self.has_pending_edit() || matches!(self.target, Some(Target::Acted(_)));
-        let position = (!is_busy).then(|| self.session.position());
+        let position = (!self.is_busy()).then(|| self.session.position());
+        self.last_command = self.command_for(&action, "");
         self.options.edits.push(Edit {
             position,
-            time: self.views[0].time.0,
+            time: self.time().0,
             action,
         });
-        self.target = None;
+        (self.target, self.animated, self.is_new) = (None, true, false);
         Ok(())
     }
 
@@ -177,8 +155,40 @@ impl Comparison {
             minor: Some(minor),
             ..self.file.clone()
         };
-        let target = self.target.unwrap_or(Target::Time(self.views[0].time));
+        let target = self.target.unwrap_or(Target::Time(self.time()));
         Comparison::new(self.source.clone(), file, options, target, lang)
+    }
+
+    /// The kubectl command for an action. `pod` names its Pod; if it is empty, the first run's Pod is used.
+    pub fn command_for(&self, action: &UserAction, pod: &str) -> Option<String> {
+        let (run, mut pods) = (self.session.primary(), self.scenes()[0].pods.iter());
+        let own = pods
+            .find(|pod| pod.index.is_some() && pod.index == action.pod())
+            .filter(|_| pod.is_empty());
+        let (names, set) = (&run.world().cluster().names, run.recorder.focused(run.world())?);
+        action.command(
+            names,
+            set,
+            own.map_or(pod, |pod| &pod.name),
+            self.options.edits.len() + 1,
+        )
+    }
+
+    /// The replicas that the user has just asked for, while that action is not shown yet.
+    pub fn requested_replicas(&self, set: &str) -> Option<i32> {
+        match &self.options.edits.last()?.action {
+            UserAction::Scale(name, count) if name == set && self.is_busy() => Some(*count),
+            _ => None,
+        }
+    }
+
+    /// The namespace of the shown ReplicaSet.
+    pub fn namespace(&self) -> String {
+        let focus = self.session.primary().recorder.focus.split_once('/');
+        focus.map_or_else(
+            || default_namespace(self.session.primary().world()),
+            |(namespace, _)| namespace.to_owned(),
+        )
     }
 
     pub fn scenario(&self) -> &Scenario {
@@ -203,6 +213,7 @@ impl Comparison {
     pub fn state(&self) -> LensState<Options> {
         let position = match self.target {
             Some(Target::Position(position)) => position,
+            Some(Target::Settled) => usize::MAX,
             _ => self.session.position(),
         };
         LensState {
@@ -212,39 +223,13 @@ impl Comparison {
         }
     }
 
-    /// The run with expectations as a scenario file.
-    pub fn export(&self) -> String {
-        let (text, scenario, options) = (self.file.written(), self.scenario(), &self.options);
-        let changed = !options.edits.is_empty() || options.consistency.or(options.step_by_request).is_some();
-        let source = Source {
-            name: &self.file.name,
-            bytes: text.as_bytes(),
-        };
-        let Some(mut file) = with_actions(source, Vec::new()).filter(|_| changed) else {
-            return text;
-        };
-        let mut original: Vec<&Value> = file["actions"].as_array().into_iter().flatten().collect();
-        sort_by_key(&mut original, |entry| {
-            let seconds = Duration((entry["at"].as_f64().unwrap_or(0.0) * 1e9).round() as i64);
-            entry["at"].as_str().and_then(parse_duration).unwrap_or(seconds)
-        });
-        let entries = self.origins.iter().filter_map(|origin| match origin {
-            Origin::File(index) => original.get(*index).copied(),
-            Origin::User(entry) => Some(entry),
-            Origin::Wait => None,
-        });
-        file["actions"] = entries.cloned().collect();
-        file["stepByRequest"] = scenario.config.steps_by_request().into();
-        file["switches"]["rs_consistency_store"] =
-            scenario.config.switches().has(Switch::RsConsistencyStore).into();
-        if let Until::Time(end) = scenario.until {
-            file["until"] = end.to_string().into();
-        }
-        format!("{file:#}")
+    pub(super) fn has_pending_edit(&self) -> bool {
+        self.applied < self.options.edits.len()
     }
 
-    fn has_pending_edit(&self) -> bool {
-        self.applied < self.options.edits.len()
+    /// Whether an action has not been shown yet, so that the position is about to change.
+    fn is_busy(&self) -> bool {
+        self.has_pending_edit() || matches!(self.target, Some(Target::Acted(_)))
     }
 
     fn apply(
@@ -257,8 +242,8 @@ impl Comparison {
     ) -> Result<(), HistoryError> {
         let position = self.find(position.map_or(Target::Time(Time(time)), Target::Position));
         self.session.seek(position.unwrap_or(usize::MAX))?;
-        self.views = views(&self.session);
-        let (mut at, done) = (self.views[0].time.max(Time(time)), self.actions_done());
+        self.motion = Motion::jump(&self.session).into();
+        let (mut at, done) = (self.time().max(Time(time)), self.actions_done());
         let upcoming = &self.scenario().actions[done..];
         let (replaced, origins) = match action {
             UserAction::Cancel(index) if (done..self.origins.len()).contains(&index) => {
@@ -318,9 +303,9 @@ impl Comparison {
             return Vec::new();
         };
         let pods = self
-            .views
+            .scenes()
             .iter()
-            .filter_map(|view| Some(view.sets.first()?.counts.stored as usize))
+            .filter_map(|scene| Some(scene.sets.first()?.counts.stored as usize))
             .max();
         let mut entries = action.entries(
             &run.world().cluster().names,
@@ -333,78 +318,10 @@ impl Comparison {
             .for_each(|entry| entry["at"] = at.to_string().into());
         entries.into_iter().map(Origin::User).collect()
     }
-
-    fn show_target(&mut self) -> Result<(), HistoryError> {
-        let Some(target) = self.target.filter(|_| !self.has_pending_edit()) else {
-            return Ok(());
-        };
-        if let Some(position) = self
-            .find(target)
-            .or(self.session.is_complete().then_some(usize::MAX))
-        {
-            self.target = None;
-            self.session.seek(position)?;
-            self.views = views(&self.session);
-        }
-        Ok(())
-    }
-
-    /// `None` if the target is beyond the known steps.
-    fn find(&self, target: Target) -> Option<usize> {
-        let session = &self.session;
-        match target {
-            Target::Position(position) => (position <= session.length()).then_some(position),
-            Target::Time(time) => session
-                .find(|at| session.time(at) > time)
-                .map(|at| at.saturating_sub(1)),
-            Target::Acted(count) => session.find(|at| {
-                let mut runs = session.runs().iter().enumerate();
-                runs.all(|(index, run)| run.actions_done(session.run_position(index, at)) >= count)
-            }),
-            Target::Highlight => session.is_complete().then(|| self.highlight().unwrap_or(0)),
-        }
-    }
-
-    /// Where the run without expectations has the most extra Pods; else the first failed sync; else the first wait.
-    fn highlight(&self) -> Option<usize> {
-        let session = &self.session;
-        let mut positions = 0..=session.length();
-        let excess =
-            |&at: &usize| self.sample(self.views.len() - 1, at).surplus() - self.sample(0, at).surplus();
-        let worst = positions
-            .clone()
-            .rev()
-            .max_by_key(excess)
-            .filter(|at| excess(at) > 0);
-        let failed = session.primary().recorder.syncs.iter().find(|sync| sync.failed);
-        worst
-            .or_else(|| self.timeline_position(failed?.start))
-            .or_else(|| positions.find(|&at| self.sample(0, at).add > 0 || self.sample(0, at).del > 0))
-    }
-
-    /// The start, the end and the key events of every run.
-    pub fn key_positions(&self) -> BTreeSet<usize> {
-        let session = &self.session;
-        let keys = session.runs().iter().enumerate().flat_map(|(index, run)| {
-            let own = run.recorder.timeline.key_positions();
-            own.filter_map(move |own| session.find(|at| session.run_position(index, at) >= own))
-        });
-        keys.chain([0, session.length()]).collect()
-    }
-
-    /// Converts a position of the run with expectations.
-    pub fn timeline_position(&self, own: usize) -> Option<usize> {
-        self.session.find(|at| self.session.run_position(0, at) >= own)
-    }
 }
 
 fn scenario_of(run: &Run<Recording>) -> &Scenario {
     run.scenario().expect("every run plays a scenario")
-}
-
-fn views(session: &Session<Recording>) -> Vec<RunView> {
-    let time = session.time(session.position());
-    session.runs().iter().map(|run| RunView::new(run, time)).collect()
 }
 
 fn check_edits(count: usize, lang: Lang) -> Result<(), String> {

@@ -2,6 +2,8 @@ use super::*;
 use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::Verdict;
+use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_engine::workloads::{RequestKind, RunView, SyncRecord, caption, key_positions};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 use kubeloupe_formats::text::Lang::En;
 
@@ -30,7 +32,7 @@ fn act(lens: &mut Comparison, action: UserAction) {
 
 /// The active Pods of both runs at the position.
 fn stored(lens: &Comparison) -> [i64; 2] {
-    [0, 1].map(|run| lens.views[run].sets[0].counts.stored)
+    [0, 1].map(|run| lens.scenes()[run].sets[0].counts.stored)
 }
 
 fn peak(lens: &Comparison, run: usize) -> i64 {
@@ -48,7 +50,7 @@ fn assert_export_matches(lens: &mut Comparison) -> usize {
     };
     let mut run = ScenarioRun::owned(file.read(En).unwrap(), RunOptions::default());
     run.advance(u64::MAX);
-    lens.seek(usize::MAX).unwrap();
+    lens.seek(usize::MAX, false).unwrap();
     assert_eq!(
         run.world().digest(),
         lens.session.primary().world().digest(),
@@ -76,8 +78,8 @@ fn presets_meet_their_expectations_and_match_the_scenario_runner() {
             let mut older = lens.reconfigured(Options::default(), minor, En).unwrap();
             finish(&mut older);
             assert_eq!(
-                (peak(&older, 0), older.views[0].time),
-                (peak(&lens, 0), lens.views[0].time),
+                (peak(&older, 0), older.scenes()[0].time),
+                (peak(&lens, 0), lens.scenes()[0].time),
                 "{slug}"
             );
         }
@@ -94,7 +96,7 @@ fn only_the_run_with_expectations_waits_for_a_stale_cache() {
             .syncs
             .iter()
             .any(|sync| sync.verdict == Some(Verdict::Waiting));
-        let end = lens.views[index].sets[0].counts;
+        let end = lens.scenes()[index].sets[0].counts;
         assert_eq!((waited, end.stored, end.cached), (index == 0, 3, 3));
     }
 }
@@ -120,7 +122,8 @@ fn a_quota_rejects_part_of_one_batch_and_then_one_request_per_sync() {
 
 #[test]
 fn a_lost_deletion_blocks_replacements_for_five_minutes() {
-    let at = |seconds| play("lost-deletion", Target::Time(Time::from_secs(seconds))).views[0].sets[0].counts;
+    let at =
+        |seconds| play("lost-deletion", Target::Time(Time::from_secs(seconds))).scenes()[0].sets[0].counts;
     let counts = [29, 60, 300, 400]
         .map(at)
         .map(|counts| (counts.desired, counts.stored, counts.del));
@@ -148,13 +151,13 @@ fn the_deletion_of_a_recreated_pod_counts_once() {
 #[test]
 fn a_preset_opens_where_expectations_matter() {
     let lens = play("behind", Target::Highlight);
-    let set = &lens.views[0].sets[0];
+    let set = &lens.scenes()[0].sets[0];
     assert_eq!(
         (stored(&lens), set.verdict, set.counts.add),
         ([3, 6], Some(Verdict::Waiting), 3)
     );
     assert_eq!(
-        play("scale-down", Target::Highlight).views[0].sets[0]
+        play("scale-down", Target::Highlight).scenes()[0].sets[0]
             .tracked
             .len(),
         3
@@ -164,14 +167,17 @@ fn a_preset_opens_where_expectations_matter() {
 #[test]
 fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
     let mut lens = play("label-away", Target::Position(5));
-    let before = std::mem::take(&mut lens.views);
-    lens.seek(5).unwrap();
+    let before = lens.scenes().to_vec();
     act(&mut lens, UserAction::Scale("web".into(), 5));
-    assert!(lens.views.iter().all(|view| view.sets[0].counts.desired == 5));
-    lens.seek(usize::MAX).unwrap();
+    assert!(
+        lens.scenes()
+            .iter()
+            .all(|scene| scene.sets[0].counts.desired == 5)
+    );
+    lens.seek(usize::MAX, false).unwrap();
     assert_eq!(stored(&lens), [5, 5]);
-    lens.seek(5).unwrap();
-    assert_eq!(lens.views, before);
+    lens.seek(5, false).unwrap();
+    assert_eq!(lens.scenes(), before);
 }
 
 #[test]
@@ -201,6 +207,7 @@ fn every_user_action_is_performed_and_exported() {
         (Wait, 4),
         (Restart, 4),
         (Relist, 4),
+        (LoseNext, 4),
         (LoseAdd, 4),
         (LoseDeletion, 4),
         (Quota(Some(1)), 4),
@@ -217,22 +224,25 @@ fn every_user_action_is_performed_and_exported() {
         );
         assert_export_matches(&mut lens);
     }
-    let released = lens.views[0].pods.iter().filter(|pod| pod.set.is_none());
-    assert_eq!(released.count(), 1);
-    assert_eq!((lens.views[0].sets.len(), lens.views[0].losses.len()), (2, 2));
+    let view = RunView::new(lens.session.primary(), lens.time());
+    assert_eq!(view.pods.iter().filter(|pod| pod.set.is_none()).count(), 1);
+    assert_eq!(
+        (lens.scenes()[0].sets.len(), lens.scenes()[0].losses.len()),
+        (2, 2)
+    );
 }
 
 #[test]
 fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
     let mut lens = play("behind", Target::Highlight);
     act(&mut lens, UserAction::Scale("web".into(), 7));
-    lens.seek(5).unwrap();
+    lens.seek(5, false).unwrap();
     act(&mut lens, UserAction::DeletePod(0));
-    lens.seek(40).unwrap();
+    lens.seek(40, false).unwrap();
     let options = serde_json::from_value(serde_json::to_value(&lens.options).unwrap()).unwrap();
     assert_eq!(
-        play_with("behind", options, Target::Position(40)).views,
-        lens.views
+        play_with("behind", options, Target::Position(40)).scenes(),
+        lens.scenes()
     );
 
     let options = Options {
@@ -241,9 +251,12 @@ fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
         ..lens.options.clone()
     };
     let mut lens = lens.reconfigured(options, 37, En).unwrap();
-    lens.seek(usize::MAX).unwrap();
+    lens.seek(usize::MAX, false).unwrap();
     finish(&mut lens);
-    assert_eq!((lens.views.len(), lens.views[0].sets[0].counts.stored), (1, 7));
+    assert_eq!(
+        (lens.scenes().len(), lens.scenes()[0].sets[0].counts.stored),
+        (1, 7)
+    );
 }
 
 #[test]
@@ -272,11 +285,47 @@ fn untrusted_state_is_rejected_or_clamped() {
 #[test]
 fn key_steps_are_few_and_include_the_run_without_expectations() {
     let mut lens = play("behind", END);
-    let keys = lens.key_positions();
+    let keys = key_positions(&lens.session);
     assert!(keys.len() < lens.session.length() / 4, "{keys:?}");
     assert!(keys.iter().any(|&key| lens.sample(1, key).stored == 6));
     for position in 0..=lens.session.length() {
-        lens.seek(position).unwrap();
-        assert_ne!(super::super::caption::caption(&lens, En).text, "");
+        lens.seek(position, false).unwrap();
+        assert_ne!(caption(&lens.session, position, &lens.scenes()[0], En), "");
     }
+}
+
+fn run_command(lens: &mut Comparison, command: &str) {
+    let (epoch, namespace) = (lens.scenario().epoch, &lens.namespace());
+    let outcome = kubectl::run(
+        Context {
+            world: lens.world().unwrap(),
+            epoch,
+            namespace,
+            lang: En,
+        },
+        command,
+    );
+    assert!(!outcome.failed, "{command}: {outcome:?}");
+    let action = UserAction::from_requests(&outcome.actions, &lens.scenes()[0]);
+    act(lens, action.unwrap());
+}
+
+#[test]
+fn a_click_and_its_kubectl_command_have_the_same_result() {
+    use UserAction::*;
+    for action in [Scale("web".into(), 5), DeletePod(1), RemoveLabels(2), Annotate] {
+        let [mut clicked, mut typed] = [(); 2].map(|()| play("behind", END));
+        act(&mut clicked, action.clone());
+        run_command(&mut typed, clicked.last_command.as_ref().unwrap());
+        assert_eq!(typed.scenes(), clicked.scenes(), "{action:?}");
+        assert_export_matches(&mut typed);
+    }
+}
+
+#[test]
+fn a_command_for_several_pods_reaches_the_pods_of_both_runs() {
+    let mut lens = play("behind", END);
+    run_command(&mut lens, "delete pods -l app=web");
+    assert_eq!(stored(&lens), [0, 0]);
+    assert_export_matches(&mut lens);
 }

@@ -1,6 +1,8 @@
 //! The user's actions, and how scenario files write them.
 
 use kubeloupe_core::object::{Facts, Name, Names, Object};
+use kubeloupe_engine::workloads::Scene;
+use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::wire::selector;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -34,6 +36,10 @@ pub enum UserAction {
     Wait,
     /// Removes the upcoming action with this index.
     Cancel(usize),
+    /// Drops the next Pod watch event of any type.
+    LoseNext,
+    /// The requests of a kubectl command, as entries of a scenario's `actions`.
+    Requests(Vec<Map<String, Value>>),
 }
 
 /// The kinds that the ReplicaSet controller watches.
@@ -44,6 +50,70 @@ pub enum WatchedKind {
 }
 
 impl UserAction {
+    /// Wraps the requests of a kubectl command, if it has any. Active Pods of the shown ReplicaSet are given by index.
+    pub fn from_requests(requests: &[Value], scene: &Scene) -> Option<Self> {
+        let mut deleted = Vec::new();
+        let mut entries: Vec<_> = requests.iter().filter_map(Value::as_object).cloned().collect();
+        for (verb, fields) in entries.iter_mut().flatten() {
+            let pod = scene
+                .pods
+                .iter()
+                .find(|pod| pod.index.is_some() && fields["name"] == pod.name.as_str());
+            let Some(index) = pod.and_then(|pod| pod.index).filter(|_| fields["kind"] == "Pod") else {
+                continue;
+            };
+            // Each deletion renumbers the younger Pods.
+            let earlier = deleted.iter().filter(|&&other| other < index).count();
+            fields["name"] = format!("replicaset/{}/{}", scene.sets.first()?.name, index - earlier).into();
+            deleted.extend((verb == "delete").then_some(index));
+        }
+        (!entries.is_empty()).then_some(Self::Requests(entries))
+    }
+
+    /// Whether the controller reacts by itself. Other actions only prepare what happens later.
+    pub fn has_consequences(&self) -> bool {
+        let is_loss = matches!(self, Self::LoseAdd | Self::LoseDeletion | Self::LoseNext);
+        !is_loss
+            && !matches!(
+                self,
+                Self::Lag(..) | Self::Quota(_) | Self::Wait | Self::Cancel(_)
+            )
+    }
+
+    /// The index of the Pod that the action changes.
+    pub(super) fn pod(&self) -> Option<usize> {
+        match *self {
+            Self::DeletePod(index) | Self::RecreatePod(index) | Self::RemoveLabels(index) => Some(index),
+            _ => None,
+        }
+    }
+
+    /// The equivalent kubectl command, if there is one.
+    pub(super) fn command(&self, names: &Names, set: &Object, pod: &str, serial: usize) -> Option<String> {
+        let (Facts::ReplicaSet(facts), pod) = (&set.facts, shell_word(pod)) else {
+            return None;
+        };
+        let word = |name| shell_word(names.text(name));
+        let command = match self {
+            Self::Scale(name, count) => format!("scale rs {} --replicas={count}", shell_word(name)),
+            Self::DeletePod(_) => format!("delete pod {pod} --force --grace-period=0"),
+            Self::RemoveLabels(_) => {
+                let labels = facts.spec.template.labels.iter();
+                labels.fold(format!("label pod {pod}"), |command, label| {
+                    format!("{command} {}-", word(label.0))
+                })
+            }
+            Self::Annotate => {
+                let patch =
+                    json!({ "metadata": { "annotations": { "example.com/sync": serial.to_string() } } });
+                format!("patch rs {} -p '{patch}'", word(set.meta.name))
+            }
+            Self::Quota(Some(pods)) => format!("create quota pods --hard=pods={pods}"),
+            _ => return None,
+        };
+        Some(format!("kubectl {command} -n {}", word(set.meta.namespace)))
+    }
+
     /// The entries of a scenario's `actions`, without times. `set` has up to `pods` active Pods, and `serial` makes new
     /// names unique.
     pub(super) fn entries(&self, names: &Names, set: &Object, pods: usize, serial: usize) -> Vec<Value> {
@@ -64,6 +134,8 @@ impl UserAction {
         let delete = |index| request("delete", "Pod", &pod(index), "gracePeriodSeconds", 0.into());
         let fault = |name: &str, fields: Value| json!({ "fault": { name: fields } });
         vec![match self {
+            Self::Requests(entries) => return entries.iter().cloned().map(Value::Object).collect(),
+            Self::LoseNext => fault("loseEvents", json!({ "kind": "Pod" })),
             Self::LoseAdd => fault("loseNextAdd", json!({ "kind": "Pod" })),
             Self::LoseDeletion => fault("loseNextDeletion", json!({ "kind": "Pod" })),
             Self::Lag(kind, ms) => fault("lagEvents", json!({ "kind": kind, "by": format!("{ms}ms") })),

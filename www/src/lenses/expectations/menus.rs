@@ -1,0 +1,223 @@
+//! What the controls in the picture do. [`ExpectationsPicture`](kubeloupe_engine::figure::ExpectationsPicture) lists
+//! their ids.
+
+use super::handle::Handle;
+use super::state::{Comparison, MAX_REPLICAS, UserAction, WatchedKind};
+use crate::ui::{Activation, Menu, MenuItem};
+use kubeloupe_core::informer::EventLoss;
+use kubeloupe_core::object::Duration;
+use kubeloupe_engine::text::format_duration;
+use kubeloupe_engine::workloads::Scene;
+use kubeloupe_formats::text::Lang;
+use yew::prelude::*;
+
+const DELAYS_MS: [u32; 4] = [0, 5_000, 60_000, 360_000];
+const QUOTAS: [Option<u32>; 4] = [None, Some(2), Some(5), Some(10)];
+const REPLICAS: [i32; 3] = [0, 10, 100];
+
+struct Items<'a> {
+    comparison: &'a Comparison,
+    scene: &'a Scene,
+    perform: Callback<UserAction>,
+    lang: Lang,
+    /// The name of the Pod whose menu this is.
+    pod: &'a str,
+    list: Vec<Html>,
+}
+
+/// `None` if the control has a menu. The inner `None` is a change of replicas that is out of range.
+pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option<UserAction>> {
+    let (scene, kind, index) = parse(comparison, control)?;
+    let change = match kind {
+        "fewer" => -1,
+        "more" => 1,
+        _ => return None,
+    };
+    let set = scene.sets.get(index)?;
+    let count = comparison
+        .requested_replicas(&set.name)
+        .unwrap_or(set.counts.desired as i32)
+        .saturating_add(change);
+    Some(
+        (0..=MAX_REPLICAS)
+            .contains(&count)
+            .then(|| UserAction::Scale(set.name.clone(), count)),
+    )
+}
+
+pub fn control_menu(handle: &Handle, activation: &Activation, on_close: Callback<()>, lang: Lang) -> Html {
+    let comparison = &*handle.state.comparison.borrow();
+    let menu = parse(comparison, &activation.control).and_then(|(scene, kind, index)| {
+        let perform = handle.callback(Handle::perform);
+        let mut items = Items { comparison, scene, perform, lang, pod: "", list: Vec::new() };
+        let label = match kind {
+            "api-server" => items.api_server(),
+            "controller" => items.controller(),
+            "set" => items.replica_set(index)?,
+            "pod" => items.pod(index)?,
+            _ => items.watch(),
+        };
+        Some(html! { <Menu key={activation.control.clone()} {label} anchor={activation.anchor} {on_close}>{for items.list}</Menu> })
+    });
+    menu.unwrap_or_default()
+}
+
+/// The scene, the kind and the index of a control.
+fn parse<'a>(comparison: &'a Comparison, control: &'a str) -> Option<(&'a Scene, &'a str, usize)> {
+    let mut parts = control.split(':');
+    let scene = comparison.scenes().get(parts.next()?.parse::<usize>().ok()?)?;
+    Some((
+        scene,
+        parts.next()?,
+        parts.next().and_then(|index| index.parse().ok()).unwrap_or(0),
+    ))
+}
+
+/// Each method that fills a menu returns its name.
+impl Items<'_> {
+    fn api_server(&mut self) -> String {
+        let lang = self.lang;
+        self.heading(tr!(lang, ex_quota));
+        for quota in QUOTAS {
+            let label = quota.map_or(tr!(lang, ex_no_quota).into(), |count| {
+                tr!(lang, ex_quota_of, count = count)
+            });
+            self.item(
+                UserAction::Quota(quota),
+                label,
+                "",
+                Some(quota == self.scene.quota),
+            );
+        }
+        self.list.push(html! { <hr /> });
+        self.action(
+            UserAction::CreatePod,
+            tr!(lang, ex_create_pod),
+            tr!(lang, ex_create_pod_help),
+        );
+        if self.scene.sets.len() == 1 {
+            self.action(
+                UserAction::CopyReplicaSet,
+                tr!(lang, ex_copy),
+                tr!(lang, ex_copy_help),
+            );
+        }
+        tr!(lang, ex_api_server).into()
+    }
+
+    fn controller(&mut self) -> String {
+        let lang = self.lang;
+        self.action(UserAction::Annotate, tr!(lang, ex_annotate), "");
+        self.action(UserAction::Wait, tr!(lang, ex_wait), tr!(lang, ex_wait_help));
+        self.action(
+            UserAction::Restart,
+            tr!(lang, ex_restart),
+            tr!(lang, ex_restart_help),
+        );
+        tr!(lang, ex_controller).into()
+    }
+
+    fn replica_set(&mut self, index: usize) -> Option<String> {
+        let (lang, set) = (self.lang, self.scene.sets.get(index)?);
+        for count in REPLICAS {
+            let label = tr!(lang, ex_scale, name = set.name, count = count);
+            self.action(UserAction::Scale(set.name.clone(), count), &label, "");
+        }
+        if index == 0 && set.counts.stored > 0 {
+            self.action(
+                UserAction::DeleteAllPods,
+                tr!(lang, ex_delete_all),
+                tr!(lang, ex_delete_all_help),
+            );
+        }
+        self.list.push(html! { <hr /> });
+        self.delays(WatchedKind::ReplicaSet, &DELAYS_MS[..2]);
+        Some(format!("ReplicaSet {}", set.name))
+    }
+
+    fn pod(&mut self, index: usize) -> Option<String> {
+        let (lang, pod) = (
+            self.lang,
+            self.scene.pods.iter().find(|pod| pod.index == Some(index))?,
+        );
+        let name = format!("Pod {}", pod.name);
+        self.pod = &pod.name;
+        self.heading(&name);
+        self.action(UserAction::DeletePod(index), tr!(lang, ex_delete), "");
+        self.action(
+            UserAction::RecreatePod(index),
+            tr!(lang, ex_recreate),
+            tr!(lang, ex_recreate_help),
+        );
+        self.action(UserAction::RemoveLabels(index), tr!(lang, ex_unlabel), "");
+        Some(name)
+    }
+
+    fn watch(&mut self) -> String {
+        let (lang, losses) = (self.lang, &self.scene.losses);
+        self.action(
+            UserAction::LoseNext,
+            tr!(lang, ex_lose_next),
+            tr!(lang, ex_lose_next_help),
+        );
+        if !losses.contains(&EventLoss::Add) {
+            self.action(UserAction::LoseAdd, tr!(lang, ex_lose_add), "");
+        }
+        if !losses.contains(&EventLoss::Deletion) {
+            self.action(
+                UserAction::LoseDeletion,
+                tr!(lang, ex_lose_deletion),
+                tr!(lang, ex_lose_deletion_help),
+            );
+        }
+        self.action(
+            UserAction::Relist,
+            tr!(lang, ex_relist),
+            tr!(lang, ex_relist_help),
+        );
+        self.list.push(html! { <hr /> });
+        self.delays(WatchedKind::Pod, &DELAYS_MS);
+        tr!(lang, ex_watch).into()
+    }
+
+    fn delays(&mut self, kind: WatchedKind, offered: &[u32]) {
+        let lang = self.lang;
+        self.heading(&tr!(lang, ex_delay, kind = format!("{kind:?}")));
+        for &millis in offered {
+            let delay = Duration::from_millis(millis.into());
+            let label = if millis == 0 {
+                tr!(lang, ex_no_delay).into()
+            } else {
+                format_duration(lang, delay)
+            };
+            self.item(
+                UserAction::Lag(kind, millis),
+                label,
+                "",
+                Some(delay == self.scene.lags[kind as usize]),
+            );
+        }
+    }
+
+    fn heading(&mut self, text: &str) {
+        self.list.push(html! { <p class="menu-heading">{text}</p> });
+    }
+
+    fn action(&mut self, action: UserAction, label: &str, help: &'static str) {
+        self.item(action, label.to_owned(), help, None);
+    }
+
+    /// The second line is the kubectl command, or else `help`.
+    fn item(&mut self, action: UserAction, label: String, help: &'static str, checked: Option<bool>) {
+        let detail = match self.comparison.command_for(&action, self.pod) {
+            Some(command) => html! { <code>{command}</code> },
+            None => help.into(),
+        };
+        let (disabled, on_select) = (
+            self.scene.sets.is_empty(),
+            self.perform.reform(move |()| action.clone()),
+        );
+        self.list
+            .push(html! { <MenuItem {label} {detail} {checked} {disabled} {on_select} /> });
+    }
+}

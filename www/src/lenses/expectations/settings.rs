@@ -1,0 +1,137 @@
+//! The content of the settings drawer: options, the shown ReplicaSet, and the scenario's upcoming actions.
+
+use super::examples::{SetList, file_sets};
+use super::handle::Handle;
+use super::state::{Comparison, Options, UserAction};
+use crate::text::describe_action;
+use crate::ui::{Icon, Select, Shape};
+use kubeloupe_core::informer::EventLoss;
+use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, Fault, World};
+use kubeloupe_core::versions::Switch;
+use kubeloupe_engine::text::{format_duration, format_time};
+use kubeloupe_formats::text::Lang;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const MAX_UPCOMING: usize = 20;
+
+pub fn settings(handle: &Handle, cluster: &SetList, lang: Lang) -> Html {
+    let comparison = &*handle.state.comparison.borrow();
+    let (options, config) = (&comparison.options, &comparison.scenario().config);
+    let configure = |set: fn(&mut Options, bool)| {
+        let options = options.clone();
+        handle.callback(Handle::configure).reform(move |on| {
+            let mut options = options.clone();
+            set(&mut options, on);
+            options
+        })
+    };
+    let consistency = Switch::RsConsistencyStore;
+    html! {
+        <div class="ex-settings">
+            {checkbox(tr!(lang, ex_compare), tr!(lang, ex_compare_help), !options.single, configure(|options, on| options.single = !on))}
+            {checkbox(tr!(lang, ex_all_steps), tr!(lang, ex_all_steps_help), handle.state.all_steps.get(), handle.callback(Handle::set_all_steps))}
+            {checkbox(tr!(lang, ex_by_request), tr!(lang, ex_by_request_help), config.steps_by_request(), configure(|options, on| options.step_by_request = Some(on)))}
+            if consistency.is_on_in(config.minor) {
+                {checkbox(tr!(lang, ex_consistency), tr!(lang, ex_consistency_help), config.switches().has(consistency), configure(|options, on| options.consistency = Some(on)))}
+            }
+            {upcoming(comparison, &handle.callback(Handle::perform), lang)}
+            {file_sets(comparison).map(|list| set_choice(handle, &list, lang))}
+            {set_choice(handle, cluster, lang)}
+        </div>
+    }
+}
+
+fn checkbox(label: &'static str, help: &'static str, checked: bool, on_change: Callback<bool>) -> Html {
+    let onchange =
+        on_change.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().checked());
+    html! { <label class="ex-option"><input type="checkbox" {checked} {onchange} /><b>{label}</b><span>{help}</span></label> }
+}
+
+fn set_choice(handle: &Handle, list: &SetList, lang: Lang) -> Html {
+    let (comparison, source) = (handle.state.comparison.borrow(), list.source.clone());
+    let focus = &comparison.session.primary().recorder.focus;
+    let value = if source == comparison.source {
+        focus.clone()
+    } else {
+        String::new()
+    };
+    html! {
+        if !list.keys.is_empty() {
+            <label class="ex-choice">
+                <b>{tr!(lang, ex_sets_in, name = list.name)}</b>
+                <Select {value} on_change={handle.callback(Handle::open).reform(move |key| (source.clone(), key))}>
+                    <option value="" disabled=true>{tr!(lang, ex_choose_set)}</option>
+                    {for list.keys.iter().map(|key| html! { <option value={key.clone()}>{key}</option> })}
+                </Select>
+            </label>
+        }
+    }
+}
+
+fn upcoming(comparison: &Comparison, perform: &Callback<UserAction>, lang: Lang) -> Html {
+    let actions = comparison
+        .scenario()
+        .actions
+        .iter()
+        .enumerate()
+        .skip(comparison.actions_done());
+    let count = actions.len();
+    let rows = actions.take(MAX_UPCOMING).map(|(index, timed)| {
+        let label = action_label(comparison.session.primary().world(), &timed.action, lang);
+        let cancel = tr!(lang, ex_cancel, action = label);
+        html! {
+            <li>
+                <time>{format_time(lang, timed.at)}</time>
+                <span>{label}</span>
+                <button type="button" class="square" aria-label={cancel} onclick={perform.reform(move |_| UserAction::Cancel(index))}><Icon shape={Shape::Cross} /></button>
+            </li>
+        }
+    });
+    html! {
+        if count > 0 {
+            <section class="ex-upcoming">
+                <h3>{tr!(lang, ex_upcoming)}</h3>
+                <ul>{for rows}</ul>
+                if count > MAX_UPCOMING {
+                    <p class="note">{tr!(lang, ex_more, count = count - MAX_UPCOMING)}</p>
+                }
+            </section>
+        }
+    }
+}
+
+fn action_label(world: &World, action: &Action, lang: Lang) -> String {
+    let cluster = world.cluster();
+    match (action.kind(&cluster.names), action) {
+        (
+            ActionKind::Extended {
+                action: ExtendedAction::Scale(count),
+                target,
+                ..
+            },
+            _,
+        ) => {
+            tr!(
+                lang,
+                ex_scale,
+                name = cluster.names.text(target.name),
+                count = count
+            )
+        }
+        (
+            ActionKind::LoseNext {
+                loss: EventLoss::Add, ..
+            },
+            _,
+        ) => tr!(lang, ex_lose_add).into(),
+        (ActionKind::LoseNext { .. }, _) => tr!(lang, ex_lose_deletion).into(),
+        (_, &Action::Fault(Fault::Lag { kind, by })) => {
+            let kind = cluster.names.text(cluster.kinds.get(kind).kind);
+            tr!(lang, ex_lag, kind = kind, delay = format_duration(lang, by))
+        }
+        (_, Action::Fault(Fault::Quota { pods: Some(pods), .. })) => tr!(lang, ex_set_quota, count = pods),
+        (_, Action::Fault(Fault::Quota { .. })) => tr!(lang, ex_remove_quota).into(),
+        _ => describe_action(lang, world, &|time| time, action),
+    }
+}

@@ -1,0 +1,135 @@
+//! Moves the comparison to a position, and collects the scenes on the way.
+
+use super::comparison::Comparison;
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::{HistoryError, World};
+use kubeloupe_engine::Session;
+use kubeloupe_engine::workloads::{Recording, Scene, timeline_position, waypoints};
+
+/// A position to show once it has been simulated.
+#[derive(Clone, Copy, Debug)]
+pub enum Target {
+    Position(usize),
+    /// The last position up to this time.
+    Time(Time),
+    /// Where every run has performed this many of the scenario's actions.
+    Acted(usize),
+    /// Where expectations make the most difference.
+    Highlight,
+    /// The end.
+    Settled,
+}
+
+/// The way to the shown position. The runs' own worlds move on while they are simulated.
+pub struct Motion {
+    /// The scene of each run before a step forward. `None` for a jump.
+    pub start: Option<Vec<Scene>>,
+    /// Positions with their scenes. It is never empty.
+    pub waypoints: Vec<(usize, Vec<Scene>)>,
+}
+
+impl Motion {
+    pub(super) fn jump(session: &Session<Recording>) -> Self {
+        Motion {
+            start: None,
+            waypoints: vec![waypoint(session)],
+        }
+    }
+
+    pub fn end(&self) -> &(usize, Vec<Scene>) {
+        &self.waypoints[self.waypoints.len() - 1]
+    }
+}
+
+impl Comparison {
+    /// Each run at the position.
+    pub fn scenes(&self) -> &[Scene] {
+        &self.motion.end().1
+    }
+
+    pub fn time(&self) -> Time {
+        self.scenes()[0].time
+    }
+
+    /// The world of the run with expectations at the position.
+    pub fn world(&mut self) -> Result<&World, HistoryError> {
+        if !self.is_complete() {
+            self.session.seek(self.session.position())?;
+        }
+        Ok(self.session.primary().world())
+    }
+
+    pub fn seek(&mut self, position: usize, animated: bool) -> Result<(), HistoryError> {
+        (self.target, self.animated, self.is_new) = (Some(Target::Position(position)), animated, false);
+        self.show_target()
+    }
+
+    pub(super) fn show_target(&mut self) -> Result<(), HistoryError> {
+        let Some(target) = self.target.filter(|_| !self.has_pending_edit()) else {
+            return Ok(());
+        };
+        let Some(to) = self
+            .find(target)
+            .or(self.session.is_complete().then_some(self.session.length()))
+        else {
+            return Ok(());
+        };
+        self.target = None;
+        let from = self.motion.end().0;
+        let start = (self.animated && from < to).then(|| self.scenes().to_vec());
+        let positions = if start.is_some() {
+            waypoints(&self.session, from, to)
+        } else {
+            vec![to]
+        };
+        let mut waypoints = Vec::new();
+        for position in positions {
+            self.session.seek(position)?;
+            waypoints.push(waypoint(&self.session));
+        }
+        self.motion = Motion { start, waypoints }.into();
+        Ok(())
+    }
+
+    /// `None` if the target is beyond the known steps.
+    pub(super) fn find(&self, target: Target) -> Option<usize> {
+        let session = &self.session;
+        match target {
+            Target::Position(position) => (position <= session.length()).then_some(position),
+            Target::Time(time) => session
+                .find(|at| session.time(at) > time)
+                .map(|at| at.saturating_sub(1)),
+            Target::Acted(count) => session.find(|at| {
+                let mut runs = session.runs().iter().enumerate();
+                runs.all(|(index, run)| run.actions_done(session.run_position(index, at)) >= count)
+            }),
+            Target::Settled => None,
+            Target::Highlight => session.is_complete().then(|| self.highlight().unwrap_or(0)),
+        }
+    }
+
+    /// Where the run without expectations has the most extra Pods; else the first failed sync; else the first wait.
+    fn highlight(&self) -> Option<usize> {
+        let session = &self.session;
+        let mut positions = 0..=session.length();
+        let excess =
+            |&at: &usize| self.sample(session.runs().len() - 1, at).surplus() - self.sample(0, at).surplus();
+        let worst = positions
+            .clone()
+            .rev()
+            .max_by_key(excess)
+            .filter(|at| excess(at) > 0);
+        let failed = session.primary().recorder.syncs.iter().find(|sync| sync.failed);
+        worst
+            .or_else(|| timeline_position(session, 0, failed?.start))
+            .or_else(|| positions.find(|&at| self.sample(0, at).add > 0 || self.sample(0, at).del > 0))
+    }
+}
+
+fn waypoint(session: &Session<Recording>) -> (usize, Vec<Scene>) {
+    let time = session.time(session.position());
+    (
+        session.position(),
+        session.runs().iter().map(|run| Scene::new(run, time)).collect(),
+    )
+}
