@@ -1,3 +1,23 @@
+menu_delete = Delete
+menu_delete_again = Start over and delete with
+menu_add_dependent = Add a dependent
+menu_add_other_dependent = Add a dependent of another kind…
+menu_add_owner = Add an owner…
+menu_remove_owner = Remove owner { $object }
+menu_add_finalizer = Add a finalizer
+menu_remove_finalizer = Remove finalizer { $name }
+menu_recreate = Create again with the same name
+menu_rename = Rename
+menu_details = Details and YAML
+menu_erase = Remove from the drawing
+
+editor_reset = Start over
+editor_reset_about = Return to the state before the first step, and discard the requests made since
+editor_other_kind = Another kind or name…
+editor_dependent_of = New dependent of { $object }
+editor_choose_owner = Select the owner of { $object }.
+editor_kind_about = Choose a kind that the cluster serves, or enter a custom kind.
+editor_namespace_about = Leave it empty for a cluster-scoped kind.
 editor_edit = Edit
 editor_edit_about = Edit the objects and owner references of the simulated cluster
 editor_draw = Draw a cluster

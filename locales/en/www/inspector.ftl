@@ -19,7 +19,7 @@ inspector_history_empty = No step has affected this object yet.
 inspector_history_hint = Start playback to see the steps that affect this object.
 
 verdict_deleted = Will be deleted.
-verdict_orphaned = Will be orphaned.
+verdict_orphaned = Will lose an owner and remain.
 verdict_kept = Will be kept.
 verdict_stuck = Stuck.
 verdict_uncollectable = Will never be garbage collected.

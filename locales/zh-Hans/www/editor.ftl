@@ -1,3 +1,23 @@
+menu_delete = 删除
+menu_delete_again = 重新开始，并用以下策略删除
+menu_add_dependent = 添加依赖对象
+menu_add_other_dependent = 添加其他类型的依赖对象…
+menu_add_owner = 添加属主…
+menu_remove_owner = 移除属主 { $object }
+menu_add_finalizer = 添加 finalizer
+menu_remove_finalizer = 移除 finalizer { $name }
+menu_recreate = 以相同名称重新创建
+menu_rename = 重命名
+menu_details = 详情和 YAML
+menu_erase = 从图中移除
+
+editor_reset = 重新开始
+editor_reset_about = 回到第一步之前的状态，并丢弃此后发出的请求
+editor_other_kind = 其他类型或名称…
+editor_dependent_of = { $object } 的新依赖对象
+editor_choose_owner = 请选择 { $object } 的属主。
+editor_kind_about = 选择集群提供的类型，或者输入自定义类型。
+editor_namespace_about = 集群作用域的类型请留空。
 editor_edit = 编辑
 editor_edit_about = 编辑模拟集群的对象和属主引用
 editor_draw = 绘制集群

@@ -19,7 +19,7 @@ inspector_history_empty = 尚无步骤影响此对象。
 inspector_history_hint = 开始播放后可查看影响此对象的步骤。
 
 verdict_deleted = 将被删除。
-verdict_orphaned = 将被孤立。
+verdict_orphaned = 将失去一个属主并保留。
 verdict_kept = 将被保留。
 verdict_stuck = 删除卡住。
 verdict_uncollectable = 永远不会被垃圾收集。

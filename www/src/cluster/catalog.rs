@@ -250,6 +250,11 @@ impl Catalog {
         self.by_key.get(key).copied()
     }
 
+    /// The first entry with this UID.
+    pub fn by_uid(&self, uid: Name) -> Option<ObjectId> {
+        self.by_uid.get(&uid).copied()
+    }
+
     /// The thing that an effect or a verdict speaks of.
     pub fn by_identity(&self, identity: &Identity) -> Option<ObjectId> {
         let first = *self.by_uid.get(&identity.uid)?;

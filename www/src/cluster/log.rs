@@ -45,7 +45,7 @@ impl ObjectLog {
     }
 
     /// Everything that something happened to.
-    pub fn things(&self) -> impl Iterator<Item = ObjectId> {
+    pub fn objects(&self) -> impl Iterator<Item = ObjectId> {
         self.by_thing.keys().copied()
     }
 

@@ -48,6 +48,14 @@ pub struct Sample {
 }
 
 impl Sample {
+    /// Two Deployments that share a ConfigMap.
+    pub const BASIC: Sample = Sample {
+        slug: "basic",
+        name: "web-app",
+        json: include_str!("../../samples/basic.json"),
+        cascade: Cascade::Background,
+        target: ("Deployment", "shop", "web"),
+    };
     /// A healthy cluster with a few odd references in it.
     pub const SHOP: Sample = Sample {
         slug: "shop",
@@ -65,9 +73,9 @@ impl Sample {
         target: ("Database", "data", "orders"),
     };
     /// The sample that a new tab opens.
-    pub const DEFAULT: Sample = Sample::SHOP;
+    pub const DEFAULT: Sample = Sample::BASIC;
     /// All of them.
-    pub const ALL: [Sample; 2] = [Sample::SHOP, Sample::STUCK];
+    pub const ALL: [Sample; 3] = [Sample::BASIC, Sample::SHOP, Sample::STUCK];
 
     /// The sample with this slug.
     pub fn of_slug(slug: &str) -> Option<Self> {

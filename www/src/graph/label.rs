@@ -1,103 +1,77 @@
-use super::{Common, Group, Label, Node, PART, Picture, Size};
-use crate::cluster::{ObjectId, Source};
+//! The text and size of a box.
+
+use super::grouping::PAGE_SIZE;
+use super::{Graph, GroupKey, Node};
+use crate::cluster::Source;
 use crate::text::{kind_count, shorten};
-use kubeloupe_engine::picture::text_width;
+use kubeloupe_core::object::Name;
+use kubeloupe_engine::picture::{Label, Size, text_width};
 use kubeloupe_formats::text::Lang;
 
-/// The longest name that a box shows whole.
-const NAME: usize = 24;
+const MAX_NAME_CHARS: usize = 24;
 
-/// What is written on the box at `at`.
-pub fn label(lang: Lang, source: &Source, picture: &Picture, at: usize) -> Label {
-    let catalog = &source.catalog;
-    match picture.nodes[at] {
-        Node::Object(thing) => Label {
-            kind: catalog.kind_of(thing).to_owned(),
-            name: node_name(source, thing),
-            compact: picture.inside[at].is_some_and(|outer| {
-                let leaf = catalog.get(thing).dependents.is_empty();
-                let alike = |of| matches!(of, Common::Kin { .. } | Common::Dependents { .. });
-                leaf && matches!(picture.nodes[outer], Node::Group(group) if alike(group.of))
-            }),
-        },
-        Node::Group(group) => of_group(lang, source, group, (picture.counts[at], picture.weights[at])),
-    }
-}
-
-fn of_group(lang: Lang, source: &Source, group: Group, (count, weight): (u32, u32)) -> Label {
-    let catalog = &source.catalog;
-    let text = |name| catalog.text(name);
-    let (count, weight) = (count as usize, weight as usize);
-    if group.part > 0 {
-        let first = (group.part as usize - 1) * PART;
-        return Label {
-            kind: tr!(lang, graph_group_range, first = first + 1, last = first + count),
-            name: kind_count(count, kind_of(source, group)),
-            compact: false,
-        };
-    }
-    let (kind, name) = match group.of {
-        Common::Namespace(name) if text(name).is_empty() => (
-            tr!(lang, objects_cluster_scoped).to_owned(),
-            tr!(lang, app_objects, count = weight),
-        ),
-        Common::Namespace(name) => (shorten(text(name), NAME), tr!(lang, app_objects, count = weight)),
-        Common::Kind(kind) => (text(kind).to_owned(), tr!(lang, app_objects, count = weight)),
-        Common::Kin { kind, namespace } => {
-            let named = if text(namespace).is_empty() {
-                tr!(lang, objects_cluster_scoped).to_owned()
-            } else {
-                shorten(text(namespace), NAME)
+pub(super) fn label(lang: Lang, source: &Source, graph: &Graph, index: usize) -> Label {
+    let (catalog, item) = (&source.catalog, &graph.boxes[index]);
+    let group = match item.node {
+        Node::Group(group) => group,
+        Node::Object(id) => {
+            let owner = source.forest.parent(id).map(|owner| catalog.name_of(owner));
+            let in_list = item.frame.is_some_and(|frame| {
+                matches!(graph.boxes[frame].node, Node::Group(group) if !matches!(group.key, GroupKey::Namespace(_)))
+            });
+            return Label {
+                kind: catalog.kind_of(id).to_owned(),
+                name: shorten(&Label::relative_name(catalog.name_of(id), owner), MAX_NAME_CHARS),
+                compact: in_list && catalog.get(id).dependents.is_empty(),
             };
-            (named, kind_count(count, text(kind)))
         }
-        Common::Dependents { owner, kind } => (
-            shorten(catalog.name_of(owner), NAME),
-            kind_count(count, text(kind)),
-        ),
+    };
+    let namespace = |name: Name| match catalog.text(name) {
+        "" => tr!(lang, graph_cluster_scoped).to_owned(),
+        text => shorten(text, MAX_NAME_CHARS),
+    };
+    let heading = match (group.key, item.parent.map(|parent| graph.boxes[parent].node)) {
+        _ if group.page > 0 => {
+            let first = (group.page as usize - 1) * PAGE_SIZE;
+            tr!(
+                lang,
+                graph_group_range,
+                first = first + 1,
+                last = first + item.count
+            )
+        }
+        (GroupKey::Namespace(name) | GroupKey::Roots { namespace: name, .. }, _) => namespace(name),
+        (_, Some(Node::Object(owner))) => shorten(catalog.name_of(owner), MAX_NAME_CHARS),
+        _ => String::new(),
     };
     Label {
-        kind,
-        name,
+        kind: heading,
+        name: match group.key {
+            GroupKey::Namespace(_) => tr!(lang, app_objects, count = item.total),
+            key => kind_count(item.count, catalog.text(key.name())),
+        },
         compact: false,
     }
 }
 
-fn kind_of(source: &Source, group: Group) -> &str {
-    match group.of {
-        Common::Namespace(name) | Common::Kind(name) => source.catalog.text(name),
-        Common::Kin { kind, .. } | Common::Dependents { kind, .. } => source.catalog.text(kind),
-    }
-}
-
-/// The name of a thing, without the part that it has from the owner above it: that is what pods differ by.
-fn node_name(source: &Source, thing: ObjectId) -> String {
-    let name = source.catalog.name_of(thing);
-    let parent = source
-        .forest
-        .parent(thing)
-        .map(|parent| source.catalog.name_of(parent));
-    shorten(&Label::relative_name(name, parent), NAME)
-}
-
-/// The size of a box, with room for its mark, its edit handle and the badges that it can get.
-pub fn box_size(source: &Source, node: Node, label: &Label) -> Size {
+/// The size of a box, with room for its forecast mark and for any finalizer that it can get.
+pub(super) fn box_size(source: &Source, node: Node, label: &Label) -> Size {
     let size = label.size();
-    let least = match node {
+    let min_width = match node {
         _ if label.compact => size.width + 20.0,
         Node::Group(_) => text_width(&label.kind, 12.0) + 70.0,
-        Node::Object(thing) => {
-            let object = source.catalog.get(thing).object.iter();
+        Node::Object(id) => {
+            let object = source.catalog.get(id).object.iter();
             let finalizers = object.flat_map(|object| &object.meta.finalizers);
-            let names = finalizers.map(|&name| source.catalog.text(name));
-            let texts = names
-                .chain(["foregroundDeletion"])
-                .map(|text| text_width(text, 12.0) + 17.0);
-            texts.fold(text_width(&label.kind, 12.0) + 34.0, f64::max)
+            let texts = finalizers
+                .map(|&name| source.catalog.text(name))
+                .chain(["foregroundDeletion"]);
+            let widths = texts.map(|text| text_width(text, 12.0) + 17.0);
+            widths.fold(text_width(&label.kind, 12.0) + 34.0, f64::max)
         }
     };
     Size {
-        width: size.width.max(least).clamp(84.0, 280.0).ceil(),
+        width: size.width.max(min_width).clamp(84.0, 280.0).ceil(),
         ..size
     }
 }

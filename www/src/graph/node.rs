@@ -1,50 +1,43 @@
 use crate::cluster::ObjectId;
 use kubeloupe_core::object::Name;
 
-/// What stands in a picture.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Node {
-    /// A thing.
     Object(ObjectId),
-    /// Several things, as one box while the group is closed, and around them while it is open.
+    /// One box while it is collapsed, and a frame around its objects while it is expanded.
     Group(Group),
 }
 
-/// Things that are shown together.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+/// Identifies a group by names, which stay valid when the cluster is edited.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Group {
-    /// What they have in common.
-    pub of: Common,
-    /// 0 for all of them; of a group too large to be opened at once, the number of a part of it, from 1.
-    pub part: u32,
+    pub key: GroupKey,
+    /// 0 for the whole group. A group that is too large to expand at once has pages, numbered from 1.
+    pub page: u32,
 }
 
-/// What the things of a group have in common.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Common {
-    /// Their namespace; the empty name is for cluster-scoped things.
+/// What the objects of a group share.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum GroupKey {
+    /// The name is empty for cluster-scoped objects.
     Namespace(Name),
-    /// Their kind.
-    Kind(Name),
-    /// Their namespace and their kind, and nobody in the picture owns them.
-    Kin {
-        /// The namespace.
+    /// Objects without an owner in the graph.
+    Roots {
         namespace: Name,
-        /// The kind.
         kind: Name,
     },
-    /// Their owner and their kind.
     Dependents {
-        /// The owner.
-        owner: ObjectId,
-        /// The kind.
+        owner_uid: Name,
         kind: Name,
     },
 }
 
-impl Group {
-    /// All things with this in common.
-    pub fn of(of: Common) -> Self {
-        Group { of, part: 0 }
+impl GroupKey {
+    /// The kind of the objects, or the name of the namespace.
+    pub fn name(self) -> Name {
+        match self {
+            GroupKey::Namespace(name) => name,
+            GroupKey::Roots { kind, .. } | GroupKey::Dependents { kind, .. } => kind,
+        }
     }
 }

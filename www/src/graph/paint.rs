@@ -1,223 +1,166 @@
-use super::arrange::{HEAD, direct};
-use super::{
-    EdgeLooks, Ink, Label, Line, Look, PathSegment, Pen, Point, Rect, Scene, Standing, Stroke, Tone,
-};
+//! Draws a scene on a [`Pen`], with less detail at small scales.
+
+use super::layout::{HEADING_HEIGHT, straight_line};
+use super::style::BoxStyle;
+use super::{Scene, Styles};
 use crate::cluster::Mark;
 use kubeloupe_engine::picture::{
-    EdgeStyle, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, label_point, route, text_width,
+    EdgeStyle, Ink, Label, Line, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, PathSegment, Pen, Point, Rect, Stroke,
+    Tone, label_point, route, text_width,
 };
 
-/// Which part of a scene is painted, and how large.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Part {
-    /// The part, in the picture's coordinates.
+/// The size of a frame's heading on the screen, in pixels. Zooming out does not shrink it.
+const HEADING_SIZE: f64 = 13.0;
+/// Edges that are shorter on the screen are omitted.
+const MIN_EDGE_LENGTH: f64 = 4.0;
+
+/// The part of a scene to draw.
+#[derive(Clone, Copy, Debug)]
+pub struct Region {
     pub rect: Rect,
-    /// Pixels of the screen for each unit.
+    /// Screen pixels per unit of the scene.
     pub scale: f64,
 }
 
-/// The least height of a heading on the screen, in pixels.
-const HEADING: f64 = 11.5;
-/// References that are shorter on the screen are left out.
-const SHORTEST: f64 = 4.0;
-
-/// Draws the visible part of a scene, with less detail at small scales.
-pub fn draw(
-    standing: &Standing<'_>,
-    part: Part,
-    look: &dyn Fn(usize) -> Look,
-    edges: &EdgeLooks,
-    pen: &mut dyn Pen,
-) {
-    let scene = standing.scene;
-    let seen = standing.visible(&part.rect);
-    let open = &scene.picture.open;
-    for &at in seen.iter().filter(|&&at| open[at]) {
-        draw_frame(scene, at, standing.rects[at], look(at).node.selected, part, pen);
+pub fn paint(scene: &Scene, styles: &Styles, selected: Option<usize>, region: Region, pen: &mut dyn Pen) {
+    let Region { rect: area, scale } = region;
+    let visible = scene.box_index.query(&area).into_iter();
+    let (frames, boxes): (Vec<_>, Vec<_>) = visible.partition(|&index| scene.graph.boxes[index].expanded);
+    for &index in &frames {
+        let is_nested = scene.graph.with_frames(index).count().is_multiple_of(2);
+        let fill = if is_nested { Ink::Panel } else { Ink::Bg };
+        pen.rect(
+            scene.rects[index],
+            12.0,
+            Some(fill),
+            Some(Stroke::new(Ink::Line, 1.0 / scale)),
+        );
     }
-    let edges = drawn_edges(standing, part, look, edges);
-    for edge in &edges {
-        edge.draw(part.scale, pen);
+    let edges = visible_edges(scene, styles, region);
+    for (style, line, is_loop) in &edges {
+        style.draw(line, *is_loop, scale, pen);
     }
-    for edge in edges.iter().filter(|_| part.scale >= MIN_TEXT_SCALE) {
-        edge.draw_label(pen);
+    for (style, line, is_loop) in edges.iter().filter(|_| scale >= MIN_TEXT_SCALE) {
+        style.draw_label(label_point(line, *is_loop, 0.5), Ink::Panel, pen);
     }
-    for &at in seen.iter().filter(|&&at| !open[at]) {
-        let rect = standing.rects[at];
-        if part.scale < MIN_DETAIL_SCALE {
-            let (_, stroke) = look(at).node.tone.colours();
-            pen.rect(rect, 0.0, Some(stroke), None);
+    for index in boxes {
+        let (rect, style) = (scene.rects[index], &styles.boxes[index]);
+        if scale < MIN_DETAIL_SCALE {
+            pen.rect(rect, 0.0, Some(style.node.tone.colours().1), None);
         } else {
-            draw_node(&scene.labels[at], rect, &look(at), part.scale, pen);
+            paint_box(&scene.labels[index], rect, style, scale, pen);
         }
     }
-    // What a group is called is read at any scale that leaves room for it.
-    for &at in seen.iter().filter(|&&at| open[at]) {
-        draw_heading(scene, at, standing.rects[at], part, pen);
+    for index in frames {
+        paint_heading(scene, index, region, pen);
     }
-}
-
-/// Draws the background of an expanded group.
-pub fn draw_frame(scene: &Scene, at: usize, rect: Rect, selected: bool, part: Part, pen: &mut dyn Pen) {
-    let stroke = Stroke {
-        ink: if selected { Ink::Accent } else { Ink::Line },
-        width: if selected {
-            2.4_f64.max(2.0 / part.scale)
-        } else {
-            1.0 / part.scale
-        },
-        dash: 0.0,
-    };
-    // Groups in groups are told apart by their ground.
-    let ground = if depth(scene, at).is_multiple_of(2) {
-        Ink::Sunk
-    } else {
-        Ink::Bg
-    };
-    pen.rect(rect, 12.0, Some(ground), Some(stroke));
-}
-
-/// How many groups are around a box.
-fn depth(scene: &Scene, at: usize) -> usize {
-    std::iter::successors(scene.picture.inside[at], |&outer| scene.picture.inside[outer]).count()
-}
-
-/// Draws the name of an expanded group.
-pub fn draw_heading(scene: &Scene, at: usize, rect: Rect, part: Part, pen: &mut dyn Pen) {
-    let label = &scene.labels[at];
-    let size = 12.5_f64.max(HEADING / part.scale);
-    let text = format!("− {}  {}", label.kind, label.name);
-    let width_of = |text: &str| text_width(text, size) * 1.14;
-    let text = if width_of(&text) > rect.width - 16.0 {
-        label.kind.clone()
-    } else {
-        text
-    };
-    let wide = width_of(&text);
-    if wide > rect.width - 4.0 / part.scale || size > rect.height * 0.6 {
-        return;
-    }
-    // Two headings one over the other are none.
-    let above = scene.picture.inside[at].map(|outer| scene.rects[at].y - scene.rects[outer].y);
-    if size > 12.5 && above.is_some_and(|above| above < size * 1.7) {
-        return;
-    }
-    // The heading of a large group stays in sight while its beginning is not.
-    let left = rect
-        .x
-        .max(part.rect.x)
-        .min(rect.x + rect.width - wide - 16.0)
-        .max(rect.x);
-    let middle = rect.y + (HEAD / 2.0 - 3.0).max(size * 0.8);
-    if size > 12.5 {
-        let ground = Rect {
-            x: left + size * 0.3,
-            y: middle - size * 0.7,
-            width: wide + size * 0.5,
-            height: size * 1.4,
-        };
-        pen.rect(ground, size * 0.3, Some(Ink::Panel), None);
-    }
-    pen.text(Line {
-        text: &text,
-        at: Point {
-            x: left + if size > 12.5 { size * 0.55 } else { 14.0 },
-            y: middle + size * 0.35,
-        },
-        size,
-        bold: true,
-        mono: false,
-        anchor: None,
-        struck: false,
-        ink: Ink::Heading,
-    });
-}
-
-/// An edge with its final route.
-pub struct DrawnEdge {
-    /// The boxes of the owner and the dependent.
-    pub ends: (usize, usize),
-    pub look: EdgeStyle,
-    line: Vec<Point>,
-}
-
-impl DrawnEdge {
-    pub fn draw(&self, scale: f64, pen: &mut dyn Pen) {
-        self.look.draw(&self.line, self.ends.0 == self.ends.1, scale, pen);
-    }
-
-    pub fn draw_label(&self, pen: &mut dyn Pen) {
-        self.look.draw_label(
-            label_point(&self.line, self.ends.0 == self.ends.1, 0.5),
-            Ink::Bg,
-            pen,
+    if let Some(index) = selected {
+        let mut rect = scene.rects[index];
+        rect.height += styles.boxes[index].node.extra_height();
+        pen.rect(
+            rect.expanded(4.0),
+            12.0,
+            None,
+            Some(Stroke::new(Ink::Heading, 2.0 / scale)),
         );
     }
 }
 
-/// The visible edges, shortened to the current height of their boxes.
-pub fn drawn_edges(
-    standing: &Standing<'_>,
-    part: Part,
-    look: &dyn Fn(usize) -> Look,
-    looks: &EdgeLooks,
-) -> Vec<DrawnEdge> {
-    let rects = &standing.rects;
-    let known = standing.visible_edges(&part.rect).into_iter().map(|number| {
-        let edge = &standing.scene.picture.edges[number];
-        DrawnEdge {
-            ends: (edge.owner, edge.dependent),
-            look: looks.known.get(number).copied().unwrap_or_default(),
-            line: standing.line(number).into_owned(),
-        }
+/// The style, line and self-reference flag of each edge. Lines are shortened to the current height of their boxes.
+fn visible_edges(scene: &Scene, styles: &Styles, region: Region) -> Vec<(EdgeStyle, Vec<Point>, bool)> {
+    let laid_out = scene.edge_index.query(&region.rect).into_iter().map(|index| {
+        let edge = &scene.graph.edges[index];
+        (
+            (edge.owner, edge.dependent),
+            styles.edges[index],
+            scene.lines[index].clone(),
+        )
     });
-    let added = looks.added.iter().map(|&(ends, look)| {
-        let mut line = direct(&rects[ends.0], &rects[ends.1]);
+    let added = styles.added_edges.iter().map(|&(ends, style)| {
+        let mut line = straight_line(&scene.rects[ends.0], &scene.rects[ends.1]);
         if ends.0 == ends.1 {
-            line = route(rects, &[ends], vec![line]).concat();
+            line = route(&scene.rects, &[ends], vec![line]).concat();
         } else if line[0].y != line[1].y {
             // An edge of the layout may already join the two centres.
             line.iter_mut().for_each(|point| point.x -= 36.0);
         }
-        DrawnEdge { ends, look, line }
+        (ends, style, line)
     });
-    let shorten = |mut edge: DrawnEdge| {
-        let (owner, dependent) = edge.ends;
-        let [first, .., last] = &mut edge.line[..] else {
+    let shorten = |((owner, dependent), style, mut line): ((usize, usize), EdgeStyle, Vec<Point>)| {
+        let [first, .., last] = &mut line[..] else {
             return None;
         };
         if owner != dependent && first.y < last.y {
-            first.y += look(owner).node.extra_height();
+            first.y += styles.boxes[owner].node.extra_height();
         } else if last.y < first.y {
-            last.y += look(dependent).node.extra_height();
-            first.y -= look(owner).node.tag_height();
+            last.y += styles.boxes[dependent].node.extra_height();
+            first.y -= styles.boxes[owner].node.tag_height();
         }
-        ((first.x - last.x).hypot(first.y - last.y) * part.scale >= SHORTEST).then_some(edge)
+        let length = (first.x - last.x).hypot(first.y - last.y) * region.scale;
+        (length >= MIN_EDGE_LENGTH).then_some((style, line, owner == dependent))
     };
-    known.chain(added).filter_map(shorten).collect()
+    laid_out.chain(added).filter_map(shorten).collect()
 }
 
-/// Draws an object or a collapsed group, with its forecast.
-pub fn draw_node(label: &Label, rect: Rect, look: &Look, scale: f64, pen: &mut dyn Pen) {
-    if look.node.tone == Tone::Group {
-        for offset in [6.0, 3.0] {
-            let behind = Rect {
-                x: rect.x + offset,
-                y: rect.y + offset,
-                ..rect
-            };
-            pen.rect(
-                behind,
-                8.0,
-                Some(Ink::Sunk),
-                Some(Stroke::new(Ink::Border, 1.0_f64.max(0.7 / scale))),
-            );
-        }
+/// Draws a frame's name if there is room for it. It stays in view while the frame's left edge is off the screen.
+fn paint_heading(scene: &Scene, index: usize, region: Region, pen: &mut dyn Pen) {
+    let (label, rect) = (&scene.labels[index], scene.rects[index]);
+    let size = HEADING_SIZE.max(HEADING_SIZE / region.scale);
+    let enlarged = size > HEADING_SIZE;
+    let width_of = |text: &str| text_width(text, size) * 1.14;
+    let mut text = format!("− {}  {}", label.kind, label.name);
+    if width_of(&text) > rect.width - 16.0 {
+        text.clone_from(&label.kind);
     }
-    look.node.draw(label, rect, scale, pen);
-    if let Some(tally) = &look.tally {
-        bar(rect, tally, pen);
-        if let Some((_, count)) = tally.largest().filter(|_| scale >= MIN_TEXT_SCALE) {
+    let width = width_of(&text);
+    let outer = scene.graph.boxes[index].frame.map(|frame| scene.rects[frame]);
+    let overlaps = enlarged && outer.is_some_and(|outer| rect.y - outer.y < size * 1.7);
+    if overlaps || width > rect.width - 4.0 / region.scale || size > rect.height * 0.6 {
+        return;
+    }
+    let left = region.rect.x.min(rect.x + rect.width - width - 16.0).max(rect.x);
+    let middle = rect.y + (HEADING_HEIGHT / 2.0 - 3.0).max(size * 0.8);
+    if size > HEADING_HEIGHT * 0.7 {
+        let backdrop = Rect::new(
+            left + size * 0.3,
+            middle - size * 0.7,
+            width + size * 0.5,
+            size * 1.4,
+        );
+        pen.rect(backdrop, size * 0.3, Some(Ink::Panel), None);
+    }
+    let x = left + (size * 0.55).max(14.0);
+    pen.text(
+        Line::new(&text, x, middle + size * 0.35, Ink::Heading)
+            .size(size)
+            .bold(),
+    );
+}
+
+fn paint_box(label: &Label, rect: Rect, style: &BoxStyle, scale: f64, pen: &mut dyn Pen) {
+    let readable = scale >= MIN_TEXT_SCALE;
+    for offset in [6.0, 3.0].into_iter().filter(|_| style.node.tone == Tone::Group) {
+        let sheet = Rect::new(rect.x + offset, rect.y + offset, rect.width, rect.height);
+        pen.rect(
+            sheet,
+            8.0,
+            Some(Ink::Sunk),
+            Some(Stroke::new(Ink::Border, (0.7 / scale).max(1.0))),
+        );
+    }
+    style.node.draw(label, rect, scale, pen);
+    // A group shows the share of each outcome along its lower edge, and the count of the most frequent one.
+    let mut x = rect.x + 10.0;
+    for (mark, count) in style.counts() {
+        let width = (rect.width - 20.0) * count as f64 / style.total.max(count) as f64;
+        pen.rect(
+            Rect::new(x, rect.y + rect.height - 5.5, width.max(2.0), 3.0),
+            0.0,
+            Some(ink(mark)),
+            None,
+        );
+        x += width;
+        if readable && mark == style.mark {
             pen.text(
                 Line::new(
                     &count.to_string(),
@@ -229,150 +172,51 @@ pub fn draw_node(label: &Label, rect: Rect, look: &Look, scale: f64, pen: &mut d
             );
         }
     }
-    let tag_shows_mark = look.node.tone == Tone::Doomed && look.node.tag.is_some() && scale >= MIN_TEXT_SCALE;
-    if let Some(mark) = look.mark.filter(|_| !tag_shows_mark) {
-        // From afar the shape is larger than the box has room for beside its text, and the text is not there.
-        let (grow, x) = if scale >= MIN_TEXT_SCALE {
-            (1.0, rect.width - 14.0)
-        } else {
-            (
-                1.0_f64.max(0.45 / scale).min(rect.height / 12.0),
-                rect.width / 2.0,
-            )
-        };
-        let y = if label.compact || scale < MIN_TEXT_SCALE {
-            rect.height / 2.0
-        } else {
-            14.0
-        };
-        shape(
-            mark,
-            Point {
-                x: rect.x + x,
-                y: rect.y + y,
-            },
-            grow,
+    if !readable {
+        let centre = Point::new(rect.x + rect.width / 2.0, rect.y + rect.height / 2.0);
+        paint_mark(
+            style.mark,
+            centre,
+            (0.45 / scale).max(1.0).min(rect.height / 12.0),
+            pen,
+        );
+    } else if style.node.tone != Tone::Doomed || style.node.tag.is_none() {
+        let y = if label.compact { rect.height / 2.0 } else { 14.0 };
+        paint_mark(
+            style.mark,
+            Point::new(rect.x + rect.width - 14.0, rect.y + y),
+            1.0,
             pen,
         );
     }
 }
 
-/// How many of a group have which fate, as shares of its lower border.
-fn bar(rect: Rect, tally: &super::Tally, pen: &mut dyn Pen) {
-    for (share, ink, from) in shares(tally) {
-        let piece = Rect {
-            x: rect.x + 10.0 + from * (rect.width - 20.0),
-            y: rect.y + rect.height - 5.5,
-            width: (share * (rect.width - 20.0)).max(2.0),
-            height: 3.0,
-        };
-        pen.rect(piece, 0.0, Some(ink), None);
+/// A cross for a deleted object, a square for a stuck one, a diamond for an orphan and a triangle for a pending deletion.
+fn paint_mark(mark: Mark, centre: Point, size: f64, pen: &mut dyn Pen) {
+    let corners: &[(f64, f64)] = match mark {
+        Mark::Deleted => &[(-4.0, -4.0), (4.0, 4.0), (0.0, 0.0), (4.0, -4.0), (-4.0, 4.0)],
+        Mark::Stuck => &[(-4.0, -4.0), (4.0, -4.0), (4.0, 4.0), (-4.0, 4.0)],
+        Mark::Orphaned => &[(0.0, -5.5), (5.5, 0.0), (0.0, 5.5), (-5.5, 0.0)],
+        Mark::Waiting => &[(0.0, -4.5), (5.0, 4.0), (-5.0, 4.0)],
+        _ => return,
+    };
+    let mut points = corners
+        .iter()
+        .map(|(x, y)| Point::new(centre.x + x * size, centre.y + y * size));
+    let start = points.next().map(PathSegment::Move);
+    let path: Vec<_> = start.into_iter().chain(points.map(PathSegment::Line)).collect();
+    if mark == Mark::Deleted {
+        pen.path(&path, None, Some(Stroke::new(Ink::Deleted, 2.0 * size)));
+    } else {
+        pen.path(&path, Some(ink(mark)), None);
     }
 }
 
-/// The shares of a group's fates: how large, in which colour, and where each begins.
-fn shares(tally: &super::Tally) -> Vec<(f64, Ink, f64)> {
-    let all = f64::from(tally.all.max(1));
-    let mut from = 0.0;
-    tally
-        .shown()
-        .map(|(mark, count)| {
-            let share = f64::from(count) / all;
-            let ink = match mark {
-                Mark::Deleted => Ink::Deleted,
-                Mark::Stuck => Ink::Stuck,
-                Mark::Orphaned => Ink::Orphaned,
-                _ => Ink::Waiting,
-            };
-            let begin = from;
-            from += share;
-            (share, ink, begin)
-        })
-        .collect()
-}
-
-/// The shape of a fate, around a point.
-fn shape(mark: Mark, at: Point, grow: f64, pen: &mut dyn Pen) {
-    let point = |x: f64, y: f64| Point {
-        x: at.x + x * grow,
-        y: at.y + y * grow,
-    };
-    let polygon = |corners: &[(f64, f64)]| {
-        let mut pieces: Vec<PathSegment> = corners
-            .iter()
-            .enumerate()
-            .map(|(number, &(x, y))| {
-                if number == 0 {
-                    PathSegment::Move(point(x, y))
-                } else {
-                    PathSegment::Line(point(x, y))
-                }
-            })
-            .collect();
-        pieces.push(PathSegment::Close);
-        pieces
-    };
+fn ink(mark: Mark) -> Ink {
     match mark {
-        Mark::Deleted => {
-            let cross = [
-                PathSegment::Move(point(-4.0, -4.0)),
-                PathSegment::Line(point(4.0, 4.0)),
-                PathSegment::Move(point(4.0, -4.0)),
-                PathSegment::Line(point(-4.0, 4.0)),
-            ];
-            let stroke = Stroke {
-                ink: Ink::Deleted,
-                width: 2.0 * grow,
-                dash: 0.0,
-            };
-            pen.path(&cross, None, Some(stroke));
-        }
-        Mark::Stuck => pen.path(
-            &polygon(&[(-4.0, -4.0), (4.0, -4.0), (4.0, 4.0), (-4.0, 4.0)]),
-            Some(Ink::Stuck),
-            None,
-        ),
-        Mark::Orphaned => pen.path(
-            &polygon(&[(0.0, -5.5), (5.5, 0.0), (0.0, 5.5), (-5.5, 0.0)]),
-            Some(Ink::Orphaned),
-            None,
-        ),
-        Mark::Created => {
-            for (x, y) in [(1.0, 5.0), (5.0, 1.0)] {
-                pen.path(
-                    &polygon(&[(-x, -y), (x, -y), (x, y), (-x, y)]),
-                    Some(Ink::Kept),
-                    None,
-                );
-            }
-        }
-        Mark::Changed => pen.path(
-            &polygon(&[(0.0, -4.5), (5.0, 4.0), (-5.0, 4.0)]),
-            Some(Ink::Waiting),
-            None,
-        ),
-        Mark::Waiting => pen.path(&half(&point, 1.0), Some(Ink::Waiting), None),
-        Mark::Kept | Mark::Untouched => {
-            let mut whole = half(&point, 1.0);
-            whole.extend(half(&point, -1.0));
-            let ink = if mark == Mark::Kept { Ink::Kept } else { Ink::Kind };
-            pen.path(&whole, Some(ink), None);
-        }
+        Mark::Deleted => Ink::Deleted,
+        Mark::Stuck => Ink::Stuck,
+        Mark::Orphaned => Ink::Orphaned,
+        _ => Ink::Waiting,
     }
-}
-
-/// Half of a disc, to one side.
-fn half(point: &dyn Fn(f64, f64) -> Point, side: f64) -> Vec<PathSegment> {
-    // How far the pulls of a curve are for a quarter of a circle.
-    let (r, pull) = (4.5, 4.5 * 0.5523);
-    vec![
-        PathSegment::Move(point(0.0, -r)),
-        PathSegment::Curve(
-            point(side * pull, -r),
-            point(side * r, -pull),
-            point(side * r, 0.0),
-        ),
-        PathSegment::Curve(point(side * r, pull), point(side * pull, r), point(0.0, r)),
-        PathSegment::Close,
-    ]
 }

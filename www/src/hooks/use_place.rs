@@ -1,5 +1,5 @@
-use crate::graph::Size;
 use gloo_events::EventListener;
+use kubeloupe_engine::picture::Size;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};

@@ -72,6 +72,11 @@ impl DeletionSession {
         self.since_start(self.world().now())
     }
 
+    /// The world's time at which the run starts.
+    pub fn origin(&self) -> Time {
+        self.recorder.origin
+    }
+
     /// Converts a time of the world.
     pub fn since_start(&self, time: Time) -> Time {
         Time::START + (time - self.recorder.origin)

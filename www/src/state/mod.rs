@@ -7,7 +7,6 @@ mod caption;
 mod deletion_session;
 mod diagnosed;
 mod draw;
-mod dress;
 mod example;
 mod frame;
 mod kubectl;
@@ -41,7 +40,6 @@ pub use draw::{
     ObjectField, OwnerDraft, Rejection, RejectionReason, StoredDrawing, apply, kind_choices, manifest,
     owner_of,
 };
-pub use dress::{Dress, current};
 pub use example::ExampleScenario;
 pub use frame::{CallRow, Frame, call_detail};
 pub use kubeloupe_engine::Lens;

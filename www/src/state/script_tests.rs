@@ -8,7 +8,7 @@ use super::{
     link, read_link,
 };
 use crate::cluster::{Grouping, Live, ObjectId, Opened, Outline, RowId, Source};
-use crate::graph::{Making, Node, Subject};
+use crate::graph::{Expansion, Graph, Node};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Schedule};
@@ -116,11 +116,9 @@ fn everything_is_seen_once(session: &Workspace, name: &str) {
             _ => None,
         }));
         assert_eq!(listed, all, "{name} by {grouping:?}");
-        let mut making = Making::new(session.source(), &Subject::All(grouping), None);
-        making.open_all();
-        let picture = making.finish();
-        let drawn = sorted(&mut picture.nodes.iter().filter_map(|node| match node {
-            Node::Object(thing) => Some(*thing),
+        let graph = Graph::new(session.source(), &[], &Expansion::All, None);
+        let drawn = sorted(&mut graph.boxes.iter().filter_map(|item| match item.node {
+            Node::Object(id) => Some(id),
             Node::Group(_) => None,
         }));
         assert!(

@@ -393,12 +393,12 @@ fn a_picture_in_mermaid_has_every_thing_and_reference() {
     let thing = asked(&session, Sample::SHOP);
     let answer = answer(&session, thing, Cascade::Foreground);
     let source = session.source();
-    let picture = crate::graph::Picture::around(source, &[thing], 4);
-    let text = mermaid(&source.catalog, &picture, Some(&answer));
+    let graph = crate::graph::Graph::new(source, &[thing], &crate::graph::Expansion::Automatic, None);
+    let text = mermaid(source, &[thing], Some(&answer));
     assert!(text.starts_with("flowchart BT\n"));
     assert_eq!(
         text.matches("==>").count() + text.matches("-->").count(),
-        picture.edges.len()
+        graph.edges.len()
     );
     assert!(text.contains("[\"✕ Deployment web\"]"), "{text}");
     assert!(text.contains("classDef deleted "), "{text}");

@@ -96,6 +96,11 @@ impl ClusterStore {
         self.read_shown(|workspace| read(workspace.world()))
     }
 
+    /// Reads the world before playback.
+    pub fn with_initial_world<T>(&self, read: impl FnOnce(&World) -> T) -> Option<T> {
+        self.read(|workspace| read(workspace.initial_world()))
+    }
+
     /// The state of an object at the shown step.
     pub fn live(&self, id: ObjectId) -> Live {
         self.read(|workspace| workspace.source().catalog.has_id(id).then(|| workspace.live(id)))

@@ -10,8 +10,6 @@ use wasm_bindgen_futures::spawn_local;
 
 /// The maximum number of objects in a flowchart without a target or a selection.
 const MAX_FLOWCHART_OBJECTS: usize = 200;
-/// How many owner references a flowchart follows from its focus.
-const FLOWCHART_DEPTH: u8 = 4;
 const MAX_TRACE_STEPS: usize = 20_000;
 
 impl Stores {
@@ -102,12 +100,7 @@ impl Stores {
             Some(id) => vec![id],
             None => source.catalog.objects().take(MAX_FLOWCHART_OBJECTS).collect(),
         };
-        let picture = crate::graph::Picture::around(&source, &focus, FLOWCHART_DEPTH);
-        mermaid(
-            &source.catalog,
-            &picture,
-            forecast.outcomes().map(|outcomes| &**outcomes),
-        )
+        mermaid(&source, &focus, forecast.outcomes().map(|outcomes| &**outcomes))
     }
 
     /// The steps up to the shown one with their effects, as JSON.

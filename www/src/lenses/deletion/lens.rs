@@ -1,74 +1,128 @@
-use super::collector_sheet::CollectorSheet;
-use super::deck::Deck;
-use super::draw::{AddSheet, use_draw_keys};
-use super::expected_sheet::ExpectedSheet;
-use super::impact_summary::ImpactSummary;
-use super::legacy::{Act, Desk, Sheet, use_view};
-use super::question_bar::QuestionBar;
-use super::script_bar::ScriptBar;
-use super::time_panel::TimePanel;
-use crate::components::MissingInput;
-use crate::hooks::{use_lens_keys, use_main_tag};
+use super::canvas::Canvas;
+use super::dock::DeletionDock;
+use super::drawers::{ClusterSummary, DrawerButtons, DrawerKind, Drawers, Notices, Outcome};
+use super::edit::{EditButtons, Invitation, Popup, Popups, use_editor};
+use super::keys::use_deletion_keys;
+use super::presenter::{Content, Inputs, Presenter, control_id, object_of};
+use crate::cluster::ObjectId;
+use crate::hooks::use_main_tag;
 use crate::lenses::props::LensProps;
-use crate::ui::StepCommand;
+use crate::store::{
+    Stores, use_cluster, use_drawing, use_forecast, use_playback, use_selection, use_shell, use_stores,
+};
+use crate::ui::{Activation, Stage, use_playhead};
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::figure::Viewport;
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// Shows what a deletion removes, and plays it step by step.
 #[component]
-pub fn DeletionLens(LensProps { hidden }: &LensProps) -> Html {
-    let (main, (view, desk)) = (use_main_tag(), use_view());
-    use_draw_keys();
-    let keys = desk.clone();
-    let on_key = move |event: KeyboardEvent| {
-        keys.playback.command(match event.key().as_str() {
-            " " => StepCommand::Play(!keys.playback.state().playing),
-            "ArrowRight" => StepCommand::Next,
-            "ArrowLeft" => StepCommand::Back,
-            "Home" => StepCommand::Start,
-            "End" => StepCommand::End,
-            "Escape" => {
-                keys.act(Act::Sheet(None));
-                return false;
-            }
-            _ => return false,
-        });
-        true
-    };
-    use_lens_keys(*hidden, on_key.into());
-    let revision = view.frame.as_ref().map_or(0, |frame| frame.revision);
-    let sheet = match (view.sheet, view.source.clone(), view.forecast.scenario.clone()) {
-        (Some(Sheet::Add), Some(source), _) => {
-            html! { <AddSheet {source} watching={view.frame.is_some()} selected={view.selected} /> }
+pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
+    let (stores, shell, cluster, selected) = (use_stores(), use_shell(), use_cluster(), use_selection());
+    let (forecast, playback, drawing) = (use_forecast(), use_playback(), use_drawing());
+    let (lang, main, root, playhead) = (shell.language, use_main_tag(), use_node_ref(), use_playhead());
+    let (viewport, drawer) = (
+        use_state_eq(|| None::<Viewport>),
+        use_state_eq(|| None::<DrawerKind>),
+    );
+    let (presenter, update) = (use_mut_ref(Presenter::default), use_force_update());
+
+    let outcomes = forecast
+        .outcomes()
+        .filter(|_| !shell.presenting || shell.revealed)
+        .cloned();
+    let frame = playback.frame.clone();
+    let picture = cluster.source.clone().map(|source| {
+        let inputs = Inputs {
+            source,
+            generation: cluster.generation,
+            is_authored: drawing.current.is_some() || forecast.played().is_some(),
+            targets: forecast.targets.clone(),
+            selected,
+            outcomes: outcomes.clone(),
+            frame: frame.clone(),
+            is_playing: playback.playing,
+            viewport: *viewport,
+            lang,
+        };
+        presenter.borrow_mut().update(&stores, &inputs)
+    });
+    let picture = picture.unwrap_or_default();
+    let editor = use_editor(root.clone(), cluster.generation, selected, picture.clip.is_some());
+    use_deletion_keys(hidden, editor.clone());
+    use_effect_with((stores.clone(), root.clone()), {
+        let presenter = presenter.clone();
+        move |(stores, root): &(Stores, NodeRef)| {
+            let (stores, root) = (stores.clone(), root.clone());
+            let export = move || presenter.borrow().export(&root.cast()?);
+            stores.lenses.set_picture_exporter(Some(Rc::new(export)));
+            move || stores.lenses.set_picture_exporter(None)
         }
-        (Some(Sheet::Collector), Some(source), _) => html! { <CollectorSheet {source} {revision} /> },
-        (Some(Sheet::Expected), _, Some(told)) => html! { <ExpectedSheet {told} /> },
-        _ => Html::default(),
-    };
-    // The key resets the panels for a new source, in which object ids have another meaning.
+    });
+
+    let source = cluster.source.clone();
+    let on_activate = editor.callback(move |editor, Activation { control, anchor }| {
+        if let Some(id) = source.as_ref().and_then(|source| object_of(source, &control)) {
+            editor.activate(id, anchor);
+        }
+    });
+    let source = cluster.source.clone();
+    let on_connect = editor.callback(move |editor, (from, to): (String, String)| {
+        let [dependent, owner] = [from, to].map(|control| object_of(source.as_ref()?, &control));
+        if let Some((dependent, owner)) = dependent.zip(owner) {
+            editor.connect(dependent, owner);
+        }
+    });
+    let on_dismiss = editor.callback(|editor, ()| editor.dismiss());
+    let on_show = editor.callback(|editor, id: ObjectId| editor.scroll_to(id));
+    let (open, setter) = (*drawer, drawer.setter());
+    let on_open = Callback::from(move |kind| setter.set(kind));
+    let (shared, whole) = (presenter.clone(), picture.is_whole_cluster);
+    let toggle_scope = Callback::from(move |()| {
+        shared.borrow_mut().show_whole_cluster(!whole);
+        update.force_update();
+    });
+    let ringed = cluster
+        .source
+        .as_ref()
+        .zip(selected)
+        .map(|(source, id)| control_id(source, id));
+    let (position, time) = frame
+        .as_ref()
+        .map_or((0, Time::START), |frame| (frame.position, frame.time));
+    let choosing = matches!(editor.popup(), Some(Popup::ChooseOwner(_)));
     html! {
-        <ContextProvider<Desk> context={desk}>
-        <@{main} class="deletion-lens" data-main="" data-played={view.frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} data-advanced={view.advanced.then_some("")} hidden={*hidden}>
-            if let (Some(told), Some(source)) = (view.forecast.played().cloned(), view.source.clone()) {
-                <ScriptBar {source} {told} frame={view.frame.clone()} sheet={view.sheet} />
-            } else {
-            <QuestionBar
-                source={view.source.clone()}
-                question={view.question.clone()}
-                cascade={view.forecast.cascade}
-                answers={view.forecast.policies.clone()}
-                stopped={view.stopped}
-                watching={view.frame.is_some()}
-                has_script={view.forecast.scenario.is_some()}
-            />
-            if let Some(source) = view.source.clone().filter(|_| !view.question.is_empty()) {
-                <ImpactSummary {source} answer={view.forecast.planned().cloned()} />
-            }
-            }
-            <MissingInput source={view.source.clone()} />
-            <Deck key={view.lineage} view={view.clone()} />
-            <TimePanel view={view.clone()} />
+        <@{main} ref={root} class={classes!("workspace", "deletion-lens", choosing.then_some("choosing"))} data-main="" data-content={picture.content.name()} data-played={frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} {hidden}>
+            <div class="toolbar">
+                <DrawerButtons {open} on_open={&on_open} />
+                if picture.has_scopes {
+                    <button type="button" class="ghost" aria-pressed={whole.to_string()} onclick={toggle_scope.reform(drop)}>{tr!(lang, graph_whole_cluster)}</button>
+                }
+                <EditButtons editor={editor.clone()} />
+                <Outcome {open} on_open={&on_open} />
+            </div>
+            <Notices {open} on_open={&on_open} />
+            <Stage
+                clip={picture.clip} label={tr!(lang, graph_title)} {position} {time} playhead={playhead.clone()}
+                selected={Vec::from_iter(ringed)} on_resize={move |size| viewport.set(Some(size))}
+                {on_activate} {on_connect} on_dismiss={&on_dismiss}
+            >
+                {match (picture.content, cluster.source.clone()) {
+                    (Content::Empty, _) => html! { <Invitation editor={editor.clone()} /> },
+                    (Content::Summary, _) => html! { <ClusterSummary on_open={&on_open} on_whole_cluster={toggle_scope} /> },
+                    (Content::Canvas, Some(source)) => html! {
+                        <Canvas
+                            key={format!("{} {:?}", cluster.generation, picture.focus_uids)}
+                            surface={presenter.borrow().surface()} {source} focus={picture.focus} {selected} {outcomes} {frame}
+                            on_activate={editor.callback(|editor, (id, anchor)| editor.activate(id, anchor))} {on_dismiss}
+                        />
+                    },
+                    _ => Html::default(),
+                }}
+                <Drawers {open} on_open={&on_open} {on_show} />
+                <Popups editor={editor.clone()} on_details={on_open.reform(|()| Some(DrawerKind::Details))} />
+            </Stage>
+            <DeletionDock {playhead} content={picture.content} />
         </@>
-        {sheet}
-        </ContextProvider<Desk>>
     }
 }

@@ -1,48 +1,12 @@
-//! The Deletion lens: the owner graph, forecasts, findings and playback.
+//! The Deletion lens: the owner graph, on which the user draws and deletes objects, beside the garbage collector.
 
-mod advanced_bar;
-mod board;
-mod call_table;
-mod canvas_pen;
-mod cause_details;
-mod choice_list;
-mod collector_sheet;
-mod deck;
-mod draw;
-mod expected_sheet;
-mod findings_panel;
-mod graph_node;
-mod impact_summary;
-mod inspector;
-mod kubectl_bar;
-mod legacy;
-mod legend;
+mod canvas;
+mod dock;
+mod drawers;
+mod edit;
+mod keys;
 mod lens;
-mod metadata;
-mod name_text;
-mod narrator;
-mod object_panel;
-mod object_row;
-mod owner_graph;
 mod palette;
-mod policy_choice;
-mod question_bar;
-mod queue_card;
-mod queue_cards;
-mod reference_list;
-mod script_bar;
-mod stage_panel;
-mod stage_tree;
-mod step_sentence;
-mod thing_history;
-mod thing_name;
-mod time_panel;
-mod transport;
-mod unanswered;
-mod use_colours;
-mod use_scene;
-mod use_wheel;
-mod verdict_box;
-mod verdict_list;
+mod presenter;
 
 pub use lens::DeletionLens;

@@ -1,33 +1,53 @@
-use crate::graph::Ink;
+use crate::hooks::SavedPicture;
+use kubeloupe_engine::picture::{Group, Ink, Pen, Rect, svg_file};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, Window};
+use web_sys::{Element, HtmlElement};
 
-/// The colours of [`Ink::ALL`] and the font, as the page has them now.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub(super) struct Palette {
-    pub(super) colours: Vec<String>,
-    pub(super) font: String,
+/// The page's current colours and font, for a canvas or a file, which cannot use CSS variables.
+pub struct Palette {
+    colours: Vec<String>,
+    pub font: String,
 }
 
 impl Palette {
-    /// Asks an element within `host` for each colour: what a token is depends on the theme.
-    pub(super) fn read(window: &Window, host: &Element) -> Option<Self> {
+    pub fn read(host: &Element) -> Option<Self> {
+        let window = web_sys::window()?;
         let probe: HtmlElement = window.document()?.create_element("span").ok()?.dyn_into().ok()?;
+        // The tokens already hold any forced colours.
+        probe
+            .style()
+            .set_css_text("forced-color-adjust: none; transition: none !important");
         host.append_child(&probe).ok()?;
-        let style = window.get_computed_style(&probe).ok().flatten()?;
-        // Colours that the user forces on the page are already in the tokens.
-        probe.style().set_property("forced-color-adjust", "none").ok()?;
-        let colours = Ink::ALL
-            .iter()
-            .map(|ink| {
-                let asked = format!("var({})", ink.token());
-                // Without the colour the text's own one is as good as any.
-                let _ = probe.style().set_property("color", &asked);
-                style.get_property_value("color").unwrap_or_default()
-            })
-            .collect();
-        let font = style.get_property_value("font-family").ok()?;
+        let style = window.get_computed_style(&probe).ok()??;
+        let resolve = |ink: &Ink| {
+            probe
+                .style()
+                .set_property("color", &format!("var({})", ink.token()))
+                .ok()?;
+            style.get_property_value("color").ok()
+        };
+        let colours: Option<_> = Ink::ALL.iter().map(resolve).collect();
+        let font = style.get_property_value("font-family").ok();
         probe.remove();
-        Some(Palette { colours, font })
+        Some(Palette {
+            colours: colours?,
+            font: font?,
+        })
+    }
+
+    pub fn colour(&self, ink: Ink) -> &str {
+        &self.colours[ink as usize]
+    }
+
+    /// An SVG file of the area `bounds`, on the stage's background.
+    pub fn export(&self, mut groups: Vec<Group>, bounds: Rect) -> SavedPicture {
+        let mut background = Group::default();
+        background.rect(bounds, 0.0, Some(Ink::Panel), None);
+        groups.insert(0, background);
+        SavedPicture {
+            text: svg_file(&groups, bounds, "", &|ink| self.colour(ink)),
+            width: bounds.width,
+            height: bounds.height,
+        }
     }
 }

@@ -1,9 +1,10 @@
-use crate::cluster::{Catalog, Mark, Outcomes};
-use crate::graph::{Common, Edge, Node, Picture};
+//! Exports a part of the owner graph as a Mermaid flowchart.
+
+use crate::cluster::{Mark, ObjectId, Outcomes, Source};
+use crate::graph::{Expansion, Graph, Node};
 use crate::text::kind_count;
 use std::fmt::Write;
 
-/// The classes of a drawing in Mermaid: which fates have a colour, and which.
 const CLASSES: [(Mark, &str); 4] = [
     (Mark::Deleted, "stroke:#b3261e,color:#b3261e"),
     (Mark::Stuck, "stroke:#8a5a00,stroke-width:3px,color:#8a5a00"),
@@ -11,59 +12,53 @@ const CLASSES: [(Mark, &str); 4] = [
     (Mark::Waiting, "stroke:#0b5cad,color:#0b5cad"),
 ];
 
-/// A picture as a flowchart in Mermaid: owners on top, a thick arrow for a reference that blocks its owner's deletion,
-/// and the fate of each thing as a shape in its label.
-pub fn mermaid(catalog: &Catalog, picture: &Picture, answer: Option<&Outcomes>) -> String {
-    let mut text = String::from("flowchart BT\n");
-    let mut say = |line: String| {
-        // Writing into a string cannot fail.
-        let _ = writeln!(text, "  {line}");
+/// The objects related to `focus`, with owners on top. A blocking reference is a thick arrow, and each label starts with
+/// the symbol of the object's outcome.
+pub fn mermaid(source: &Source, focus: &[ObjectId], outcomes: Option<&Outcomes>) -> String {
+    let (catalog, graph) = (
+        &source.catalog,
+        Graph::new(source, focus, &Expansion::Automatic, None),
+    );
+    let mark = |node| match (node, outcomes) {
+        (Node::Object(id), Some(outcomes)) => outcomes.mark(id),
+        _ => Mark::Untouched,
     };
-    for (number, node) in picture.nodes.iter().enumerate() {
-        match node {
-            // What is in an open group stands for itself.
-            Node::Group(_) if picture.open[number] => {}
-            Node::Group(group) => {
-                let kind = match group.of {
-                    Common::Namespace(name) | Common::Kind(name) => name,
-                    Common::Kin { kind, .. } | Common::Dependents { kind, .. } => kind,
-                };
-                let count = picture.counts[number] as usize;
-                say(format!(
-                    "n{number}([\"{}\"])",
-                    plain(&kind_count(count, catalog.text(kind)))
-                ));
-            }
+    let mut lines = vec!["flowchart BT".to_owned()];
+    for (index, item) in graph.boxes.iter().enumerate().filter(|(_, item)| !item.expanded) {
+        let (open, label, close) = match item.node {
+            Node::Group(group) => ("([", kind_count(item.count, catalog.text(group.key.name())), "])"),
             Node::Object(id) => {
-                let label = format!("{} {}", catalog.kind_of(*id), catalog.name_of(*id));
-                let mark = answer.map_or(Mark::Untouched, |answer| answer.mark(*id));
-                let sign = sign(mark);
-                let (open, close) = if catalog.is_absent(*id) {
-                    ("{{", "}}")
+                let label = format!("{} {}", catalog.kind_of(id), catalog.name_of(id));
+                if catalog.is_absent(id) {
+                    ("{{", label, "}}")
                 } else {
-                    ("[", "]")
-                };
-                say(format!("n{number}{open}\"{sign}{}\"{close}", plain(&label)));
+                    ("[", label, "]")
+                }
             }
-        }
+        };
+        lines.push(format!(
+            "n{index}{open}\"{}{}\"{close}",
+            sign(mark(item.node)),
+            plain(&label)
+        ));
     }
-    let ends = |edge: &&Edge| !picture.open[edge.owner] && !picture.open[edge.dependent];
-    for edge in picture.edges.iter().filter(ends) {
+    for edge in graph
+        .edges
+        .iter()
+        .filter(|edge| !graph.boxes[edge.dependent].expanded)
+    {
         let arrow = if edge.blocks { "==>" } else { "-->" };
-        say(format!("n{} {arrow} n{}", edge.dependent, edge.owner));
+        lines.push(format!("n{} {arrow} n{}", edge.dependent, edge.owner));
     }
-    for (mark, style) in CLASSES {
-        let marked = picture.nodes.iter().enumerate().filter(|(_, node)| match node {
-            Node::Object(id) => answer.is_some_and(|answer| answer.mark(*id) == mark),
-            Node::Group(_) => false,
-        });
-        let marked: Vec<String> = marked.map(|(number, _)| format!("n{number}")).collect();
+    for (class, style) in CLASSES {
+        let marked = (0..graph.boxes.len()).filter(|&index| mark(graph.boxes[index].node) == class);
+        let marked: Vec<String> = marked.map(|index| format!("n{index}")).collect();
         if !marked.is_empty() {
-            say(format!("classDef {} {style}", mark.word()));
-            say(format!("class {} {}", marked.join(","), mark.word()));
+            lines.push(format!("classDef {} {style}", class.word()));
+            lines.push(format!("class {} {}", marked.join(","), class.word()));
         }
     }
-    text
+    lines.join("\n  ") + "\n"
 }
 
 fn sign(mark: Mark) -> &'static str {
@@ -79,7 +74,7 @@ fn sign(mark: Mark) -> &'static str {
     }
 }
 
-/// A label in which nothing is markup: what Mermaid or HTML would read is written as its number.
+/// Escapes every character that Mermaid or HTML could read as markup.
 fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for one in text.chars() {
@@ -98,7 +93,7 @@ mod tests {
     use super::plain;
 
     #[test]
-    fn a_name_is_no_markup() {
+    fn labels_are_escaped() {
         assert_eq!(plain("Pod web-1.x"), "Pod web-1.x");
         assert_eq!(plain("a\"]<b>"), "a#34;#93;#60;b#62;");
     }

@@ -1,0 +1,128 @@
+//! The caption, the timeline and the kubectl prompt.
+
+use super::edit::object_title;
+use super::presenter::Content;
+use crate::cluster::Source;
+use crate::components::RuleLink;
+use crate::state::narrate;
+use crate::store::{ForecastState, use_cluster, use_forecast, use_playback, use_stores};
+use crate::text::policy_name;
+use crate::ui::{Dock, Playhead, Prompt, PromptEntry, Terms, use_lang};
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub playhead: Playhead,
+    pub content: Content,
+}
+
+#[component]
+pub fn DeletionDock(props: &Props) -> Html {
+    let (lang, stores, cluster) = (use_lang(), use_stores(), use_cluster());
+    let (forecast, playback) = (use_forecast(), use_playback());
+    let frame = playback.frame.as_deref();
+    // Hashing a large world is slow, so the digest waits until playback rests.
+    let resting = frame
+        .filter(|frame| frame.complete && !playback.playing)
+        .map(|frame| frame.revision);
+    let digest = use_memo(resting, |resting| {
+        resting.and_then(|_| stores.cluster.with_world(World::digest))
+    });
+    let caption = match frame.filter(|frame| frame.position > 0) {
+        None => hint(lang, props.content, cluster.source.as_deref(), &forecast).into(),
+        Some(frame) => {
+            let mut narration = narrate(frame, lang, playback.shows_all_steps());
+            if let Some(revised) = forecast.revised.as_ref().filter(|_| frame.is_end()) {
+                narration.add(&revised.summary(lang));
+            }
+            html! {
+                <>
+                    <span class="caption-text"><Terms {lang} text={narration.text} /></span>
+                    for rule in narration.rules {
+                        <RuleLink key={rule} {rule} />
+                    }
+                </>
+            }
+        }
+    };
+    html! {
+        <Dock
+            position={frame.map_or(0, |frame| frame.position)}
+            length={frame.map_or(0, |frame| frame.length)}
+            complete={frame.is_some_and(|frame| frame.complete)}
+            time={frame.map_or(Time::START, |frame| frame.time)}
+            marks={frame.map(|frame| frame.marks.clone()).unwrap_or_default()}
+            playing={playback.playing}
+            can_start={frame.is_none() && !forecast.targets.is_empty()}
+            digest={*digest}
+            playhead={props.playhead.clone()}
+            on_command={move |command| stores.playback.command(command)}
+            {caption}
+        >
+            <KubectlPrompt key={cluster.generation} />
+        </Dock>
+    }
+}
+
+/// What the user can do before the first step.
+fn hint(lang: Lang, content: Content, source: Option<&Source>, forecast: &ForecastState) -> String {
+    let policy = policy_name(lang, forecast.cascade);
+    match (content, source, &forecast.targets[..]) {
+        (Content::Loading, ..) | (_, None, _) => String::new(),
+        _ if forecast.played().is_some() => tr!(lang, hint_scenario).to_owned(),
+        (Content::Empty, ..) => tr!(lang, hint_empty).to_owned(),
+        (Content::Summary, ..) => tr!(lang, hint_summary).to_owned(),
+        (Content::Canvas, _, []) => tr!(lang, hint_canvas).to_owned(),
+        (_, _, []) => tr!(lang, hint_select).to_owned(),
+        (_, Some(source), &[id]) => tr!(
+            lang,
+            hint_target,
+            object = object_title(source, id),
+            policy = policy
+        ),
+        (.., targets) => tr!(lang, hint_targets, count = targets.len(), policy = policy),
+    }
+}
+
+/// Commands apply to the step that is shown.
+#[component]
+fn KubectlPrompt() -> Html {
+    let (lang, stores, cluster) = (use_lang(), use_stores(), use_cluster());
+    // The equivalent commands depend on both.
+    let (forecast, _playback) = (use_forecast(), use_playback());
+    let entries = use_state(Rc::<Vec<PromptEntry>>::default);
+    // The equivalents of a typed command would only repeat it.
+    let typed = use_state_eq(Vec::new);
+    use_effect_with(
+        (forecast.cascade, forecast.targets.clone(), typed.setter()),
+        |(.., typed)| typed.set(Vec::new()),
+    );
+    let size = cluster
+        .source
+        .as_ref()
+        .map(|source| source.catalog.opened().len());
+    let namespace = use_memo(size, |_| stores.default_namespace());
+    let complete = use_callback(
+        (stores.clone(), namespace.clone()),
+        |line: String, (stores, namespace)| stores.complete_kubectl(namespace, &line),
+    );
+    let on_submit = use_callback(
+        (stores.clone(), namespace.clone(), entries.clone(), typed.setter()),
+        |command: String, (stores, namespace, entries, typed)| {
+            if let Some(outcome) = stores.run_kubectl(namespace, &command) {
+                typed.set(stores.equivalent_commands());
+                entries.set(Rc::new(
+                    [&entries[..], &[PromptEntry { command, outcome }]].concat(),
+                ));
+            }
+        },
+    );
+    let equivalents = Some(stores.equivalent_commands())
+        .filter(|commands| *commands != *typed)
+        .unwrap_or_default();
+    html! { <Prompt {lang} entries={(*entries).clone()} namespace={(*namespace).clone()} {equivalents} {on_submit} {complete} /> }
+}

@@ -1,0 +1,154 @@
+use super::super::parts::{limited_list, sentence_list};
+use super::subject::Subject;
+use crate::cluster::{Live, Mark, Outcomes, main_reason};
+use crate::components::{FateMark, RuleLink};
+use crate::text::{call_in, explain, format_time, outcome_sentence};
+use kubeloupe_core::analyse::{Fate, Verdict, WaitsFor};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_formats::text::{Lang, assumption};
+use yew::prelude::*;
+
+const MAX_ROWS: usize = 24;
+
+/// The object's state at the shown step.
+pub fn status(lang: Lang, live: Live) -> Html {
+    let is_terminating = live.mark() == Mark::Waiting;
+    html! {
+        <p class="object-status"><FateMark mark={live.mark()} />{tr!(lang, details_now, state = live.label(lang), terminating = is_terminating)}</p>
+    }
+}
+
+/// The object's forecast with its reasons, and the forecast once operators remove their finalizers.
+pub fn section(subject: &Subject<'_>, outcomes: Option<&Outcomes>) -> Html {
+    let (lang, id, catalog) = (subject.lang, subject.id, &subject.source.catalog);
+    let now = outcomes.and_then(|outcomes| Some((outcomes, outcomes.verdict(id)?)));
+    let later = outcomes.and_then(|outcomes| Some((outcomes, outcomes.finalized_verdict(id)?)));
+    let note = if catalog.is_absent(id) {
+        Some(tr!(lang, details_absent))
+    } else if catalog.is_created(id) {
+        Some(tr!(lang, details_created))
+    } else if catalog.is_implied(id) {
+        Some(tr!(lang, details_implied_namespace))
+    } else {
+        (outcomes.is_some() && now.or(later).is_none()).then(|| tr!(lang, details_unaffected))
+    };
+    html! {
+        <>
+            if let Some(note) = note { <p class="callout">{note}</p> }
+            if let Some((outcomes, verdict)) = now { {explanation(lang, outcomes, verdict)} }
+            if let Some((outcomes, verdict)) = later {
+                <h3>{tr!(lang, forecast_if_finalized)}</h3>
+                {explanation(lang, outcomes, verdict)}
+            }
+        </>
+    }
+}
+
+/// The reason for a verdict, in one sentence.
+pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String {
+    if let Some(first) = verdict.waits_for.first().filter(|_| verdict.fate == Fate::Stuck) {
+        let dependents = verdict
+            .waits_for
+            .iter()
+            .filter(|waits| matches!(waits, WaitsFor::Dependent(_)));
+        let blocker = match (first, dependents.count()) {
+            (WaitsFor::Dependent(dependent), count @ 2..) => {
+                tr!(
+                    lang,
+                    waits_dependents,
+                    dependent = call_in(&cluster.names, dependent),
+                    count = count - 1
+                )
+            }
+            _ => blocker(lang, cluster, first),
+        };
+        return tr!(lang, waits_sentence, blocker = blocker);
+    }
+    let step = match verdict.fate {
+        Fate::Uncollectable if verdict.why.is_empty() => return tr!(lang, reason_cycle).to_owned(),
+        // An object remains for the last of its reasons.
+        Fate::Stuck | Fate::Uncollectable | Fate::Deleting | Fate::Kept => {
+            verdict.why.iter().rfind(|step| step.of.is_none())
+        }
+        _ => main_reason(verdict),
+    };
+    step.map(|step| explain(lang, &cluster.names, step))
+        .unwrap_or_default()
+}
+
+fn explanation(lang: Lang, outcomes: &Outcomes, verdict: &Verdict) -> Html {
+    let cluster = &outcomes.impact.cluster;
+    // The steps lead from the object up to its owners. At equal times, the owner's step comes first.
+    let chunks = verdict.why.chunk_by(|step, next| step.of == next.of);
+    let mut steps: Vec<_> = chunks.rev().flatten().collect();
+    steps.sort_by_key(|step| step.at);
+    let step = |index: usize| {
+        let step = steps[index];
+        html! {
+            <div>
+                <time>{format_time(lang, step.at)}</time>
+                <span>
+                    if let Some(owner) = &step.of { <b>{call_in(&cluster.names, owner)}</b>{": "} }
+                    {explain(lang, &cluster.names, step)}{" "}<RuleLink rule={step.rule.0} />
+                </span>
+            </div>
+        }
+    };
+    let blockers = &verdict.waits_for;
+    let assumptions = verdict.assumes.iter();
+    let assumptions: Vec<_> = assumptions
+        .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, lang))
+        .collect();
+    html! {
+        <>
+            <p class={classes!("callout", Mark::of(verdict.fate).word())}>
+                <b>{outcome_sentence(lang, verdict.fate)}</b>{" "}{short_reason(lang, cluster, verdict)}
+                if verdict.anyway { {" "}{tr!(lang, details_unrelated)} }
+            </p>
+            if !(steps.is_empty() && blockers.is_empty() && assumptions.is_empty()) {
+                <details class="reasons">
+                    <summary>{tr!(lang, details_reasons)}</summary>
+                    {limited_list(lang, "timeline", steps.len(), usize::MAX, &step)}
+                    if !blockers.is_empty() {
+                        <h3>{tr!(lang, waits_title)}</h3>
+                        {limited_list(lang, "bullets", blockers.len(), MAX_ROWS, &|index| html! { {blocker(lang, cluster, &blockers[index])} })}
+                    }
+                    {sentence_list(lang, tr!(lang, assumes_title), &assumptions)}
+                </details>
+            }
+        </>
+    }
+}
+
+fn blocker(lang: Lang, cluster: &Cluster, waits: &WaitsFor) -> String {
+    match waits {
+        WaitsFor::Finalizer(finalizer) => {
+            tr!(lang, waits_finalizer, finalizer = cluster.names.text(*finalizer))
+        }
+        WaitsFor::Dependent(dependent) | WaitsFor::Instance(dependent) => {
+            tr!(
+                lang,
+                waits_dependent,
+                dependent = call_in(&cluster.names, dependent)
+            )
+        }
+        WaitsFor::Refusal(dependent) => tr!(
+            lang,
+            waits_refusal,
+            dependent = call_in(&cluster.names, dependent)
+        ),
+        WaitsFor::Kubelet => tr!(lang, waits_kubelet).to_owned(),
+        WaitsFor::NoNode => tr!(lang, waits_no_node).to_owned(),
+        WaitsFor::SilentNode(node) => tr!(lang, waits_unresponsive_node, node = cluster.names.text(*node)),
+        WaitsFor::NamespaceContent => tr!(lang, waits_content).to_owned(),
+        WaitsFor::UnmappedKind { api_version, kind } => tr!(
+            lang,
+            waits_kind,
+            kind = format!(
+                "{} {}",
+                cluster.names.text(*api_version),
+                cluster.names.text(*kind)
+            )
+        ),
+    }
+}

@@ -1,0 +1,167 @@
+use super::DrawerKind;
+use super::notices::data_loss;
+use super::outcome::policy_id;
+use super::parts::{button, full_name, limited_list, object_link, run, sentence_list, styled_name};
+use super::totals::Totals;
+use crate::cluster::{Mark, ObjectId, Outcomes, Source};
+use crate::components::FateMark;
+use crate::store::{use_forecast, use_stores};
+use crate::text::{format_time, outcome_name, policy_description, policy_name};
+use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
+use kubeloupe_core::analyse::{Cascade, Fate};
+use kubeloupe_formats::forecast::{Summary, assumptions, warnings};
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// How many objects a list names. The Objects drawer has the others.
+const NAMED: usize = 12;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub source: Rc<Source>,
+    pub on_open: Callback<Option<DrawerKind>>,
+    pub on_details: Callback<ObjectId>,
+}
+
+/// The planned deletion under each policy, and the warnings and assumptions for the selected one.
+#[component]
+pub fn Forecast(props: &Props) -> Html {
+    let (lang, stores, forecast) = (use_lang(), use_stores(), use_forecast());
+    let catalog = &props.source.catalog;
+    let target = |id: ObjectId| {
+        let (stores, targets) = (stores.clone(), forecast.targets.clone());
+        let remove =
+            run(move || stores.plan_deletion(targets.iter().copied().filter(|&other| other != id).collect()));
+        html! {
+            <span class="target">
+                {object_link(catalog, id, &props.on_details)}
+                <button type="button" class="square" aria-label={tr!(lang, forecast_remove_target, object = full_name(catalog, id))} onclick={remove}><Icon shape={Shape::Cross} /></button>
+            </span>
+        }
+    };
+    let cards = Cascade::ALL.map(|cascade| {
+        let outcomes = forecast.policies[cascade as usize].as_deref();
+        Segment {
+            content: policy_card(lang, cascade, outcomes, forecast.cancelled),
+            about: policy_description(lang, cascade).into(),
+        }
+    });
+    let on_choose = {
+        let stores = stores.clone();
+        Callback::from(move |index: usize| stores.set_cascade(Cascade::ALL[index]))
+    };
+    html! {
+        <>
+            if !forecast.targets.is_empty() {
+                <p class="targets">{tr!(lang, forecast_targets)}for &id in forecast.targets.iter() { {target(id)} }</p>
+                <Segments class="policy-cards" label={tr!(lang, policy_title)} choices={cards.to_vec()} chosen={forecast.cascade as usize} {on_choose} />
+                <p>{policy_description(lang, forecast.cascade)}</p>
+            }
+            if let Some(outcomes) = forecast.outcomes() {
+                if forecast.targets.is_empty() || forecast.revised.is_some() {
+                    <h3>{if forecast.revised.is_some() { tr!(lang, forecast_revised) } else { tr!(lang, forecast_of_scenario) }}</h3>
+                    <p class="totals">{counts(lang, &Totals::of(outcomes))}</p>
+                }
+                {report(lang, props, outcomes)}
+            } else if forecast.targets.is_empty() {
+                <p class="hint">{tr!(lang, forecast_empty)}</p>
+            }
+        </>
+    }
+}
+
+fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancelled: bool) -> Html {
+    let body = match outcomes {
+        None if cancelled => html! { <small>{tr!(lang, progress_cancelled)}</small> },
+        None => html! { <small>{tr!(lang, progress_computing)}</small> },
+        Some(outcomes) => {
+            let totals = Totals::of(outcomes);
+            html! {
+                <>
+                    if totals.volumes > 0 {
+                        <strong>{tr!(lang, policy_volumes_destroyed, count = totals.volumes)}</strong>
+                    }
+                    {counts(lang, &totals)}
+                    <small>{ending(lang, outcomes, &totals)}</small>
+                </>
+            }
+        }
+    };
+    html! { <><b data-card={policy_id(cascade)}>{policy_name(lang, cascade)}</b>{body}</> }
+}
+
+fn counts(lang: Lang, totals: &Totals) -> Html {
+    html! {
+        for (mark, phrase) in totals.phrases(lang, &[Mark::Deleted]) {
+            <span><FateMark {mark} />{phrase}</span>
+        }
+    }
+}
+
+/// When the targets are gone, or why they are not.
+fn ending(lang: Lang, outcomes: &Outcomes, totals: &Totals) -> String {
+    let forecast = &outcomes.impact.forecast;
+    let targets = &forecast.question.delete;
+    let deleted = forecast
+        .verdicts
+        .iter()
+        .filter(|verdict| verdict.fate == Fate::Deleted && targets.contains(&verdict.object.key()));
+    match deleted.clone().filter_map(|verdict| verdict.at).max() {
+        _ if totals.rejected => tr!(lang, policy_rejected).to_owned(),
+        _ if totals.deleted_later > 0 => tr!(lang, policy_deleted_later, count = totals.deleted_later),
+        Some(time) if deleted.count() >= targets.len() => {
+            tr!(
+                lang,
+                policy_target_gone,
+                time = format_time(lang, time),
+                count = targets.len()
+            )
+        }
+        _ => tr!(lang, policy_never_ends).to_owned(),
+    }
+}
+
+fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
+    let (impact, catalog) = (&outcomes.impact, &props.source.catalog);
+    let (warnings, unrelated) = (warnings(impact, lang), Totals::of(outcomes).unrelated);
+    let summary = Summary::of(impact);
+    let released = [
+        summary.built_in.volumes_released,
+        summary.if_finalized.volumes_released,
+    ]
+    .concat();
+    let later = |index: usize| {
+        let verdict = &impact.if_finalized[index];
+        let (object, text) = (&verdict.object, |name| impact.cluster.names.text(name));
+        // The catalog lacks an object that only the forecast creates.
+        let name = match catalog.of_object(object) {
+            Some(id) => object_link(catalog, id, &props.on_details),
+            None => styled_name(
+                text(impact.cluster.kinds.get(object.kind).kind),
+                text(object.meta.namespace),
+                text(object.meta.name),
+            ),
+        };
+        html! { <>{name}<span><FateMark mark={Mark::of(verdict.fate)} />{outcome_name(lang, verdict.fate)}</span></> }
+    };
+    html! {
+        <>
+            for (label, value) in data_loss(outcomes, lang) {
+                <p class="callout deleted"><b>{label}</b>{" "}{value}</p>
+            }
+            {limited_list(lang, "warnings", warnings.len(), NAMED, &|index| html! { <p class="callout stuck">{&warnings[index]}</p> })}
+            <p class="hint">
+                {tr!(lang, forecast_scope)}
+                if unrelated > 0 { {" "}{tr!(lang, forecast_unrelated, count = unrelated)} }
+            </p>
+            <p class="actions">{button(tr!(lang, forecast_list_objects), props.on_open.reform(|_| Some(DrawerKind::Objects)))}</p>
+            if !impact.if_finalized.is_empty() {
+                <h3>{tr!(lang, forecast_if_finalized)}</h3>
+                {limited_list(lang, "rows if-finalized", impact.if_finalized.len(), NAMED, &later)}
+            }
+            {sentence_list(lang, tr!(lang, forecast_released), &released)}
+            {sentence_list(lang, tr!(lang, assumes_title), &assumptions(impact, lang))}
+        </>
+    }
+}

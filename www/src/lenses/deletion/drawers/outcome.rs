@@ -1,0 +1,57 @@
+use super::parts::{run, use_spoiler};
+use super::totals::Totals;
+use super::{DrawerKind, DrawerProps};
+use crate::cluster::Mark;
+use crate::store::{ForecastState, use_forecast, use_stores};
+use crate::ui::{Icon, Shape, use_lang};
+use kubeloupe_core::analyse::Cascade;
+use yew::prelude::*;
+
+/// The toolbar's summary of the forecast, which opens the Forecast drawer.
+#[component]
+pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
+    let (lang, stores, forecast, spoiler) = (use_lang(), use_stores(), use_forecast(), use_spoiler());
+    let totals = use_memo(forecast.outcomes().cloned(), |outcomes| {
+        outcomes.as_deref().map(Totals::of)
+    });
+    let is_open = *open == Some(DrawerKind::Forecast);
+    let content = match *totals {
+        Some(totals) => html! {
+            <button type="button" class={classes!("outcome-button", spoiler)} aria-haspopup="dialog" aria-expanded={is_open.to_string()} onclick={on_open.reform(move |_| (!is_open).then_some(DrawerKind::Forecast))}>
+                {tr!(lang, total_outcome, totals = totals.line(lang, &[Mark::Deleted, Mark::Stuck]))}
+                <Icon shape={Shape::Down} />
+            </button>
+        },
+        None if forecast.targets.is_empty() => Html::default(),
+        None if forecast.cancelled => html! {
+            <button type="button" class="outcome-button" onclick={run(move || stores.forecast.resume())}>{tr!(lang, progress_resume)}</button>
+        },
+        None => html! { {tr!(lang, progress_computing)} },
+    };
+    let policy = forecast.played().is_none().then(|| policy_id(forecast.cascade));
+    html! { <p class="outcome" data-policy={policy} data-counts={counts(&forecast)}>{content}</p> }
+}
+
+/// The language-independent name of a policy.
+pub fn policy_id(cascade: Cascade) -> &'static str {
+    match cascade {
+        Cascade::Background => "background",
+        Cascade::Foreground => "foreground",
+        Cascade::Orphan => "orphan",
+        Cascade::ApiDefault => "default",
+    }
+}
+
+/// The effects under every policy, for tests: `background deleted=6,orphan deleted=1,orphan orphaned=3`.
+fn counts(forecast: &ForecastState) -> String {
+    let mut counts = Vec::new();
+    for (cascade, outcomes) in Cascade::ALL.into_iter().zip(&forecast.policies) {
+        for mark in [Mark::Deleted, Mark::Orphaned, Mark::Stuck] {
+            let count = outcomes.as_ref().map_or(0, |outcomes| outcomes.counts.of(mark));
+            if count > 0 {
+                counts.push(format!("{} {}={count}", policy_id(cascade), mark.word()));
+            }
+        }
+    }
+    counts.join(",")
+}

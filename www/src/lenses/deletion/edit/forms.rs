@@ -1,0 +1,208 @@
+//! The forms for a new object and for a new name. The API server's refusal appears in the form.
+
+use super::{Editor, defaults, object_title};
+use crate::cluster::{ObjectId, Source};
+use crate::state::{Change, CustomDraft, Draft, KindDraft, UserAction, kind_choices, owner_of};
+use crate::ui::{Drawer, use_lang};
+use kubeloupe_engine::picture::Rect;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const KIND: usize = 0;
+const API_VERSION: usize = 1;
+const RESOURCE: usize = 2;
+const NAME: usize = 3;
+const NAMESPACE: usize = 4;
+const NODE: usize = 5;
+
+#[derive(Properties, PartialEq)]
+pub struct NewObjectProps {
+    pub editor: Editor,
+    pub source: Rc<Source>,
+    pub owner: Option<ObjectId>,
+}
+
+/// Each field shows its default until the user types. A kind that the cluster does not serve becomes a custom kind.
+#[component]
+pub fn NewObjectForm(
+    &NewObjectProps {
+        ref editor,
+        ref source,
+        owner,
+    }: &NewObjectProps,
+) -> Html {
+    let (lang, error) = (use_lang(), use_state_eq(|| None::<String>));
+    let typed = use_state_eq(<[Option<String>; 6]>::default);
+    let kinds = use_memo(source.clone(), |source| kind_choices(&source.cluster, ""));
+    let selected = editor.stores.cluster.selected();
+    let kind = typed[KIND].as_deref().unwrap_or_default().trim();
+    let known = defaults::draft(source, kind, owner, selected).filter(|_| !kind.is_empty());
+    let is_custom = known.is_none() && !kind.is_empty();
+    let namespace = known.as_ref().map_or(
+        defaults::namespace(&source.catalog, owner.or(selected)),
+        |draft| &draft.namespace,
+    );
+    let initial = [
+        String::new(),
+        "example.com/v1".to_owned(),
+        defaults::plural(kind),
+        match &known {
+            Some(draft) => draft.name.clone(),
+            None if is_custom => defaults::name(&source.catalog, kind, namespace, owner),
+            None => String::new(),
+        },
+        namespace.to_owned(),
+        known.as_ref().map(|draft| draft.node.clone()).unwrap_or_default(),
+    ];
+    let text = |index: usize| typed[index].clone().unwrap_or_else(|| initial[index].clone());
+    // A field without a default does not apply to the kind, and is hidden.
+    let value = |index: usize| {
+        if index > NAME && initial[index].is_empty() {
+            String::new()
+        } else {
+            text(index).trim().to_owned()
+        }
+    };
+    let draft = Draft {
+        kind: known.map_or_else(
+            || {
+                KindDraft::Custom(CustomDraft {
+                    api_version: value(API_VERSION),
+                    kind: kind.to_owned(),
+                    resource: value(RESOURCE),
+                    namespaced: !value(NAMESPACE).is_empty(),
+                })
+            },
+            |draft| draft.kind,
+        ),
+        namespace: value(NAMESPACE),
+        name: value(NAME),
+        node: value(NODE),
+        owner: owner.map(|owner| owner_of(source, owner)),
+        makes_namespace: true,
+    };
+    let setter = error.setter();
+    let onsubmit = editor.callback(move |editor, event: SubmitEvent| {
+        event.prevent_default();
+        match editor.create(draft.clone()) {
+            Ok(()) => editor.close(),
+            Err(rejection) => setter.set(Some(rejection.reason.message(lang))),
+        }
+    });
+    let field = |index: usize, label: &str, hint: Option<&str>| {
+        let (typed, error) = (typed.clone(), error.setter());
+        let oninput = move |event: InputEvent| {
+            let mut fields = (*typed).clone();
+            fields[index] = Some(event.target_unchecked_into::<HtmlInputElement>().value());
+            typed.set(fields);
+            error.set(None);
+        };
+        let is_kind = index == KIND;
+        html! {
+            <div key={index}>
+                <label>{label}<input type="text" spellcheck="false" autocapitalize="off" value={text(index)} list={is_kind.then_some("new-object-kinds")} data-autofocus={is_kind.then_some("")} {oninput} /></label>
+                if let Some(hint) = hint {
+                    <small>{hint}</small>
+                }
+            </div>
+        }
+    };
+    let title = owner.map_or(tr!(lang, editor_add).to_owned(), |id| {
+        tr!(lang, editor_dependent_of, object = object_title(source, id))
+    });
+    html! {
+        <Drawer {title} on_close={editor.on_close()}>
+            <form class="new-object" autocomplete="off" {onsubmit}>
+                {field(KIND, tr!(lang, editor_kind), Some(tr!(lang, editor_kind_about)))}
+                <datalist id="new-object-kinds">
+                    for choice in kinds.iter() {
+                        <option value={choice.kind.clone()} />
+                    }
+                </datalist>
+                if is_custom {
+                    {field(API_VERSION, "apiVersion", None)}
+                    {field(RESOURCE, tr!(lang, editor_resource), None)}
+                }
+                {field(NAME, tr!(lang, editor_name), None)}
+                if !initial[NAMESPACE].is_empty() {
+                    {field(NAMESPACE, tr!(lang, editor_namespace), is_custom.then_some(tr!(lang, editor_namespace_about)))}
+                }
+                if !initial[NODE].is_empty() {
+                    {field(NODE, tr!(lang, editor_node), Some(tr!(lang, editor_node_about)))}
+                }
+                {error_message(&error)}
+                <button type="submit" class="primary">{tr!(lang, editor_submit)}</button>
+            </form>
+        </Drawer>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct RenameProps {
+    pub editor: Editor,
+    pub source: Rc<Source>,
+    pub id: ObjectId,
+    pub anchor: Rect,
+}
+
+/// A text field on top of the object's box.
+#[component]
+pub fn RenameForm(
+    &RenameProps {
+        ref editor,
+        ref source,
+        id,
+        anchor,
+    }: &RenameProps,
+) -> Html {
+    let (lang, input, error) = (use_lang(), use_node_ref(), use_state_eq(|| None::<String>));
+    let name = source.catalog.name_of(id).to_owned();
+    use_effect_with((input.clone(), name.clone()), |(input, name)| {
+        if let Some(input) = input.cast::<HtmlInputElement>() {
+            input.set_value(name);
+            // Focusing fails only for an element that has left the page.
+            let _ = input.focus();
+            input.select();
+        }
+    });
+    let (field, setter) = (input.clone(), error.setter());
+    let onsubmit = editor.callback(move |editor, event: SubmitEvent| {
+        event.prevent_default();
+        let typed = field
+            .cast::<HtmlInputElement>()
+            .map(|input| input.value().trim().to_owned());
+        let action = typed
+            .filter(|typed| *typed != name)
+            .map(|typed| UserAction::Change(id, Change::Name(typed)));
+        match action.map_or(Ok(()), |action| editor.stores.perform(&action)) {
+            Ok(()) => {
+                editor.close();
+                editor.focus(id);
+            }
+            Err(rejection) => setter.set(Some(rejection.reason.message(lang))),
+        }
+    });
+    let onkeydown = editor.callback(move |editor, event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            event.prevent_default();
+            editor.close();
+            editor.focus(id);
+        }
+    });
+    html! {
+        <form class="rename" autocomplete="off" ~style={format!("--x:{}px;--y:{}px", anchor.x, anchor.y)} {onsubmit} {onkeydown}>
+            <input ref={input} type="text" spellcheck="false" autocapitalize="off" aria-label={tr!(lang, editor_name)} />
+            <button type="submit" class="primary">{tr!(lang, menu_rename)}</button>
+            {error_message(&error)}
+        </form>
+    }
+}
+
+fn error_message(error: &Option<String>) -> Html {
+    html! {
+        if let Some(error) = error {
+            <p class="form-error" role="alert">{error}</p>
+        }
+    }
+}

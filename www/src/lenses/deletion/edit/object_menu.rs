@@ -1,0 +1,151 @@
+use super::defaults::dependent_kind;
+use super::{Editor, Popup, object_title};
+use crate::cluster::{Mark, ObjectId, Outcomes, Source};
+use crate::lenses::deletion::drawers::outcome_note;
+use crate::state::{Change, UserAction};
+use crate::store::{use_forecast, use_playback, use_policy_forecasts};
+use crate::text::policy_name;
+use crate::ui::{Menu, MenuItem, StepCommand, use_lang};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::sim::World;
+use kubeloupe_engine::picture::Rect;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const POLICIES: [Cascade; 3] = [Cascade::Background, Cascade::Foreground, Cascade::Orphan];
+const DEFAULT_FINALIZER: &str = "example.com/hold";
+/// Further owners and finalizers are removed in the details.
+const MAX_REMOVALS: usize = 3;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub editor: Editor,
+    pub source: Rc<Source>,
+    pub id: ObjectId,
+    pub anchor: Rect,
+    pub on_details: Callback<()>,
+}
+
+/// An object at the step that is shown.
+struct Metadata {
+    owners: Vec<String>,
+    finalizers: Vec<String>,
+    terminating: bool,
+}
+
+#[component]
+pub fn ObjectMenu(props: &Props) -> Html {
+    let &Props {
+        ref editor,
+        ref source,
+        id,
+        anchor,
+        ..
+    } = props;
+    let (lang, forecast, editing) = (use_lang(), use_forecast(), use_playback().is_editing());
+    let stores = &editor.stores;
+    let metadata = stores
+        .cluster
+        .with_world(|world| metadata(world, source, id, editing))
+        .flatten();
+    let policies = use_policy_forecasts(metadata.is_some().then_some(id));
+    let item = |label: String, note: Html, action: UserAction| {
+        let detail = Html::from(stores.kubectl_for(&action).unwrap_or_default());
+        html! { <MenuItem {label} {note} {detail} on_select={editor.callback(move |editor, ()| editor.perform(&action))} /> }
+    };
+    let change = |label, change| item(label, Html::default(), UserAction::Change(id, change));
+    let open = |popup| editor.callback(move |editor, ()| editor.open(popup));
+    let replay = |cascade| {
+        editor.callback(move |editor, ()| {
+            editor.stores.playback.stop();
+            editor.stores.set_cascade(cascade);
+            editor.stores.playback.command(StepCommand::Play(true));
+        })
+    };
+    // Once a target's deletion has started, a second DELETE is rarely wanted, but another policy is.
+    let replays =
+        !editing && forecast.targets.contains(&id) && metadata.as_ref().is_none_or(|meta| meta.terminating);
+    let kind = dependent_kind(source.catalog.kind_of(id));
+    html! {
+        <div class="object-menu">
+            <Menu label={object_title(source, id)} {anchor} on_close={editor.on_close()}>
+                if replays {
+                    <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete_again)}</p>
+                    for cascade in POLICIES {
+                        <MenuItem label={policy_name(lang, cascade)} note={note(lang, &forecast.policies[cascade as usize])} on_select={replay(cascade)} />
+                    }
+                    <hr />
+                } else if metadata.is_some() {
+                    <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete)}</p>
+                    for cascade in POLICIES {
+                        {item(policy_name(lang, cascade).to_owned(), note(lang, &policies[cascade as usize]), UserAction::Delete(id, cascade))}
+                    }
+                    <hr />
+                }
+                if let Some(Metadata { owners, finalizers, terminating }) = &metadata {
+                    <MenuItem label={tr!(lang, menu_add_dependent)} note={Html::from(kind)} on_select={editor.callback(move |editor, ()| editor.add(kind, Some(id)))} />
+                    <MenuItem label={tr!(lang, menu_add_other_dependent)} on_select={open(Popup::Kinds(id, anchor))} />
+                    <MenuItem label={tr!(lang, menu_add_owner)} on_select={open(Popup::ChooseOwner(id))} />
+                    for (index, owner) in owners.iter().enumerate().take(MAX_REMOVALS) {
+                        {change(tr!(lang, menu_remove_owner, object = owner), Change::RemoveOwner(index))}
+                    }
+                    // The API server refuses new finalizers on a terminating object.
+                    if !terminating && !finalizers.iter().any(|name| name == DEFAULT_FINALIZER) {
+                        {change(tr!(lang, menu_add_finalizer).to_owned(), Change::AddFinalizer(DEFAULT_FINALIZER.to_owned()))}
+                    }
+                    for name in finalizers.iter().take(MAX_REMOVALS) {
+                        {change(tr!(lang, menu_remove_finalizer, name = name), Change::RemoveFinalizer(name.clone()))}
+                    }
+                    <hr />
+                    if editing {
+                        <MenuItem label={tr!(lang, menu_rename)} on_select={open(Popup::Rename(id, anchor))} />
+                    }
+                } else if !editing && !source.catalog.is_absent(id) {
+                    {item(tr!(lang, menu_recreate).to_owned(), Html::default(), UserAction::Recreate(id))}
+                }
+                <MenuItem label={tr!(lang, menu_details)} on_select={&props.on_details} />
+                if editing && metadata.is_some() {
+                    {item(tr!(lang, menu_erase).to_owned(), Html::default(), UserAction::Erase(id))}
+                }
+            </Menu>
+        </div>
+    }
+}
+
+/// Returns `None` if the object does not exist. Edits apply to the object as it was loaded.
+fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Option<Metadata> {
+    let loaded = source.catalog.get(id).object.as_ref()?;
+    let stored = world
+        .api()
+        .get(&loaded.key())
+        .filter(|stored| stored.meta.uid == loaded.meta.uid);
+    let meta = if editing { &loaded.meta } else { &stored?.meta };
+    let text = |name| world.cluster().names.text(name);
+    let owners = meta.owner_references.iter();
+    Some(Metadata {
+        owners: owners
+            .map(|owner| format!("{} {}", text(owner.kind), text(owner.name)))
+            .collect(),
+        finalizers: meta
+            .finalizers
+            .iter()
+            .map(|&name| text(name).to_owned())
+            .collect(),
+        terminating: meta.is_deleting(),
+    })
+}
+
+fn note(lang: Lang, outcomes: &Option<Rc<Outcomes>>) -> Html {
+    let Some(outcomes) = outcomes else {
+        return "…".into();
+    };
+    let destroys_data = outcomes.impact.caused().any(|verdict| verdict.destroys_data());
+    let is_stuck = outcomes.counts.of(Mark::Stuck) > 0;
+    let class = classes!(
+        "spoiler",
+        destroys_data.then_some("destroys"),
+        is_stuck.then_some("sticks")
+    );
+    html! { <span {class}>{outcome_note(lang, outcomes)}</span> }
+}

@@ -1,0 +1,72 @@
+use super::edit::{Editor, Popup};
+use crate::hooks::use_lens_keys;
+use crate::ui::StepCommand;
+use gloo_events::{EventListener, EventListenerOptions};
+use kubeloupe_core::analyse::Cascade;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[hook]
+pub fn use_deletion_keys(hidden: bool, editor: Editor) {
+    let stores = editor.stores.clone();
+    use_lens_keys(
+        hidden,
+        Callback::from(move |event: KeyboardEvent| press(&editor, &event.key())),
+    );
+    // `use_lens_keys` leaves out keys with Ctrl.
+    use_effect_with(hidden, move |&hidden| {
+        let listener = stores.host().listened().filter(|_| !hidden).map(|target| {
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&target, "keydown", options, move |event| {
+                match event.dyn_ref().and_then(history_key) {
+                    Some(History::Undo) => stores.drawing.undo(),
+                    Some(History::Redo) => stores.drawing.redo(),
+                    None => return,
+                }
+                event.prevent_default();
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn press(editor: &Editor, key: &str) -> bool {
+    let (stores, playback) = (&editor.stores, &editor.stores.playback);
+    match key {
+        " " => playback.command(StepCommand::Play(!playback.state().playing)),
+        "ArrowRight" => playback.command(StepCommand::Next),
+        "ArrowLeft" => playback.command(StepCommand::Back),
+        "Home" => playback.command(StepCommand::Start),
+        "End" => playback.command(StepCommand::End),
+        "1" | "2" | "3" | "4" => stores.set_cascade(Cascade::ALL[usize::from(key.as_bytes()[0] - b'1')]),
+        "a" | "A" => editor.open(Popup::NewObject(None)),
+        "Escape" if editor.popup().is_some() => editor.close(),
+        _ => return false,
+    }
+    true
+}
+
+enum History {
+    Undo,
+    Redo,
+}
+
+fn history_key(event: &KeyboardEvent) -> Option<History> {
+    // A text field has its own history.
+    let in_text = event.target_dyn_into::<Element>().is_some_and(|element| {
+        element.matches("textarea, input:not([type=range], [type=checkbox], [type=radio])") == Ok(true)
+    });
+    match event.key().as_str() {
+        _ if in_text
+            || event.default_prevented()
+            || event.alt_key()
+            || !(event.ctrl_key() || event.meta_key()) =>
+        {
+            None
+        }
+        "z" | "Z" if !event.shift_key() => Some(History::Undo),
+        "z" | "Z" | "y" | "Y" => Some(History::Redo),
+        _ => None,
+    }
+}
