@@ -115,13 +115,6 @@ fn boxes_and_edges_show_the_current_state() {
         states(&story, "Deployment shop/web owns ReplicaSet shop/web-6d5f"),
         ["blockOwnerDeletion", "blockOwnerDeletion, waiting", "-"]
     );
-    assert_eq!(
-        states(
-            &example_story("namespace"),
-            "Namespace team contains Secret team/locked"
-        ),
-        ["", "-"]
-    );
 }
 
 #[test]
@@ -161,20 +154,13 @@ fn edges_follow_patches_in_a_cycle() {
 }
 
 #[test]
-fn a_queue_item_keeps_its_key_and_queues_are_optional() {
+fn queues_are_drawn_only_if_they_are_used_and_allowed() {
     let story = example_story("foreground");
-    let mut lanes = BTreeSet::new();
-    for Drawing { groups, .. } in drawings(&story) {
-        let item = groups.iter().find(|group| group.key == "item:0:0").unwrap();
-        let spot = Rect::new(item.x, item.y, 1.0, 1.0);
-        let under = groups
-            .iter()
-            .filter(|group| group.x == 0.0 && group.bounds().is_some_and(|track| track.covers(&spot)));
-        lanes.extend(under.map(|group| group.key.clone()));
-    }
-    assert!(
-        lanes.contains("graphChanges") && lanes.contains("attemptToDelete"),
-        "{lanes:?}"
+    let drawing = story.draw(0, Width::Narrow, Lang::En);
+    let has = |key| drawing.groups.iter().any(|group| group.key == key);
+    assert_eq!(
+        ["graphChanges", "attemptToDelete", "attemptToOrphan"].map(has),
+        [true, true, false]
     );
 
     let options = StoryOptions {

@@ -1,6 +1,7 @@
 //! The engine's integration tests. They form one binary, so that the engine is linked once.
 
 mod common;
+mod deletion_picture;
 mod events;
 mod expectations_picture;
 mod figures;

@@ -43,6 +43,7 @@ deletion_worker_label =
     }
 deletion_event_added = added
 deletion_event_updated = updated
+deletion_owner = Owner { $owner }
 deletion_cached = cached
 deletion_other_uid = other UID
 deletion_outcome =
@@ -53,6 +54,7 @@ deletion_outcome =
         [blocked] Blocking dependents: { $count }
         [unblocked] No dependent blocks it
         [orphan] Dependents to orphan: { $count }
+        [orphaned] Its dependents are orphaned
         [noOwners] It has no owners
         [unknownKind] The kind is not served
         [scope] The reference is invalid

@@ -43,6 +43,7 @@ deletion_worker_label =
     }
 deletion_event_added = 已添加
 deletion_event_updated = 已更新
+deletion_owner = 属主 { $owner }
 deletion_cached = 已缓存
 deletion_other_uid = UID 不同
 deletion_outcome =
@@ -53,6 +54,7 @@ deletion_outcome =
         [blocked] 阻塞删除的依赖对象：{ $count }
         [unblocked] 没有依赖对象阻塞它
         [orphan] 要孤立的依赖对象：{ $count }
+        [orphaned] 依赖对象已被孤立
         [noOwners] 它没有属主
         [unknownKind] API 不提供该类别
         [scope] 引用无效

@@ -110,6 +110,13 @@ pub(super) struct Attempt {
     pub is_finished: bool,
 }
 
+impl Attempt {
+    /// Whether this step belongs to the attempt.
+    pub(super) fn has_progressed(&self) -> bool {
+        self.resumed_at != Some(self.checks.len())
+    }
+}
+
 /// A request that changes an object, or that is refused.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Request {
@@ -155,7 +162,14 @@ impl Activity {
                 _ => {}
             }
         }
-        let item = activity.attempt.as_ref().map(|attempt| attempt.item.uid);
+        let attempt = activity
+            .attempt
+            .as_ref()
+            .filter(|attempt| attempt.has_progressed());
+        let item = attempt
+            .map(|attempt| &attempt.item)
+            .or(activity.building.as_ref())
+            .map(|item| item.uid);
         activity.focus = activity.requests.iter().map(|request| request.target).collect();
         if activity.focus.is_empty() {
             activity.focus.extend(item.and_then(|uid| model.find(uid)));
@@ -213,6 +227,15 @@ impl Activity {
             _ => None,
         };
         for target in targets {
+            // A conflict does not hide the write that caused it.
+            if !call.response.is_success()
+                && self
+                    .requests
+                    .iter()
+                    .any(|request| request.target == target && request.code < 300)
+            {
+                continue;
+            }
             self.requests.retain(|request| request.target != target);
             self.requests.push(Request {
                 by: call.by,

@@ -224,7 +224,9 @@ impl Model {
             let mut notes = Vec::new();
             let is_elsewhere =
                 |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != reference.namespace;
-            if !reference.namespace.is_empty() && others().any(is_elsewhere) {
+            let has_namespace_box = (0..self.entities.len())
+                .any(|other| self.entities[other].is_namespace && self.is_in(index, other));
+            if !reference.namespace.is_empty() && !has_namespace_box && others().any(is_elsewhere) {
                 notes.push(format!("ns: {}", reference.namespace));
             }
             if others().filter(|&other| other == reference).count() > 1 {

@@ -17,8 +17,8 @@ const MOVE: u32 = 450;
 const CHANGE: u32 = 350;
 /// What only the previous step showed fades.
 const CLEAR: u32 = 180;
-/// The longest time for everything that happens in a clip, and for all its idle time.
-const ACTION_BUDGET: u32 = 5_000;
+/// The longest time for a clip, and for the idle time in it.
+const BUDGET: u32 = 5_500;
 const IDLE_BUDGET: u32 = 3_300;
 /// Beats are dropped rather than played at more than twice their speed.
 const MAX_SPEED_UP: u32 = 2;
@@ -29,7 +29,7 @@ const MIN_IDLE: Duration = Duration::from_millis(500);
 
 /// Appends the motion from the first state to the last.
 pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &mut Clip) {
-    let steps = visible_steps(scene, states);
+    let steps = visible_steps(states);
     let Some((first, later)) = steps.split_first() else {
         return;
     };
@@ -40,16 +40,21 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
         0
     };
     let mut script = Script::of(scene, first, later, brief);
-    while script.millis(false) > MAX_SPEED_UP * ACTION_BUDGET && brief + 1 < later.len() {
+    while script.millis(false) > MAX_SPEED_UP * (BUDGET - script.millis(true).min(IDLE_BUDGET) / 2)
+        && brief + 1 < later.len()
+    {
         brief = (brief + later.len()) / 2;
         script = Script::of(scene, first, later, brief);
     }
     let (action, idle) = (script.millis(false), script.millis(true));
     let scaled = |millis: u32, total: u32, budget: u32| millis * budget / total.max(budget);
+    let total = action + idle.min(IDLE_BUDGET);
     for (state, transition) in script.beats {
         let transition = match transition {
-            Transition::Change(millis) => Transition::Change(scaled(millis, action, ACTION_BUDGET)),
-            Transition::Elapse(millis) => Transition::Elapse(scaled(millis, idle, IDLE_BUDGET)),
+            Transition::Change(millis) => Transition::Change(scaled(millis, total, BUDGET)),
+            Transition::Elapse(millis) => {
+                Transition::Elapse(scaled(scaled(millis, idle, IDLE_BUDGET), total, BUDGET))
+            }
         };
         clip.push(
             scene.draw(&state),
@@ -62,13 +67,12 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
 
 /// The first and last states, and those between that change the picture. Of several steps in a row that only deliver
 /// events, or only run the graph builder, the last stands for all.
-fn visible_steps(scene: &Scene<'_>, states: &[State]) -> Vec<State> {
-    let mut steps: Vec<State> = Vec::new();
+fn visible_steps(states: &[State]) -> Vec<&State> {
+    let mut steps: Vec<&State> = Vec::new();
     let mut last_kind = None;
     for (index, state) in states.iter().enumerate() {
-        let mut state = state.clone();
         let is_last = index + 1 == states.len();
-        scene.layout.collector.parts.hide_unused(&mut state);
+
         let Some(previous) = steps.last() else {
             steps.push(state);
             continue;
@@ -97,14 +101,14 @@ struct Script<'a> {
 
 impl<'a> Script<'a> {
     /// The first `brief` steps get one beat each, or share one if there are many.
-    fn of(scene: &'a Scene<'a>, first: &State, steps: &[State], brief: usize) -> Self {
+    fn of(scene: &'a Scene<'a>, first: &State, steps: &[&State], brief: usize) -> Self {
         let mut script = Script {
             scene,
             shown: first.clone(),
             beats: Vec::new(),
         };
         let stride = brief.div_ceil(MAX_BRIEF_STEPS).max(1);
-        for (index, step) in steps.iter().enumerate() {
+        for (index, &step) in steps.iter().enumerate() {
             if index >= brief {
                 script.wait_for(step);
                 script.add_step(step);
@@ -113,7 +117,7 @@ impl<'a> Script<'a> {
                 script.show(step.clone(), MOVE);
             }
         }
-        let last = steps.last().unwrap_or(first);
+        let last = steps.last().copied().unwrap_or(first);
         if script.beats.last().is_none_or(|(state, _)| state != last) {
             script.beats.push((last.clone(), Transition::Change(CLEAR)));
         }
@@ -169,9 +173,7 @@ impl<'a> Script<'a> {
             requests,
             ..
         } = &step.activity;
-        let attempt = attempt
-            .as_ref()
-            .filter(|attempt| attempt.resumed_at != Some(attempt.checks.len()));
+        let attempt = attempt.as_ref().filter(|attempt| attempt.has_progressed());
         if let Some(attempt) = attempt {
             self.add_attempt(&mut state, step, attempt);
         } else if let Some(event) = building {

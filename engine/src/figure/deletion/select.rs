@@ -66,6 +66,9 @@ impl<'a> Index<'a> {
     /// roots' owners.
     fn related(&self, roots: &[Name], with_siblings: bool, limit: usize) -> Option<Vec<&'a Arc<Object>>> {
         let mut chosen: Set<Name> = roots.iter().copied().collect();
+        if with_siblings {
+            self.add_owners(&mut chosen);
+        }
         for root in roots
             .iter()
             .take(limit + 1)
@@ -73,9 +76,7 @@ impl<'a> Index<'a> {
         {
             chosen.extend(self.contents(root).into_iter().take(limit + 1));
         }
-        if with_siblings {
-            self.add_owners(&mut chosen);
-        }
+
         // Each pass adds at least one level of dependents.
         let mut count = 0;
         while count < chosen.len() {

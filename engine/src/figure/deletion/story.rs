@@ -46,8 +46,10 @@ pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl P
         }
     }
     reserve_rows(&mut model, &states);
+    let parts = used_parts(&states, finished.options);
+    states.iter_mut().for_each(|state| parts.hide_unused(state));
     Ok(StoryPainter {
-        parts: used_parts(&states, finished.options),
+        parts,
         model,
         states,
         layout: LayoutCache::default(),

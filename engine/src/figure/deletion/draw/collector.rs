@@ -9,8 +9,6 @@ use crate::text::format_duration;
 use kubeloupe_core::gc::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
 
-/// Room for the number of items that do not fit.
-const COUNT_WIDTH: f64 = 26.0;
 /// The most items that a description names.
 const MAX_DESCRIBED: usize = 12;
 
@@ -37,7 +35,7 @@ impl Scene<'_> {
         Rect::new(panel.x + rect.x, panel.y + rect.y, rect.width, rect.height)
     }
 
-    pub(super) fn draw_collector(&self, state: &State, drawing: &mut Drawing) {
+    pub(super) fn draw_collector(&self, state: &State, drawing: &mut Drawing, front: &mut Drawing) {
         let layout = &self.layout.collector;
         if layout.tracks.is_empty() {
             return;
@@ -59,13 +57,10 @@ impl Scene<'_> {
         }
         self.draw_builder(state, drawing);
         self.draw_worker(state, drawing);
-        // Items travel, so they are in front of everything else.
-        let mut items = Drawing::default();
         for track in &layout.tracks {
-            self.draw_lane(track.lane, self.in_panel(track.rect), state, drawing, &mut items);
+            self.draw_lane(track.lane, self.in_panel(track.rect), state, drawing, front);
         }
-        drawing.groups.append(&mut items.groups);
-        self.draw_current_items(state, drawing);
+        self.draw_current_items(state, front);
     }
 
     /// The graph builder, and the arrows from queue to queue.
@@ -121,10 +116,12 @@ impl Scene<'_> {
         let pitch = layout.item_height + 3.0;
         let rows = ((track.height / pitch) as usize).max(1);
         let inset = ((track.height + 3.0 - rows as f64 * pitch) / 2.0).floor();
+        // The last row leaves room for the number of items that do not fit.
+        let count_width = text_width(&format!("+{}", items.len()), layout.font);
         let (mut x, mut row) = (inset, 0);
         for (index, item) in items.iter().enumerate() {
             let end = |row: usize| match row + 1 == rows && index + 1 < items.len() {
-                true => track.width - inset - COUNT_WIDTH,
+                true => track.width - 8.0 - count_width,
                 false => track.width - inset,
             };
             if x > inset && row + 1 < rows && x + self.chip(item, state.time, track.width).width > end(row) {
@@ -228,7 +225,7 @@ impl Scene<'_> {
             if suffix.is_empty() {
                 0.0
             } else {
-                text_width(suffix, font) + 4.0
+                text_width(suffix, font) + 7.0
             }
         };
         if item.change.is_some() && text_width(&item.name, font) + suffix_width(&suffix) + padding > max_width

@@ -24,7 +24,7 @@ pub(super) struct RoutedEdge {
     edge: Edge,
     style: Style,
     /// It ends at the arrowhead.
-    pub route: Route,
+    route: Route,
 }
 
 pub(super) fn reference_stroke(ink: Ink, blocks: bool) -> Stroke {
@@ -134,10 +134,12 @@ impl Scene<'_> {
             .attempt
             .as_ref()
             .filter(|attempt| attempt.item.uid == dependent_uid);
-        let is_just_classified = attempt.is_some_and(|attempt| {
-            let mut checks = attempt.checks[attempt.resumed_at.unwrap_or(0)..].iter();
-            checks.any(|(check, _)| matches!(check, Check::Classified(owner, ..) if owner.uid == owner_uid))
-        });
+        let checks = attempt.map_or(&[][..], |attempt| &attempt.checks);
+        let classified_at = checks
+            .iter()
+            .rposition(|(check, _)| matches!(check, Check::Classified(owner, ..) if owner.uid == owner_uid));
+        let is_just_classified =
+            classified_at.is_some() && classified_at >= attempt.and_then(|attempt| attempt.resumed_at);
         // The attempt that removes a reference or its dependent still shows the reason.
         let label = match (reference, dependent.presence) {
             (Some(_), _) => class,
@@ -146,7 +148,7 @@ impl Scene<'_> {
                 return None;
             }
             (None, Presence::Stored) => Some((tr!(lang, picture_removed), Ink::Orphaned)),
-            (None, _) => class.filter(|_| attempt.is_some()),
+            (None, _) => class.filter(|_| classified_at.is_some()),
         };
         let ink = label.map(|(_, ink)| ink);
         Some(Style {
@@ -201,8 +203,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Puts each label beside or on its edge, where it covers the least. Adds the labels to `occupied`.
-    pub(super) fn draw_labels(&self, edges: &[RoutedEdge], occupied: &mut Vec<Rect>, drawing: &mut Drawing) {
+    /// Puts each label beside or on its edge, where it covers the least.
+    pub(super) fn draw_labels(&self, edges: &[RoutedEdge], mut occupied: Vec<Rect>, drawing: &mut Drawing) {
         let font = self.font();
         let page = self.layout.area.expanded(3.0);
         for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
@@ -211,10 +213,12 @@ impl Scene<'_> {
                 continue;
             };
             let (width, height) = ((text_width(text, font * 1.05) + 4.0).ceil(), font + 2.0);
-            let aside = width / 2.0 + 7.0;
+            let aside = width / 2.0 + 6.0;
             let shifts = [
                 (-aside, 0.0),
                 (aside, 0.0),
+                (-aside - 14.0, 0.0),
+                (aside + 14.0, 0.0),
                 (0.0, 0.0),
                 (0.0, -height),
                 (0.0, height),
@@ -232,7 +236,7 @@ impl Scene<'_> {
             let cost = |rect: &Rect| {
                 let crossings = edges.iter().enumerate().map(|(other, edge)| {
                     let (area, weight) = if other == index {
-                        (*rect, 1)
+                        (rect.expanded(3.0), 1)
                     } else {
                         (rect.expanded(8.0), 3)
                     };
@@ -300,6 +304,7 @@ fn route(links: &[Link], index: usize, rise: f64, obstacles: &[Rect], area: Rect
         ..
     } = links[index];
     let (start, end) = (port(links, index, 0), port(links, index, 1));
+    let end = if (end - start).abs() <= 4.0 { start } else { end };
     let is_reference = edge.relation == Relation::Owns;
     if from.y < to.y {
         let top = to.y - if is_reference { 0.0 } else { rise };

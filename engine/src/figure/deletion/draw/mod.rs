@@ -29,30 +29,35 @@ impl Scene<'_> {
     pub(super) fn draw(&self, state: &State) -> Drawing {
         let layout = &*self.layout;
         let mut drawing = Drawing::new(layout.viewport.width, layout.height);
-        if self.marks.collector_only {
-            self.draw_collector(state, &mut drawing);
-            return drawing;
+        // What travels is in front of everything else.
+        let mut front = Drawing::default();
+        self.draw_collector(state, &mut drawing, &mut front);
+        if !self.marks.collector_only {
+            self.draw_graph(state, &mut drawing, &mut front);
         }
-        if !layout.viewport.interactive {
-            self.draw_header(state, &mut drawing);
+        drawing.groups.append(&mut front.groups);
+        drawing
+    }
+
+    fn draw_graph(&self, state: &State, drawing: &mut Drawing, front: &mut Drawing) {
+        if !self.layout.viewport.interactive {
+            self.draw_header(state, drawing);
         }
-        self.draw_frames(&mut drawing);
+        self.draw_frames(drawing);
         let boxes = self.boxes(state);
         let edges = self.edges(state, &boxes);
+        let mut occupied = self.draw_requests(state, &boxes, drawing, front);
         // A list has no gaps for edges, so they are in front of its tiles.
-        if layout.graph.is_list {
-            self.draw_objects(state, &boxes, &mut drawing);
-            self.draw_edges(&edges, &mut drawing);
+        if self.layout.graph.is_list {
+            self.draw_objects(state, &boxes, drawing);
+            self.draw_edges(&edges, drawing);
         } else {
-            self.draw_edges(&edges, &mut drawing);
-            self.draw_objects(state, &boxes, &mut drawing);
+            self.draw_edges(&edges, drawing);
+            self.draw_objects(state, &boxes, drawing);
         }
-        let mut occupied: Vec<Rect> = boxes.iter().flatten().map(objects::ObjectBox::outline).collect();
-        occupied.extend(layout.graph.frames.iter().map(|frame| frame.rect));
-        self.draw_labels(&edges, &mut occupied, &mut drawing);
-        self.draw_collector(state, &mut drawing);
-        self.draw_requests(state, &boxes, &edges, occupied, &mut drawing);
-        drawing
+        occupied.extend(boxes.iter().flatten().map(objects::ObjectBox::outline));
+        occupied.extend(self.layout.graph.frames.iter().map(|frame| frame.rect));
+        self.draw_labels(&edges, occupied, drawing);
     }
 
     /// The size of all text in the graph but the names.
@@ -108,11 +113,10 @@ impl Scene<'_> {
                     Some(Stroke::new(Ink::Line, 1.0)),
                 );
             }
-            let count = if frame.count > 1 {
-                format!(" ×{}", frame.count)
-            } else {
-                String::new()
-            };
+            let count = frame
+                .count
+                .filter(|&count| count > 1)
+                .map_or_else(String::new, |count| format!(" ×{count}"));
             let kind = fit_kind(
                 &frame.kind,
                 font,

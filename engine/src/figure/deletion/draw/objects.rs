@@ -245,7 +245,7 @@ impl Scene<'_> {
             }
         }
         if let Some((text, ink, fill)) = object.tag {
-            let text = fit(text, font, object.rect.width - 8.0);
+            let text = fit(text, font, object.rect.width);
             let width = (text_width(&text, font) + 8.0).ceil();
             let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
             draw_badge(
@@ -290,6 +290,18 @@ impl Scene<'_> {
         let (font, Rect { width, height, .. }) = (self.font(), object.rect);
         let (is_named, y) = (width > 2.0 * height, baseline(height / 2.0, font));
         let is_gone = object.tone == Tone::Gone;
+        let warning = object
+            .rows
+            .contains(&Row::DataLoss)
+            .then(|| self.data_loss(object));
+        let warning = warning.map(|text| {
+            if text_width(text, font) + 70.0 <= width {
+                text
+            } else {
+                "!"
+            }
+        });
+        let mark_width = warning.map_or(16.0, |text| (text_width(text, font) + 8.0).ceil().max(16.0));
         if is_named {
             let ink = if is_gone || object.tone == Tone::Virtual {
                 Ink::Kind
@@ -298,8 +310,18 @@ impl Scene<'_> {
             };
             pen.text(Line {
                 struck: is_gone,
-                ..Line::new(&self.fit_name(index, font, width - 24.0), 6.0, y, ink).size(font)
+                ..Line::new(
+                    &self.fit_name(index, font, width - mark_width - 12.0),
+                    6.0,
+                    y,
+                    ink,
+                )
+                .size(font)
             });
+        }
+        if let Some(text) = warning {
+            let rect = Rect::new(width - mark_width - 3.0, 3.0, mark_width, height - 6.0);
+            return draw_badge(pen, rect, text, font, Ink::OnAccent, Ink::Deleted);
         }
         let centre = Point::new(width - height / 2.0, height / 2.0);
         let remaining = object.rows.iter().find_map(|row| match row {
@@ -307,10 +329,6 @@ impl Scene<'_> {
             _ => None,
         });
         let symbol = match (object.forecast, remaining, object.tone) {
-            _ if object.rows.contains(&Row::DataLoss) => {
-                let rect = Rect::new(centre.x - 8.0, 3.0, 16.0, height - 6.0);
-                return draw_badge(pen, rect, "!", font, Ink::OnAccent, Ink::Deleted);
-            }
             (Some(Forecast::Deleted | Forecast::DeletedAnyway | Forecast::Replaced), ..) => "×",
             (Some(Forecast::Orphaned | Forecast::LosesOwner), ..) => "−",
             (Some(Forecast::Stuck), ..) => "!",

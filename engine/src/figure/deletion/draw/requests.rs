@@ -1,10 +1,10 @@
 //! Draws requests as pills that travel from their sender to their object.
 
-use super::edges::RoutedEdge;
 use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
 use crate::figure::deletion::activity::Request;
+use crate::figure::deletion::layout::TAG_RISE;
 use crate::figure::deletion::model::Relation;
 use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
@@ -12,82 +12,73 @@ use kubeloupe_core::sim::Actor;
 
 /// Further requests of a step have no pill.
 const MAX_PILLS: usize = 6;
-/// The distance between a pill and its object.
-const GAP: f64 = 5.0;
+/// How far a pill overlaps its object, to show that they belong together.
+const OVERLAP: f64 = 5.0;
 
 impl Scene<'_> {
-    /// A pill stays beside its object. If there is no room, it flies onto the object and disappears.
+    /// A pill stays beside its object. If there is no room, it flies onto the object and disappears. Returns the places
+    /// of the pills.
     pub(super) fn draw_requests(
         &self,
         state: &State,
         boxes: &[Option<ObjectBox>],
-        edges: &[RoutedEdge],
-        mut occupied: Vec<Rect>,
         drawing: &mut Drawing,
-    ) {
-        let font = self.layout.collector.font;
-        let mut pills = Drawing::default();
-        for (index, request) in state.activity.requests.iter().take(MAX_PILLS).enumerate() {
+        front: &mut Drawing,
+    ) -> Vec<Rect> {
+        let (font, in_flight) = (self.layout.collector.font, state.activity.in_flight);
+        let mut pills = Vec::new();
+        for request in state.activity.requests.iter().take(MAX_PILLS) {
             let is_from_worker =
                 request.by == Actor::GarbageCollector && self.layout.collector.worker.is_some();
-            let sender = if is_from_worker || index > 0 {
-                String::new()
-            } else {
-                self.sender_name(request)
-            };
-            let is_refused = request.code >= 300 && !state.activity.in_flight;
+            let is_refused = request.code >= 300;
             let verb = if is_refused {
                 format!("{} {}", request.verb, request.code)
             } else {
                 request.verb.to_owned()
             };
+            let name = self.sender_name(request);
+            let sender = if is_from_worker || !pills.is_empty() {
+                ""
+            } else {
+                &name
+            };
             let verb_width = (text_width(&verb, font) + 16.0).ceil();
             let sender_width = if sender.is_empty() {
                 0.0
             } else {
-                (text_width(&sender, font) + 12.0).ceil()
+                (text_width(sender, font) + 14.0).ceil()
             };
             let (width, height) = (sender_width + verb_width, font + 8.0);
 
-            let place = self.layout.graph.places[request.target];
-            let target = boxes[request.target]
-                .as_ref()
-                .map_or(place.rect, |object| object.rect);
-            let top = boxes[request.target]
-                .as_ref()
-                .map_or(target.y, |object| object.outline().y);
-            let spot = self.free_spot(target, top, Rect::new(0.0, 0.0, width, height), edges, &occupied);
-            let on_target = self.within_area(
-                target.centre().x - width / 2.0,
-                target.centre().y - height / 2.0,
-                width,
-                height,
-            );
-            let Some(rect) = spot.or(state.activity.in_flight.then_some(on_target)) else {
+            let centre = self.layout.graph.places[request.target].rect.centre();
+            let on_target = self.within_area(centre.x - width / 2.0, centre.y - height / 2.0, width, height);
+            let spot = self.free_spot(request.target, on_target, boxes, &pills);
+            let Some(rect) = spot.or(in_flight.then_some(on_target)) else {
                 continue;
             };
-            occupied.push(rect);
+            pills.push(rect);
 
-            let (start, has_curve) = self.sender_position(request, rect, boxes);
-            let end = rect.centre();
+            // Each step has its own keys, so that a repeated request travels again.
+            let key = format!("{}:{}:{}", state.position, request.target, request.verb);
+            let (start, end) = (self.sender_position(request, rect, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
             let control = Point::new(
                 f64::midpoint(start.x, end.x),
                 f64::midpoint(start.y, end.y) + bend,
             );
-            let ink = if is_refused { Ink::Deleted } else { Ink::Accent };
-            // Each step has its own keys, so that a repeated request travels again.
-            let key = format!("{}:{}:{}", state.position, request.target, request.verb);
+            let (ink, verb) = match is_refused && !in_flight {
+                true => (Ink::Deleted, verb.as_str()),
+                false => (Ink::Accent, request.verb),
+            };
             let trail = drawing.group(format!("trail:{key}"), start.x, start.y);
-            if has_curve {
+            if is_from_worker {
                 let relative = |point: Point| Point::new(point.x - start.x, point.y - start.y);
                 let route = Route::quadratic(Point::default(), relative(control), relative(end));
                 route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail);
             }
-            let pen = pills.group(format!("request:{key}"), rect.x, rect.y);
+            let pen = front.group(format!("request:{key}"), rect.x, rect.y);
             pen.enter_from(format!("trail:{key}")).via(control);
             let object = self.model.entities[request.target].reference.to_string();
-            let name = self.sender_name(request);
             pen.describe(
                 "",
                 tr!(
@@ -107,7 +98,7 @@ impl Scene<'_> {
                     Some(Stroke::new(ink, 1.2)),
                 );
                 pen.text(
-                    Line::new(&sender, sender_width / 2.0 + 2.0, y, ink)
+                    Line::new(sender, sender_width / 2.0 + 2.0, y, ink)
                         .size(font)
                         .centred(),
                 );
@@ -119,13 +110,13 @@ impl Scene<'_> {
                 None,
             );
             pen.text(
-                Line::new(&verb, sender_width + verb_width / 2.0, y, Ink::OnAccent)
+                Line::new(verb, sender_width + verb_width / 2.0, y, Ink::OnAccent)
                     .size(font)
                     .bold()
                     .centred(),
             );
         }
-        drawing.groups.append(&mut pills.groups);
+        pills
     }
 
     fn within_area(&self, x: f64, y: f64, width: f64, height: f64) -> Rect {
@@ -133,44 +124,69 @@ impl Scene<'_> {
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
-    /// The place next to `target` that crosses the fewest edges, and is clearly nearer to it than to other boxes.
+    /// A free place next to an entity. It avoids the largest state of each box, so that it stays when the object changes.
     fn free_spot(
         &self,
-        target: Rect,
-        top: f64,
+        entity: usize,
         pill: Rect,
-        edges: &[RoutedEdge],
-        occupied: &[Rect],
+        boxes: &[Option<ObjectBox>],
+        pills: &[Rect],
     ) -> Option<Rect> {
-        let Rect { width, height, .. } = pill;
-        let level = target.y + (target.height.min(self.layout.graph.metrics.height(0)) - height) / 2.0;
-        let beside =
-            [target.right() + GAP, target.x - GAP - width].map(|x| Rect::new(x, level, width, height));
+        let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
+        let outline = |index: usize| {
+            let reserved = graph.places[index].rect;
+            let with_tag = reserved.union(&Rect {
+                y: reserved.y - TAG_RISE,
+                ..reserved
+            });
+            boxes[index]
+                .as_ref()
+                .map_or(with_tag, |object| with_tag.union(&object.rect))
+        };
+        let others = (0..boxes.len()).filter(|&other| other != entity && boxes[other].is_some());
+        let frames = graph.frames.iter().map(|frame| frame.rect);
+        let occupied: Vec<Rect> = others
+            .map(outline)
+            .chain(frames)
+            .chain(pills.iter().copied())
+            .collect();
+        let reserved = outline(entity);
+        let level = graph.places[entity].rect.y + (graph.metrics.height(0) - height) / 2.0;
+        let bottom = boxes[entity]
+            .as_ref()
+            .map_or(reserved.bottom(), |object| object.rect.bottom());
+        // Off-centre places leave the edges visible.
         let lefts = [
-            target.centre().x - width / 2.0,
-            target.right() - 24.0,
-            target.x + 24.0 - width,
+            reserved.centre().x + 18.0,
+            reserved.centre().x - 18.0 - width,
+            pill.x,
         ];
-        let around = [target.bottom() + GAP, top - GAP + 2.0 - height].into_iter();
-        let around = around.flat_map(|y| lefts.map(|x| self.within_area(x, y, width, height)));
-        let is_free = |rect: &Rect| {
-            self.layout.area.covers(rect) && !occupied.iter().any(|other| other.intersects(rect))
+        let row = |y: f64| lefts.map(|x| self.within_area(x, y, width, height));
+        let beside = |x: f64| [Rect::new(x, level, width, height)];
+        let candidates = [
+            &beside(reserved.right() - OVERLAP)[..],
+            &row(bottom - OVERLAP),
+            &beside(reserved.x + OVERLAP - width),
+            &row(reserved.y - height),
+        ];
+        let page = Rect {
+            height: self.layout.height - self.layout.area.y,
+            ..self.layout.area
         };
-        let cost = |rect: &Rect| {
-            let crossed = edges
-                .iter()
-                .filter(|edge| edge.route.samples().any(|point| rect.contains(point)));
-            crossed.count()
-                + occupied
-                    .iter()
-                    .filter(|other| other.intersects(&rect.expanded(3.0 * GAP)))
-                    .count()
-        };
-        beside.into_iter().chain(around).filter(is_free).min_by_key(cost)
+        candidates.concat().into_iter().find(|&rect| {
+            // A pill below a box moves down as the box grows.
+            let lowest = if rect.y > level {
+                reserved.bottom() - OVERLAP
+            } else {
+                rect.y
+            };
+            let way = rect.union(&Rect { y: lowest, ..rect });
+            page.covers(&way) && occupied.iter().all(|other| !other.intersects(&way))
+        })
     }
 
-    /// Where a request starts, and whether its sender is drawn there.
-    fn sender_position(&self, request: &Request, pill: Rect, boxes: &[Option<ObjectBox>]) -> (Point, bool) {
+    /// Where a request starts.
+    fn sender_position(&self, request: &Request, pill: Rect, boxes: &[Option<ObjectBox>]) -> Point {
         let (model, area) = (self.model, self.layout.area);
         if let Some(worker) = self
             .layout
@@ -180,14 +196,11 @@ impl Scene<'_> {
         {
             let worker = self.in_panel(worker);
             return match self.layout.collector.is_column {
-                true => (
-                    Point::new(
-                        worker.x,
-                        worker.bottom() - self.layout.collector.line_height * 0.7,
-                    ),
-                    true,
+                true => Point::new(
+                    worker.x,
+                    worker.bottom() - self.layout.collector.line_height * 0.7,
                 ),
-                false => (Point::new(worker.right() - 30.0, worker.y), true),
+                false => Point::new(worker.right() - 30.0, worker.y),
             };
         }
         let mut incoming = model.edges.iter().filter(|edge| edge.to == request.target);
@@ -203,7 +216,7 @@ impl Scene<'_> {
             | Actor::DaemonSetController => model.owner(request.target),
             _ => None,
         };
-        let start = match related.and_then(|entity| boxes[entity].as_ref()) {
+        match related.and_then(|entity| boxes[entity].as_ref()) {
             Some(object) => object.rect.centre(),
             // The user's commands come from the prompt below the picture.
             None if request.by == Actor::Client => Point::new(area.centre().x, area.bottom() - pill.height),
@@ -211,8 +224,7 @@ impl Scene<'_> {
                 Point::new(area.right() - pill.width / 2.0, pill.y)
             }
             None => Point::new(area.x + pill.width / 2.0, pill.y),
-        };
-        (start, false)
+        }
     }
 
     fn sender_name(&self, request: &Request) -> String {

@@ -5,6 +5,7 @@ use crate::events::Check;
 use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, fit, text_width};
+use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{ClassReason, Decision, QueueReason, ReferenceClass};
 
 /// One line in the worker.
@@ -141,6 +142,7 @@ impl Scene<'_> {
                 }
                 Check::Classified(_, class, reason) => {
                     if *reason == ClassReason::CachedAbsent {
+                        line.text = tr!(lang, deletion_owner, owner = name);
                         line.detail = tr!(lang, deletion_cached).to_owned();
                     } else if let Some(get) = lines.pop_if(|last| last.verb == "GET" && last.text == *name) {
                         (line.verb, line.detail) = (get.verb, get.result);
@@ -175,6 +177,7 @@ fn outcome(check: &Check) -> (&'static str, u32) {
             Decision::Keep | Decision::StripReferences { .. } => "keep",
             Decision::Delete(_) => "delete",
             Decision::Unblock => "cycle",
+            Decision::RemoveFinalizer(Name::ORPHAN) => "orphaned",
             Decision::RemoveFinalizer(_) => "unblocked",
             Decision::NoOwners => "noOwners",
             Decision::UnmappedKind { .. } | Decision::Unreadable => "unknownKind",

@@ -1,8 +1,9 @@
 //! The layered layout: finds the largest boxes that fit, and spreads them over the area.
 
 use super::layers::{GAP, Graph};
-use super::tiles::Grid;
-use super::{Frame, GraphLayout, Metrics, Place, TAG_RISE};
+use super::spacing::{room_beside, spread_columns, spread_rows};
+use super::tiles::{Grid, TILE_HEIGHT};
+use super::{Frame, GraphLayout, Metrics, Place};
 use crate::figure::Viewport;
 use crate::figure::deletion::model::{Entity, Model, Relation};
 use crate::picture::{Rect, text_width};
@@ -11,11 +12,10 @@ use crate::picture::{Rect, text_width};
 const MIN_GROUP: usize = 5;
 /// With more boxes and frames than this, the layered layout is not tried.
 const MAX_BLOCKS: usize = 40;
-const MAX_ROW_GAP: f64 = 110.0;
-/// The workbench leaves room for this many rows, so that dependents can be added.
-const MIN_WORKBENCH_ROWS: usize = 3;
 /// The distance between a Namespace's border and its contents.
 pub(super) const BORDER_PADDING: f64 = 9.0;
+/// The width of a box that has room for a forecast's badge.
+const FORECAST_WIDTH: f64 = 112.0;
 /// Room below the last row, for a self-reference.
 const LOOP_HEIGHT: f64 = 34.0;
 
@@ -25,7 +25,8 @@ struct Variant {
     metrics: Metrics,
     max_width: f64,
     max_rows: usize,
-    groups_siblings: bool,
+    /// The largest width of a tile, if siblings are grouped.
+    tile_width: Option<f64>,
 }
 
 /// The width of a box that shows all its text.
@@ -43,26 +44,40 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         Some(_) => &Metrics::SCALES[usize::from(viewport.interactive)..],
     };
     let smallest = scales[scales.len() - 1];
-    let variant = |metrics, max_width: f64, max_rows, groups_siblings| Variant {
-        metrics,
-        max_width: max_width.min(area.width - 2.0 * BORDER_PADDING),
-        max_rows,
-        groups_siblings,
+    let variant = |mut metrics: Metrics, max_width: f64, max_rows, tile_width| {
+        if viewport.interactive {
+            metrics.min_width = metrics.min_width.max(FORECAST_WIDTH);
+        }
+        Variant {
+            metrics,
+            max_width: max_width
+                .max(metrics.min_width)
+                .min(area.width - 2.0 * BORDER_PADDING),
+            max_rows,
+            tile_width,
+        }
     };
     let mut variants: Vec<_> = scales
         .iter()
-        .map(|&metrics| variant(metrics, 300.0, 3, false))
+        .map(|&metrics| variant(metrics, 300.0, 3, None))
         .collect();
-    let share = |columns: f64| {
-        ((area.width + GAP) / columns - GAP)
-            .floor()
-            .max(smallest.min_width)
-    };
+    let share = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
     let widths = [190.0, share(2.0).min(160.0), share(3.0).min(124.0)];
-    for (max_rows, groups_siblings) in [(3, false), (2, false), (3, true), (1, true)] {
-        if max_rows == 3 || viewport.height.is_some() {
-            variants.extend(widths.map(|width| variant(smallest, width, max_rows, groups_siblings)));
-        }
+    let with_height = [
+        (3, None),
+        (2, None),
+        (3, Some(260.0)),
+        (1, None),
+        (1, Some(104.0)),
+        (1, Some(TILE_HEIGHT)),
+    ];
+    let reductions = if viewport.height.is_some() {
+        &with_height[..]
+    } else {
+        &[(3, None), (3, Some(130.0))]
+    };
+    for &(max_rows, tile_width) in reductions {
+        variants.extend(widths.map(|width| variant(smallest, width, max_rows, tile_width)));
     }
     let mut lowest: Option<GraphLayout> = None;
     for (index, variant) in variants.into_iter().enumerate() {
@@ -112,7 +127,7 @@ fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
 impl Variant {
     /// The layout, and whether it wraps.
     fn place(self, model: &Model, area: Rect, viewport: Viewport) -> Option<(GraphLayout, bool)> {
-        let (metrics, blocks) = (self.metrics, blocks(model, self.groups_siblings));
+        let (metrics, blocks) = (self.metrics, blocks(model, self.tile_width.is_some()));
         if blocks.len() > MAX_BLOCKS {
             return None;
         }
@@ -123,7 +138,8 @@ impl Variant {
         let grid_width = ((width + GAP) / group_count - GAP).max(width.min(260.0));
         let grids: Vec<Option<Grid>> = (blocks.iter())
             .map(|block| {
-                (block.len() > 1).then(|| Grid::new(model, block, metrics, grid_width, self.max_width))
+                (block.len() > 1)
+                    .then(|| Grid::new(model, block, metrics, grid_width, self.tile_width.unwrap_or(0.0)))
             })
             .collect();
         let first = |block: usize| &model.entities[blocks[block][0]];
@@ -133,7 +149,7 @@ impl Variant {
                 .min(self.max_rows)
                 .max(usize::from(viewport.interactive))
         };
-        let (widths, heights): (Vec<f64>, Vec<f64>) = (grids.iter().enumerate())
+        let (mut widths, heights): (Vec<f64>, Vec<f64>) = (grids.iter().enumerate())
             .map(|(block, grid)| match grid {
                 Some(grid) => (grid.width, grid.height),
                 None => (
@@ -147,9 +163,18 @@ impl Variant {
         for (block, members) in blocks.iter().enumerate() {
             members.iter().for_each(|&entity| block_of[entity] = block);
         }
-        let mut edges: Vec<_> = model
+        // An object that another one uses is placed below that one, not below its Namespace.
+        let has_other_source = |entity: usize| {
+            model
+                .edges
+                .iter()
+                .any(|edge| edge.to == entity && edge.relation == Relation::Uses)
+        };
+        let placing = model
             .edges
             .iter()
+            .filter(|edge| edge.relation != Relation::Contains || !has_other_source(edge.to));
+        let mut edges: Vec<_> = placing
             .map(|edge| (block_of[edge.from], block_of[edge.to]))
             .collect();
         edges.dedup();
@@ -178,8 +203,16 @@ impl Variant {
         let linked: Vec<bool> = (0..row_heights.len()).map(is_linked).collect();
         let has_loop = edges.iter().any(|edge| edge.0 == edge.1);
         let below = if has_loop { LOOP_HEIGHT } else { inset + 2.0 };
-        let (rows, bottom) = self.spread_rows(row_heights, &linked, below, area, viewport);
-        let lefts = spread_columns(&arranged.centres, &widths, width, viewport.height.is_some());
+        let (rows, bottom) = spread_rows(metrics, row_heights, &linked, below, area, viewport);
+        let mut lefts = spread_columns(&arranged.centres, &widths, width, viewport.height.is_some());
+        for block in (0..blocks.len()).filter(|&block| grids[block].is_none()) {
+            let growth = (natural_width(first(block), metrics) - widths[block]) / 2.0;
+            let growth = growth
+                .min(room_beside(block, &lefts, &widths, &arranged.rows, width))
+                .max(0.0);
+            lefts[block] -= growth;
+            widths[block] += 2.0 * growth;
+        }
 
         let mut layout = GraphLayout {
             metrics,
@@ -216,84 +249,12 @@ impl Variant {
             layout.frames.push(Frame {
                 rect,
                 kind: first(block).reference.kind.clone(),
-                count: members.len(),
+                count: Some(members.len()),
             });
         }
         layout.namespace = namespace_border(model, &layout);
         Some((layout, arranged.wraps))
     }
-
-    /// Returns the top of each row with the most rows that its boxes can show, and the bottom of the last.
-    fn spread_rows(
-        self,
-        mut heights: Vec<f64>,
-        linked: &[bool],
-        below: f64,
-        area: Rect,
-        viewport: Viewport,
-    ) -> (Vec<(f64, usize)>, f64) {
-        let metrics = self.metrics;
-        let min_gap = 2.0 * metrics.name_font + 8.0;
-        let gap_after = |row: usize| {
-            if linked.get(row) == Some(&false) {
-                TAG_RISE + 5.0
-            } else {
-                min_gap
-            }
-        };
-        let needed = |heights: &[f64]| {
-            let gaps: f64 = (1..heights.len()).map(|row| gap_after(row - 1)).sum();
-            TAG_RISE + 2.0 + heights.iter().sum::<f64>() + gaps + below
-        };
-        while viewport.interactive
-            && heights.len() < MIN_WORKBENCH_ROWS
-            && needed(&heights) + min_gap + metrics.height(1) <= area.height
-        {
-            heights.push(metrics.height(1));
-        }
-        let spare = (area.height - needed(&heights)).max(0.0);
-        // The margins above and below together get the share of one gap.
-        let extra = (spare / heights.len().max(1) as f64)
-            .min(MAX_ROW_GAP - min_gap)
-            .floor();
-        let margin = ((spare - extra * heights.len().saturating_sub(1) as f64) / 2.0).floor();
-        let (mut rows, mut y, mut bottom) = (Vec::new(), area.y + TAG_RISE + 2.0 + margin, area.y);
-        for (row, height) in heights.iter().enumerate() {
-            let room = height + if row + 1 == heights.len() { margin } else { extra };
-            rows.push((
-                y,
-                (((room - metrics.height(0)) / metrics.row_height()) as usize).min(4),
-            ));
-            bottom = y + height + below;
-            y += height + gap_after(row) + extra;
-        }
-        (rows, bottom)
-    }
-}
-
-/// Moves the boxes apart as far as there is room, and centres them. Returns their left edges.
-fn spread_columns(centres: &[f64], widths: &[f64], width: f64, is_roomy: bool) -> Vec<f64> {
-    let extent = |factor: f64| {
-        let sides = centres
-            .iter()
-            .zip(widths)
-            .map(|(x, own)| (x * factor - own / 2.0, x * factor + own / 2.0));
-        sides.fold((f64::MAX, f64::MIN), |all, own| {
-            (all.0.min(own.0), all.1.max(own.1))
-        })
-    };
-    let factors = (0..=if is_roomy { 10 } else { 4 }).map(|step| 1.0 + 0.04 * f64::from(step));
-    let factor = factors
-        .rev()
-        .find(|&factor| extent(factor).1 - extent(factor).0 <= width)
-        .unwrap_or(1.0);
-    let (left, right) = extent(factor);
-    let shift = (width - left - right) / 2.0;
-    centres
-        .iter()
-        .zip(widths)
-        .map(|(x, own)| x * factor - own / 2.0 + shift)
-        .collect()
 }
 
 /// The border around the contents of the only Namespace, unless it would enclose other objects.

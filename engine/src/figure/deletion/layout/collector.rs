@@ -39,8 +39,8 @@ impl CollectorParts {
         {
             items.clear();
         }
-        if !self.has_worker() {
-            state.activity.building = None;
+        if !self.has_worker() && state.activity.building.take().is_some() {
+            state.activity.focus.clear();
         }
     }
 
@@ -159,7 +159,9 @@ impl CollectorLayout {
 
     /// Uses the most generous spacing that fits.
     fn place_column(&mut self, space: Rect) {
-        for step in (0..=10).rev() {
+        // A figure has no height to fit.
+        let least = if space.height > 0.0 { 0 } else { 3 };
+        for step in (least..=10).rev() {
             self.place_column_with(space, f64::from(step) / 10.0);
             if self.panel.height <= space.height {
                 break;

@@ -4,6 +4,7 @@ mod boxes;
 mod collector;
 mod incremental;
 mod layers;
+mod spacing;
 mod tiles;
 
 pub(super) use collector::{CollectorLayout, CollectorParts};
@@ -76,7 +77,8 @@ pub(super) struct Place {
 pub(super) struct Frame {
     pub rect: Rect,
     pub kind: String,
-    pub count: usize,
+    /// `None` if the frame continues another.
+    pub count: Option<usize>,
 }
 
 #[derive(Clone, Debug)]

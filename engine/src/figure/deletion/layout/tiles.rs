@@ -5,12 +5,14 @@ use super::{Frame, GraphLayout, Metrics, Place, TAG_RISE};
 use crate::figure::deletion::model::Model;
 use crate::picture::{Rect, text_width};
 
-const TILE_HEIGHT: f64 = 22.0;
+pub(super) const TILE_HEIGHT: f64 = 22.0;
 const GAP: f64 = 3.0;
 const HEADING_HEIGHT: f64 = 24.0;
 const GRID_PADDING: f64 = 7.0;
 const COLUMN_GAP: f64 = 10.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
+/// Smaller groups of siblings always show their names.
+const MIN_SQUARES: usize = 20;
 const METRICS: Metrics = Metrics::SCALES[3];
 
 /// The tiles in a frame.
@@ -32,6 +34,11 @@ impl Grid {
         let names = members
             .iter()
             .map(|&entity| text_width(&model.entities[entity].reference.name, metrics.font));
+        let max_tile_width = if members.len() < MIN_SQUARES {
+            max_tile_width.max(MIN_COLUMN_WIDTH)
+        } else {
+            max_tile_width
+        };
         let inner = max_width - 2.0 * GRID_PADDING;
         let tile_width = (names.fold(60.0, f64::max) + 28.0)
             .ceil()
@@ -64,11 +71,16 @@ pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
         as usize)
         .max(1);
     let fewest = ((area.width / 230.0) as usize).clamp(1, most);
-    let mut variants = [usize::MAX, 40, 16, 8].into_iter().flat_map(|max_named| {
-        (fewest..=most).map(move |columns| List::place(model, area, columns, max_named))
-    });
-    let fitting = variants.find(|layout| layout.bottom <= area.bottom());
-    fitting.unwrap_or_else(|| List::place(model, area, most, 8))
+    let mut variants = [usize::MAX, 40, 16, 8]
+        .into_iter()
+        .flat_map(|max_named| (fewest..=most).map(move |columns| (columns, max_named)));
+    match variants.find_map(|(columns, max_named)| {
+        let spare = area.bottom() - List::place(model, area, columns, max_named).bottom;
+        (spare >= 0.0).then_some((columns, max_named, area.y + (spare / 2.0).floor()))
+    }) {
+        Some((columns, max_named, y)) => List::place(model, Rect { y, ..area }, columns, max_named),
+        None => List::place(model, area, most, 8),
+    }
 }
 
 struct List<'a> {
@@ -190,7 +202,7 @@ impl List<'_> {
                     self.layout.frames.push(Frame {
                         rect: Rect::new(x, top + y, self.column_width, HEADING_HEIGHT),
                         kind: self.model.entities[members[0]].reference.kind.clone(),
-                        count: members.len(),
+                        count: (index == 0).then_some(members.len()),
                     });
                     y += HEADING_HEIGHT;
                 }

@@ -1,0 +1,409 @@
+//! The deletion painter: its choice of objects, layout and motion.
+
+use crate::common::{example_story, finished};
+use kubeloupe_core::object::{Name, Time};
+use kubeloupe_engine::events::KeySteps;
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::figure::{
+    DeletionPicture, Drawing, Forecast, Marks, Playback, Step, TooManyObjects, Viewport,
+};
+use kubeloupe_engine::lesson::Lesson;
+use kubeloupe_engine::picture::{Clip, Rect, Shape};
+use kubeloupe_engine::{Lens, Run, ScenarioFile};
+use kubeloupe_formats::text::Lang;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+const DESKTOP: Viewport = Viewport {
+    width: 1280.0,
+    height: Some(490.0),
+    interactive: true,
+};
+const PHONE: Viewport = Viewport {
+    width: 390.0,
+    height: Some(480.0),
+    interactive: true,
+};
+
+/// An object whose UID is its name. Its owners are ConfigMaps.
+fn object(kind: &str, name: &str, owners: &[&str]) -> Value {
+    let owner = |name| json!({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name, "blockOwnerDeletion": true});
+    let owners: Vec<_> = owners.iter().map(owner).collect();
+    json!({"apiVersion": "v1", "kind": kind, "spec": {"nodeName": "node"},
+        "metadata": {"namespace": "x", "name": name, "uid": name, "ownerReferences": owners}})
+}
+
+fn config_map(name: &str, owners: &[&str]) -> Value {
+    object("ConfigMap", name, owners)
+}
+
+fn owner_with_pods(count: usize) -> Vec<Value> {
+    let pods = (0..count).map(|number| object("Pod", &format!("web-58c44d967-{number}"), &["web"]));
+    [config_map("web", &[])].into_iter().chain(pods).collect()
+}
+
+/// A finished run, at its start.
+struct Workbench(Run<KeySteps>);
+
+impl Workbench {
+    fn new(objects: &[Value], actions: Value) -> Self {
+        let scenario = json!({"kubeloupe": "v1", "objects": objects, "actions": actions});
+        let scenario = ScenarioFile::new("test.json", scenario.to_string())
+            .read()
+            .unwrap();
+        let mut run = finished(Run::from_scenario(scenario.into(), KeySteps::default()));
+        run.seek(0).unwrap();
+        Workbench(run)
+    }
+
+    fn deleting_web(objects: &[Value], policy: &str) -> Self {
+        let delete =
+            json!({"kind": "ConfigMap", "namespace": "x", "name": "web", "propagationPolicy": policy});
+        Self::new(objects, json!([{"at": 1, "delete": delete}]))
+    }
+
+    fn uid(&self, text: &str) -> Name {
+        self.0.world().cluster().names.find(text).unwrap()
+    }
+
+    fn picture(&self, roots: &[&str]) -> Result<DeletionPicture, TooManyObjects> {
+        let (mut picture, roots) = (
+            DeletionPicture::default(),
+            Vec::from_iter(roots.iter().map(|root| self.uid(root))),
+        );
+        picture.select(self.0.world(), &roots)?;
+        picture.include_run(self.0.world(), &self.0.recorder)?;
+        Ok(picture)
+    }
+
+    fn draw(&self, picture: &DeletionPicture, viewport: Viewport) -> Drawing {
+        picture.draw(self.step(), &Marks::default(), viewport, Lang::En)
+    }
+
+    /// The clip of each key step.
+    fn clips(&mut self, viewport: Viewport) -> Vec<Clip> {
+        let picture = self.picture(&[]).unwrap();
+        let positions: Vec<usize> = (0..).map_while(|index| self.0.recorder.position(index)).collect();
+        let clips = positions.into_iter().map(|to| {
+            let from = self.0.position();
+            let clip = picture.animate(self, from, to, &Marks::default(), viewport, Lang::En);
+            assert_eq!(clip.drawings().last(), Some(self.draw(&picture, viewport)));
+            clip
+        });
+        clips.collect()
+    }
+}
+
+impl Playback for Workbench {
+    fn go_to(&mut self, position: usize) -> bool {
+        self.0.seek(position).is_ok()
+    }
+
+    fn step(&self) -> Step<'_> {
+        Step::of(&self.0, &self.0.recorder, Time::START)
+    }
+}
+
+fn labels(drawing: &Drawing) -> Vec<&str> {
+    drawing
+        .groups
+        .iter()
+        .filter_map(|group| group.label.as_deref())
+        .collect()
+}
+
+fn texts(drawing: &Drawing) -> Vec<(&str, f64)> {
+    let shapes = drawing.groups.iter().flat_map(|group| &group.shapes);
+    let texts = shapes.filter_map(|shape| match shape {
+        Shape::Text { text, size, .. } => Some((text.as_str(), *size)),
+        _ => None,
+    });
+    texts.collect()
+}
+
+/// The outline of each object, by UID.
+fn boxes(drawing: &Drawing) -> BTreeMap<String, Rect> {
+    let boxes = drawing.groups.iter().filter_map(|group| {
+        let (uid, bounds) = (group.key.strip_prefix("object:")?, group.bounds()?);
+        Some((
+            uid.to_owned(),
+            Rect::new(
+                group.x + bounds.x,
+                group.y + bounds.y,
+                bounds.width,
+                bounds.height,
+            ),
+        ))
+    });
+    boxes.collect()
+}
+
+fn assert_legible(drawing: &Drawing, min_font: f64) {
+    let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
+    assert_eq!(keys.len(), drawing.groups.len(), "{keys:?}");
+    for group in &drawing.groups {
+        let page = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
+        assert!(
+            group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+            "{group:?}"
+        );
+    }
+    assert!(texts(drawing).iter().all(|&(_, size)| size >= min_font));
+    let boxes = boxes(drawing);
+    for (uid, rect) in &boxes {
+        assert!(
+            boxes
+                .iter()
+                .all(|(other, its)| other == uid || !rect.intersects(its)),
+            "{uid} overlaps"
+        );
+    }
+}
+
+#[test]
+fn a_deletion_moves_from_cause_to_effect() {
+    let objects = [config_map("web", &[]), config_map("page", &["web"])];
+    let clips = Workbench::deleting_web(&objects, "Background").clips(DESKTOP);
+    let drawings: Vec<Drawing> = clips.iter().flat_map(Clip::drawings).collect();
+    let first_beats = [
+        "Request from kubectl: DELETE ConfigMap x/web",
+        "ConfigMap x/web, deleted",
+        "graphChanges: cm/web",
+        "attemptToDelete: cm/page",
+        "Worker: cm/page",
+        "Worker: cm/page, GET cm/page 200",
+        "ConfigMap x/web owns ConfigMap x/page, blockOwnerDeletion, dangling",
+        "Worker: cm/page, GET cm/page 200, Owner cm/web cached dangling, No solid owner is left",
+        "Request from garbage collector: DELETE ConfigMap x/page",
+        "ConfigMap x/page, deleted",
+    ]
+    .map(|label| {
+        drawings
+            .iter()
+            .position(|drawing| labels(drawing).contains(&label))
+            .expect(label)
+    });
+    assert!(
+        first_beats.is_sorted_by(|earlier, later| earlier < later),
+        "{first_beats:?}"
+    );
+}
+
+#[test]
+fn a_grace_period_counts_down_before_the_kubelet_removes_the_pod() {
+    let clips = Workbench::deleting_web(&owner_with_pods(1), "Background").clips(DESKTOP);
+    let mut seen = Vec::new();
+    for drawing in clips.last().unwrap().drawings() {
+        let texts = texts(&drawing).into_iter().map(|(text, _)| text.to_owned());
+        seen.extend(texts.filter(|text| text.starts_with("grace period") || text == "kubelet"));
+    }
+    seen.dedup();
+    assert_eq!(seen[..3], ["grace period 30 s", "grace period 0 s", "kubelet"]);
+}
+
+#[test]
+fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
+    for (count, viewport) in [(2, DESKTOP), (2, PHONE), (30, DESKTOP), (30, PHONE)] {
+        let mut workbench = Workbench::deleting_web(&owner_with_pods(count), "Foreground");
+        let picture = workbench.picture(&[]).unwrap();
+        let corners = |drawing: &Drawing| {
+            let objects = drawing.groups.iter().filter(|group| group.control_id().is_some());
+            Vec::from_iter(objects.map(|group| (group.x, group.y)))
+        };
+        let start = corners(&workbench.draw(&picture, viewport));
+        assert_eq!(start.len(), count + 1);
+        let length = workbench.0.length();
+        let clip = picture.animate(&mut workbench, 0, length, &Marks::default(), viewport, Lang::En);
+        assert!(
+            clip.millis() <= 5_500 && clip.drawings().len() <= 60,
+            "{}",
+            clip.drawings().len()
+        );
+        for drawing in clip.drawings() {
+            assert_legible(&drawing, 13.0);
+            assert_eq!(
+                (corners(&drawing), Some(drawing.height)),
+                (start.clone(), viewport.height)
+            );
+        }
+    }
+}
+
+#[test]
+fn boxes_stay_in_place_while_the_user_draws() {
+    let mut renamed = config_map("b", &["a"]);
+    renamed["metadata"]["name"] = "renamed".into();
+    let (a, c, d) = (
+        config_map("a", &[]),
+        config_map("c", &["a"]),
+        config_map("d", &["c"]),
+    );
+    let versions = [
+        vec![a.clone()],
+        vec![a.clone(), config_map("b", &[])],
+        vec![a.clone(), config_map("b", &["a"])],
+        vec![a.clone(), renamed.clone(), c.clone()],
+        vec![a.clone(), renamed, c.clone(), d.clone()],
+        vec![a, c, d],
+    ];
+    let (mut picture, mut known) = (DeletionPicture::default(), BTreeMap::new());
+    for objects in versions {
+        let workbench = Workbench::new(&objects, json!([]));
+        picture.select(workbench.0.world(), &[]).unwrap();
+        let drawing = workbench.draw(&picture, DESKTOP);
+        assert_legible(&drawing, 13.0);
+        for (uid, rect) in boxes(&drawing) {
+            let place = (rect.x + rect.width / 2.0, rect.y);
+            assert_eq!(*known.entry(uid).or_insert(place), place);
+        }
+    }
+    assert!(known["a"].1 < known["c"].1 && known["c"].1 < known["d"].1);
+}
+
+#[test]
+fn roots_select_their_relatives_up_to_a_limit() {
+    let mut objects = owner_with_pods(DeletionPicture::MAX_OBJECTS);
+    objects.extend([
+        config_map("a", &["absent"]),
+        config_map("b", &["a"]),
+        config_map("c", &["a"]),
+    ]);
+    let workbench = Workbench::new(&objects, json!([]));
+    let drawn = |roots: &[&str]| {
+        let mut picture = DeletionPicture::default();
+        let roots = Vec::from_iter(roots.iter().map(|root| workbench.uid(root)));
+        picture.select(workbench.0.world(), &roots)?;
+        Ok(Vec::from_iter(boxes(&workbench.draw(&picture, DESKTOP)).into_keys()).join(" "))
+    };
+    assert_eq!(drawn(&["b"]), Ok("a absent b c".into()));
+    // Siblings are omitted if there are too many.
+    assert_eq!(drawn(&["web-58c44d967-7"]), Ok("web web-58c44d967-7".into()));
+    assert_eq!(
+        [drawn(&["web"]), drawn(&[])],
+        [Err(TooManyObjects), Err(TooManyObjects)]
+    );
+}
+
+#[test]
+fn a_large_namespace_fits_beside_the_collector_with_its_volume() {
+    let kinds = [
+        "ConfigMap",
+        "Secret",
+        "Service",
+        "ServiceAccount",
+        "Endpoints",
+        "PodTemplate",
+        "LimitRange",
+        "Pod",
+    ];
+    for count in [41, 190] {
+        let name = |number: usize| format!("object-{number}");
+        let mut objects =
+            Vec::from_iter((0..count).map(|number| object(kinds[number * 8 / count], &name(number), &[])));
+        objects.extend([
+            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "x", "uid": "x"}}),
+            json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "disk", "uid": "disk"}}),
+            json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "x", "name": "data"},
+                "spec": {"volumeName": "disk"}}),
+        ]);
+        let workbench = Workbench::new(&objects, json!([]));
+        let marks = Marks {
+            forecast: Some(&|_| Some(Forecast::Deleted)),
+            destroys_data: Some(&|uid| uid == workbench.uid("disk")),
+            ..Marks::default()
+        };
+        let drawing = workbench
+            .picture(&["x"])
+            .unwrap()
+            .draw(workbench.step(), &marks, DESKTOP, Lang::En);
+        assert_legible(&drawing, 13.0);
+        assert_eq!((boxes(&drawing).len(), drawing.height), (count + 3, 490.0));
+        assert!(labels(&drawing).contains(&"PersistentVolume disk, will be deleted, data will be lost"));
+        let named = texts(&drawing)
+            .iter()
+            .filter(|(text, _)| text.starts_with("object-"))
+            .count();
+        assert!(count > 41 || named == count, "{named}");
+    }
+}
+
+#[test]
+fn the_collector_alone_shows_items_that_have_no_box() {
+    let mut workbench = Workbench::deleting_web(&owner_with_pods(3), "Background");
+    workbench.go_to(workbench.0.recorder.position(2).unwrap());
+    let queue = |collector_only| {
+        let marks = Marks {
+            collector_only,
+            ..Marks::default()
+        };
+        let viewport = Viewport {
+            width: 340.0,
+            ..DESKTOP
+        };
+        let drawing = DeletionPicture::default().draw(workbench.step(), &marks, viewport, Lang::En);
+        assert_legible(&drawing, 13.0);
+        let label = labels(&drawing)
+            .into_iter()
+            .find(|label| label.starts_with("attemptToDelete"));
+        label.unwrap().matches("pod/").count()
+    };
+    assert_eq!([true, false].map(queue), [3, 0]);
+}
+
+#[test]
+fn every_beat_of_the_examples_is_legible() {
+    let lesson = |width| Viewport {
+        width,
+        height: Some(600.0),
+        interactive: false,
+    };
+    let figure = Viewport {
+        height: None,
+        ..lesson(288.0)
+    };
+    for story in Example::of(Lens::Deletion).map(|example| example_story(example.name)) {
+        for (viewport, min_font) in [(figure, 12.0), (lesson(400.0), 13.0), (lesson(860.0), 13.0)] {
+            for ends in story.key_frames().windows(2) {
+                let mut clip = Clip::default();
+                story.animate(&mut clip, ends[0], ends[1], viewport, Lang::En);
+                clip.drawings()
+                    .for_each(|drawing| assert_legible(&drawing, min_font));
+                assert_eq!(
+                    clip.drawings().last(),
+                    Some(story.draw_in(ends[1], viewport, Lang::En))
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_classification_is_shown_while_it_explains_the_step() {
+    let labels_at = |text: &str, name: &str, subject: &str| {
+        let lesson = Lesson::read(crate::common::source(text)).unwrap();
+        let story = &lesson.variants[0].story;
+        let mut events = story.events().iter();
+        let event = events
+            .position(|event| event.name == name && event.subject == subject)
+            .unwrap();
+        labels(&story.draw_in(event, DESKTOP, Lang::En)).join("\n")
+    };
+    let cycles = labels_at(
+        include_str!("../../tests/compat/ff55295/lessons/06-cycles.yaml"),
+        "terminating",
+        "ConfigMap shop/hen",
+    );
+    assert!(
+        cycles.contains("foregroundDeletion") && !cycles.contains("solid"),
+        "{cycles}"
+    );
+    let references = labels_at(
+        include_str!("../../tests/compat/ff55295/lessons/04-references.yaml"),
+        "removed",
+        "Secret shop/token",
+    );
+    assert!(
+        references.contains("App shop/green owns Secret shop/token, dangling"),
+        "{references}"
+    );
+}
