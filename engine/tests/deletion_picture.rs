@@ -378,7 +378,7 @@ fn every_beat_of_the_examples_is_legible() {
 }
 
 #[test]
-fn a_classification_is_shown_while_it_explains_the_step() {
+fn lesson_steps_show_what_their_captions_say() {
     let labels_at = |text: &str, name: &str, subject: &str| {
         let lesson = Lesson::read(crate::common::source(text)).unwrap();
         let story = &lesson.variants[0].story;
@@ -406,4 +406,17 @@ fn a_classification_is_shown_while_it_explains_the_step() {
         references.contains("App shop/green owns Secret shop/token, dangling"),
         "{references}"
     );
+    let storage = include_str!("../../tests/compat/ff55295/lessons/07-namespaces.yaml");
+    let subjects = [
+        "Pod team/db",
+        "PersistentVolumeClaim team/data",
+        "PersistentVolume disk",
+    ];
+    let warnings = subjects.map(|subject| {
+        let labels = labels_at(storage, "removed", subject);
+        ["data will be lost", "data lost"]
+            .into_iter()
+            .find(|warning| labels.contains(warning))
+    });
+    assert_eq!(warnings, [None, Some("data will be lost"), Some("data lost")]);
 }

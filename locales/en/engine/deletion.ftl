@@ -8,6 +8,7 @@ deletion_loses_owner = loses an owner
 deletion_will_be_replaced = will be replaced
 deletion_data_at_risk = data will be lost
 deletion_data_lost = data lost
+deletion_data_kept = data is kept
 deletion_countdown =
     { $purpose ->
         [grace] grace period { $seconds } s

@@ -8,6 +8,7 @@ deletion_loses_owner = 失去一个属主
 deletion_will_be_replaced = 将被替换
 deletion_data_at_risk = 数据将丢失
 deletion_data_lost = 数据已丢失
+deletion_data_kept = 数据已保留
 deletion_countdown =
     { $purpose ->
         [grace] 宽限期 { $seconds } 秒

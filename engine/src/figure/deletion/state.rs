@@ -25,7 +25,10 @@ pub(super) enum Row {
     Note(String),
     Finalizer(String),
     Countdown(Countdown),
+    /// The data of a volume is destroyed, or will be.
     DataLoss,
+    /// A volume keeps its data without its claim.
+    DataKept,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -48,6 +51,8 @@ pub(super) struct ObjectState {
     /// Whether it is being deleted in the foreground.
     pub waits_for_dependents: bool,
     pub rows: Vec<Row>,
+    /// What a volume's reclaim policy means for its data, once the claim is gone.
+    reclaim: Option<Row>,
     /// The UID of each owner, and whether the reference blocks its deletion.
     pub owners: Vec<(Name, bool)>,
 }
@@ -89,11 +94,13 @@ impl State {
                     .is_some_and(|node| graph[node].is_virtual()),
             ..ObjectState::read(entity, step)
         });
+        let mut objects: Vec<ObjectState> = objects.collect();
+        mark_released_volumes(model, &mut objects);
         let is_shown = |uid| whole_cluster || model.find(uid).is_some() && is_involved(uid);
         State {
             position: step.position,
             time: step.world.now(),
-            objects: objects.collect(),
+            objects,
             classes: classes.collect(),
             queues: read_queues(step.world, &is_shown, &|uid| {
                 whole_cluster || model.find(uid).is_some()
@@ -179,6 +186,11 @@ impl ObjectState {
                 &fields["spec"]["persistentVolumeReclaimPolicy"],
             ];
             let parts: Vec<&str> = parts.iter().filter_map(|part| part.as_str()).collect();
+            self.reclaim = match parts.last() {
+                Some(&"Delete") => Some(Row::DataLoss),
+                Some(&"Retain") => Some(Row::DataKept),
+                _ => None,
+            };
             if !parts.is_empty() {
                 self.rows.push(Row::Note(parts.join(" · ")));
             }
@@ -197,6 +209,23 @@ impl ObjectState {
             } else {
                 Tone::Stuck
             };
+        }
+    }
+}
+
+/// States what happens to the data of each volume whose claim was deleted.
+fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
+    for volume in (0..objects.len()).filter(|&index| model.entities[index].is_volume) {
+        let has_claim = |presence| {
+            let mut edges = model
+                .edges
+                .iter()
+                .filter(|edge| edge.relation == Relation::BoundTo);
+            edges.any(|edge| edge.to == volume && objects[edge.from].presence == presence)
+        };
+        if has_claim(Presence::Deleted) && !has_claim(Presence::Stored) {
+            let volume = &mut objects[volume];
+            volume.rows.extend(volume.reclaim.clone());
         }
     }
 }

@@ -87,7 +87,8 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         entity.row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
         let widths = rows.flatten().map(|row| match row {
             Row::Note(text) | Row::Finalizer(text) => text_width(text, 1.0),
-            Row::Countdown(_) | Row::DataLoss => 0.0,
+            Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
+            Row::Countdown(_) => 0.0,
         });
         entity.row_width = widths.fold(0.0, f64::max);
     }

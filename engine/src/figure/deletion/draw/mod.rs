@@ -2,9 +2,11 @@
 
 mod collector;
 mod edges;
+mod links;
 mod objects;
 mod requests;
 mod routes;
+mod tiles;
 mod worker;
 
 use super::Marks;
@@ -89,7 +91,7 @@ impl Scene<'_> {
         }
         let time = format_time(self.lang, state.time);
         drawing
-            .group("clock", drawing.width - 4.0, 13.0)
+            .group("clock", drawing.width - self.layout.area.x, 13.0)
             .describe("", tr!(self.lang, figure_time, time = time))
             .text(Line::new(&time, 0.0, 0.0, Ink::Heading).size(font).bold().right());
     }

@@ -1,10 +1,10 @@
-//! Draws the objects, as boxes or as tiles.
+//! Draws the objects.
 
 use super::{Scene, at_origin, baseline, draw_badge, fit_kind};
 use crate::figure::deletion::Forecast;
 use crate::figure::deletion::layout::TAG_RISE;
 use crate::figure::deletion::state::{Countdown, Presence, Row, State};
-use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Point, Rect, Stroke, Tone, fit, text_width};
+use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Rect, Stroke, Tone, fit, text_width};
 use kubeloupe_core::object::Time;
 
 /// The appearance of an object in one drawing.
@@ -13,9 +13,9 @@ pub(super) struct ObjectBox {
     pub is_tile: bool,
     /// The badge on the top border, with the colours of its text and background.
     pub tag: Option<(&'static str, Ink, Ink)>,
-    tone: Tone,
-    forecast: Option<Forecast>,
-    rows: Vec<Row>,
+    pub tone: Tone,
+    pub forecast: Option<Forecast>,
+    pub rows: Vec<Row>,
     /// The rows for which there is room.
     shown_rows: Vec<Row>,
 }
@@ -43,7 +43,7 @@ fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
     while kept.len() > limit {
         let first_finalizer = kept.iter().position(is_finalizer);
         let least_important = (0..kept.len()).max_by_key(|&index| match kept[index] {
-            Row::DataLoss => 0,
+            Row::DataLoss | Row::DataKept => 0,
             Row::Countdown(_) => 1,
             Row::Finalizer(_) if first_finalizer == Some(index) => 2,
             Row::Note(_) => 3,
@@ -173,12 +173,13 @@ impl Scene<'_> {
             Row::Note(text) => Some(text.clone()),
             Row::Finalizer(name) => Some(format!("finalizer {name}")),
             Row::DataLoss => Some(self.data_loss(object).to_owned()),
+            Row::DataKept => Some(tr!(self.lang, deletion_data_kept).to_owned()),
             Row::Countdown(_) => None,
         });
         words.chain(rows).collect::<Vec<_>>().join(self.lang.comma())
     }
 
-    fn data_loss(&self, object: &ObjectBox) -> &'static str {
+    pub(super) fn data_loss(&self, object: &ObjectBox) -> &'static str {
         match object.tone {
             Tone::Gone => tr!(self.lang, deletion_data_lost),
             _ => tr!(self.lang, deletion_data_at_risk),
@@ -186,7 +187,7 @@ impl Scene<'_> {
     }
 
     /// The name. Without room, it first loses the owner's name at its start.
-    fn fit_name(&self, index: usize, font: f64, width: f64) -> String {
+    pub(super) fn fit_name(&self, index: usize, font: f64, width: f64) -> String {
         let name = &self.model.entities[index].reference.name;
         if text_width(name, font) <= width + 0.01 {
             return name.clone();
@@ -241,6 +242,16 @@ impl Scene<'_> {
                     let text = fit(self.data_loss(object), font, rect.width);
                     draw_badge(pen, rect, &text, font, Ink::OnAccent, Ink::Deleted);
                 }
+                Row::DataKept => {
+                    draw_badge(
+                        pen,
+                        rect,
+                        tr!(self.lang, deletion_data_kept),
+                        font,
+                        Ink::Kept,
+                        Ink::KeptBg,
+                    );
+                }
                 Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, pen),
             }
         }
@@ -283,68 +294,5 @@ impl Scene<'_> {
                 .size(font)
                 .centred(),
         );
-    }
-
-    /// A tile has a name if there is room, and a symbol or a dial for its state.
-    fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, pen: &mut Group) {
-        let (font, Rect { width, height, .. }) = (self.font(), object.rect);
-        let (is_named, y) = (width > 2.0 * height, baseline(height / 2.0, font));
-        let is_gone = object.tone == Tone::Gone;
-        let warning = object
-            .rows
-            .contains(&Row::DataLoss)
-            .then(|| self.data_loss(object));
-        let warning = warning.map(|text| {
-            if text_width(text, font) + 70.0 <= width {
-                text
-            } else {
-                "!"
-            }
-        });
-        let mark_width = warning.map_or(16.0, |text| (text_width(text, font) + 8.0).ceil().max(16.0));
-        if is_named {
-            let ink = if is_gone || object.tone == Tone::Virtual {
-                Ink::Kind
-            } else {
-                Ink::Text
-            };
-            pen.text(Line {
-                struck: is_gone,
-                ..Line::new(
-                    &self.fit_name(index, font, width - mark_width - 12.0),
-                    6.0,
-                    y,
-                    ink,
-                )
-                .size(font)
-            });
-        }
-        if let Some(text) = warning {
-            let rect = Rect::new(width - mark_width - 3.0, 3.0, mark_width, height - 6.0);
-            return draw_badge(pen, rect, text, font, Ink::OnAccent, Ink::Deleted);
-        }
-        let centre = Point::new(width - height / 2.0, height / 2.0);
-        let remaining = object.rows.iter().find_map(|row| match row {
-            Row::Countdown(countdown) => countdown.fraction_left(now),
-            _ => None,
-        });
-        let symbol = match (object.forecast, remaining, object.tone) {
-            (Some(Forecast::Deleted | Forecast::DeletedAnyway | Forecast::Replaced), ..) => "×",
-            (Some(Forecast::Orphaned | Forecast::LosesOwner), ..) => "−",
-            (Some(Forecast::Stuck), ..) => "!",
-            (_, Some(fraction), tone) => {
-                pen.dial(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
-                return;
-            }
-            (_, _, Tone::Waiting | Tone::Stuck) => "…",
-            (_, _, Tone::Virtual) => "?",
-            _ if is_gone && !is_named => "×",
-            _ => return,
-        };
-        let ink = object
-            .tag
-            .filter(|_| object.forecast.is_some())
-            .map_or(object.tone.colours().1, |tag| tag.1);
-        pen.text(Line::new(symbol, centre.x, y, ink).size(font).bold().centred());
     }
 }

@@ -113,10 +113,10 @@ pub(super) struct Layout {
 impl Layout {
     /// With `previous`, its boxes stay where they are if possible.
     fn new(model: &Model, parts: CollectorParts, viewport: Viewport, previous: Option<&Layout>) -> Self {
-        let margin = match (viewport.interactive, viewport.is_narrow()) {
-            (false, _) => 4.0,
-            (true, true) => 12.0,
-            (true, false) => 20.0,
+        let margin = match viewport.height {
+            None => 4.0,
+            Some(_) if viewport.interactive && !viewport.is_narrow() => 20.0,
+            Some(_) => 12.0,
         };
         let (top, bottom) = if viewport.interactive {
             (4.0, 8.0)

@@ -1,0 +1,100 @@
+//! Chooses where an edge meets its boxes, and which way it takes.
+
+use super::routes::Route;
+use crate::figure::deletion::model::{Edge, Relation};
+use crate::picture::{Point, Rect};
+
+/// How far an edge between tiles bends away from them.
+const SIDE_BEND: f64 = 26.0;
+
+/// An edge between two boxes or frames.
+pub(super) struct Link {
+    pub edge: Edge,
+    pub ends: [Rect; 2],
+}
+
+impl Link {
+    /// From the side of one tile to the facing side of the other.
+    pub(super) fn route_between_tiles(&self) -> Route {
+        let [from, to] = self.ends;
+        let side = |own: Rect, other: Rect| match other.right() <= own.x
+            || own.x == other.x && own.x > 2.0 * SIDE_BEND
+        {
+            true => (Point::new(own.x, own.centre().y), Point::new(-SIDE_BEND, 0.0)),
+            false => (
+                Point::new(own.right(), own.centre().y),
+                Point::new(SIDE_BEND, 0.0),
+            ),
+        };
+        let ((start, start_offset), (end, end_offset)) = (side(from, to), side(to, from));
+        Route::bent(start, start_offset, end, end_offset)
+    }
+}
+
+/// The x coordinate at which one end of a link meets its box. The links on one side are ordered by their other ends.
+fn port(links: &[Link], index: usize, end: usize) -> f64 {
+    let own = links[index].ends[end];
+    let is_top = |other: Rect| other.y < own.y;
+    let order = |index: usize, end: usize| (links[index].ends[1 - end].centre().x as i64, index, end);
+    let all = (0..links.len()).flat_map(|index| [(index, 0), (index, 1)]);
+    let same_side = all.filter(|&(other, other_end)| {
+        let ends = links[other].ends;
+        ends[other_end] == own && is_top(ends[1 - other_end]) == is_top(links[index].ends[1 - end])
+    });
+    let count = same_side.clone().count() as f64;
+    let rank = same_side
+        .filter(|&(other, other_end)| order(other, other_end) < order(index, end))
+        .count() as f64;
+    (own.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * own.width / count).min(40.0)).round()
+}
+
+/// The route from `edge.from` to `edge.to`. An arrowhead on top of a box ends `rise` above it, clear of the badge.
+pub(super) fn route(links: &[Link], index: usize, rise: f64, obstacles: &[Rect], area: Rect) -> Route {
+    let Link {
+        edge,
+        ends: [from, to],
+        ..
+    } = links[index];
+    let (start, end) = (port(links, index, 0), port(links, index, 1));
+    let end = if (end - start).abs() <= 4.0 { start } else { end };
+    let is_reference = edge.relation == Relation::Owns;
+    if from.y < to.y {
+        let top = to.y - if is_reference { 0.0 } else { rise };
+        return Route::downwards(
+            Point::new(start, from.bottom()),
+            Point::new(end, top),
+            obstacles,
+            area,
+        );
+    }
+    if to.y < from.y {
+        let top = from.y - if is_reference { rise } else { 0.0 };
+        return Route::downwards(
+            Point::new(end, to.bottom()),
+            Point::new(start, top),
+            obstacles,
+            area,
+        )
+        .reversed();
+    }
+    let (left, right) = (from.right().min(to.right()), from.x.max(to.x));
+    let is_between = |rect: &Rect| rect.y == from.y && left < rect.right() && rect.x < right;
+    if right - left >= 36.0 && !obstacles.iter().any(is_between) {
+        let (start, end, y) = if from.x < to.x {
+            (left, right, from.y + 22.0)
+        } else {
+            (right, left, from.y + 36.0)
+        };
+        return Route::straight(Point::new(start, y), Point::new(end, y));
+    }
+    let lowest = obstacles.iter().filter(|rect| is_between(rect)).map(Rect::bottom);
+    let dip = lowest.fold(from.bottom().max(to.bottom()), f64::max) + if from.x < to.x { 26.0 } else { 36.0 };
+    let leave = |x: f64, rect: Rect| {
+        (
+            Point::new(x, rect.bottom()),
+            Point::new(0.0, dip.min(area.bottom() + 8.0) - rect.bottom()),
+        )
+    };
+    let ((start, start_offset), (end, end_offset)) = (leave(start, from), leave(end, to));
+    Route::bent(start, start_offset, end, end_offset)
+}
