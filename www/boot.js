@@ -74,13 +74,13 @@ function show(error) {
   notice.tabIndex = -1;
   const again = button(saved.content === null ? tr("crash_restart") : tr("crash_restore"), () => carry(saved.content, notice));
   again.className = "primary";
-  const deeds = document.createElement("p");
-  deeds.className = "deeds";
-  deeds.append(again);
+  const actions = document.createElement("p");
+  actions.className = "crash-actions";
+  actions.append(again);
   if (saved.content !== null) {
-    deeds.append(button(tr("crash_save_scenario"), () => save("kubeloupe-scenario.json", JSON.stringify(saved.content.scenario, null, 2))));
+    actions.append(button(tr("crash_save_scenario"), () => save("kubeloupe-scenario.json", JSON.stringify(saved.content.scenario, null, 2))));
   }
-  deeds.append(button(tr("crash_save_report"), () => save("kubeloupe-report.txt", report)));
+  actions.append(button(tr("crash_save_report"), () => save("kubeloupe-report.txt", report)));
   const text = document.createElement("textarea");
   text.readOnly = true;
   text.value = report;
@@ -88,7 +88,7 @@ function show(error) {
   const title = document.createElement("h1");
   title.id = "crash-title";
   title.textContent = tr("crash_title");
-  notice.append(title, paragraph(saved.content === null ? tr("crash_not_recovered") : tr("crash_recovered")), deeds, paragraph(tr("crash_privacy")), text);
+  notice.append(title, paragraph(saved.content === null ? tr("crash_not_recovered") : tr("crash_recovered")), actions, paragraph(tr("crash_privacy")), text);
   place.append(notice);
   document.body.append(place);
   notice.focus();
@@ -114,12 +114,12 @@ function paragraph(text) {
   return element;
 }
 
-function button(text, deed) {
+function button(text, action) {
   const element = document.createElement("button");
   element.type = "button";
   element.className = "ghost";
   element.textContent = text;
-  element.addEventListener("click", deed);
+  element.addEventListener("click", action);
   return element;
 }
 

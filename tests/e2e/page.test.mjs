@@ -1,14 +1,86 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { APP_URL, openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseMore, chooseSource, dock, idle, openPasted, openScenario, sourceName, sourceShown, version } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
-test("the page starts without errors and asks only its own server", async (t) => {
-  const page = await openApp(browser, t);
+const TOP_CONTROLS = ".top :is(a, button):visible";
+
+test("the top bar, its menus and its sheets", async (t) => {
+  const page = await openApp(browser, t, { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
+  await idle(page);
   assert.match(await page.title(), /^kubeloupe/);
-  assert.equal(await page.getByRole("alert").filter({ hasText: "could not start" }).count(), 0);
+  assert.equal(await page.locator(TOP_CONTROLS).count(), 9);
+  assert.equal((await page.locator(".top").boundingBox()).height, 48);
+
+  await t.test("every sheet is accessible, and Escape returns the focus to its menu", async () => {
+    await page.locator(".source > button").click();
+    await assertAccessible(page);
+    await page.keyboard.press("Escape");
+    for (const item of ["Open files", "Read a live cluster", "Example scenarios", "Kubernetes version"]) {
+      await chooseSource(page, item);
+      await page.locator(".sheet:focus").waitFor();
+      await assertAccessible(page);
+      await page.keyboard.press("Escape");
+      await page.locator(".source > button:focus").waitFor();
+    }
+    await chooseMore(page, "Glossary");
+    await page.locator(".shortcuts", { hasText: "Play or pause" }).waitFor();
+    await assertAccessible(page);
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("the source menu names what the current lens shows", async () => {
+    await chooseSource(page, "stuck-cluster");
+    await sourceShown(page, "stuck-cluster");
+    for (const name of ["Expectations", "Template hash"]) {
+      await page.getByRole("link", { name }).click();
+      await page.locator(".lenses [aria-current]", { hasText: name }).waitFor();
+      await eventuallyEqual(async () => (await sourceName(page)) === "stuck-cluster", false);
+    }
+    await page.getByRole("link", { name: "Deletion" }).click();
+    await sourceShown(page, "stuck-cluster");
+  });
+
+  await t.test("another version lists its differences, with their rules", async () => {
+    await chooseSource(page, "Kubernetes version");
+    await page.locator(".sheet").getByRole("radio").first().click();
+    await page.locator(".version-changes .rule").first().click();
+    await page.locator(".sheet .rule-source").waitFor();
+    assert.notEqual(await version(page), "1.37");
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("presentation mode enlarges the caption, and a remote steps", async () => {
+    await openScenario(page, "foreground");
+    await idle(page);
+    const caption = dock(page).locator(".dock-caption");
+    const fontSize = () => caption.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+    const normal = await fontSize();
+    await chooseMore(page, "Present");
+    await eventuallyEqual(async () => (await fontSize()) > normal * 1.3, true);
+    await page.keyboard.press("PageDown");
+    await dock(page, ':not([data-step="0"])').waitFor();
+    await page.keyboard.press("Escape");
+    await eventuallyEqual(fontSize, normal);
+  });
+
+  await t.test("on a phone, the bar has two rows and an error does not cover the dock", async () => {
+    await page.setViewportSize({ width: 390, height: 700 });
+    await eventuallyEqual(async () => (await page.locator(".top").boundingBox()).height, 78);
+    for (const control of await page.locator(TOP_CONTROLS).all()) {
+      const { x, width } = await control.boundingBox();
+      assert.ok(x >= 0 && x + width <= 390, await control.innerText());
+    }
+    await openPasted(page, "{");
+    const [problem, below] = [await page.locator(".problem").boundingBox(), await dock(page).boundingBox()];
+    assert.ok(problem.y + problem.height < below.y);
+    await assertAccessible(page);
+  });
 });
 
 test("the content security policy refuses inline scripts and eval", async (t) => {
@@ -20,11 +92,11 @@ test("the content security policy refuses inline scripts and eval", async (t) =>
     const script = document.createElement("script");
     script.textContent = "globalThis.inlineRan = true";
     document.head.append(script);
-    // The policy does not bind the debugger, which runs this function; it does bind what the page runs later.
+    // The debugger, which runs this function, is exempt from the policy. A timer's callback is not.
     const evalRan = await new Promise((resolve) => {
       setTimeout(() => {
         try {
-          resolve((0, eval)("true"));
+          resolve(new Function("return true")());
         } catch {
           resolve(false);
         }

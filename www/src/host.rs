@@ -1,4 +1,4 @@
-//! Where the visualizer lives: it may have a page of its own, or an element of somebody else's page.
+//! Where the app runs: on its own page, or in a `<kube-loupe>` element.
 
 use crate::state::{Lens, Theme};
 use kubeloupe_formats::text::Lang;
@@ -6,138 +6,117 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, ShadowRoot};
 
-/// Where the visualizer lives, and how it is to begin.
 #[derive(Clone, Debug, Default)]
-pub struct Host(Option<Rc<Embedded>>);
+pub struct Host(Option<Rc<ElementHost>>);
 
-/// An element of somebody else's page.
 #[derive(Debug)]
-struct Embedded {
-    /// What everything is drawn into. It lies in a shadow root of its own.
+struct ElementHost {
+    /// The app's container, in the element's shadow tree.
     root: Element,
-    /// What tells it from all others; 1 or more.
-    number: u32,
-    /// How the element's author wants it to begin.
-    wishes: ElementOptions,
+    id: u32,
+    options: ElementOptions,
 }
 
-/// How an element's author wants it to begin.
+/// An element's attributes when the app starts.
 #[derive(Clone, Debug, Default)]
 pub struct ElementOptions {
-    /// In this language; `None` for the browser's.
+    /// `None` selects the browser's language.
     pub language: Option<Lang>,
-    /// Light or dark.
     pub theme: Theme,
-    /// Through this lens.
     pub lens: Lens,
-    /// How much of the visualizer's own controls is shown.
     pub controls: Controls,
 }
 
-/// How much of the visualizer's own controls an element shows.
+/// The `controls` attribute. Each mode shows less than the one before.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Controls {
-    /// Everything that the page has.
     #[default]
     Full,
-    /// The picture, and the step bar below it.
+    /// An interactive picture and the dock.
+    Prompt,
+    /// The picture, and the dock without its prompt.
     Steps,
-    /// The picture alone; the page around it does the rest.
-    Nothing,
+    None,
 }
 
 impl Controls {
-    /// What an author writes, and style sheets go by.
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Controls::Full => "full",
+            Controls::Prompt => "prompt",
             Controls::Steps => "steps",
-            Controls::Nothing => "none",
+            Controls::None => "none",
         }
     }
 
-    /// What an author wrote.
-    pub fn of_word(word: &str) -> Option<Self> {
-        let all = [Controls::Full, Controls::Steps, Controls::Nothing];
-        all.into_iter().find(|one| one.word() == word)
+    pub fn from_name(name: &str) -> Option<Self> {
+        let all = [Controls::Full, Controls::Prompt, Controls::Steps, Controls::None];
+        all.into_iter().find(|controls| controls.name() == name)
     }
 }
 
 impl PartialEq for Host {
-    /// A host does not change.
     fn eq(&self, other: &Self) -> bool {
-        match (&self.0, &other.0) {
-            (None, None) => true,
-            (Some(one), Some(other)) => Rc::ptr_eq(one, other),
-            _ => false,
-        }
+        self.0.as_ref().map(Rc::as_ptr) == other.0.as_ref().map(Rc::as_ptr)
     }
 }
 
 impl Host {
-    /// A page of its own.
     pub fn page() -> Self {
         Host(None)
     }
 
-    /// An element in a shadow root, with a number from 1 on that no other one has.
-    pub fn element(root: Element, number: u32, wishes: ElementOptions) -> Self {
-        Host(Some(Rc::new(Embedded { root, number, wishes })))
+    /// `id` must be unique and above 0.
+    pub fn element(root: Element, id: u32, options: ElementOptions) -> Self {
+        Host(Some(Rc::new(ElementHost { root, id, options })))
     }
 
-    /// What tells it from all others: 0 for a page of its own.
-    pub fn number(&self) -> u32 {
-        self.0.as_deref().map_or(0, |embedded| embedded.number)
+    /// 0 for a page.
+    pub fn id(&self) -> u32 {
+        self.0.as_deref().map_or(0, |element| element.id)
     }
 
-    /// How it is to begin, where that is said.
     pub fn options(&self) -> Option<&ElementOptions> {
-        self.0.as_deref().map(|embedded| &embedded.wishes)
+        self.0.as_deref().map(|element| &element.options)
     }
 
-    /// It has the page for itself: the address, the keys wherever the focus is, what is kept for the next visit.
+    /// Only on its own page may the app change the address and use browser storage.
     pub fn is_page(&self) -> bool {
         self.0.is_none()
     }
 
-    /// Whose keys, drops and pastes are its.
+    /// The target whose key, drop and paste events belong to the app.
     pub fn listened(&self) -> Option<EventTarget> {
         match &self.0 {
-            Some(embedded) => Some(embedded.root.clone().unchecked_into()),
+            Some(element) => Some(element.root.clone().unchecked_into()),
             None => web_sys::window().map(JsCast::unchecked_into),
         }
     }
 
-    /// What a selector finds in it.
     pub fn find(&self, selector: &str) -> Option<Element> {
-        match &self.0 {
-            Some(embedded) => embedded.root.query_selector(selector).ok().flatten(),
-            None => document()?.query_selector(selector).ok().flatten(),
-        }
+        self.root()?.query_selector(selector).ok()?
     }
 
-    /// What has the focus in it.
+    /// The focused element, if it is in the app.
     pub fn active(&self) -> Option<Element> {
         match &self.0 {
-            Some(embedded) => {
-                let shadow: ShadowRoot = embedded.root.get_root_node().dyn_into().ok()?;
-                shadow.active_element()
-            }
-            None => document()?.active_element(),
+            Some(element) => element
+                .root
+                .get_root_node()
+                .dyn_into::<ShadowRoot>()
+                .ok()?
+                .active_element(),
+            None => web_sys::window()?.document()?.active_element(),
         }
     }
 
-    /// What carries the language and the theme, and behind everything the background.
-    pub fn ground(&self) -> Option<Element> {
+    /// The element that has the language and theme attributes.
+    pub fn root(&self) -> Option<Element> {
         match &self.0 {
-            Some(embedded) => Some(embedded.root.clone()),
-            None => document()?.document_element(),
+            Some(element) => Some(element.root.clone()),
+            None => web_sys::window()?.document()?.document_element(),
         }
     }
-}
-
-fn document() -> Option<web_sys::Document> {
-    web_sys::window()?.document()
 }
 
 #[cfg(test)]
@@ -145,10 +124,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn controls_are_read_as_they_are_written() {
-        for one in [Controls::Full, Controls::Steps, Controls::Nothing] {
-            assert_eq!(Controls::of_word(one.word()), Some(one));
+    fn controls_round_trip_through_their_names() {
+        for name in ["full", "prompt", "steps", "none"] {
+            assert_eq!(Controls::from_name(name).map(Controls::name), Some(name));
         }
-        assert_eq!(Controls::of_word("many"), None);
+        assert_eq!(Controls::from_name("many"), None);
     }
 }

@@ -1,6 +1,6 @@
-//! The visualizer: a Yew application over the simulated cluster.
+//! The app, in Yew. The same module runs inside `<kube-loupe>`.
 
-// A program: `pub` says what a room shows to the others, and nobody outside can reach any of it.
+// In a binary, `pub` only marks what a module offers to the others.
 #![allow(unreachable_pub)]
 
 #[macro_use]
@@ -28,8 +28,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-/// Runs when the module is loaded. What is drawn is for whoever loads it to say: `www/boot.js` for a page of its own, the
-/// element of the npm package for a part of somebody else's.
+/// Runs when the module loads. `www/boot.js` or the element then starts the app through `embed`.
 fn main() {
     crash::install();
 }

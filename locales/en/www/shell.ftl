@@ -1,6 +1,7 @@
 app_tagline = A simulator for Kubernetes controllers
 app_skip = Skip to main content
 app_views = Views
+app_more_options = More options
 app_open_other = Open another cluster
 app_objects = { $count ->
     [one] { $count } object
@@ -10,10 +11,10 @@ app_find = Find an object
 app_find_label = Find an object by kind, name, namespace or UID
 app_found_nothing = No matching objects
 app_other_language = 中文
-app_theme = Theme: { $theme }
-app_theme_system = system
-app_theme_light = light
-app_theme_dark = dark
+app_theme = Theme
+app_theme_system = System
+app_theme_light = Light
+app_theme_dark = Dark
 app_collapse = Collapse { $panel }
 app_expand = Expand { $panel }
 app_resize = Resize { $panel }

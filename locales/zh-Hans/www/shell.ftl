@@ -1,13 +1,14 @@
 app_tagline = Kubernetes 控制器模拟器
 app_skip = 跳到主要内容
 app_views = 视图
+app_more_options = 更多选项
 app_open_other = 打开另一个集群
 app_objects = { $count } 个对象
 app_find = 查找对象
 app_find_label = 按类型、名称、命名空间或 UID 查找对象
 app_found_nothing = 没有匹配的对象
-app_other_language = EN
-app_theme = 主题：{ $theme }
+app_other_language = English
+app_theme = 主题
 app_theme_system = 跟随系统
 app_theme_light = 浅色
 app_theme_dark = 深色

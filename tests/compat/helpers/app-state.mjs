@@ -1,5 +1,6 @@
 // Reads the state of the app and the element without depending on their wording. The tests have no other selectors, so
 // only this file changes with the markup.
+import { chooseSource, openFiles } from "../../e2e/helpers/shell.mjs";
 
 export const VIEWPORT = { width: 1440, height: 900 };
 
@@ -19,8 +20,8 @@ export const appState = (page) =>
     return {
       busy: document.querySelector(".busy")?.dataset.busy !== "false",
       error: document.querySelector(".problem")?.textContent ?? null,
-      kubernetes: document.querySelector(".version-button")?.textContent.match(/1\.\d+/)?.[0],
-      objects: Number(document.querySelector(".source span")?.textContent.match(/\d+/)?.[0]),
+      kubernetes: document.querySelector(".top")?.dataset.kubernetes,
+      objects: Number(document.querySelector(".top")?.dataset.objects),
       policy: document.querySelector('[aria-checked="true"] [data-policy]')?.dataset.policy ?? null,
       position: digest === undefined ? null : { step, steps, time, digest },
       counts,
@@ -109,12 +110,12 @@ export async function screenState(page) {
   return screen === "deletion" ? state : { screen, error, ...(await learn?.(page)) };
 }
 
-/** The settings that persist between visits. The dialog for opening a source must be open. */
+/** The settings that persist between visits. The dialog for reading a live cluster must be open. */
 export const settingsState = (page) =>
   page.evaluate(() => ({
     language: document.documentElement.lang,
     theme: document.documentElement.dataset.theme,
-    kubernetes: document.querySelector(".version-button")?.textContent.match(/1\.\d+/)?.[0],
+    kubernetes: document.querySelector(".top")?.dataset.kubernetes,
     clusterBase: document.querySelector("#cluster-base")?.value,
     clusterNamespace: document.querySelector("#cluster-namespace")?.value,
   }));
@@ -122,18 +123,18 @@ export const settingsState = (page) =>
 /** Waits until a source is open and no computation is running. */
 export const idle = (page) =>
   page.waitForFunction(
-    () => document.querySelector(".source span") !== null && document.querySelector(".busy").dataset.busy === "false",
+    () => document.querySelector(".top[data-objects]") !== null && document.querySelector(".busy").dataset.busy === "false",
   );
 
-/** Opens the dialog for opening a source. */
+/** Opens the dialog for reading a live cluster. */
 export async function openSourceDialog(page) {
   await idle(page);
-  await page.locator("button.source").click();
+  await chooseSource(page, /live cluster|运行中的集群/);
 }
 
 export async function openFile(page, path) {
-  await openSourceDialog(page);
-  await page.locator('input[type="file"]').first().setInputFiles(path);
+  await idle(page);
+  await openFiles(page, path);
 }
 
 /** Opens a lesson file from the lesson list. */

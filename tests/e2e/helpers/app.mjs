@@ -1,4 +1,3 @@
-// The served visualizer, opened in a page of its own.
 import assert from "node:assert/strict";
 import { eventuallyEqual } from "./eventually.mjs";
 
@@ -9,11 +8,11 @@ export const APP_URL = process.env.KUBELOUPE_URL ?? "http://127.0.0.1:8080";
 export const WORKBENCH = "#/deletion";
 
 /**
- * Opens the app, by default at the workbench, and returns its page. When the test ends, the page is closed, and the test fails if the page has thrown,
- * logged an error other than an `expected` one, or asked any other server for anything.
+ * Opens the app, by default at the workbench. The test fails if the page throws, logs an error other than an `expected`
+ * one, or sends a request to another origin.
  */
 export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/`, expected, ...context } = {}) {
-  // Keeping the app for visits without a network would cost each page time; robust.test.mjs is about that.
+  // The service worker would slow down every page. offline.test.mjs covers it.
   const page = await (await browser.newContext({ serviceWorkers: "block", ...context })).newPage();
   const faults = [];
   page.on("pageerror", (error) => faults.push(`thrown: ${error.message}`));
@@ -23,9 +22,9 @@ export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/
     }
   });
   page.on("request", (request) => {
-    const asked = request.url();
-    if (!asked.startsWith(new URL(url).origin) && !asked.startsWith("blob:") && !asked.startsWith("data:")) {
-      faults.push(`asked for ${asked}`);
+    const target = request.url();
+    if (!target.startsWith(new URL(url).origin) && !target.startsWith("blob:") && !target.startsWith("data:")) {
+      faults.push(`requested ${target}`);
     }
   });
   t.after(async () => {
@@ -36,7 +35,7 @@ export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/
   return page;
 }
 
-/** What was copied, once it is in the clipboard; `pattern` tells it from what was there before. */
+/** Waits until the clipboard matches `pattern`, and returns its text. */
 export async function copied(page, pattern) {
   await eventuallyEqual(async () => new RegExp(pattern.source, "m").test(await page.evaluate(() => navigator.clipboard.readText())), true);
   return page.evaluate(() => navigator.clipboard.readText());

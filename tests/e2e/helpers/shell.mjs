@@ -1,4 +1,5 @@
 // The top bar's menus and the sheets that they open. `scope` is a page, or the locator of a `<kube-loupe>`.
+import { readFileSync } from "node:fs";
 
 const choose = async (scope, menu, name) => {
   await scope.locator(`.top ${menu} > button`).click();
@@ -12,7 +13,10 @@ export const chooseSource = (scope, name) => choose(scope, ".source", name);
 export const chooseMore = (scope, name) => choose(scope, ".more-menu", name);
 
 /** The name of what the current lens shows. */
-export const sourceName = (scope) => scope.locator(".top .source > button").innerText();
+export const sourceName = (scope) => scope.locator(".top").getAttribute("data-source");
+
+/** Waits until the top bar names a source. */
+export const sourceShown = (scope, name) => scope.locator(`.top[data-source="${name}"]`).waitFor({ state: "attached" });
 
 /** The number of objects in the open cluster. */
 export const objectCount = async (scope) => Number(await scope.locator(".top").getAttribute("data-objects"));
@@ -47,4 +51,24 @@ export async function setVersion(scope, name) {
   await chooseSource(scope, "Kubernetes version");
   await scope.getByRole("radio", { name, exact: true }).click();
   await scope.locator(".sheet").getByRole("button", { name: "Close" }).click();
+}
+
+/** The dock of the current lens, optionally with further attribute selectors. */
+export const dock = (scope, attributes = "") => scope.locator(`[data-main]:not([hidden]) .dock${attributes}`);
+
+/** The dock's `step`, `steps`, `time`, `complete` and `digest`. */
+export const dockState = (scope) => dock(scope).evaluate(({ dataset }) => ({ ...dataset }));
+
+/** Moves to the next key step, and waits until the whole run is simulated. Returns the dock's state. */
+export async function next(scope) {
+  const { step } = await dockState(scope);
+  await dock(scope).locator(".primary:not([aria-disabled])").click();
+  await dock(scope, `[data-complete="true"]:not([data-step="${step}"])`).waitFor();
+  return dockState(scope);
+}
+
+/** Clicks a button, and returns the name and content of the file that it saves. */
+export async function download(page, button) {
+  const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }

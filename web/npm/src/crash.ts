@@ -24,19 +24,19 @@ export function crashBox(
   box.setAttribute("role", "alert");
   const title = document.createElement("h2");
   title.textContent = messages.crash_title(lang);
-  const deeds = document.createElement("p");
-  deeds.className = "deeds";
+  const actions = document.createElement("p");
+  actions.className = "crash-actions";
   const start = button(content === null ? messages.crash_restart(lang) : messages.crash_restore(lang), again);
   start.className = "primary";
-  deeds.append(start);
+  actions.append(start);
   if (content !== null) {
-    deeds.append(
+    actions.append(
       button(messages.crash_save_scenario(lang), () =>
         save("kubeloupe-scenario.json", JSON.stringify(content.scenario, null, 2)),
       ),
     );
   }
-  deeds.append(button(messages.crash_save_report(lang), () => save("kubeloupe-report.txt", report)));
+  actions.append(button(messages.crash_save_report(lang), () => save("kubeloupe-report.txt", report)));
   const text = document.createElement("textarea");
   text.readOnly = true;
   text.value = report;
@@ -44,7 +44,7 @@ export function crashBox(
   box.append(
     title,
     paragraph(content === null ? messages.crash_not_recovered(lang) : messages.crash_recovered(lang)),
-    deeds,
+    actions,
     paragraph(messages.element_all_stopped(lang)),
     paragraph(messages.crash_privacy(lang)),
     text,
@@ -58,12 +58,12 @@ function paragraph(text: string): HTMLElement {
   return element;
 }
 
-function button(text: string, deed: () => void): HTMLButtonElement {
+function button(text: string, action: () => void): HTMLButtonElement {
   const element = document.createElement("button");
   element.type = "button";
   element.className = "ghost";
   element.textContent = text;
-  element.addEventListener("click", deed);
+  element.addEventListener("click", action);
   return element;
 }
 

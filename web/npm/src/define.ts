@@ -1,4 +1,4 @@
-// Registers `<kube-loupe>`. Importing this where there is no page, as on a server, does nothing.
+// Registers `<kube-loupe>`. Importing this module on a server does nothing.
 import { FIGURES } from "../dist/generated/element.js";
 import * as messages from "../dist/locales/messages.js";
 import type { Rescued } from "./crash.js";
@@ -206,6 +206,12 @@ export class KubeLoupe extends Base {
     return this.#isFigure || this.hasAttribute("lesson");
   }
 
+  /** A figure's player opens with the same picture and a prompt. A lesson's opens the whole view. */
+  get #controls(): string {
+    if (this.#isFigure) return "prompt";
+    return this.hasAttribute("lesson") ? "full" : this.#attribute("controls");
+  }
+
   get #lang(): string {
     const tag = (this.#followsSite ? this.closest("[lang]") : this)?.getAttribute("lang") || navigator.language;
     return /^zh/i.test(tag) ? "zh-Hans" : "en";
@@ -312,7 +318,7 @@ export class KubeLoupe extends Base {
     this.#view = new PlayerView(engine, this.#shell.content, {
       ...this.#applied,
       lens: source.type === "frames" ? source.file.lens : this.#attribute("lens") || (builtIn?.lens ?? ""),
-      controls: this.#followsSite ? "full" : this.#attribute("controls"),
+      controls: this.#controls,
       emit: (type, detail) => this.#emit(type, detail),
       onReady: () => {
         // Gives a lesson from `src` or a child script its natural height.

@@ -1,6 +1,6 @@
 // What the element needs once it begins: the visualizer's module, its bindings and its style sheet. `define` loads this
 // when the first element comes into view, so a page whose reader never scrolls there loads nothing.
-import init, { __wbg_reset_state, FigureHandle, hasPanicked, lessonNames, Player, PlayerWishes, rescue, sampleNames, setYamlParser, useYaml } from "../dist/wasm/player.js";
+import init, { __wbg_reset_state, FigureHandle, hasPanicked, lessonNames, Player, rescue, sampleNames, setYamlParser, useYaml } from "../dist/wasm/player.js";
 import text from "../dist/wasm/player.css";
 import { crashBox, type Rescued } from "./crash.js";
 import { PLAYER_BYTES } from "../dist/generated/element.js";
@@ -9,7 +9,7 @@ import { shareGestures, withPassivePanels } from "./element/gestures.js";
 import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
 
-export { crashBox, lessonNames, Player, PlayerWishes, sampleNames };
+export { crashBox, lessonNames, Player, sampleNames };
 
 let loading: Promise<void> | undefined;
 let restarting: Promise<void> | undefined;
@@ -89,7 +89,7 @@ function made(): Place {
   shareGestures(frame);
   // The place finds out that it is in a shadow root when something is put there, not before.
   const player = new Player(frame);
-  return { frame, player, number: player.place };
+  return { frame, player, number: player.id };
 }
 
 /** Empties a place and keeps it for the next element. */

@@ -1,4 +1,4 @@
-use crate::store::use_stores;
+use crate::store::{use_busy, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_core::controllers::ControllerSet;
 use yew::prelude::*;
@@ -8,23 +8,21 @@ const NODE_CONTROLLERS: [&str; 2] = ["nodelifecycle", "tainteviction"];
 /// The controllers of drawings and `#v1/` links.
 const BASIC: [&str; 3] = ["garbagecollector", "namespace", "kubelet"];
 
-/// The current selection.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// The controllers of the open source, if it is a snapshot.
     pub controllers: Option<ControllerSet>,
-    /// Whether a computation is running, which may be applying a new selection.
-    pub busy: bool,
 }
 
 /// Selects the controllers that run on the open cluster.
 #[component]
 pub fn ControllerPicker(props: &Props) -> Html {
-    let (lang, stores) = (use_lang(), use_stores());
+    let (lang, stores, busy) = (use_lang(), use_stores(), use_busy());
+    // Shown until the cluster has been reopened with it.
     let requested = use_state_eq(|| None);
     {
         let requested = requested.setter();
-        use_effect_with(props.busy, move |busy| {
+        use_effect_with(busy.is_some(), move |busy| {
             if !busy {
                 requested.set(None);
             }
@@ -55,7 +53,7 @@ pub fn ControllerPicker(props: &Props) -> Html {
             <p class="note">{tr!(lang, controllers_about)}</p>
             <div>
                 for &name in &names {
-                    <label key={name}><input type="checkbox" checked={is_on(name)} onchange={toggle(name)} />{name}</label>
+                    <label key={name} class="check"><input type="checkbox" checked={is_on(name)} onchange={toggle(name)} />{name}</label>
                 }
             </div>
             <button type="button" class="ghost" disabled={count == names.len()} onclick={select.reform(|_| ControllerSet::all())}>{tr!(lang, controllers_select_all)}</button>

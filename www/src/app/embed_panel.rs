@@ -1,5 +1,5 @@
+use super::export_rows::{save, scenario_format};
 use crate::components::CopyButton;
-use crate::hooks::download;
 use crate::state::{Lens, LensSource};
 use crate::store::{Stores, use_stores};
 use crate::ui::use_lang;
@@ -66,30 +66,29 @@ fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<(FrameFile, Sto
 
 /// The scenario of the lens that is shown, with the user's actions and the files that it references.
 fn scenario_file(stores: &Stores) -> ScenarioFile {
-    let (view, text) = (stores.shell.state(), stores.lens_scenario());
-    let extension = if text.starts_with('{') { "json" } else { "yaml" };
-    let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", view.lens.slug()), text);
+    let (lens, text) = (stores.shell.state().lens, stores.lens_scenario());
+    let extension = scenario_format(&text);
+    let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", lens.slug()), text);
     let state = stores
-        .saved_state(view.lens)
+        .saved_state(lens)
         .ok()
         .and_then(|mut saved| saved.lenses.pop());
-    let script = match (view.lens, state.map(|(_, state)| state.source)) {
+    let source = match (lens, state.map(|(_, state)| state.source)) {
         (Lens::Deletion, _) => stores
             .forecast
             .state()
             .played()
             .map(|played| played.script.clone()),
-        (Lens::Nodes | Lens::Expectations, Some(LensSource::Scenario(script))) => Some(script),
+        (Lens::Nodes | Lens::Expectations, Some(LensSource::Scenario(source))) => Some(source),
         _ => None,
     };
-    for (name, bytes) in script.iter().flat_map(|script| script.files.iter()) {
+    for (name, bytes) in source.iter().flat_map(|source| source.files.iter()) {
         file.files
             .insert(name.clone(), String::from_utf8_lossy(bytes).into_owned());
     }
     file
 }
 
-/// The conditions for sharing.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// The user has yet to agree to share pod templates.
@@ -117,11 +116,7 @@ pub fn EmbedPanel(props: &Props) -> Html {
     };
     let details = (*embed).clone().filter(|_| !props.disabled).map(|embed| {
         let (snippet, saved) = (embed.snippet.clone(), embed.clone());
-        let on_save = move |_| {
-            if !download(&saved.file_name, "application/octet-stream", &saved.file) {
-                stores.shell.report(tr!(lang, app_save_failed));
-            }
-        };
+        let on_save = move |_| save(&stores, &saved.file_name, "application/octet-stream", &saved.file);
         html! {
             <dd class="embed-details">
                 if let Some(note) = &embed.note {

@@ -1,105 +1,55 @@
-use crate::cluster::Mark;
-use crate::components::{FateMark, SheetFrame};
-use crate::state::Lens;
+use crate::components::SheetFrame;
+use crate::state::{Lens, Screen};
+use crate::store::{ShellState, use_shell, use_stores};
 use crate::ui::{Glossary, use_lang};
-use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
-/// Whose keys are listed.
-#[derive(Properties, Clone, PartialEq)]
-pub struct Props {
-    /// The lens that is looked through.
-    pub lens: Lens,
-}
-
-/// The keys and the shapes.
+/// The glossary, and the keys of the current screen.
 #[component]
-pub fn HelpSheet(Props { lens }: &Props) -> Html {
-    let lang = use_lang();
-    let marks = [
-        Mark::Deleted,
-        Mark::Waiting,
-        Mark::Stuck,
-        Mark::Orphaned,
-        Mark::Created,
-        Mark::Changed,
-        Mark::Kept,
-        Mark::Untouched,
-    ];
+pub fn HelpSheet() -> Html {
+    let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
     html! {
-        <SheetFrame title={tr!(lang, help_title)} class="help">
+        <SheetFrame title={tr!(lang, help_title)} class="right">
             <Glossary {lang} />
-            <dl class="keys">
-                for (keys, about) in shortcuts(lang, *lens) {
+            <dl class="shortcuts">
+                for (keys, description) in shortcuts(&shell, stores.host().is_page()) {
                     <dt>{keys.split(' ').map(|key| html! { <kbd>{key}</kbd> }).collect::<Html>()}</dt>
-                    <dd>{about}</dd>
+                    <dd>{description}</dd>
                 }
             </dl>
-            if *lens == Lens::Deletion {
-                <h3>{tr!(lang, help_symbols)}</h3>
-                <ul class="shapes">
-                    for mark in marks {
-                        <li><FateMark {mark} />{mark.label(lang)}</li>
-                    }
-                </ul>
-            }
         </SheetFrame>
     }
 }
 
-fn shortcuts(lang: Lang, lens: Lens) -> Vec<(&'static str, &'static str)> {
-    let mut keys = match lens {
-        Lens::Deletion => vec![
-            ("Space", tr!(lang, help_play)),
-            ("← →", tr!(lang, help_step)),
-            ("K", tr!(lang, playback_all_steps_about)),
-            ("Home End", tr!(lang, help_run)),
-            ("N", tr!(lang, jump_timer)),
-            ("W", tr!(lang, deletion_play)),
-            ("1 2 3 4", tr!(lang, help_policy)),
-            ("G T L D", tr!(lang, help_tabs)),
-            ("E A", tr!(lang, help_edit)),
-            ("Ctrl+Z Ctrl+Y", tr!(lang, help_undo)),
-            ("/", tr!(lang, app_find)),
-            ("F", tr!(lang, objects_filter_label)),
-            ("↑ ↓ ← →", tr!(lang, help_list)),
-            ("↑ ↓ ← →", tr!(lang, help_graph)),
-            ("Enter", tr!(lang, help_group)),
-            ("+ − 0", tr!(lang, help_zoom)),
-            ("I", tr!(lang, jump_into_about)),
-            ("V", tr!(lang, jump_over_about)),
-            ("J Shift+J", tr!(lang, help_decision)),
-            ("M", tr!(lang, help_jump)),
-            ("R", tr!(lang, help_schedule)),
-            ("C", tr!(lang, metrics_title)),
-            ("Q", tr!(lang, help_queues)),
-            ("Tab", tr!(lang, help_focus)),
-        ],
-        Lens::Hash => vec![
-            ("← →", tr!(lang, help_version)),
-            ("0 1 2 3 4 5", tr!(lang, help_hash_tabs)),
-            ("↑ ↓", tr!(lang, help_field)),
-        ],
-        Lens::Expectations => vec![
-            ("Space", tr!(lang, help_play)),
-            ("← →", tr!(lang, help_step)),
-            ("Home End", tr!(lang, help_ends)),
-        ],
-        Lens::Nodes => vec![
-            ("Space", tr!(lang, help_play)),
-            ("← →", tr!(lang, help_change)),
-            ("N", tr!(lang, help_zone_event)),
-            ("Home End", tr!(lang, help_ends)),
-            ("↑ ↓ ← →", tr!(lang, help_nodes)),
-        ],
-    };
-    keys.extend([
-        ("[ ]", tr!(lang, help_views)),
-        ("P", tr!(lang, present_start)),
-        ("S", tr!(lang, help_share)),
-        ("O", tr!(lang, help_open)),
-        ("Esc", tr!(lang, help_close)),
-        ("?", tr!(lang, help_show)),
-    ]);
-    keys
+fn shortcuts(shell: &ShellState, is_page: bool) -> Vec<(&'static str, &'static str)> {
+    let lang = shell.language;
+    let is_workbench = shell.screen == Screen::Workbench;
+    let is_deletion = shell.shows(Lens::Deletion);
+    let has_playback = is_workbench && shell.lens != Lens::Hash;
+    let has_steps = has_playback || shell.screen == Screen::Lesson;
+    let all = [
+        (has_playback, "Space", tr!(lang, help_play)),
+        (has_steps, "← →", tr!(lang, help_step)),
+        (has_steps, "Home End", tr!(lang, help_ends)),
+        (shell.shows(Lens::Hash), "← →", tr!(lang, help_version)),
+        (has_playback, "↑ ↓ ← →", tr!(lang, help_picture)),
+        (has_playback, "Enter", tr!(lang, help_activate)),
+        (is_deletion, "+ − 0", tr!(lang, help_zoom)),
+        (is_deletion, "1 2 3 4", tr!(lang, help_policy)),
+        (is_deletion, "A", tr!(lang, help_add)),
+        (is_deletion, "/", tr!(lang, help_find)),
+        (is_deletion, "D", tr!(lang, help_findings)),
+        (is_deletion, "K", tr!(lang, help_all_steps)),
+        (is_deletion, "N I V", tr!(lang, help_jumps)),
+        (is_deletion, "Ctrl+Z Ctrl+Y", tr!(lang, help_undo)),
+        (is_workbench, "[ ]", tr!(lang, help_views)),
+        (is_page, "P", tr!(lang, present_start)),
+        (is_workbench, "S", tr!(lang, share_title)),
+        (true, "O", tr!(lang, open_title)),
+        (true, "Esc", tr!(lang, help_close)),
+        (is_workbench, "?", tr!(lang, help_show)),
+    ];
+    all.into_iter()
+        .filter_map(|(applies, keys, description)| applies.then_some((keys, description)))
+        .collect()
 }

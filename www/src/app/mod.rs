@@ -1,23 +1,24 @@
-//! The shell around the lenses: the top bar, dialogs and start-up.
+//! The shell around the lenses: the top bar, sheets and start-up.
 
-mod busy_strip;
-mod cluster_form;
 mod controller_picker;
+mod element_bridge;
 mod embed_panel;
-mod find_box;
+mod export_rows;
 mod help_sheet;
-mod listener;
+mod live_cluster_sheet;
+mod menus;
 mod notes_sheet;
+mod notices;
+mod open_request;
 mod open_sheet;
-mod opening;
-mod problem_notice;
 mod root;
 mod rule_sheet;
+mod screens;
 mod share_sheet;
+mod source_lists;
 mod top_bar;
 mod version_sheet;
-mod workbench;
 
-pub use listener::Listener;
-pub use opening::Opening;
+pub use element_bridge::ElementBridge;
+pub use open_request::OpenRequest;
 pub use root::{App, Props as AppProps};

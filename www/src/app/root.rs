@@ -1,30 +1,29 @@
-use super::listener::{ElementEvents, Listener};
-use super::opening::Opening;
-use super::workbench::Workbench;
+use super::element_bridge::{ElementBridge, ElementEvents};
+use super::open_request::OpenRequest;
+use super::screens::Screens;
+use crate::crash::{self, Checkpoint};
 use crate::hooks::use_theme;
 use crate::host::Host;
-use crate::store::{Stores, use_new_stores};
+use crate::store::{Stores, use_cluster, use_forecast, use_new_stores, use_playback, use_shell, use_stores};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
-/// Where the app is, what it begins with, and who hears of it.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// Where everything is drawn.
     pub host: Host,
-    /// What is opened at first.
-    pub opening: Opening,
-    /// Who hears what is shown, and may act.
-    pub listener: Option<Listener>,
+    /// Carried out on mount, and whenever it changes.
+    pub request: OpenRequest,
+    /// `None` unless the host is an element.
+    pub bridge: Option<ElementBridge>,
 }
 
-/// The whole page. It only provides what everything else uses.
+/// Provides the stores and the language.
 #[component]
 pub fn App(
     Props {
         host,
-        opening,
-        listener,
+        request,
+        bridge,
     }: &Props,
 ) -> Html {
     let stores = use_new_stores(host);
@@ -33,11 +32,31 @@ pub fn App(
     html! {
         <ContextProvider<Stores> context={stores}>
             <ContextProvider<Lang> context={shell.language}>
-                if let Some(listener) = listener.clone() {
-                    <ElementEvents {listener} />
+                if let Some(bridge) = bridge.clone() {
+                    <ElementEvents {bridge} />
                 }
-                <Workbench opening={opening.clone()} />
+                <CrashCheckpoints />
+                <Screens request={request.clone()} />
             </ContextProvider<Lang>>
         </ContextProvider<Stores>>
     }
+}
+
+/// Keeps the state that the crash screen offers to restore up to date.
+#[component]
+fn CrashCheckpoints() -> Html {
+    let (shell, cluster, forecast, playback) = (use_shell(), use_cluster(), use_forecast(), use_playback());
+    let host = use_stores().host().id();
+    let checkpoint = cluster.source.clone().map(|source| Checkpoint {
+        source,
+        scenario: forecast.played().map(|played| played.script.clone()),
+        targets: forecast.targets.clone(),
+        cascade: forecast.cascade,
+        schedule: playback.schedule,
+        position: playback.frame.as_ref().map_or(0, |frame| frame.position),
+        lens: shell.lens.slug(),
+    });
+    use_effect(move || crash::set_checkpoint(host, checkpoint));
+    use_effect_with((), move |()| move || crash::set_checkpoint(host, None));
+    Html::default()
 }

@@ -3,10 +3,9 @@ use crate::text::rule_entry;
 use crate::ui::use_lang;
 use yew::prelude::*;
 
-/// Which rule.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// Its id.
+    /// An id such as `GC-41`.
     pub rule: &'static str,
 }
 
@@ -15,11 +14,11 @@ pub struct Props {
 pub fn RuleSheet(Props { rule }: &Props) -> Html {
     let lang = use_lang();
     html! {
-        <SheetFrame title={tr!(lang, rule_title, rule = rule)} class="rule-text">
+        <SheetFrame title={tr!(lang, rule_title, rule = rule)} class="rule-text right">
             if let Some(entry) = rule_entry(rule, lang) {
                 <h3>{entry.title}</h3>
                 <p>{entry.explanation}</p>
-                <p class="rule-source">
+                <p class="note rule-source">
                     if let Some(source) = entry.upstream {
                         {tr!(lang, rule_upstream, version = source.version)}
                         <code>{for source.file.split_inclusive('/').map(|part| html! { <>{part}<wbr /></> })}</code>

@@ -5,13 +5,10 @@ use kubeloupe_formats::text::describe_notes;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The maximum number of sentences in the list.
-const SHOWN: usize = 50;
+const MAX_SENTENCES: usize = 50;
 
-/// The properties of [`InputNotes`].
 #[derive(Properties, Clone, PartialEq)]
 pub struct NotesProps {
-    /// The reader's notes.
     pub notes: Rc<[Note]>,
     /// The cluster whose names they use, if any.
     #[prop_or_default]
@@ -39,17 +36,15 @@ pub fn InputNotes(NotesProps { notes, source }: &NotesProps) -> Html {
                 }
             </summary>
             <ul tabindex="0">
-                for sentence in sentences.iter().take(SHOWN) { <li>{sentence.clone()}</li> }
-                if sentences.len() > SHOWN { <li>{tr!(lang, app_more, count = sentences.len() - SHOWN)}</li> }
+                for sentence in sentences.iter().take(MAX_SENTENCES) { <li>{sentence.clone()}</li> }
+                if sentences.len() > MAX_SENTENCES { <li>{tr!(lang, app_more, count = sentences.len() - MAX_SENTENCES)}</li> }
             </ul>
         </details>
     }
 }
 
-/// The properties of [`MissingInput`].
 #[derive(Properties, Clone, PartialEq)]
 pub struct SourceProps {
-    /// The open cluster.
     pub source: Option<Rc<Source>>,
 }
 

@@ -1,6 +1,6 @@
-use super::openings;
+use super::requests;
 use super::slot::{Props as SlotProps, Slot};
-use crate::app::{App, AppProps, Listener, Opening};
+use crate::app::{App, AppProps, ElementBridge, OpenRequest};
 use crate::cluster::Sample;
 use crate::host::{Controls, ElementOptions, Host};
 use crate::lessons;
@@ -15,18 +15,18 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::Element;
 use yew::AppHandle;
 
-/// Begins the page of its own.
+/// Starts the app on its own page.
 #[wasm_bindgen(js_name = startPage)]
 pub fn start_page() {
     yew::Renderer::<App>::with_props(AppProps {
         host: Host::page(),
-        opening: Opening::Address,
-        listener: None,
+        request: OpenRequest::Address,
+        bridge: None,
     })
     .render();
 }
 
-/// The names of the clusters and scenarios that come with the visualizer.
+/// The names of the built-in clusters and scenarios.
 #[wasm_bindgen(js_name = sampleNames)]
 pub fn sample_names() -> Vec<String> {
     let clusters = Sample::ALL.iter().map(|sample| sample.slug);
@@ -43,98 +43,75 @@ pub fn lesson_names() -> Vec<String> {
         .collect()
 }
 
-/// How an author wants a player to be: words as they stand in the element's attributes. What is empty or not understood
-/// is as the visualizer has it by default.
-#[wasm_bindgen]
-#[derive(Clone, Debug, Default)]
-pub struct PlayerWishes {
-    wishes: ElementOptions,
-}
-
-#[wasm_bindgen]
-impl PlayerWishes {
-    /// Reads the words of the attributes `lang`, `theme`, `lens` and `controls`.
-    #[wasm_bindgen(constructor)]
-    pub fn new(lang: &str, theme: &str, lens: &str, controls: &str) -> PlayerWishes {
-        PlayerWishes {
-            wishes: ElementOptions {
-                language: (!lang.is_empty()).then(|| Lang::of_tag(lang)),
-                theme: theme_of(theme),
-                lens: Lens::from_slug(lens).unwrap_or_default(),
-                controls: Controls::of_word(controls).unwrap_or_default(),
-            },
-        }
-    }
-}
-
-/// A place for a visualizer in an element of a shadow root. It may be empty, and another visualizer may stand in it later.
+/// A container in a shadow tree, in which apps run one after another. It cannot be destroyed, so callers reuse it.
 #[wasm_bindgen]
 pub struct Player {
     slot: AppHandle<Slot>,
     root: Element,
-    /// What tells this place from all others, from 1 on.
-    place: u32,
-    /// The how manieth app stands in it.
-    number: u32,
-    app: Option<(Host, Listener)>,
+    id: u32,
+    /// The number of apps that have been started.
+    generation: u32,
+    app: Option<(Host, ElementBridge)>,
 }
 
 thread_local! {
-    /// How many places there are.
-    static PLACES: Cell<u32> = const { Cell::new(0) };
+    static LAST_ID: Cell<u32> = const { Cell::new(0) };
 }
 
 #[wasm_bindgen]
 impl Player {
-    /// What `rescue` calls it.
-    #[wasm_bindgen(getter)]
-    pub fn place(&self) -> u32 {
-        self.place
-    }
-
-    /// Makes an element a place. It stays one for ever: whoever needs places again and again keeps them.
     #[wasm_bindgen(constructor)]
     pub fn new(root: Element) -> Player {
         let slot = yew::Renderer::<Slot>::with_root_and_props(root.clone(), SlotProps::default());
+        LAST_ID.set(LAST_ID.get() + 1);
         Player {
             slot: slot.render(),
             root,
-            place: PLACES.with(|places| {
-                places.set(places.get() + 1);
-                places.get()
-            }),
-            number: 0,
+            id: LAST_ID.get(),
+            generation: 0,
             app: None,
         }
     }
 
-    /// Puts a visualizer there. `tell` is called with `step`, `verdict` or `error` and an object that says more. It is
-    /// empty until something is opened.
-    pub fn begin(&mut self, wishes: &PlayerWishes, tell: Function) {
-        self.end();
-        self.number = self.number.wrapping_add(1);
-        let host = Host::element(self.root.clone(), self.place, wishes.wishes.clone());
-        self.app = Some((host, Listener::new(tell)));
-        self.open(Opening::Nothing);
+    /// The argument for `rescue`.
+    #[wasm_bindgen(getter)]
+    pub fn id(&self) -> u32 {
+        self.id
     }
 
-    /// Takes the visualizer away with everything that was open in it.
+    /// Starts an empty app with the element's attributes. Empty or unknown values select the defaults. `on_event` receives
+    /// the name and detail of each event.
+    pub fn begin(&mut self, lang: &str, theme: &str, lens: &str, controls: &str, on_event: Function) {
+        self.end();
+        self.generation = self.generation.wrapping_add(1);
+        let options = ElementOptions {
+            language: (!lang.is_empty()).then(|| Lang::of_tag(lang)),
+            theme: parse_theme(theme),
+            lens: Lens::from_slug(lens).unwrap_or_default(),
+            controls: Controls::from_name(controls).unwrap_or_default(),
+        };
+        self.app = Some((
+            Host::element(self.root.clone(), self.id, options),
+            ElementBridge::new(on_event),
+        ));
+        self.open(OpenRequest::Nothing);
+    }
+
+    /// Removes the app and frees its state.
     pub fn end(&mut self) {
-        if let Some((_, listener)) = self.app.take() {
-            listener.close();
+        if let Some((_, bridge)) = self.app.take() {
+            bridge.close();
         }
         self.slot.update(SlotProps::default());
     }
 
-    /// Opens one of `sampleNames`. Returns whether there is one of that name.
+    /// Opens one of `sampleNames`. Returns whether it exists.
     #[wasm_bindgen(js_name = openSample)]
     pub fn open_sample(&mut self, name: &str) -> bool {
-        let sample = Sample::of_slug(name).map(Opening::Sample);
-        let opening = sample.or_else(|| ExampleScenario::of_slug(name).map(Opening::Lesson));
-        let opening = opening.or_else(|| Some(openings::example(Example::find(name)?, self.lens())));
-        let is_known = opening.is_some();
-        opening.into_iter().for_each(|opening| self.open(opening));
-        is_known
+        let sample = Sample::of_slug(name).map(OpenRequest::Sample);
+        let request = sample.or_else(|| ExampleScenario::of_slug(name).map(OpenRequest::Example));
+        let request = request.or_else(|| Some(requests::example(Example::find(name)?, self.lens())));
+        request.map(|request| self.open(request)).is_some()
     }
 
     /// Opens one of `lessonNames`. Returns whether it exists.
@@ -147,18 +124,18 @@ impl Player {
         exists
     }
 
-    /// Opens a text: objects as kubectl prints them, or a scenario.
+    /// Opens a dump or a scenario.
     #[wasm_bindgen(js_name = openText)]
     pub fn open_text(&mut self, name: &str, text: &str) {
-        self.open(Opening::Text(name.into(), text.into()));
+        self.open(OpenRequest::Text(name.into(), text.into()));
     }
 
     /// Opens the `source` of a frame file at one of its `frames`, both given as JSON. Returns whether they are valid.
     #[wasm_bindgen(js_name = openFigure)]
     pub fn open_figure(&mut self, source: &str, frame: &str) -> bool {
         let [source, frame] = [source, frame].map(|json| serde_json::from_str(json).unwrap_or_default());
-        let opening = openings::figure(&source, &frame, self.lens());
-        opening.map(|opening| self.open(opening)).is_some()
+        let request = requests::figure(&source, &frame, self.lens());
+        request.map(|request| self.open(request)).is_some()
     }
 
     /// If the text that was just opened is a dump, shows it in place of the lens's preset. Returns whether it did.
@@ -167,7 +144,7 @@ impl Player {
         let source = match self.lens() {
             Lens::Deletion => return false,
             Lens::Nodes | Lens::Expectations => LensSource::Cluster,
-            Lens::Hash => LensSource::Scenario(openings::script(name, text)),
+            Lens::Hash => LensSource::Scenario(requests::scenario_source(name, text)),
         };
         let stores = self
             .stores()
@@ -177,34 +154,34 @@ impl Player {
             .is_some()
     }
 
-    /// Opens what `rescue` gave as `content`, as JSON.
+    /// Opens the `content` from `rescue`, given as JSON.
     #[wasm_bindgen(js_name = openRescued)]
     pub fn open_rescued(&mut self, content: &str) {
-        self.open(Opening::Rescued(content.into()));
+        self.open(OpenRequest::Rescued(content.into()));
     }
 
-    /// Opens what a link carries, from its `#` on.
+    /// Opens a URL fragment, including `#`.
     #[wasm_bindgen(js_name = openLink)]
     pub fn open_link(&mut self, link: &str) {
-        self.open(Opening::Link(link.into()));
+        self.open(OpenRequest::Link(link.into()));
     }
 
-    fn open(&mut self, opening: Opening) {
-        if let Some((host, listener)) = self.app.clone() {
+    fn open(&mut self, request: OpenRequest) {
+        if let Some((host, bridge)) = self.app.clone() {
             let app = AppProps {
                 host,
-                opening,
-                listener: Some(listener),
+                request,
+                bridge: Some(bridge),
             };
             self.slot.update(SlotProps {
                 app: Some(app),
-                number: self.number,
+                generation: self.generation,
             });
         }
     }
 
     fn stores(&self) -> Option<Stores> {
-        self.app.as_ref().and_then(|(_, listener)| listener.stores())
+        self.app.as_ref().and_then(|(_, bridge)| bridge.stores())
     }
 
     /// The lens that is shown, or will be once the app has rendered.
@@ -216,21 +193,20 @@ impl Player {
             .unwrap_or_default()
     }
 
-    /// Speaks another language.
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
         self.stores()
             .inspect(|stores| stores.shell.set_language(Lang::of_tag(tag)));
     }
 
-    /// Takes another theme: `light`, `dark`, and anything else for the system's.
+    /// Any value other than `light` and `dark` selects the system's theme.
     #[wasm_bindgen(js_name = setTheme)]
     pub fn set_theme(&self, theme: &str) {
         self.stores()
-            .inspect(|stores| stores.shell.set_theme(theme_of(theme)));
+            .inspect(|stores| stores.shell.set_theme(parse_theme(theme)));
     }
 
-    /// Looks through another lens. Returns whether there is one of that name.
+    /// Shows a lens. Returns whether it exists.
     #[wasm_bindgen(js_name = setLens)]
     pub fn set_lens(&self, slug: &str) -> bool {
         let lens = Lens::from_slug(slug);
@@ -280,8 +256,8 @@ impl Player {
     }
 }
 
-fn theme_of(word: &str) -> Theme {
-    match word {
+fn parse_theme(name: &str) -> Theme {
+    match name {
         "light" => Theme::Light,
         "dark" => Theme::Dark,
         _ => Theme::System,

@@ -1,8 +1,7 @@
-//! The visualizer as an element of somebody else's page: what its author opens, what the page around it hears, and what
-//! that page may do. The custom element itself is in `web/npm/src`.
+//! The module's JavaScript interface, for `www/boot.js` and for the element and CLI in `web/npm/src`.
 
 mod exports;
 mod figure;
 mod lesson;
-mod openings;
+mod requests;
 mod slot;

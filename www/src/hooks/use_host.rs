@@ -22,7 +22,7 @@ pub fn use_main_tag() -> &'static str {
 pub fn use_theme(host: &Host, theme: Theme, language: Lang) {
     let host = host.clone();
     use_effect_with((theme, language), move |&(theme, language)| {
-        let Some(root) = host.ground() else { return };
+        let Some(root) = host.root() else { return };
         // These calls fail only for invalid attribute names.
         let _ = root.set_attribute("lang", language.tag());
         let _ = match theme {

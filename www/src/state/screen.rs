@@ -55,6 +55,9 @@ pub enum Theme {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sheet {
     Open,
+    LiveCluster,
+    Drawings,
+    Scenarios,
     Share,
     Help,
     /// The simulated version and controllers.

@@ -1,14 +1,12 @@
 use super::use_lang;
 use yew::prelude::*;
 
-/// The properties of [`Progress`].
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// Describes the work. `None` while there is none.
     pub label: Option<String>,
     /// The amount done and the total, if known.
     pub fraction: Option<(u64, u64)>,
-    /// Called when the user cancels.
     pub on_cancel: Callback<MouseEvent>,
 }
 
@@ -16,14 +14,14 @@ pub struct Props {
 #[component]
 pub fn Progress(props: &Props) -> Html {
     let lang = use_lang();
+    let (value, max) = props
+        .fraction
+        .map(|(done, total)| (done.to_string(), total.to_string()))
+        .unzip();
     html! {
         <div class="busy" role="status" data-busy={props.label.is_some().to_string()}>
             if let Some(label) = &props.label {
-                if let Some((done, total)) = props.fraction {
-                    <progress value={done.to_string()} max={total.to_string()} aria-label={label.clone()}></progress>
-                } else {
-                    <span class="bar" aria-hidden="true"></span>
-                }
+                <progress {value} {max} aria-label={label.clone()}></progress>
                 <span>{label.clone()}</span>
                 <button type="button" class="ghost" onclick={&props.on_cancel}>{tr!(lang, app_cancel)}</button>
             }

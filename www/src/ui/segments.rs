@@ -1,34 +1,27 @@
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use super::focus::focus;
+use web_sys::Element;
 use yew::prelude::*;
 
-/// A choice between a few things.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// What is chosen between.
+    /// The group's accessible name.
     pub label: AttrValue,
-    /// The class of the whole, beside `segments`.
     #[prop_or_default]
     pub class: Classes,
-    /// What each choice shows, and what it explains on pointing.
     pub choices: Vec<Segment>,
-    /// Which is chosen.
+    /// An index outside `choices` selects none.
     pub chosen: usize,
-    /// Another was chosen.
     pub on_choose: Callback<usize>,
 }
 
-/// One choice.
 #[derive(Clone, PartialEq)]
 pub struct Segment {
-    /// What it shows.
     pub content: Html,
-    /// What it explains on pointing.
+    /// The tooltip.
     pub about: AttrValue,
 }
 
 impl Segment {
-    /// A choice that is a word.
     pub fn word(word: impl Into<AttrValue>) -> Self {
         let word: AttrValue = word.into();
         Segment {
@@ -37,7 +30,6 @@ impl Segment {
         }
     }
 
-    /// A choice that is a word with an explanation.
     pub fn explained(word: impl Into<AttrValue>, about: impl Into<AttrValue>) -> Self {
         Segment {
             about: about.into(),
@@ -46,7 +38,7 @@ impl Segment {
     }
 }
 
-/// Radio buttons side by side: one stop for Tab, arrow keys between them.
+/// A row of radio buttons with one tab stop.
 #[component]
 pub fn Segments(props: &Props) -> Html {
     let root = use_node_ref();
@@ -55,7 +47,7 @@ pub fn Segments(props: &Props) -> Html {
         let (root, chosen, on_choose) = (root.clone(), props.chosen, props.on_choose.clone());
         Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
-                // With nothing chosen, moving begins at an end.
+                // Without a selection, the arrow keys start at either end.
                 "ArrowRight" | "ArrowDown" => chosen.checked_add(1).map_or(0, |next| next % count),
                 "ArrowLeft" | "ArrowUp" => chosen.min(count).checked_sub(1).unwrap_or(count - 1),
                 "Home" => 0,
@@ -65,32 +57,27 @@ pub fn Segments(props: &Props) -> Html {
             event.prevent_default();
             event.stop_propagation();
             on_choose.emit(next);
-            focus(&root, next);
+            if let Some(button) = root
+                .cast::<Element>()
+                .and_then(|root| root.children().item(next as u32))
+            {
+                focus(&button);
+            }
         })
     };
     html! {
         <div ref={root} class={classes!("segments", props.class.clone())} role="radiogroup" aria-label={props.label.clone()} {onkeydown}>
-            for (number, choice) in props.choices.iter().enumerate() {
+            for (index, choice) in props.choices.iter().enumerate() {
                 <button
                     type="button"
                     role="radio"
-                    key={number}
-                    aria-checked={if number == props.chosen { "true" } else { "false" }}
-                    tabindex={if number == props.chosen || (number == 0 && props.chosen >= count) { "0" } else { "-1" }}
+                    key={index}
+                    aria-checked={if index == props.chosen { "true" } else { "false" }}
+                    tabindex={if index == props.chosen || (index == 0 && props.chosen >= count) { "0" } else { "-1" }}
                     title={choice.about.clone()}
-                    onclick={props.on_choose.reform(move |_| number)}
+                    onclick={props.on_choose.reform(move |_| index)}
                 >{choice.content.clone()}</button>
             }
         </div>
-    }
-}
-
-fn focus(root: &NodeRef, number: usize) {
-    let child = root
-        .cast::<Element>()
-        .and_then(|root| root.children().item(u32::try_from(number).ok()?));
-    if let Some(child) = child.and_then(|child| child.dyn_into::<HtmlElement>().ok()) {
-        // Focus is refused only by what is not on the page.
-        let _ = child.focus();
     }
 }

@@ -118,7 +118,8 @@ impl PartialEq for Props {
     }
 }
 
-/// The picture. It fills its container, and scrolls if the drawing is taller.
+/// The picture. It fills its container, and scrolls if the drawing is taller. Inside `[data-read-only]`, its viewport is
+/// not interactive.
 #[component]
 pub fn Stage(props: &Props) -> Html {
     let (host, script) = (use_node_ref(), use_mut_ref(|| None::<ScenarioSource>));
@@ -126,10 +127,13 @@ pub fn Stage(props: &Props) -> Html {
     latest.replace(props.clone());
     let slot = script.clone();
     use_effect_with(host.clone(), move |host| {
+        let element = host.cast::<Element>();
+        let interactive =
+            element.is_some_and(|element| matches!(element.closest("[data-read-only]"), Ok(None)));
         let listener = Closure::<dyn Fn(String)>::new(move |json: String| {
             let props = latest.borrow().clone();
             if let Ok(event) = serde_json::from_str(&json) {
-                dispatch(&props, event);
+                dispatch(&props, event, interactive);
             }
         });
         slot.replace(
@@ -163,12 +167,12 @@ pub fn Stage(props: &Props) -> Html {
     }
 }
 
-fn dispatch(props: &Props, event: StageEvent) {
+fn dispatch(props: &Props, event: StageEvent, interactive: bool) {
     match event {
         StageEvent::Resize { width, height } => props.on_resize.emit(Viewport {
             width,
             height: Some(height),
-            interactive: true,
+            interactive,
         }),
         StageEvent::Activate {
             control,

@@ -42,12 +42,9 @@ export class PlayerView {
       options.onCrash(error, rescued);
     });
     parent.append(this.#place.frame);
-    this.call((player) => {
-      const settings = new engine.PlayerWishes(options.lang, options.theme, options.lens, options.controls);
-      // The player cannot be called while it renders.
-      player.begin(settings, (type: string, detail: unknown) => queueMicrotask(() => this.#onEvent(type, detail)));
-      settings.free();
-    });
+    // The player cannot be called while it renders.
+    const onEvent = (type: string, detail: unknown) => queueMicrotask(() => this.#onEvent(type, detail));
+    this.call((player) => player.begin(options.lang, options.theme, options.lens, options.controls, onEvent));
   }
 
   /** Opens a source, at a step if one is given. Throws if a built-in name is unknown. */

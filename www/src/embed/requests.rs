@@ -1,12 +1,12 @@
 //! How built-in scenarios and figures open in the player.
 
-use crate::app::Opening;
+use crate::app::OpenRequest;
 use crate::state::{Lens, LensSource, LensState, ScenarioSource};
 use kubeloupe_engine::examples::Example;
 use serde_json::{Value, json};
 
 /// A scenario file that references no other files.
-pub(super) fn script(name: &str, text: &str) -> ScenarioSource {
+pub(super) fn scenario_source(name: &str, text: &str) -> ScenarioSource {
     ScenarioSource {
         name: name.into(),
         text: text.into(),
@@ -17,13 +17,13 @@ pub(super) fn script(name: &str, text: &str) -> ScenarioSource {
 }
 
 /// Opens a built-in scenario at its start.
-pub(super) fn example(example: Example, lens: Lens) -> Opening {
-    opening(script(example.name, example.text), lens, 0, Value::Null)
+pub(super) fn example(example: Example, lens: Lens) -> OpenRequest {
+    request(scenario_source(example.name, example.text), lens, 0, Value::Null)
 }
 
 /// Opens the `source` of a frame file at one of its frames. In Deletion, the element seeks afterwards.
-pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<Opening> {
-    let script = ScenarioSource {
+pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<OpenRequest> {
+    let file = ScenarioSource {
         reconcilers: true,
         ..ScenarioSource::of_json(source)?
     };
@@ -33,17 +33,17 @@ pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<Openin
         // A second run would renumber the steps.
         Lens::Expectations => (frame["position"].as_u64()?, json!({ "single": true })),
     };
-    Some(opening(script, lens, position, options))
+    Some(request(file, lens, position, options))
 }
 
 /// Uses the lens's preset if the file is one, because a preset's faults can be edited.
-fn opening(script: ScenarioSource, lens: Lens, position: u64, options: Value) -> Opening {
-    let source = match Example::of(lens).find(|example| example.text == &*script.text) {
+fn request(file: ScenarioSource, lens: Lens, position: u64, options: Value) -> OpenRequest {
+    let source = match Example::of(lens).find(|example| example.text == &*file.text) {
         Some(example) if lens != Lens::Hash => LensSource::Preset(example.name.to_owned()),
-        _ => LensSource::Scenario(script.clone()),
+        _ => LensSource::Scenario(file.clone()),
     };
-    Opening::Script(
-        script,
+    OpenRequest::Scenario(
+        file,
         Box::new(LensState {
             source,
             position,

@@ -4,55 +4,51 @@ use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, Screen, S
 use crate::store::Stores;
 use std::rc::Rc;
 
-/// What is opened at first.
+/// The content that a page or an element opens.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Opening {
-    /// What was carried over a new start of the page, or what its address carries, and otherwise a sample.
+pub enum OpenRequest {
+    /// The state from before a reload, else the page's address, else the default sample.
     Address,
-    /// Nothing yet.
     Nothing,
-    /// A cluster that comes with the visualizer.
     Sample(Sample),
-    /// A scenario that comes with it.
-    Lesson(ExampleScenario),
-    /// What a link carries: everything of it from `#` on.
+    Example(ExampleScenario),
+    /// A URL fragment, including `#`.
     Link(Rc<str>),
-    /// What was saved after a failure.
+    /// The `content` that was rescued after a crash.
     Rescued(Rc<str>),
     /// A scenario, and the state in which its lens starts.
-    Script(ScenarioSource, Box<LensState>),
-    /// A text with this name.
+    Scenario(ScenarioSource, Box<LensState>),
+    /// A file's name and content.
     Text(Rc<str>, Rc<str>),
 }
 
-impl Opening {
-    /// Opens it.
+impl OpenRequest {
     pub fn open(&self, stores: &Stores) {
         match self {
-            Opening::Address => {
+            OpenRequest::Address => {
                 stores.open_page();
                 if stores.shell.state().screen == Screen::Lesson {
                     stores.open_route(&address());
                 }
             }
-            Opening::Nothing => {}
-            Opening::Sample(sample) => {
+            OpenRequest::Nothing => {}
+            OpenRequest::Sample(sample) => {
                 stores.shell.enter_workbench();
                 stores.open_sample(*sample);
             }
-            Opening::Lesson(lesson) => stores.open_example(*lesson),
-            Opening::Link(link) => {
+            OpenRequest::Example(example) => stores.open_example(*example),
+            OpenRequest::Link(link) => {
                 if !stores.open_route(link) {
                     stores.open_link(link);
                 }
             }
-            Opening::Rescued(content) => {
+            OpenRequest::Rescued(content) => {
                 if let Some(shared) = SharedCluster::of_content(content) {
                     stores.open_shared(shared);
                 }
             }
-            Opening::Script(script, state) => stores.open_scenario_in(script.clone(), (**state).clone()),
-            Opening::Text(name, text) => {
+            OpenRequest::Scenario(file, state) => stores.open_scenario_in(file.clone(), (**state).clone()),
+            OpenRequest::Text(name, text) => {
                 stores.open_files(Inputs::one(&**name, text.as_bytes().to_vec()));
             }
         }

@@ -1,0 +1,119 @@
+//! Connects the app to the `<kube-loupe>` element around it.
+
+use crate::state::Lens;
+use crate::store::{
+    Stores, Timeline, use_busy, use_cluster, use_forecast, use_lens_requests, use_playback, use_shell,
+    use_stores,
+};
+use js_sys::{Function, JSON};
+use kubeloupe_formats::forecast::impact_json;
+use serde_json::json;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+/// Sends events to the element, and gives its methods access to the stores.
+#[derive(Clone)]
+pub struct ElementBridge(Rc<Inner>);
+
+struct Inner {
+    /// Called with an event's name and detail.
+    on_event: Function,
+    stores: RefCell<Option<Stores>>,
+}
+
+impl PartialEq for ElementBridge {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl ElementBridge {
+    pub fn new(on_event: Function) -> Self {
+        ElementBridge(Rc::new(Inner {
+            on_event,
+            stores: RefCell::default(),
+        }))
+    }
+
+    /// `None` until the app has rendered.
+    pub fn stores(&self) -> Option<Stores> {
+        self.0.stores.borrow().clone()
+    }
+
+    /// Cancels all work and frees the stores.
+    pub fn close(&self) {
+        if let Some(stores) = self.0.stores.take() {
+            stores.close();
+        }
+    }
+
+    fn emit_step(&self, timeline: Timeline) {
+        let detail = json!({
+            "step": timeline.position,
+            "steps": timeline.length,
+            "complete": timeline.complete,
+            "seconds": timeline.time.0 as f64 / 1e9,
+        });
+        self.emit("step", &detail.to_string());
+    }
+
+    /// `detail` is JSON.
+    fn emit(&self, event: &str, detail: &str) {
+        if let Ok(detail) = JSON::parse(detail) {
+            // An exception in the page's handler must not stop the app.
+            let _ = self.0.on_event.call2(&JsValue::NULL, &event.into(), &detail);
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub bridge: ElementBridge,
+}
+
+/// Reports `step`, `verdict` and `error` to the element, and `opened` when there is something new to show.
+#[component]
+pub fn ElementEvents(Props { bridge }: &Props) -> Html {
+    let (stores, shell, cluster, forecast) = (use_stores(), use_shell(), use_cluster(), use_forecast());
+    let (playback, busy, requests) = (use_playback(), use_busy(), use_lens_requests());
+    let [observer, opened, stepped, computed, failed] = [(); 5].map(|()| bridge.clone());
+    stores
+        .lenses
+        .observe_timelines(Callback::from(move |timeline| observer.emit_step(timeline)));
+    bridge.0.stores.replace(Some(stores));
+    // A link to a preset opens no cluster.
+    let is_open = cluster.source.is_some()
+        || shell.lesson.is_some()
+        || busy.is_none() && requests.iter().any(Option::is_some);
+    use_effect_with((is_open, cluster.generation), move |_| {
+        if is_open {
+            opened.emit("opened", "null");
+        }
+    });
+    let frame = playback.frame.clone().filter(|_| shell.lens == Lens::Deletion);
+    use_effect_with(frame, move |frame| {
+        if let Some(frame) = frame {
+            stepped.emit_step(Timeline {
+                position: frame.position,
+                length: frame.length,
+                complete: frame.complete,
+                time: frame.time,
+            });
+        }
+    });
+    use_effect_with(forecast.planned().cloned(), move |outcomes| {
+        if let Some(outcomes) = outcomes
+            && (!forecast.targets.is_empty() || forecast.plays_scenario)
+        {
+            computed.emit("verdict", &impact_json(&outcomes.impact));
+        }
+    });
+    use_effect_with(shell.problem.clone(), move |problem| {
+        if let Some(problem) = problem {
+            failed.emit("error", &json!({ "message": &**problem }).to_string());
+        }
+    });
+    Html::default()
+}

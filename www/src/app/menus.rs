@@ -1,0 +1,110 @@
+//! The items of the top bar's menus.
+
+use crate::cluster::Sample;
+use crate::state::{Lens, Screen, Sheet, Theme};
+use crate::store::{ClusterState, DrawingState, ShellState, Stores};
+use crate::ui::MenuItem;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Opens other input, or the details of the open cluster.
+pub(super) fn source_items(stores: &Stores, cluster: &ClusterState, drawing: &DrawingState) -> Html {
+    let (lang, is_page) = (stores.shell.language(), stores.host().is_page());
+    let notes = cluster.source.as_ref().map_or(0, |source| source.notes.len());
+    let sheet = |label, note: String, sheet| sheet_item(stores, label, note, sheet);
+    // Only the Deletion lens can show every cluster.
+    let open = |action: Rc<dyn Fn(&Stores)>| {
+        on_select(
+            stores,
+            Rc::new(move |stores| {
+                stores.shell.show_lens(Lens::Deletion);
+                action(stores);
+            }),
+        )
+    };
+    html! {
+        <>
+            {sheet(tr!(lang, source_files), String::new(), Sheet::Open)}
+            {sheet(tr!(lang, source_live_cluster), String::new(), Sheet::LiveCluster)}
+            if is_page {
+                <hr />
+                if let Some(latest) = drawing.saved.first() {
+                    <MenuItem label={tr!(lang, source_drawing)} note={tr!(lang, app_objects, count = latest.objects)} on_select={open(Rc::new(|stores| stores.drawing.resume()))} />
+                }
+            }
+            <MenuItem label={tr!(lang, source_new_drawing)} on_select={open(Rc::new(|stores| stores.drawing.start_new()))} />
+            if !drawing.saved.is_empty() {
+                {sheet(tr!(lang, source_saved_drawings), drawing.saved.len().to_string(), Sheet::Drawings)}
+            }
+            if is_page {
+                <hr />
+                <p class="menu-heading">{tr!(lang, open_samples)}</p>
+                for sample in Sample::ALL {
+                    <MenuItem label={sample.name} detail={describe_sample(sample, lang)} on_select={open(Rc::new(move |stores| stores.open_sample(sample)))} />
+                }
+                {sheet(tr!(lang, source_scenarios), String::new(), Sheet::Scenarios)}
+                <hr />
+            }
+            if notes > 0 {
+                {sheet(tr!(lang, notes_title), notes.to_string(), Sheet::Notes)}
+            }
+            {sheet(tr!(lang, source_version), format!("1.{}", cluster.minor), Sheet::Version)}
+        </>
+    }
+}
+
+/// The lenses, for an element, which has no tabs.
+pub(super) fn view_items(stores: &Stores, current: Lens) -> Html {
+    let lang = stores.shell.language();
+    html! {
+        for lens in Lens::ALL {
+            <MenuItem label={lens.label(lang)} checked={lens == current} on_select={on_select(stores, Rc::new(move |stores| stores.shell.show_lens(lens)))} />
+        }
+    }
+}
+
+/// Presentation mode, help, the language and the theme.
+pub(super) fn preference_items(stores: &Stores, shell: &ShellState) -> Html {
+    let (lang, is_page) = (shell.language, stores.host().is_page());
+    let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
+    let themes = [
+        (Theme::System, tr!(lang, app_theme_system)),
+        (Theme::Light, tr!(lang, app_theme_light)),
+        (Theme::Dark, tr!(lang, app_theme_dark)),
+    ];
+    html! {
+        <>
+            if is_page && matches!(shell.screen, Screen::Workbench | Screen::Lesson) {
+                <MenuItem label={tr!(lang, present_start)} note={html! { <kbd aria-hidden="true">{"P"}</kbd> }} on_select={on_select(stores, Rc::new(|stores| stores.shell.set_presenting(true)))} />
+            }
+            {sheet_item(stores, tr!(lang, help_title), String::new(), Sheet::Help)}
+            <MenuItem label={tr!(lang, app_other_language)} on_select={on_select(stores, Rc::new(move |stores| stores.shell.set_language(other)))} />
+            // An element's theme belongs to the page around it.
+            if is_page {
+                <hr />
+                <p class="menu-heading">{tr!(lang, app_theme)}</p>
+                for (theme, label) in themes {
+                    <MenuItem {label} checked={theme == shell.theme} on_select={on_select(stores, Rc::new(move |stores| stores.shell.set_theme(theme)))} />
+                }
+            }
+        </>
+    }
+}
+
+fn sheet_item(stores: &Stores, label: &'static str, note: String, sheet: Sheet) -> Html {
+    html! { <MenuItem {label} {note} on_select={on_select(stores, Rc::new(move |stores| stores.shell.set_sheet(Some(sheet))))} /> }
+}
+
+fn on_select(stores: &Stores, action: Rc<dyn Fn(&Stores)>) -> Callback<()> {
+    let stores = stores.clone();
+    Callback::from(move |()| action(&stores))
+}
+
+fn describe_sample(sample: Sample, lang: Lang) -> &'static str {
+    match sample.slug {
+        "shop" => tr!(lang, open_sample_shop),
+        "stuck" => tr!(lang, open_sample_stuck),
+        _ => tr!(lang, source_sample_small),
+    }
+}

@@ -1,0 +1,118 @@
+use super::help_sheet::HelpSheet;
+use super::live_cluster_sheet::LiveClusterSheet;
+use super::notes_sheet::NotesSheet;
+use super::notices::{BusyNotice, ProblemNotice};
+use super::open_request::OpenRequest;
+use super::open_sheet::OpenSheet;
+use super::rule_sheet::RuleSheet;
+use super::share_sheet::ShareSheet;
+use super::source_lists::{DrawingsSheet, ScenariosSheet};
+use super::top_bar::TopBar;
+use super::version_sheet::VersionSheet;
+use crate::components::SourceNameListener;
+use crate::hooks::{use_address, use_drop, use_keys};
+use crate::host::Controls;
+use crate::learn::{Home, LessonList, LessonPlayer};
+use crate::lenses::deletion::DeletionLens;
+use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
+use crate::state::{Lens, Screen, Sheet};
+use crate::store::{use_shell, use_stores};
+use crate::ui::use_lang;
+use yew::prelude::*;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub request: OpenRequest,
+}
+
+/// The top bar, the current screen, and the sheet and notices over it. A visited lens stays mounted.
+#[component]
+pub fn Screens(props: &Props) -> Html {
+    let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
+    use_keys();
+    use_address();
+    let is_dragging = use_drop(tr!(lang, open_pasted_name));
+    use_effect_with((props.request.clone(), stores.clone()), |(request, stores)| {
+        request.open(stores)
+    });
+    let (source_names, update) = (
+        use_mut_ref(<[Option<String>; Lens::ALL.len()]>::default),
+        use_force_update(),
+    );
+    let names = source_names.clone();
+    let on_source_name = use_callback((), move |(lens, name): (Lens, Option<String>), ()| {
+        names.borrow_mut()[lens as usize] = name;
+        update.force_update();
+    });
+    let source_name = source_names.borrow()[shell.lens as usize].clone();
+    let controls = stores
+        .host()
+        .options()
+        .map_or(Controls::Full, |options| options.controls);
+    let is_workbench = shell.screen == Screen::Workbench;
+    // Deletion is mounted with the workbench, whichever lens is shown.
+    let was_workbench = use_mut_ref(|| false);
+    *was_workbench.borrow_mut() |= is_workbench;
+    let can_return = is_workbench && shell.lesson.is_some() && !stores.host().is_page();
+    let (visited, hidden) = (
+        |lens: Lens| shell.visited[lens as usize],
+        |lens: Lens| !shell.shows(lens),
+    );
+    html! {
+        <div
+            class="app"
+            data-controls={controls.name()}
+            data-read-only={matches!(controls, Controls::Steps | Controls::None).then_some("")}
+            data-screen={shell.screen.name()}
+            data-presenting={shell.presenting.then_some("")}
+            data-revealed={shell.revealed.then_some("")}
+        >
+            if can_return {
+                <button type="button" class="lesson-return" onclick={move |_| stores.shell.show_screen(Screen::Lesson)}>{tr!(lang, learn_return)}</button>
+            }
+            <TopBar {source_name} />
+            if shell.screen == Screen::Home {
+                <Home />
+            } else if shell.screen == Screen::LessonList {
+                <LessonList />
+            }
+            if let Some(open) = &shell.lesson {
+                <LessonPlayer key={open.id.as_str()} open={open.clone()} hidden={shell.screen != Screen::Lesson} />
+            }
+            <ContextProvider<SourceNameListener> context={on_source_name}>
+                if *was_workbench.borrow() {
+                    <DeletionLens hidden={hidden(Lens::Deletion)} />
+                }
+                if visited(Lens::Nodes) {
+                    <NodesLens hidden={hidden(Lens::Nodes)} />
+                }
+                if visited(Lens::Expectations) {
+                    <ExpectationsLens hidden={hidden(Lens::Expectations)} />
+                }
+                if visited(Lens::Hash) {
+                    <HashLens hidden={hidden(Lens::Hash)} />
+                }
+            </ContextProvider<SourceNameListener>>
+            <BusyNotice />
+            <ProblemNotice />
+            {shell.sheet.map(sheet)}
+            if is_dragging {
+                <div class="drop-hint">{tr!(lang, open_drop_here)}</div>
+            }
+        </div>
+    }
+}
+
+fn sheet(sheet: Sheet) -> Html {
+    match sheet {
+        Sheet::Open => html! { <OpenSheet /> },
+        Sheet::LiveCluster => html! { <LiveClusterSheet /> },
+        Sheet::Drawings => html! { <DrawingsSheet /> },
+        Sheet::Scenarios => html! { <ScenariosSheet /> },
+        Sheet::Notes => html! { <NotesSheet /> },
+        Sheet::Version => html! { <VersionSheet /> },
+        Sheet::Share => html! { <ShareSheet /> },
+        Sheet::Help => html! { <HelpSheet /> },
+        Sheet::Rule(rule) => html! { <RuleSheet {rule} /> },
+    }
+}
