@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
 import { launch } from "../e2e/helpers/browser.mjs";
+import { chooseSource } from "../e2e/helpers/shell.mjs";
 
 const BUDGET_MS = 50;
 const CANCEL_AFTER_MS = 1000;
@@ -22,7 +23,7 @@ const [dump] = positionals;
 const app = resolve(options.app ?? fileURLToPath(new URL("../../dist/app", import.meta.url)));
 
 const idle = (page) =>
-  page.waitForFunction(() => document.querySelector('.busy[data-busy="true"], .arranging') === null, null, {
+  page.waitForFunction(() => document.querySelector('.busy[data-busy="true"]') === null, null, {
     polling: 100,
   });
 
@@ -30,20 +31,27 @@ const HOSTS = {
   app: {
     async open(page, url) {
       await page.goto(`${url}/app/#/deletion`);
-      await page.locator(".impact-totals").waitFor();
+      await page.locator("[data-control]").first().waitFor();
       await idle(page);
-      await page.locator(".source").click();
+      await chooseSource(page, "Open files");
     },
     async forecast(page) {
       await page.locator('input[type="file"]').first().setInputFiles(dump);
-      await page.waitForFunction((name) => document.querySelector(".source b").textContent === name, basename(dump), {
-        polling: 100,
-      });
+      await page.waitForFunction(
+        (name) => document.querySelector(".source").textContent.includes(name),
+        basename(dump),
+        {
+          polling: 100,
+        },
+      );
       await idle(page);
-      await page.locator("#pick").fill(Object.values(TARGET).join(" "));
-      await page.locator("#pick-list [role=option]").first().waitFor();
-      await page.locator("#pick").press("Enter");
-      await page.locator(".impact-totals").waitFor();
+      await page.getByRole("button", { name: /^Objects/ }).click();
+      await page.getByRole("combobox").fill(Object.values(TARGET).join(" "));
+      await page.getByRole("option").first().click();
+      await page.getByRole("button", { name: "Close" }).click();
+      await page.locator(`[data-control][data-subject="${TARGET.kind} ${TARGET.namespace}/${TARGET.name}"]`).click();
+      // The last of the menu's forecasts.
+      await page.getByRole("menuitem", { name: /^Orphan.*\d/ }).waitFor();
       await idle(page);
     },
     async cancel(page) {

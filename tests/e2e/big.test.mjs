@@ -1,267 +1,119 @@
-// Pictures of large clusters: groups, canvas, map, keyboard, saving.
+// The canvas of large clusters: groups, keyboard, gestures, playback and export.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { dropCluster, opened } from "./helpers/clusters.mjs";
+import { box, DESKTOP, finish, menuItem } from "./helpers/deletion-stage.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { idle, sourceName } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const WIDE = { viewport: { width: 1440, height: 900 } };
 
-const picture = (page) => page.locator("#picture .canvas");
-const boxes = async (page) => Number(await picture(page).getAttribute("data-boxes"));
-const manyBoxes = (page, least) =>
-  page.waitForFunction((least) => Number(document.querySelector("#picture .canvas").dataset.boxes) >= least, least);
+const canvas = (page) => page.locator(".graph-canvas canvas");
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const boxCount = async (page) =>
+  Number(await page.locator('.graph-canvas[aria-busy="false"]').getAttribute("data-boxes"));
+const showWholeCluster = (page) => page.getByRole("button", { name: /whole cluster/i }).click();
 
-async function find(page, words) {
-  const field = page.getByRole("combobox", { name: "Find an object by kind, name, namespace or UID" });
-  await field.fill(words);
-  await page.locator("#find-list [role=option]").first().waitFor();
-  await field.press("Enter");
+const paintedScale = (page) => canvas(page).evaluate((element) => element.getContext("2d").getTransform().a);
+
+async function arrow(page, key, announcement) {
+  await canvas(page).press(key);
+  await page.locator(".graph-canvas [aria-live]").filter({ hasText: announcement }).waitFor();
 }
 
-/** Waits until more than this share of the canvas, looked at in a coarse grid, is not empty. */
-const painted = (page, share) =>
-  page.waitForFunction((share) => {
-    const canvas = document.querySelector("#picture .canvas > canvas");
-    const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-    let spots = 0;
-    for (let at = 3; at < data.length; at += 4 * 97) spots += data[at] > 0 ? 1 : 0;
-    return spots / (data.length / (4 * 97)) > share;
-  }, share);
-
-test("20,000 objects: groups, a canvas, the map, the keyboard, and a jump into a closed group", async (t) => {
-  const page = await openApp(browser, t, WIDE);
-  await opened(page, "shop-cluster");
-  await dropCluster(page, { objects: 20_000 });
-  await opened(page);
-  // Nothing is asked yet, so everything is there to be seen, in few boxes.
-  assert.equal(await page.getByRole("radio", { name: "All objects" }).getAttribute("aria-checked"), "true");
-  const first = await boxes(page);
-  assert.ok(first >= 8 && first <= 300, `${first} boxes`);
-  await assertAccessible(page);
-
-  // What is looked for is behind closed groups, which open.
-  await find(page, "app-123-5d8f-7");
-  await manyBoxes(page, first + 40);
-  assert.match(await page.locator(".inspector .title").innerText(), /app-123-5d8f-7/);
-
-  // All groups: more boxes than elements would bear.
-  await page.getByRole("button", { name: "Expand all groups" }).click();
-  await manyBoxes(page, 10_000);
-  await page.waitForFunction(() => document.querySelector(".arranging") === null);
-  assert.equal(await picture(page).getAttribute("data-painter"), "canvas");
-  await page.getByRole("button", { name: "Zoom to fit" }).click();
-  await page.waitForFunction(() => document.querySelector(".map").hidden);
-  await painted(page, 0.1);
-
-  // The keyboard goes from box to box, the camera follows, and the map says where.
-  await picture(page).focus();
-  await page.keyboard.press("ArrowUp");
-  const up = await page.locator(".inspector .title").innerText();
-  assert.match(up, /app-123-5d8f/);
-  await page.locator(".map:not([hidden])").waitFor();
-  const said = page.locator(".graph [aria-live]");
-  assert.match(await said.innerText(), /^ReplicaSet /);
-  await page.keyboard.press("ArrowUp");
-  assert.match(await said.innerText(), /^Deployment app-123/);
-  const part = await page.locator(".map-part").evaluate(({ style }) => style.left);
-  await page.keyboard.press("Shift+ArrowLeft");
-  await page.keyboard.press("Shift+ArrowLeft");
-  await page.keyboard.press("-");
-  await page.waitForFunction((part) => document.querySelector(".map-part").style.left !== part, part);
-  await assertAccessible(page);
-
-  await page.getByRole("button", { name: "Collapse all groups" }).click();
-  // Eight namespaces, and the cluster-scoped group with their implied Namespace objects.
-  await page.waitForFunction(() => Number(document.querySelector("#picture .canvas").dataset.boxes) <= 9);
-});
-
-test("the picture on a canvas is saved as SVG, with what the boxes are like", async (t) => {
-  const page = await openApp(browser, t, WIDE);
-  await opened(page, "shop-cluster");
-  await dropCluster(page, { objects: 600, namespaces: 2 });
-  await opened(page);
-  await page.getByRole("button", { name: "Expand all groups" }).click();
-  await manyBoxes(page, 590);
-  assert.equal(await picture(page).getAttribute("data-painter"), "canvas");
-  await page.keyboard.press("s");
-  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "SVG" }).click()]);
-  const chunks = [];
-  for await (const chunk of await download.createReadStream()) chunks.push(chunk);
-  const svg = Buffer.concat(chunks).toString();
-  assert.match(svg, /^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" viewBox=/);
-  assert.match(svg, />app-11<\/text>/);
-  assert.equal(svg.match(/<text /g).length > 590, true);
-});
-
-/** Goes down from the chosen Deployment to the group below its ReplicaSet. */
-async function toGroup(page) {
-  await picture(page).focus();
-  for (const what of [/^ReplicaSet/, /198 × Pod/]) {
-    await page.keyboard.press("ArrowDown");
-    await page.locator(".graph [aria-live]").filter({ hasText: what }).waitFor();
-  }
+async function select(page, words) {
+  await page.getByRole("button", { name: /^Objects/ }).click();
+  await page.getByRole("dialog").getByRole("combobox").fill(words);
+  await page.getByRole("option", { name: words }).first().click();
+  await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
 }
 
-test("a group is a box with a count that opens in place and closes again", async (t) => {
-  const page = await openApp(browser, t, WIDE);
-  await opened(page, "shop-cluster");
-  await dropCluster(page, { objects: 600, pods: 198, namespaces: 1 });
+test("a cluster of 20,000 objects", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hasTouch: true });
+  await idle(page);
+  await dropCluster(page, { objects: 20_000, pods: 248 });
   await opened(page);
-  await find(page, "kind:deployment app-1");
-  await page.getByRole("button", { name: "Preview deletion" }).click();
-  await page.waitForFunction(() => document.querySelectorAll("[data-policy] .count").length >= 4);
-  const group = page.locator(".node.group", { hasText: "198 × Pod" });
-  await group.waitFor();
-  assert.equal(await page.locator(".node").count(), 3);
-  // What will become of its things is counted on it.
-  assert.equal(await group.locator("[text-anchor=end]").textContent(), "198");
-  assert.equal(await group.locator('rect[fill="var(--deleted)"]').count(), 1);
-  await group.click();
-  await page.locator(".frame", { hasText: "198 × Pod" }).waitFor();
-  assert.equal(await boxes(page), 201);
-  // It is open still when the picture is come back to.
-  await page.keyboard.press("t");
-  await page.getByRole("radio", { name: "Tree", checked: true }).waitFor();
-  await page.keyboard.press("g");
-  await page.locator(".frame", { hasText: "198 × Pod" }).waitFor();
-  assert.equal(await boxes(page), 201);
-  await toGroup(page);
-  // The keyboard is at the group, and closes it.
-  await page.keyboard.press("Enter");
-  await group.waitFor();
-  assert.equal(await boxes(page), 3);
-});
+  await showWholeCluster(page);
+  const initial = await boxCount(page);
 
-/** From now on small pictures are painted on a canvas, whose frames are noted, with a clock that can be held. */
-const onCanvas = (page) =>
-  page.evaluate(() => {
-    document.documentElement.dataset.svgMost = 0;
-    window.painted = [];
-    const real = performance.now.bind(performance);
-    performance.now = () => window.held ?? real();
-    const { prototype } = CanvasRenderingContext2D;
-    const note = (name, deed) => {
-      const original = prototype[name];
-      prototype[name] = function (...told) {
-        if (this.canvas.parentElement.classList.contains("canvas")) deed(...told);
-        return original.apply(this, told);
-      };
-    };
-    note("clearRect", () => window.painted.push({ scale: 1, places: {} }));
-    note("setTransform", (scale) => window.painted.length > 0 && (window.painted.at(-1).scale = scale));
-    note("fillText", (text, x) => (window.painted.at(-1).places[text] ??= x));
+  await t.test("opens in few boxes, which expand and collapse", async () => {
+    assert.ok(initial >= 8 && initial <= 160, `${initial} boxes`);
+    await assertAccessible(page);
+    await button(page, "Expand all groups").click();
+    await eventuallyEqual(async () => (await boxCount(page)) > 19_000, true);
+    await page.getByText("The remaining groups stay collapsed").waitFor();
+    await button(page, "Collapse all groups").click();
+    // Eight namespaces, and the group of their Namespace objects.
+    await eventuallyEqual(() => boxCount(page), 9);
   });
 
-for (const reducedMotion of ["no-preference", "reduce"]) {
-  test(`on a canvas boxes ${reducedMotion === "reduce" ? "do not glide for those who want no motion" : "glide to where they stand next"}`, async (t) => {
-    const page = await openApp(browser, t, { ...WIDE, reducedMotion });
-    await opened(page, "shop-cluster");
-    await dropCluster(page, { objects: 600, pods: 198, namespaces: 1 });
-    await opened(page);
-    await onCanvas(page);
-    await find(page, "kind:deployment app-1");
-    await page.getByRole("button", { name: "Preview deletion" }).click();
-    await page.waitForFunction(() => document.querySelectorAll("[data-policy] .count").length >= 4);
-    await page.locator('#picture .canvas[data-boxes="3"][data-painter="canvas"]').waitFor();
-    await toGroup(page);
-    /** Where the owner of the group is in the frame that was painted last; none where it is out of sight. */
-    const owner = () => page.evaluate(() => window.painted.at(-1).places["app-1-5d8f"]);
-    const outOfSight = () => page.waitForFunction(() => window.painted.at(-1).places["app-1-5d8f"] === undefined);
-    const before = await owner();
-    await page.evaluate(() => (window.held = performance.now() + 1_000));
-    await page.keyboard.press("Enter");
-    await manyBoxes(page, 201);
-    // The group keeps its place and is wide, so that its owner goes far to the right.
-    if (reducedMotion === "reduce") {
-      await outOfSight();
-      return;
-    }
-    // The clock stands, and so do the boxes, however often they are painted.
-    const count = await page.evaluate(() => window.painted.length);
-    await page.waitForFunction((count) => window.painted.length > count + 2, count);
-    assert.ok(Math.abs((await owner()) - before) < 1);
-    await page.evaluate(() => (window.held += 10));
-    await page.waitForFunction((before) => window.painted.at(-1).places["app-1-5d8f"] > before + 10, before);
-    await page.evaluate(() => (window.held += 200));
-    await outOfSight();
+  await t.test("selecting an object expands the groups around it", async () => {
+    await select(page, "app-41-5d8f-177");
+    await eventuallyEqual(async () => (await boxCount(page)) > 248, true);
+    await arrow(page, "ArrowUp", /248 × Pod, group, expanded/);
+    await canvas(page).press("Enter");
+    await eventuallyEqual(async () => (await boxCount(page)) < 248, true);
+    await arrow(page, "ArrowUp", /^ReplicaSet/);
+    await arrow(page, "ArrowUp", /^Deployment app-41/);
   });
-}
 
-test("two fingers zoom and move the picture, on a screen and on a trackpad", async (t) => {
-  const page = await openApp(browser, t, { viewport: { width: 820, height: 1180 }, hasTouch: true });
-  await opened(page, "shop-cluster");
-  const session = await page.context().newCDPSession(page);
-  for (const painter of ["svg", "canvas"]) {
-    if (painter === "canvas") {
-      await onCanvas(page);
-      await page.keyboard.press("t");
-      await page.keyboard.press("g");
-    }
-    await page.locator(`#picture .canvas[data-painter="${painter}"]`).waitFor();
-    await page.getByRole("button", { name: "Zoom to fit" }).click();
-    await page.waitForFunction(() => !(document.getAnimations().some(({ playState }) => playState === "running")));
-    const { x, y, width, height } = await picture(page).boundingBox();
-    const [left, top] = [x + width / 2, y + height / 2];
-    const scale = () =>
-      page.evaluate(() => {
-        const layer = document.querySelector("#picture .canvas > svg > g");
-        return layer === null ? window.painted.at(-1).scale / devicePixelRatio : Number(/scale\(([\d.]+)\)/.exec(layer.getAttribute("transform"))[1]);
-      });
-    /** The scale once it is `wanted`, to the last digits that are told. */
-    const reaches = async (wanted) => {
-      for (let tries = 0; Math.abs((await scale()) / wanted - 1) > 0.01; tries += 1) {
-        assert.ok(tries < 200, `${await scale()} is not ${wanted}`);
-        await page.evaluate(() => new Promise(requestAnimationFrame));
-      }
-    };
-    let before = Number.NaN;
-    while (Math.abs((await scale()) - before) !== 0) {
-      before = await scale();
-      await page.evaluate(() => new Promise((done) => setTimeout(done, 300)));
-    }
-    const touch = (type, ...points) => session.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y], id) => ({ x, y, id })) });
-    await touch("touchStart", [left - 60, top]);
-    await touch("touchStart", [left - 60, top], [left + 60, top]);
-    await touch("touchMove", [left - 75, top], [left + 75, top]);
-    await touch("touchMove", [left - 90, top], [left + 90, top]);
-    await reaches(before * 1.5);
+  await t.test("two fingers and the wheel zoom", async () => {
+    const expectScale = (scale) => eventuallyEqual(async () => (await paintedScale(page)).toFixed(2), scale.toFixed(2));
+    await expectScale(1.1);
+    const session = await page.context().newCDPSession(page);
+    const touch = (type, ...xs) =>
+      session.send("Input.dispatchTouchEvent", { type, touchPoints: xs.map((x, id) => ({ x, y: 300, id })) });
+    await touch("touchStart", 340, 460);
+    await touch("touchMove", 280, 520);
     await touch("touchEnd");
-    await page.mouse.move(left, top);
-    await page.keyboard.down("Control");
-    await page.mouse.wheel(0, 40);
-    await page.keyboard.up("Control");
-    await reaches(before * 1.5 * Math.exp(-0.4));
-  }
+    await expectScale(2.2);
+    await page.mouse.move(400, 300);
+    await page.mouse.wheel(0, 200);
+    await expectScale(2.2 * Math.exp(-0.5));
+  });
+
+  await t.test("the object menu starts a deletion, which a group counts", async () => {
+    await canvas(page).press("Enter");
+    await menuItem(page, "Background").getByText("250 deleted").waitFor();
+    await menuItem(page, "Background").click();
+    await eventuallyEqual(() => boxCount(page), 3);
+    await finish(page);
+    await arrow(page, "ArrowDown", /^ReplicaSet/);
+    await arrow(page, "ArrowDown", /248 × Pod, group, collapsed, 248 deleted/);
+    await page.locator('[data-key="attemptToDelete"]').waitFor();
+  });
+
+  await t.test("the canvas is exported as SVG", async () => {
+    await page.keyboard.press("s");
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "SVG" }).click();
+    assert.match(await readFile(await (await download).path(), "utf8"), /^<svg .*>app-41<\/text>.*248 × Pod/s);
+  });
 });
 
-test("100,000 objects open, are cancelled and opened again, and are shown in groups", async (t) => {
-  const page = await openApp(browser, t, { ...WIDE, reducedMotion: "reduce" });
-  await opened(page, "shop-cluster");
+test("opening 100,000 objects can be cancelled, and one of them can be found", async (t) => {
+  const page = await openApp(browser, t, DESKTOP);
+  await idle(page);
+  const sample = await sourceName(page);
   await page.evaluate(() => {
-    window.cancelled = 0;
     new MutationObserver((_, observer) => {
-      const cancel = document.querySelector(".busy button");
-      if (document.querySelector(".busy progress") !== null && cancel !== null) {
-        observer.disconnect();
-        cancel.click();
-        window.cancelled += 1;
-      }
+      const cancel = document.querySelector(".busy:has(progress) button");
+      if (cancel === null) return;
+      observer.disconnect();
+      cancel.click();
+      window.cancelled = true;
     }).observe(document.body, { childList: true, subtree: true, attributes: true });
   });
   await dropCluster(page, { objects: 100_000, pods: 98 });
-  await page.waitForFunction(() => window.cancelled === 1);
-  assert.equal(await page.locator(".source b").innerText(), "shop-cluster");
+  await page.waitForFunction(() => window.cancelled);
+  await idle(page);
+  assert.equal(await sourceName(page), sample);
   await dropCluster(page, { objects: 100_000, pods: 98 });
   await opened(page);
-  const first = await boxes(page);
-  assert.ok(first >= 8 && first <= 300, `${first} boxes`);
-  await page.getByRole("radio", { name: "Kind" }).last().click();
-  await page.waitForFunction((first) => Number(document.querySelector("#picture .canvas").dataset.boxes) !== first, first);
-  await page.locator("#picture .frame, #picture .node").first().waitFor();
-  await find(page, "app-999-5d8f-7");
-  await page.locator(".inspector .title", { hasText: "app-999-5d8f-7" }).waitFor();
-  await assertAccessible(page);
+  await select(page, "app-999-5d8f-77");
+  await box(page, "Deployment team-7/app-999").waitFor();
 });

@@ -1,9 +1,13 @@
-// The workbench graph shows the state at the current step.
+// What the Deletion stage shows: its first screen, the state at each step, and its exports.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { box, DESKTOP, dock, edges, expectBox, finish } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { idle, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const TYPE = { apiVersion: "v1", kind: "ConfigMap" };
@@ -12,7 +16,7 @@ const object = (name, more) => ({ ...TYPE, metadata: { namespace: "x", name, uid
 const target = { ...TYPE, namespace: "x", name: "a" };
 
 // The patch closes the cycle a, b, c. The garbage collector breaks it, and then d blocks the deletion.
-const SCENARIO = {
+const CYCLE = {
   kubeloupe: "v1",
   objects: [
     object("a"),
@@ -26,36 +30,54 @@ const SCENARIO = {
   ],
 };
 
-test("badges and edges follow the step", async (t) => {
-  const page = await openApp(browser, t, { hash: "#/deletion", viewport: { width: 1280, height: 720 } });
-  await page.locator(".deck:not(.empty)").waitFor();
-  await page.locator(".node", { hasText: "will be deleted" }).first().waitFor();
-  await page.locator("button.source").click();
-  const file = { name: "cycle.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(SCENARIO)) };
-  await page.locator('input[type="file"]').first().setInputFiles(file);
-  await page.locator("section.script .acts button:not([disabled])").nth(1).waitFor();
+test("the Deletion stage", async (t) => {
+  const page = await openApp(browser, t, DESKTOP);
+  await expectBox(page, "ReplicaSet shop/web-1", /will be deleted/);
 
-  const badges = async (name) =>
-    (await page.locator(`.node:has(title:text-is("${name}")) text`).allTextContents()).slice(2);
-  const state = async () => ({
-    a: await badges("a"),
-    d: await badges("d"),
-    blocking: await page.locator(".edge.blocking").count(),
-    other: await page.locator(".edge:not(.blocking)").count(),
-    labels: await page.locator(".edge-labels text").allTextContents(),
+  await t.test("the first screen is a large picture with few controls", async () => {
+    await dock(page).getByText("Press Next to delete Deployment web with the Background policy").waitFor();
+    const { width, height } = await page.locator(".stage-picture").boundingBox();
+    assert.ok(width * height >= 0.55 * 1280 * 720, `${width} x ${height}`);
+    const controls = await page.locator(":is(button, a, input, select):visible").count();
+    assert.ok(controls <= 25, `${controls} controls`);
+    const sizes = await page
+      .locator(".picture text")
+      .evaluateAll((all) => all.map((text) => text.getAttribute("font-size")));
+    assert.ok(Math.min(...sizes) >= 13);
+    await assertAccessible(page);
   });
-  const start = { a: [], d: ["example.com/hold"], blocking: 3, other: 0, labels: [] };
-  await eventuallyEqual(state, start);
-  assert.ok(await page.locator(".legend .removed").isVisible());
 
-  await page.keyboard.press("End");
-  await eventuallyEqual(state, {
-    a: ["foregroundDeletion", "Terminating"],
-    d: ["example.com/hold", "Terminating"],
-    blocking: 3,
-    other: 1,
-    labels: ["waiting", "waiting", "waiting"],
+  await t.test("the picture is exported with the page's colours", async () => {
+    await page.keyboard.press("s");
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "SVG" }).click();
+    const svg = await readFile(await (await download).path(), "utf8");
+    assert.match(svg, /^<svg .*>web-1<\/text>.*>attemptToDelete<\/text>/s);
+    assert.doesNotMatch(svg, /var\(|fill=""/);
   });
-  await page.keyboard.press("Home");
-  await eventuallyEqual(state, start);
+
+  await t.test("badges and edges follow the step", async () => {
+    await openPasted(page, JSON.stringify(CYCLE));
+    await box(page, "ConfigMap x/a").waitFor();
+    await finish(page);
+    await expectBox(page, "ConfigMap x/a", /Terminating.*foregroundDeletion/);
+    await expectBox(page, "ConfigMap x/d", /Terminating.*example\.com\/hold/);
+    await eventuallyEqual(() => edges(page).count(), 4);
+    await page.keyboard.press("Home");
+    await expectBox(page, "ConfigMap x/a", /^(?!.*Terminating)/);
+    await eventuallyEqual(() => edges(page).count(), 3);
+  });
+
+  await t.test("a larger cluster shows a Namespace with its contents, and nothing else", async () => {
+    const inOther = (_, index) => object(`other-${index}`, { namespace: "y" });
+    const items = [...CYCLE.objects, ...Array.from({ length: 40 }, inOther)];
+    await openPasted(page, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+    await page.locator('[data-content="summary"]').waitFor();
+    await idle(page);
+    await dock(page).getByRole("textbox").fill("kubectl delete namespace x");
+    await page.keyboard.press("Enter");
+    await eventuallyEqual(() => page.locator("[data-control]").count(), 5);
+    await page.getByRole("button", { name: "Whole cluster" }).click();
+    await box(page, "ConfigMap y/other-39").waitFor({ state: "attached" });
+  });
 });

@@ -3,18 +3,19 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { appState, idle, openFile } from "../compat/helpers/app-state.mjs";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { choose, DESKTOP, dock, finish as showEnd } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseMore, idle, openFiles, sourceName } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
 test("the workbench's prompt and glossary", async (t) => {
-  const viewport = { width: 1280, height: 720 };
+  const { viewport } = DESKTOP;
   const permissions = ["clipboard-read", "clipboard-write"];
-  const page = await openApp(browser, t, { hash: "#/deletion", viewport, permissions });
+  const page = await openApp(browser, t, { ...DESKTOP, permissions });
   await idle(page);
   const input = page.getByRole("textbox", { name: "Simulated kubectl command" });
   const button = (name) => page.getByRole("button", { name, exact: true }).first();
@@ -28,12 +29,12 @@ test("the workbench's prompt and glossary", async (t) => {
   };
   const finish = async () => {
     await input.press("Escape");
-    await page.keyboard.press("End");
-    await idle(page);
+    await showEnd(page);
   };
 
-  await t.test("a policy card shows its command", async () => {
-    await page.locator('[data-policy="orphan" i]').click();
+  await t.test("the prompt offers the command of the planned deletion", async () => {
+    await page.keyboard.press("3");
+    await dock(page).getByText("with the Orphan policy").waitFor();
     await input.press("ArrowUp");
     assert.equal(await input.inputValue(), "kubectl delete deployment web -n shop --cascade=orphan");
   });
@@ -48,8 +49,8 @@ test("the workbench's prompt and glossary", async (t) => {
   });
 
   await t.test("commands survive export, a link and a reload", async () => {
-    await openFile(page, fileURLToPath(new URL("../kubectl/cluster.json", import.meta.url)));
-    await page.locator("button.source", { hasText: "cluster.json" }).waitFor();
+    await openFiles(page, fileURLToPath(new URL("../kubectl/cluster.json", import.meta.url)));
+    await eventuallyEqual(() => sourceName(page), "cluster.json");
     await idle(page);
     const [volume] = (await run("kubectl get pv -o name")).split("\n");
     const patch = `kubectl patch ${volume} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`;
@@ -58,13 +59,15 @@ test("the workbench's prompt and glossary", async (t) => {
     await run(`kubectl patch deploy api -p '{"metadata":{"finalizers":["example.com/hold"]}}'`);
     await run("kubectl delete deploy api");
     await finish();
-    await button("Remove finalizer: example.com/hold").click();
+    await choose(page, "Deployment shop/api", "Remove finalizer example.com/hold");
     await eventuallyEqual(
       () => input.getAttribute("placeholder"),
       `kubectl patch deployment api -n shop --type=merge -p '{"metadata":{"finalizers":null}}'`,
     );
     await finish();
-    const { position } = await appState(page);
+    const position = (one) => dock(one).evaluate(({ dataset }) => ({ ...dataset }));
+    await page.locator(".dock[data-digest]").waitFor();
+    const expected = await position(page);
 
     await button("Share").click();
     await button("Copy link").click();
@@ -74,9 +77,9 @@ test("the workbench's prompt and glossary", async (t) => {
     const { actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
     const verbs = actions.flatMap(({ at, ...action }) => Object.keys(action));
     assert.deepEqual(verbs, ["patch", "scale", "patch", "delete", "patch"]);
-    const linked = await openApp(browser, t, { hash, viewport });
+    const linked = await openApp(browser, t, { ...DESKTOP, hash });
     await page.reload();
-    for (const one of [linked, page]) await eventuallyEqual(async () => (await appState(one)).position, position);
+    for (const one of [linked, page]) await eventuallyEqual(() => position(one), expected);
     assert.match(await run(`kubectl get deploy/web ${volume}`), /5\/5.*Retain/s);
     await assertAccessible(page);
   });
@@ -92,8 +95,7 @@ test("the workbench's prompt and glossary", async (t) => {
     const heading = await definition.locator("b").textContent();
     await term.press("Escape");
     await definition.waitFor({ state: "detached" });
-    await page.keyboard.press("?");
-    await page.locator(".glossary summary").click();
-    await page.locator(".glossary").getByText(heading, { exact: true }).waitFor();
+    await chooseMore(page, "Glossary");
+    await page.locator(".sheet").getByText(heading, { exact: true }).waitFor();
   });
 });

@@ -12,7 +12,7 @@ menu_details = Details and YAML
 menu_erase = Remove from the drawing
 
 editor_reset = Start over
-editor_reset_about = Return to the state before the first step, and discard the requests made since
+editor_last_request = the last request
 editor_other_kind = Another kind or name…
 editor_dependent_of = New dependent of { $object }
 editor_choose_owner = Select the owner of { $object }.

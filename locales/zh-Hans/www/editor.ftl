@@ -12,7 +12,7 @@ menu_details = 详情和 YAML
 menu_erase = 从图中移除
 
 editor_reset = 重新开始
-editor_reset_about = 回到第一步之前的状态，并丢弃此后发出的请求
+editor_last_request = 上一个请求
 editor_other_kind = 其他类型或名称…
 editor_dependent_of = { $object } 的新依赖对象
 editor_choose_owner = 请选择 { $object } 的属主。

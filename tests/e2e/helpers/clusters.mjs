@@ -1,9 +1,6 @@
-// Clusters of any size, made up inside the page: what a driver hands over as bytes would take longer than opening it.
+// Generates clusters inside the page, because sending one through the driver takes longer than opening it.
 
-/**
- * Drops a cluster of about so many objects onto the page: namespaces with Deployments, each with a ReplicaSet and pods, and
- * a Secret of every Deployment that a controller's ConfigMap owns too.
- */
+/** Drops a cluster of about `objects` objects on the page: Deployments, each with a ReplicaSet and its Pods. */
 export function dropCluster(page, { objects, pods = 48, namespaces = 8, name = "big.json" }) {
   return page.evaluate(
     ({ objects, pods, namespaces, name }) => {
@@ -11,7 +8,14 @@ export function dropCluster(page, { objects, pods = 48, namespaces = 8, name = "
       const item = (kind, apiVersion, namespace, name, owner) => {
         const uid = `${namespace}/${kind}/${name}`;
         const ownerReferences = owner && [
-          { apiVersion: "apps/v1", blockOwnerDeletion: true, controller: true, kind: owner[0], name: owner[1], uid: `${namespace}/${owner[0]}/${owner[1]}` },
+          {
+            apiVersion: "apps/v1",
+            blockOwnerDeletion: true,
+            controller: true,
+            kind: owner[0],
+            name: owner[1],
+            uid: `${namespace}/${owner[0]}/${owner[1]}`,
+          },
         ];
         items.push({ apiVersion, kind, metadata: { name, namespace, uid, ownerReferences } });
       };
@@ -32,12 +36,8 @@ export function dropCluster(page, { objects, pods = 48, namespaces = 8, name = "
   );
 }
 
-/** Waits until what was dropped is open, and nothing is computed any more. */
+/** Waits until the dropped cluster is open and nothing is being computed. */
 export async function opened(page, name = "big.json") {
-  await page.locator(".source b", { hasText: name }).waitFor({ timeout: 120_000 });
-  await page.waitForFunction(
-    () => document.querySelector('.busy[data-busy="false"]') !== null && document.querySelector(".arranging") === null,
-    undefined,
-    { timeout: 120_000 },
-  );
+  await page.locator(".top .source > button", { hasText: name }).waitFor({ timeout: 120_000 });
+  await page.locator('.busy[data-busy="false"]').waitFor({ state: "attached", timeout: 120_000 });
 }

@@ -9,19 +9,20 @@ use yew::prelude::*;
 
 #[hook]
 pub fn use_deletion_keys(hidden: bool, editor: Editor) {
-    let stores = editor.stores.clone();
+    let for_history = editor.clone();
     use_lens_keys(
         hidden,
         Callback::from(move |event: KeyboardEvent| press(&editor, &event.key())),
     );
     // `use_lens_keys` leaves out keys with Ctrl.
-    use_effect_with(hidden, move |&hidden| {
-        let listener = stores.host().listened().filter(|_| !hidden).map(|target| {
+    use_effect_with((hidden, for_history), |(hidden, editor)| {
+        let editor = editor.clone();
+        let listener = editor.stores.host().listened().filter(|_| !hidden).map(|target| {
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&target, "keydown", options, move |event| {
                 match event.dyn_ref().and_then(history_key) {
-                    Some(History::Undo) => stores.drawing.undo(),
-                    Some(History::Redo) => stores.drawing.redo(),
+                    Some(History::Undo) => editor.undo(),
+                    Some(History::Redo) => editor.redo(),
                     None => return,
                 }
                 event.prevent_default();

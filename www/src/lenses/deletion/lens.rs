@@ -77,25 +77,27 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     let on_show = editor.callback(|editor, id: ObjectId| editor.scroll_to(id));
     let (open, setter) = (*drawer, drawer.setter());
     let on_open = Callback::from(move |kind| setter.set(kind));
-    let (shared, whole) = (presenter.clone(), picture.is_whole_cluster);
+    let shared = presenter.clone();
     let toggle_scope = Callback::from(move |()| {
-        shared.borrow_mut().show_whole_cluster(!whole);
+        shared.borrow_mut().toggle_whole_cluster();
         update.force_update();
     });
-    let ringed = cluster
-        .source
-        .as_ref()
-        .zip(selected)
-        .map(|(source, id)| control_id(source, id));
     let (position, time) = frame
         .as_ref()
         .map_or((0, Time::START), |frame| (frame.position, frame.time));
+    // During playback, a ring would compete with the subject of the step.
+    let ringed = selected.filter(|_| position == 0 || open.is_some() || editor.popup().is_some());
+    let ringed = cluster
+        .source
+        .as_ref()
+        .zip(ringed)
+        .map(|(source, id)| control_id(source, id));
     let choosing = matches!(editor.popup(), Some(Popup::ChooseOwner(_)));
     html! {
         <@{main} ref={root} class={classes!("workspace", "deletion-lens", choosing.then_some("choosing"))} data-main="" data-content={picture.content.name()} data-played={frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} {hidden}>
             <div class="toolbar">
                 <DrawerButtons {open} on_open={&on_open} />
-                if picture.has_scopes {
+                if let Some(whole) = picture.whole_cluster {
                     <button type="button" class="ghost" aria-pressed={whole.to_string()} onclick={toggle_scope.reform(drop)}>{tr!(lang, graph_whole_cluster)}</button>
                 }
                 <EditButtons editor={editor.clone()} />
@@ -112,8 +114,8 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                     (Content::Summary, _) => html! { <ClusterSummary on_open={&on_open} on_whole_cluster={toggle_scope} /> },
                     (Content::Canvas, Some(source)) => html! {
                         <Canvas
-                            key={format!("{} {:?}", cluster.generation, picture.focus_uids)}
-                            surface={presenter.borrow().surface()} {source} focus={picture.focus} {selected} {outcomes} {frame}
+                            key={format!("{} {}", cluster.generation, picture.scope)}
+                            surface={presenter.borrow().surface()} {source} focus={picture.roots} {selected} {outcomes} {frame}
                             on_activate={editor.callback(|editor, (id, anchor)| editor.activate(id, anchor))} {on_dismiss}
                         />
                     },

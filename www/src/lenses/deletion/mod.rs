@@ -4,8 +4,10 @@ mod canvas;
 mod dock;
 mod drawers;
 mod edit;
+mod focus;
 mod keys;
 mod lens;
+mod marks;
 mod palette;
 mod presenter;
 

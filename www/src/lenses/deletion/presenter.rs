@@ -1,21 +1,20 @@
-//! Chooses the objects that the stage shows, and turns changes of the stores into clips.
+//! Turns changes of the stores into clips for the stage.
 
 use super::canvas::Surface;
+use super::focus::Focus;
+use super::marks::{destroyed_volumes, destroys_data, forecast_of};
 use super::palette::Palette;
-use crate::cluster::{Catalog, Mark, ObjectId, Outcomes, Source};
+use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use crate::hooks::SavedPicture;
 use crate::state::{DeletionSession, Frame};
 use crate::store::Stores;
-use kubeloupe_core::analyse::{Fate, Verdict};
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_engine::figure::{DeletionPicture, Forecast, Marks, Playback, Step, Viewport};
+use kubeloupe_engine::figure::{DeletionPicture, Marks, Playback, Step, Viewport};
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::Element;
 
-/// A cluster with more objects opens on the objects that are related to the deletion or the selection.
-const MAX_SMALL_CLUSTER: usize = 30;
 const CONTROL_PREFIX: &str = "object:";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -55,25 +54,23 @@ pub struct Inputs {
 pub struct Picture {
     pub content: Content,
     pub clip: Option<Rc<Clip>>,
-    /// The objects whose relatives are shown. It is empty for the whole cluster.
-    pub focus: Vec<ObjectId>,
-    pub focus_uids: Vec<Name>,
-    pub is_whole_cluster: bool,
-    /// Whether the user can switch between the whole cluster and a part of it.
-    pub has_scopes: bool,
+    /// The objects whose relatives are shown. None stands for the whole cluster.
+    pub roots: Vec<ObjectId>,
+    /// Increases when the roots become other objects.
+    pub scope: u64,
+    /// Whether the whole cluster is shown. It is `None` if there is nothing to switch to.
+    pub whole_cluster: Option<bool>,
 }
 
 #[derive(Default)]
 pub struct Presenter {
     painter: DeletionPicture,
     surface: Surface,
+    focus: Focus,
     picture: Picture,
     generation: Option<u64>,
     source: Option<Rc<Source>>,
-    targets: Vec<Name>,
-    selected: Option<Name>,
-    /// Objects that were selected outside the picture, and so were added to it.
-    pinned: Vec<Name>,
+    root_uids: Vec<Name>,
     outcomes: Option<Rc<Outcomes>>,
     /// What the clip was drawn for.
     layout: Option<(Viewport, Lang, Content)>,
@@ -95,25 +92,26 @@ impl Presenter {
         self.surface.clone()
     }
 
-    pub fn show_whole_cluster(&mut self, whole: bool) {
-        self.picture.is_whole_cluster = whole;
+    pub fn toggle_whole_cluster(&mut self) {
+        self.focus.toggle();
     }
 
     /// Called on every render. The clip stays the same `Rc` unless it must change, so that its motion continues.
     pub fn update(&mut self, stores: &Stores, inputs: &Inputs) -> Picture {
         if self.generation != Some(inputs.generation) {
-            *self = Presenter {
-                generation: Some(inputs.generation),
-                ..Presenter::default()
-            };
-            let is_small = inputs.source.catalog.entry_count() <= MAX_SMALL_CLUSTER;
-            self.picture.is_whole_cluster = is_small || inputs.is_authored;
+            *self = Presenter::default();
+            self.generation = Some(inputs.generation);
+            self.focus.whole_cluster = inputs.is_authored || Focus::is_small(&inputs.source.catalog);
         }
         let new_source = self.source.replace(inputs.source.clone()).as_ref() != Some(&inputs.source);
-        let was_selected = self.selected;
-        let new_scope = self.choose_objects(stores, inputs, new_source);
-        // With many objects, the painter draws only the edges of the selected one.
-        let new_scope = new_scope || (was_selected != self.selected && !inputs.is_playing);
+        let before = (self.picture.scope, self.focus.selected);
+        self.update_focus(inputs, new_source);
+        let run_ended = inputs.frame.is_none() && self.revision != 0;
+        let new_objects = new_source || run_ended || before.0 != self.picture.scope;
+        self.update_content(stores, inputs, new_objects);
+        // Among many objects, the painter draws only the edges of the selected one.
+        let new_scope =
+            before.0 != self.picture.scope || (before.1 != self.focus.selected && !inputs.is_playing);
         let old_outcomes = std::mem::replace(&mut self.outcomes, inputs.outcomes.clone());
         let new_outcomes = old_outcomes != self.outcomes;
         let frame = inputs.frame.as_deref();
@@ -125,12 +123,10 @@ impl Presenter {
             .viewport
             .map(|viewport| (viewport, inputs.lang, self.picture.content));
         // During playback, only the loss of data is drawn from the forecast, and new objects appear at their step.
+        let destroyed = |outcomes: &Option<Rc<Outcomes>>| outcomes.as_deref().map_or(0, destroyed_volumes);
         let new_marks = match position {
-            0 => new_source || new_outcomes,
-            _ => {
-                new_outcomes
-                    && destroyed_count(old_outcomes.as_deref()) != destroyed_count(self.outcomes.as_deref())
-            }
+            0 => new_objects || new_outcomes,
+            _ => new_outcomes && destroyed(&old_outcomes) != destroyed(&self.outcomes),
         };
         let motion = match stepped_from {
             _ if layout != self.layout => Some(Motion::Jump(Transition::Change(0))),
@@ -159,82 +155,53 @@ impl Presenter {
         Some(palette.export(drawing.groups, Rect::new(0.0, 0.0, drawing.width, drawing.height)))
     }
 
-    /// Updates the focus and the content. Returns whether the focus changed.
-    fn choose_objects(&mut self, stores: &Stores, inputs: &Inputs, new_source: bool) -> bool {
-        let catalog = &inputs.source.catalog;
-        let uid = |id: ObjectId| catalog.get(id).identity.uid;
-        let targets: Vec<Name> = inputs.targets.iter().copied().map(uid).collect();
-        // The canvas has no motion, so a new deletion narrows the picture.
-        if targets != self.targets && !targets.is_empty() && self.picture.content == Content::Canvas {
-            self.picture.is_whole_cluster = false;
-            self.pinned.clear();
-        }
-        self.targets = targets;
-        let was_selected = std::mem::replace(&mut self.selected, inputs.selected.map(uid));
-        if let Some(id) = inputs.selected.filter(|_| was_selected != self.selected) {
-            let is_shown = match self.picture.content {
-                Content::Canvas => self.surface.contains(id),
-                content => content == Content::Objects && self.painter.contains(uid(id)),
-            };
-            if self.picture.is_whole_cluster || !is_shown {
-                // A new object joins the others, so that it can be connected to them.
-                self.pinned.retain(|_| new_source);
-                self.pinned.push(uid(id));
-            }
-        }
-        let mut focus = Vec::new();
-        for &uid in self
-            .targets
-            .iter()
-            .chain(&self.pinned)
-            .filter(|_| !self.picture.is_whole_cluster)
-        {
-            focus.extend((!focus.contains(&uid) && catalog.by_uid(uid).is_some()).then_some(uid));
-        }
-        self.picture.focus = focus.iter().filter_map(|&uid| catalog.by_uid(uid)).collect();
-        let new_focus = focus != self.picture.focus_uids;
-        self.picture.focus_uids = focus;
-        let focus = &self.picture.focus_uids;
-        let is_idle = inputs.frame.is_none();
-        let is_drawn = matches!(self.picture.content, Content::Objects | Content::Canvas);
-        self.picture.content = if is_idle && is_blank(catalog) && inputs.selected.is_none() {
-            Content::Empty
-        } else if is_idle && focus.is_empty() && !self.picture.is_whole_cluster {
-            Content::Summary
-        } else if new_source || new_focus || !is_drawn {
-            match stores
+    fn update_focus(&mut self, inputs: &Inputs, new_source: bool) {
+        let (catalog, content) = (&inputs.source.catalog, self.picture.content);
+        let uid = |id: &ObjectId| catalog.get(*id).identity.uid;
+        // The canvas has no motion, so a deletion is better seen alone.
+        self.focus.set_targets(
+            inputs.targets.iter().map(uid).collect(),
+            content == Content::Canvas,
+        );
+        let is_shown = inputs.selected.is_some_and(|id| match content {
+            Content::Objects => self.painter.contains(uid(&id)),
+            Content::Canvas => !new_source && self.surface.contains(id),
+            Content::Loading | Content::Empty | Content::Summary => false,
+        });
+        self.focus
+            .select(inputs.selected.as_ref().map(uid), is_shown, new_source);
+        self.picture.roots = self.focus.roots(catalog);
+        let root_uids = self.picture.roots.iter().map(uid).collect();
+        self.picture.scope += u64::from(std::mem::replace(&mut self.root_uids, root_uids) != self.root_uids);
+    }
+
+    fn update_content(&mut self, stores: &Stores, inputs: &Inputs, new_objects: bool) {
+        let (catalog, whole_cluster) = (&inputs.source.catalog, self.focus.whole_cluster);
+        let has_subject = inputs.frame.is_some() || !self.root_uids.is_empty();
+        self.picture.content = match self.picture.content {
+            _ if !has_subject && is_blank(catalog) => Content::Empty,
+            _ if !has_subject && !whole_cluster => Content::Summary,
+            content @ (Content::Objects | Content::Canvas) if !new_objects => content,
+            _ => match stores
                 .cluster
-                .with_initial_world(|world| self.painter.select(world, focus))
+                .with_initial_world(|world| self.painter.select(world, &self.root_uids))
             {
                 Some(Ok(())) => Content::Objects,
                 Some(Err(_)) => Content::Canvas,
                 None => Content::Loading,
-            }
-        } else {
-            self.picture.content
+            },
         };
-        self.picture.has_scopes =
-            catalog.entry_count() > MAX_SMALL_CLUSTER && self.picture.content != Content::Summary;
-        new_focus
+        let can_switch =
+            !(whole_cluster && Focus::is_small(catalog)) && self.picture.content != Content::Summary;
+        self.picture.whole_cluster = can_switch.then_some(whole_cluster);
     }
 
     /// Returns `None` without a viewport, and while the simulation is ahead of the source.
     fn draw(&mut self, stores: &Stores, inputs: &Inputs, motion: Motion) -> Option<Clip> {
         let (viewport, lang, position) = (inputs.viewport?, inputs.lang, self.position);
         let (catalog, outcomes) = (&inputs.source.catalog, inputs.outcomes.as_deref());
-        let forecast = |uid| forecast_of(catalog, outcomes?, catalog.by_uid(uid)?);
-        let destroys_data = |uid| {
-            let mut verdicts = outcomes
-                .zip(catalog.by_uid(uid))
-                .into_iter()
-                .flat_map(|(outcomes, id)| {
-                    outcomes
-                        .verdict(id)
-                        .into_iter()
-                        .chain(outcomes.finalized_verdict(id))
-                });
-            verdicts.any(Verdict::destroys_data)
-        };
+        let forecast = |uid| forecast_of(catalog, outcomes?, uid);
+        let destroys_data = |uid| outcomes.is_some_and(|outcomes| destroys_data(catalog, outcomes, uid));
         if inputs.frame.is_some() && self.picture.content == Content::Objects {
             let included = stores
                 .playback
@@ -247,7 +214,7 @@ impl Presenter {
         let marks = Marks {
             forecast: (position == 0).then_some(&forecast as &dyn Fn(Name) -> _),
             destroys_data: Some(&destroys_data),
-            selected: self.selected,
+            selected: self.focus.selected,
             collector_only: self.picture.content == Content::Canvas,
         };
         let jump = |step: Step<'_>, transition| {
@@ -310,32 +277,4 @@ fn is_blank(catalog: &Catalog) -> bool {
     catalog
         .objects()
         .all(|id| (catalog.kind_of(id), catalog.name_of(id)) == ("Namespace", "default"))
-}
-
-fn destroyed_count(outcomes: Option<&Outcomes>) -> usize {
-    outcomes.map_or(0, |outcomes| {
-        outcomes
-            .impact
-            .caused()
-            .filter(|verdict| verdict.destroys_data())
-            .count()
-    })
-}
-
-fn forecast_of(catalog: &Catalog, outcomes: &Outcomes, id: ObjectId) -> Option<Forecast> {
-    let verdict = outcomes.verdict(id)?;
-    let survives = |owner| {
-        !catalog.is_absent(owner)
-            && !matches!(outcomes.mark(owner), Mark::Deleted | Mark::Stuck | Mark::Waiting)
-    };
-    Some(match verdict.fate {
-        Fate::Deleted if verdict.anyway => Forecast::DeletedAnyway,
-        Fate::Deleted => Forecast::Deleted,
-        Fate::Stuck | Fate::Uncollectable | Fate::Deleting => Forecast::Stuck,
-        Fate::Orphaned if catalog.get(id).owners.iter().any(|link| survives(link.owner)) => {
-            Forecast::LosesOwner
-        }
-        Fate::Orphaned => Forecast::Orphaned,
-        Fate::Kept | Fate::Created | Fate::Changed | Fate::Untouched => return None,
-    })
 }

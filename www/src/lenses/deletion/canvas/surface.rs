@@ -87,7 +87,7 @@ impl Surface {
         change(&mut state);
         if let Some(window) = web_sys::window().filter(|_| !state.scheduled) {
             let surface = self.clone();
-            let callback = Closure::once_into_js(move || drop(surface.paint()));
+            let callback = Closure::once_into_js(move || surface.paint().is_some());
             state.scheduled = window.request_animation_frame(callback.unchecked_ref()).is_ok();
         }
     }

@@ -11,27 +11,40 @@ pub struct Props {
     pub editor: Editor,
 }
 
-/// Add, and either Undo and Redo or the way back from playback.
+/// Add, Undo, Redo, and the way back from playback.
 #[component]
 pub fn EditButtons(Props { editor }: &Props) -> Html {
     let (lang, drawing, playback) = (use_lang(), use_drawing(), use_playback());
-    let history_button = |label: String, shape, text: &str, action: fn(&Editor)| {
-        html! { <button type="button" class="ghost with-icon" aria-label={label.clone()} title={label} onclick={editor.callback(move |editor, _: MouseEvent| action(editor))}><Icon {shape} /><span>{text}</span></button> }
+    let has_started = playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
+    let (undo, redo) = if has_started {
+        (
+            playback
+                .can_undo_action
+                .then(|| tr!(lang, editor_last_request).to_owned()),
+            None,
+        )
+    } else {
+        [&drawing.undo, &drawing.redo]
+            .map(|edit| edit.as_ref().map(|edit| edit.label(lang)))
+            .into()
+    };
+    let button = |label: String, shape, text: &str, action: fn(&Editor)| {
+        let onclick = editor.callback(move |editor, _: MouseEvent| action(editor));
+        html! { <button type="button" class="ghost with-icon" aria-label={label.clone()} title={label} {onclick}><Icon {shape} /><span class="wide-only">{text}</span></button> }
     };
     html! {
         <>
-            <MenuButton label={tr!(lang, editor_add)} face={html! { <><Icon shape={Shape::Plus} />{tr!(lang, editor_submit)}</> }}>
+            <MenuButton label={tr!(lang, editor_add)} face={html! { <><Icon shape={Shape::Plus} /><span class="wide-only">{tr!(lang, editor_submit)}</span></> }}>
                 {kind_items(lang, editor, None)}
             </MenuButton>
-            if !playback.is_editing() {
-                <button type="button" class="ghost" title={tr!(lang, editor_reset_about)} onclick={editor.callback(|editor, _: MouseEvent| editor.stores.playback.stop())}>{tr!(lang, editor_reset)}</button>
-            } else {
-                if let Some(edit) = &drawing.undo {
-                    {history_button(tr!(lang, editor_undo_change, change = edit.label(lang)), Shape::Undo, tr!(lang, editor_undo), |editor| editor.stores.drawing.undo())}
-                }
-                if let Some(edit) = &drawing.redo {
-                    {history_button(tr!(lang, editor_redo_change, change = edit.label(lang)), Shape::Redo, tr!(lang, editor_redo), |editor| editor.stores.drawing.redo())}
-                }
+            if has_started {
+                {button(tr!(lang, editor_reset).to_owned(), Shape::Rewind, tr!(lang, editor_reset), |editor| editor.stores.playback.stop())}
+            }
+            if let Some(change) = undo {
+                {button(tr!(lang, editor_undo_change, change = change), Shape::Undo, tr!(lang, editor_undo), Editor::undo)}
+            }
+            if let Some(change) = redo {
+                {button(tr!(lang, editor_redo_change, change = change), Shape::Redo, tr!(lang, editor_redo), Editor::redo)}
             }
         </>
     }

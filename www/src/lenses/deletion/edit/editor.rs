@@ -134,6 +134,30 @@ impl Editor {
         }
     }
 
+    /// Takes back the last request of the run, or before its first step the last edit.
+    pub fn undo(&self) {
+        if self.has_started() {
+            self.stores.playback.undo_action();
+        } else {
+            self.stores.drawing.undo();
+        }
+    }
+
+    pub fn redo(&self) {
+        if !self.has_started() {
+            self.stores.drawing.redo();
+        }
+    }
+
+    fn has_started(&self) -> bool {
+        self.stores
+            .playback
+            .state()
+            .frame
+            .as_ref()
+            .is_some_and(|frame| frame.position > 0)
+    }
+
     /// Reports a rejection as a problem.
     pub(super) fn perform(&self, action: &UserAction) {
         self.report(self.stores.perform(action));

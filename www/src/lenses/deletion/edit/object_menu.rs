@@ -2,6 +2,7 @@ use super::defaults::dependent_kind;
 use super::{Editor, Popup, object_title};
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
 use crate::lenses::deletion::drawers::outcome_note;
+use crate::lenses::deletion::marks::destroyed_volumes;
 use crate::state::{Change, UserAction};
 use crate::store::{use_forecast, use_playback, use_policy_forecasts};
 use crate::text::policy_name;
@@ -51,7 +52,11 @@ pub fn ObjectMenu(props: &Props) -> Html {
         .flatten();
     let policies = use_policy_forecasts(metadata.is_some().then_some(id));
     let item = |label: String, note: Html, action: UserAction| {
-        let detail = Html::from(stores.kubectl_for(&action).unwrap_or_default());
+        let detail = stores
+            .kubectl_for(&action)
+            .as_deref()
+            .map(command)
+            .unwrap_or_default();
         html! { <MenuItem {label} {note} {detail} on_select={editor.callback(move |editor, ()| editor.perform(&action))} /> }
     };
     let change = |label, change| item(label, Html::default(), UserAction::Change(id, change));
@@ -136,11 +141,20 @@ fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Opti
     })
 }
 
+/// Keeps a line from breaking inside a flag.
+fn command(line: &str) -> Html {
+    html! {
+        for word in line.split(' ') {
+            <span>{word}</span>{" "}
+        }
+    }
+}
+
 fn note(lang: Lang, outcomes: &Option<Rc<Outcomes>>) -> Html {
     let Some(outcomes) = outcomes else {
         return "…".into();
     };
-    let destroys_data = outcomes.impact.caused().any(|verdict| verdict.destroys_data());
+    let destroys_data = destroyed_volumes(outcomes) > 0;
     let is_stuck = outcomes.counts.of(Mark::Stuck) > 0;
     let class = classes!(
         "spoiler",

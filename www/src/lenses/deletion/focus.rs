@@ -1,0 +1,66 @@
+//! Which objects of the cluster the stage shows.
+
+use crate::cluster::{Catalog, ObjectId};
+use kubeloupe_core::object::Name;
+use kubeloupe_engine::figure::DeletionPicture;
+
+/// A cluster with more objects opens on the objects that are related to the deletion or the selection.
+const MAX_SMALL_CLUSTER: usize = 30;
+
+/// Objects are held by UID, because an edit changes their ids.
+#[derive(Default)]
+pub struct Focus {
+    pub whole_cluster: bool,
+    pub selected: Option<Name>,
+    targets: Vec<Name>,
+    /// Objects that were selected outside the picture, and so were added to it.
+    pinned: Vec<Name>,
+}
+
+impl Focus {
+    pub fn is_small(catalog: &Catalog) -> bool {
+        catalog.entry_count() <= MAX_SMALL_CLUSTER
+    }
+
+    /// With `narrow`, a new deletion replaces everything else in the picture.
+    pub fn set_targets(&mut self, targets: Vec<Name>, narrow: bool) {
+        if narrow && !targets.is_empty() && targets != self.targets {
+            self.whole_cluster = false;
+            self.pinned.clear();
+        }
+        self.targets = targets;
+    }
+
+    /// Adds a newly selected object unless it `is_shown`. It replaces the one that was added before, unless it
+    /// `is_new`: a new object joins the others, so that it can be connected to them.
+    pub fn select(&mut self, selected: Option<Name>, is_shown: bool, is_new: bool) {
+        let changed = std::mem::replace(&mut self.selected, selected) != selected;
+        if let Some(uid) = selected.filter(|_| changed && !is_shown) {
+            self.pinned.retain(|_| is_new || self.whole_cluster);
+            self.pinned.push(uid);
+        }
+    }
+
+    /// Switches between the whole cluster and the objects around the deletion and the selection.
+    pub fn toggle(&mut self) {
+        self.whole_cluster = !self.whole_cluster;
+        self.pinned = Vec::from_iter(self.selected);
+    }
+
+    /// The objects whose relatives are shown. None stands for the whole cluster.
+    pub fn roots(&self, catalog: &Catalog) -> Vec<ObjectId> {
+        let chosen = self.targets.iter().chain(&self.pinned);
+        let mut roots: Vec<ObjectId> = chosen.filter_map(|&uid| catalog.by_uid(uid)).collect();
+        if self.whole_cluster {
+            // The painter omits a Namespace that is not a root, so one that the user chose needs a list of all objects.
+            let is_namespace = |id: &ObjectId| catalog.kind_of(*id) == "Namespace";
+            roots.retain(|id| is_namespace(id) && catalog.entry_count() <= DeletionPicture::MAX_OBJECTS);
+            if !roots.is_empty() {
+                roots.extend(catalog.objects().filter(|id| !is_namespace(id)));
+            }
+        }
+        roots.sort_unstable();
+        roots.dedup();
+        roots
+    }
+}
